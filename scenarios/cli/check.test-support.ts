@@ -13,10 +13,10 @@ export const files: { readonly [name: string]: string } = {
   'failed.edn': '{:process 0 :type :invoke :f :read}\n{:process 0 :type :fail :f :read}\n',
   'back.edn':
     '{:process 0 :type :invoke :f :read :time 2000}\n{:process 0 :type :ok :f :read :value nil :time 1000}\n',
-  // Twelve concurrent writes and a read: the checker has to try every set of them.
+  // Twelve concurrent writes and a read. Values repeat, so only a search decides that.
   'hard.jsonl': Array.from(
     { length: 12 },
-    (_, i) => `{"type":"invoke","process":${i},"f":"write","value":${i}}\n`,
+    (_, i) => `{"type":"invoke","process":${i},"f":"write","value":${i % 6}}\n`,
   )
     .concat('{"type":"invoke","process":99,"f":"read"}\n{"type":"ok","process":99,"value":null}\n')
     .concat(Array.from({ length: 12 }, (_, i) => `{"type":"ok","process":${i}}\n`))

@@ -133,9 +133,7 @@ describe('one history', () => {
   });
 
   test('without answers is reported as such', async () => {
-    expect((await checked(['failed.edn'])).out).toContain(
-      'no operation got a response, so nothing could be wrong',
-    );
+    expect((await checked(['failed.edn'])).out).toMatch(/^\? Nothing tested .* No operation got a response/s);
   });
 
   test('that is not decided within --max-states gives exit code 4, and a larger budget to try', async () => {
@@ -380,7 +378,8 @@ describe('a failed cas', () => {
   });
 
   test('gets no warning if both readings pass', async () => {
-    await expectBothWays(failed('[3 2]'), {}, 0, /^(?!.*warning)/);
+    const file = edn('cas.edn', ['write', '1'], ['cas', '[3 2]', 'fail'], ['read', 'nil', '1']);
+    await expectBothWays(file, {}, 0, /^(?!.*warning)/);
   });
 
   test('has its warning in all reports', async () => {

@@ -14,16 +14,17 @@ import { firstValue } from './check/choose-model.ts';
 import { codes, documentOf } from './check/check-document.ts';
 import type { WrittenReports } from './check/check-files.ts';
 import {
-  formatHistory,
+  formatFacts,
   formatSummary,
   formatTable,
+  formatVerdict,
   formatWritten,
   verdictOfFile,
 } from './check/check-words.ts';
 import type { FileOutcome } from './check/check-words.ts';
 import { historySources, type HistorySource } from './check/etcd/find-reports.ts';
 import { isRegularFile, namedFiles, shownName, standardInput } from './check/history-input.ts';
-import { judgeFile, judgeStream } from './check/judge-file.ts';
+import { judgeFile } from './check/judge-file.ts';
 import type { JudgedHistory, JudgeOptions } from './check/judge-operations.ts';
 import { loadModel } from './check/load-model.ts';
 import { Outlet } from '../engine/output/outlet.ts';
@@ -43,16 +44,17 @@ export async function check(args: ArgumentsOf<'check'>): Promise<number> {
   const outcomes: FileOutcome[] = [];
   const files = namedFiles(args.files);
   const sources = options.format === undefined ? historySources(files) : files.map((file) => ({ file }));
-  const howFar = sources.length === 1;
+  const isOne = sources.length === 1;
   // The table of several histories has only their verdicts.
   const verdictOnly = sources.length > 1 && !args.json && args.out === undefined;
   for (const source of sources) {
     const { file } = source;
     const onProgress = signsOfLife(file, outlet);
     try {
-      outcomes.push(await judge(source, { ...options, howFar, verdictOnly }, onProgress));
+      const judged = await judge(source, { ...options, howFar: true, verdictOnly }, onProgress);
+      outcomes.push(concluded(judged, isOne, isOne && !args.json ? outlet : null));
     } catch (error) {
-      if (!(error instanceof InputError) || (sources.length === 1 && !args.json)) throw error;
+      if (!(error instanceof InputError) || (isOne && !args.json)) throw error;
       outcomes.push({ file, problem: error.problem });
     } finally {
       outlet.redraw('');
@@ -77,6 +79,20 @@ export async function check(args: ArgumentsOf<'check'>): Promise<number> {
   return codes.find(([verdict]) => verdicts.includes(verdict))?.[1] ?? held;
 }
 
+/**
+ * Checks the weaker levels: for a single history, and for an undecided one, which they may still refute. A
+ * verdict that they cannot change is printed before.
+ */
+function concluded(first: JudgedHistory, isOne: boolean, outlet: Outlet | null): JudgedHistory {
+  // Without this function, the operations can be freed before the next history is read.
+  const { withWeakerLevels, ...verdict } = first;
+  const isUndecided = verdict.result.verdict === 'undecided';
+  const judged = isUndecided ? (withWeakerLevels?.(verdict) ?? verdict) : verdict;
+  outlet?.redraw('');
+  outlet?.say(formatVerdict(judged, outlet.style));
+  return isOne && !isUndecided ? (withWeakerLevels?.(judged) ?? judged) : judged;
+}
+
 /** Judges a report of etcd or a regular file as a whole, and a pipe while it arrives. */
 async function judge(
   { file, etcdReport }: HistorySource,
@@ -92,6 +108,7 @@ async function judge(
   if (file === standardInput && process.stdin.isTTY) {
     process.stderr.write('  … reading a history from the terminal; Ctrl-D ends it\n');
   }
+  const { judgeStream } = await import('./check/judge-stream.ts');
   const source = file === standardInput ? process.stdin : createReadStream(file);
   try {
     return await judgeStream(file, source as AsyncIterable<Uint8Array>, judging, onProgress, stopOnSignal());
@@ -146,7 +163,7 @@ function report(
 ): void {
   const [only] = outcomes;
   if (outcomes.length === 1 && only !== undefined && !('problem' in only)) {
-    outlet.say(formatHistory(only, written?.each[0] ?? null, outlet.style));
+    outlet.say(formatFacts(only, written?.each[0] ?? null));
     return;
   }
   const problems = outcomes.flatMap((one) =>

@@ -329,7 +329,7 @@ export const commands = {
       ),
       format: text('jepsen-edn, jepsen-log, porcupine or json-lines (default: detected)'),
       'max-states': text(
-        'give up as undecided after searching this many states (default: 4000000, or 2000000000 for streamed input)',
+        'give up as undecided after searching this many states (default: 4000000, and more for long histories and streams). The weaker consistency levels get a quarter of it',
       ),
       initial: text('initial value of each register, counter or text, as JSON or as a plain word'),
       keyed: { type: 'boolean', describe: 'values are [key value] pairs (default: detected)' },

@@ -6,6 +6,8 @@
 import type { NamedOp } from '../../properties/history/formats/meaning.ts';
 import type { ParsedHistory } from '../../properties/history/formats/parse-history.ts';
 import type { CheckOptions, NotLinearizable } from '../../properties/history/linearizability/check.ts';
+import type { HistoryFault } from '../../properties/history/history-fault.ts';
+import { forPeople } from '../../properties/history/linearizability/for-people.ts';
 import type { AnyModel } from '../../properties/history/linearizability/model.ts';
 import { typedValue } from './check/choose-model.ts';
 import { passesUnlessStrict } from './check/failed-cas.ts';
@@ -39,6 +41,24 @@ export function unjudgedSentence(model: AnyModel, names: readonly string[]): str
 /** For a history that has passed without some of its operations. @param names of these operations */
 export function unjudgedWarning(model: AnyModel, names: readonly string[]): string {
   return `The responses to ${names.join(', ')} were not checked, because the model ${model.name} has no such operation.`;
+}
+
+/** For a history in which no response could have contradicted the model. */
+export function untestedWarning(model: AnyModel, { ok }: { readonly ok: number }): string {
+  const why =
+    ok === 0
+      ? 'No operation got a response'
+      : `No response could have contradicted the model ${model.name}, because none shows the state of the object`;
+  return `${why}. Any system would pass this history. Record one in which reads succeed.`;
+}
+
+/** Says between which actions of the nemesis the wrong response came. Empty if there was none before it. */
+export function faultSentence(faults: readonly HistoryFault[], { operation }: NotLinearizable): string {
+  const before = faults.findLast(({ after }) => after < operation.completedAt);
+  if (before === undefined) return '';
+  const next = faults.find(({ after }) => after >= operation.completedAt);
+  const until = next === undefined ? '' : `, and before its “${forPeople(next.name)}”`;
+  return ` The response came after the nemesis’s “${forPeople(before.name)}”${until}.`;
 }
 
 /** Joins the warnings that apply to one history; `null` if none does. */

@@ -6,6 +6,7 @@
 import { counted, exact } from '../../words/figures.ts';
 import { cut, oneLine } from '../../words/visible-text.ts';
 import { commandHtml } from '../html/command-html.ts';
+import type { DrawnFault } from '../html/fault-lane.ts';
 import { frameHtml, type PageAssets } from '../html/frame.ts';
 import type {
   HistoryOrder,
@@ -66,17 +67,23 @@ const labels: { readonly [S in HistoryPage['state']]: string } = {
   linearizable: 'Linearizable',
   'not-linearizable': 'Not linearizable',
   undecided: 'Undecided',
+  untested: 'Nothing tested',
 };
 /** The classes by which the styles know the verdicts of all pages. */
 const tones: { readonly [S in HistoryPage['state']]: string } = {
   linearizable: 'held',
   'not-linearizable': 'violated',
   undecided: 'undecided',
+  untested: 'undecided',
 };
 
 function verdictHtml({ state, sentence, message, model }: HistoryPage): Html {
   const mark =
-    state === 'linearizable' ? heldMark(14) : state === 'undecided' ? undecidedMark(14) : violationMark(16);
+    state === 'linearizable'
+      ? heldMark(14)
+      : state === 'not-linearizable'
+        ? violationMark(16)
+        : undecidedMark(14);
   return html`<div class="verdict ${tones[state]}">
     <p class="kind">${mark} <b>${labels[state]}</b> <code>${nameText(model)}</code></p>
     <h1 class="long">${oneLine(sentence, sentenceMax)}</h1>
@@ -121,7 +128,7 @@ function violationHtml(violation: HistoryViolation): Html {
   return html`${smallestHtml(violation)}${aroundHtml(violation)}`;
 }
 
-function smallestHtml({ smallest, smallestSize, smallestText, odd }: HistoryViolation): Html {
+function smallestHtml({ smallest, smallestSize, smallestText, odd, faults }: HistoryViolation): Html {
   const cutShort = smallest.length < smallestSize ? `; ${exact(smallest.length)} of them are drawn` : '';
   return html`<section class="history-part" aria-labelledby="smallest-title">
     <h2 id="smallest-title">The smallest history that was found to fail</h2>
@@ -129,7 +136,7 @@ function smallestHtml({ smallest, smallestSize, smallestText, odd }: HistoryViol
       ${counted(smallestSize, 'operation')} by ${smallestSize === 1 ? 'itself' : 'themselves'}
       ${smallestSize === 1 ? 'fits' : 'fit'} no order${cutShort}.
     </p>
-    ${drawingHtml(smallest, odd, 'The smallest history')}
+    ${drawingHtml(smallest, odd, 'The smallest history', faults?.smallest)}
     ${
       smallestText === null
         ? null
@@ -145,7 +152,7 @@ function smallestHtml({ smallest, smallestSize, smallestText, odd }: HistoryViol
 }
 
 /** The time line, and the same operations as a table. */
-function aroundHtml({ around, leftOut, odd, key }: HistoryViolation): Html {
+function aroundHtml({ around, leftOut, odd, key, faults }: HistoryViolation): Html {
   if (around.length === 0)
     return html`<section class="history-part">
       <h2>Around it</h2>
@@ -162,7 +169,7 @@ function aroundHtml({ around, leftOut, odd, key }: HistoryViolation): Html {
       say an order that explains what came before.
       ${left.length === 0 ? null : html`<b>Left out: ${left.join(' and ')}.</b>`}
     </p>
-    ${drawingHtml(around, odd, 'Time line')}${operationsHtml(around, odd, 'The operations as a table')}
+    ${drawingHtml(around, odd, 'Time line', faults?.around)}${operationsHtml(around, odd, 'The operations as a table')}
   </section>`;
 }
 
@@ -183,22 +190,27 @@ function orderHtml(order: HistoryOrder | null): Html {
   </section>`;
 }
 
-function orderOfKeyHtml({ key, hasOrder, operations, leftOut }: OrderOfKey, isOnly: boolean): Html {
+function orderOfKeyHtml({ key, hasOrder, operations, leftOut, faults }: OrderOfKey, isOnly: boolean): Html {
   const of = key === null ? '' : ` of ${nameText(key)}`;
   return html`${key === null ? null : html`<h3>On ${shortHtml(key)}</h3>`}
     ${hasOrder ? null : html`<p class="note"><b>An order exists, but it takes too long to list one.</b></p>`}
     ${leftOut === 0 ? null : html`<p class="note"><b>Left out: ${counted(leftOut, 'later operation')}.</b></p>`}
-    ${drawingHtml(operations, null, `Time line${of}`)}
+    ${drawingHtml(operations, null, `Time line${of}`, faults)}
     <details class="history-text history-order" ${isOnly ? html`open` : null}>
       <summary>${counted(operations.length, 'operation')} as a table</summary>
       ${operationsHtml(operations, null, `The operations${of} as a table`)}
     </details>`;
 }
 
-function drawingHtml(operations: readonly ShownOperation[], odd: ShownOperation | null, name: string): Html {
+function drawingHtml(
+  operations: readonly ShownOperation[],
+  odd: ShownOperation | null,
+  name: string,
+  faults: readonly DrawnFault[] = [],
+): Html {
   const placed = placedOf(operations);
   return placedLanesHtml(
-    { history: operations, placed, fit: placed.length, unplaced: odd === null ? [] : [odd] },
+    { history: operations, placed, fit: placed.length, unplaced: odd === null ? [] : [odd], faults },
     { servers: 0 },
     name,
   );

@@ -1,10 +1,12 @@
 /** The page of a recorded history, as plain data. */
+import type { DrawnFault } from '../html/fault-lane.ts';
 import type { PlacedOperation } from '../run-page.ts';
 
 export interface HistoryPage {
   /** The file that it was read from, or the test that recorded it. */
   readonly name: string;
-  readonly state: 'linearizable' | 'not-linearizable' | 'undecided';
+  /** `untested`: no response could have contradicted the model. */
+  readonly state: 'linearizable' | 'not-linearizable' | 'undecided' | 'untested';
   /** The verdict in a sentence, without a full stop. */
   readonly sentence: string;
   /** The checker's full result; '' if the sentence says it all. */
@@ -33,6 +35,7 @@ export interface OrderOfKey {
   readonly hasOrder: boolean;
   readonly operations: readonly ShownOperation[];
   readonly leftOut: number;
+  readonly faults?: readonly DrawnFault[];
 }
 
 export interface HistoryViolation {
@@ -54,6 +57,8 @@ export interface HistoryViolation {
    */
   readonly around: readonly ShownOperation[];
   readonly leftOut: { readonly before: number; readonly after: number };
+  /** The actions of the nemesis near the operations of `smallest`, and near those of `around`. */
+  readonly faults?: { readonly smallest: readonly DrawnFault[]; readonly around: readonly DrawnFault[] };
 }
 
 /** An operation; `fromUs` and `toUs` tell the order of beginnings and ends, `when` the times. */

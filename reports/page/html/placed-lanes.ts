@@ -7,6 +7,7 @@
 import { counted, instant } from '../../words/figures.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
 import { oneLine } from '../../words/visible-text.ts';
+import { faultLaneHtml, type DrawnFault } from './fault-lane.ts';
 import { html, type Html } from './html.ts';
 import type { PlacedHistory, PlacedOperation } from '../run-page.ts';
 
@@ -41,19 +42,24 @@ interface Lane {
   untilUs: number;
 }
 
-export type DrawnHistory = Pick<PlacedHistory, 'history' | 'placed' | 'fit' | 'unplaced'>;
+export type DrawnHistory = Pick<PlacedHistory, 'history' | 'placed' | 'fit' | 'unplaced'> & {
+  readonly faults?: readonly DrawnFault[];
+};
 
 /** The drawing, which scrolls sideways where it is wide. @param name for who hears the page */
 export function placedLanesHtml(placed: DrawnHistory, run: RunHosts, name = 'The smaller history'): Html {
-  const { bars, lanes, columns } = layOut(placed, run);
+  const { faults = [] } = placed;
+  const { bars, lanes, columns, columnOf } = layOut(placed, run);
   const step = Math.max(columnMin, drawnWidth / columns);
   const width = Math.round(2 * margin + step * columns);
-  const height = lanes.length * pitch + 10;
+  const height = (lanes.length + Math.sign(faults.length)) * pitch + 10;
+  const faultsAt = faults.map((fault) => ({ ...fault, x: margin + (columnOf.get(fault.at) ?? 0) * step }));
   const labels = labelsOf(bars, step, width);
   // The names stand still where the drawing scrolls.
   return html`<div class="placed-drawing">
     <svg width="${namesWidth}" height="${height}" class="placed-lanes" aria-hidden="true">
       ${lanes.map(({ name }, row) => html`<text class="lane-name" x="0" y="${middleOf(row) + 4}">${name}</text>`)}
+      ${faults.length === 0 ? null : html`<text x="0" y="${middleOf(lanes.length) + 4}">faults</text>`}
     </svg>
     <div class="placed-scroll" role="region" aria-label="${name}" tabindex="0">
       <svg
@@ -64,6 +70,7 @@ export function placedLanesHtml(placed: DrawnHistory, run: RunHosts, name = 'The
         aria-label="${`${counted(bars.length, 'operation')} of ${counted(clientsOf(lanes), 'client')}`}"
       >
         ${lanes.map((_, row) => html`<path class="lane-line" d="M0 ${middleOf(row)}H${width}" />`)}
+        ${faultLaneHtml(faultsAt, middleOf(lanes.length), width)}
         ${bars.map((bar, i) => barHtml(bar, step, labels[i] ?? null))}
       </svg>
     </div>
@@ -80,11 +87,18 @@ function clientsOf(lanes: readonly Lane[]): number {
 }
 
 function layOut(
-  { history, placed, fit, unplaced }: DrawnHistory,
+  { history, placed, fit, unplaced, faults = [] }: DrawnHistory,
   run: RunHosts,
-): { readonly bars: readonly Bar[]; readonly lanes: readonly Lane[]; readonly columns: number } {
+): {
+  readonly bars: readonly Bar[];
+  readonly lanes: readonly Lane[];
+  readonly columns: number;
+  readonly columnOf: ReadonlyMap<number, number>;
+} {
   const asked = [...history].sort((a, b) => a.fromUs - b.fromUs || a.id - b.id);
-  const instants = [...new Set(asked.flatMap((one) => [one.fromUs, endOf(one)]))]
+  const instants = [
+    ...new Set([...asked.flatMap((one) => [one.fromUs, endOf(one)]), ...faults.map(({ at }) => at)]),
+  ]
     .filter(Number.isFinite)
     .sort((a, b) => a - b);
   const columnOf = new Map(instants.map((us, i) => [us, i]));
@@ -99,7 +113,7 @@ function layOut(
     const isOdd = odd.has(operation.id);
     return { operation, row: rows[i]!, from, to, place, point: (from + to) / 2, isOdd };
   });
-  return { bars: withPoints(bars), lanes, columns: Math.max(1, columns) };
+  return { bars: withPoints(bars), lanes, columns: Math.max(1, columns), columnOf };
 }
 
 function endOf({ toUs }: PlacedOperation): number {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseHistory } from '../../../properties/history/formats/parse-history.ts';
-import { judgeStream } from './judge-file.ts';
+import { judgeStream } from './judge-stream.ts';
 import { judgeOperations, type JudgeOptions } from './judge-operations.ts';
 
 const options: JudgeOptions = { named: null, maxStates: undefined, howFar: false, onProgress() {} };

@@ -25,7 +25,7 @@ function entryOf(outcome: FileOutcome): object {
     return { file: outcome.file, verdict, error: { code, message, next } };
   }
   const { file, format, model, modelFrom, modelFile, counts, result, howFar, readMs, checkMs } = outcome;
-  const { layout, streamed, cut, initial, warning } = outcome;
+  const { layout, streamed, cut, initial, warning, isUntested, faults } = outcome;
   const { names: _, isKnown: _known, ...operations } = counts;
   return {
     file,
@@ -38,6 +38,8 @@ function entryOf(outcome: FileOutcome): object {
     ...(streamed !== null && { streamed }),
     ...(cut !== null && { cut }),
     ...(warning !== null && { warning }),
+    ...(isUntested && { untested: true }),
+    ...(faults.length > 0 && { faults }),
     states: result.states,
     readMs: Math.round(readMs * 1000) / 1000,
     checkMs: Math.round(checkMs * 1000) / 1000,

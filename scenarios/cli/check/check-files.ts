@@ -103,13 +103,13 @@ function pageOf(judged: JudgedHistory, above: string | null): string {
   return historyHtml({ ...page, ...verdictOn(judged) }, pageAssets('history'), { above });
 }
 
-function verdictOn({ result, counts, warning }: JudgedHistory) {
+function verdictOn({ result, isUntested, warning }: JudgedHistory) {
   switch (result.verdict) {
     case 'ok': {
       const all = `${counted(result.operations, 'operation')} ${result.operations === 1 ? 'fits' : 'fit'} one order`;
-      const sentence = counts.ok === 0 ? 'No operation got a response, so nothing could be wrong' : all;
+      const sentence = isUntested ? 'No response could have been wrong' : all;
       return {
-        state: 'linearizable',
+        state: isUntested ? 'untested' : 'linearizable',
         sentence,
         message: warning === null ? '' : `Warning: ${warning}`,
       } as const;

@@ -2,6 +2,7 @@
 import { basename, dirname } from 'node:path';
 import { formatTitles } from '../../../properties/history/formats/history-event.ts';
 import type { LinearizablePrefix } from '../../../properties/history/linearizability/explain.ts';
+import { forPeople } from '../../../properties/history/linearizability/for-people.ts';
 import { groupBy } from '../../../properties/map-entries.ts';
 import { columns, counted, exact, hanging } from '../../../reports/words/figures.ts';
 import type { Style } from '../../../reports/words/style.ts';
@@ -16,7 +17,11 @@ const verdicts = {
   ok: { mood: 'good', sign: '✓', name: 'linearizable' },
   undecided: { mood: 'warn', sign: '?', name: 'undecided' },
   violation: { mood: 'bad', sign: '✗', name: 'not linearizable' },
+  untested: { mood: 'warn', sign: '?', name: 'nothing tested' },
 } as const;
+
+const verdictWordsOf = ({ isUntested, result }: JudgedHistory): (typeof verdicts)[keyof typeof verdicts] =>
+  verdicts[isUntested ? 'untested' : result.verdict];
 
 export type HistoryVerdict = 'linearizable' | 'not-linearizable' | 'undecided' | 'bad-input';
 
@@ -28,21 +33,31 @@ export function verdictOfFile(outcome: FileOutcome): HistoryVerdict {
 
 /** One history in full. @param written files that `--out` wrote */
 export function formatHistory(judged: JudgedHistory, written: WrittenFiles | null, style: Style): string[] {
+  return [...formatVerdict(judged, style), ...formatFacts(judged, written)];
+}
+
+/** The first part of a history's text: the verdict and its explanation. */
+export function formatVerdict(judged: JudgedHistory, style: Style): string[] {
   const { file, result, model, counts, cut } = judged;
   const upTo = cut === null ? '' : ' so far';
   const size = `${counted(counts.total, 'operation')}${upTo} (${model})`;
   const name = shownName(file);
   const isLong = '✗ Not linearizable — , '.length + name.length + size.length > columns;
   const what = isLong ? `${name},\n  ${size}` : `${name}, ${size}`;
-  const { mood, sign, name: verdict } = verdicts[result.verdict];
+  const { mood, sign, name: verdict } = verdictWordsOf(judged);
   const lines = [`${style[mood](`${sign} ${verdict[0]!.toUpperCase()}${verdict.slice(1)}`)} — ${what}`];
   if (result.verdict !== 'ok') lines.push('', ...hanging('  ', result.message));
   if (result.verdict === 'violation' && result.details.length > 0)
     lines.push('', ...result.details.map((line) => `    ${line}`));
   if (judged.warning !== null) lines.push('', ...hanging('  warning      ', judged.warning));
+  return lines;
+}
+
+/** The rest of it. */
+export function formatFacts(judged: JudgedHistory, written: WrittenFiles | null): string[] {
   const next = whatNext(judged, written);
   const facts = factsOf(judged).flatMap(([heading, text]) => hanging(`  ${heading.padEnd(13)}`, text));
-  return [...lines, '', ...facts, ...(next.length === 0 ? [] : ['', ...next])];
+  return ['', ...facts, ...(next.length === 0 ? [] : ['', ...next])];
 }
 
 export interface WrittenFiles {
@@ -73,11 +88,9 @@ export function factsOf(judged: JudgedHistory): readonly (readonly [heading: str
       'valid prefix',
       result.verdict === 'violation' && result.prefix !== null ? beforeIt(result.prefix) : null,
     ],
-    ['consistency', howFar === null ? null : howFar.summary],
-    [
-      'operations',
-      `${ended}${others}${ok === 0 ? '; no operation got a response, so nothing could be wrong' : ''}`,
-    ],
+    ['consistency', howFar?.summary ?? judged.whyNoWeakerLevels ?? null],
+    ['operations', ended + others],
+    ['faults', faultWords(judged)],
     [
       'decided',
       streamed === null || result.verdict === 'violation'
@@ -94,6 +107,19 @@ export function factsOf(judged: JudgedHistory): readonly (readonly [heading: str
     ],
   ];
   return facts.flatMap(([heading, text]) => (text === null ? [] : [[heading, text]]));
+}
+
+/** The greatest number of kinds of faults that are named. */
+const faultKindsMax = 6;
+
+/** `2 × start-partition, 2 × stop-partition`; `null` if the history mentions none. */
+function faultWords({ faults }: JudgedHistory): string | null {
+  const kinds = [...groupBy(faults, ({ name }) => name)].map(
+    ([name, all]) => `${exact(all.length)} × ${forPeople(name)}`,
+  );
+  const more =
+    kinds.length > faultKindsMax ? [`and ${counted(kinds.length - faultKindsMax, 'other kind')}`] : [];
+  return [...kinds.slice(0, faultKindsMax), ...more].join(', ') || null;
 }
 
 function formatWords({ format, layout }: JudgedHistory): string {
@@ -172,9 +198,9 @@ export function formatTable(outcomes: readonly FileOutcome[], style: Style): str
   const rows = outcomes.map((outcome) => {
     const name = nameOf(outcome.file).padEnd(width);
     if ('problem' in outcome) return `  ${style.bad('!')} ${name}  ${outcome.problem.code}`;
-    const { result, counts, model, checkMs } = outcome;
+    const { counts, model, checkMs } = outcome;
     const size = `${exact(counts.total).padStart(9)} ops  ${model}`;
-    const { mood, sign, name: verdict } = verdicts[result.verdict];
+    const { mood, sign, name: verdict } = verdictWordsOf(outcome);
     return `  ${style[mood](sign)} ${name}  ${verdict.padEnd(16)}  ${size}, ${wall(checkMs)}`;
   });
   const warned = outcomes.flatMap((one) => ('problem' in one || one.warning === null ? [] : [one]));
@@ -189,9 +215,11 @@ export function formatTable(outcomes: readonly FileOutcome[], style: Style): str
 export function formatSummary(outcomes: readonly FileOutcome[], ms: number): string[] {
   const of = (verdict: HistoryVerdict): number =>
     outcomes.filter((one) => verdictOfFile(one) === verdict).length;
+  const untested = outcomes.filter((one) => !('problem' in one) && one.isUntested).length;
   const parts = [
-    `${exact(of('linearizable'))} linearizable`,
+    `${exact(of('linearizable') - untested)} linearizable`,
     `${exact(of('not-linearizable'))} not linearizable`,
+    ...(untested > 0 ? [`${exact(untested)} in which nothing was tested`] : []),
     ...(of('undecided') > 0 ? [`${exact(of('undecided'))} undecided`] : []),
     ...(of('bad-input') > 0 ? [`${exact(of('bad-input'))} not checked`] : []),
   ];

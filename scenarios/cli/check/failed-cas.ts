@@ -8,24 +8,27 @@ import { checkLinearizable } from '../../../properties/history/linearizability/c
 import type { CheckOptions } from '../../../properties/history/linearizability/check.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 
+const budget = { states: 500_000, statesPerOperation: 10 };
+
 export const strictCasWarning =
   'A cas with :fail proves nothing here, as in Jepsen. If it means that the cas found another value, this history is not linearizable: add --strict-cas.';
 
 /** @param history is linearizable as it was read */
 export function failsIfStrict(model: AnyModel, history: ParsedHistory, limits: CheckOptions): boolean {
   const strict = withFailedCas(history, { outcome: 'ok', value: false });
-  return (
-    strict !== null &&
-    checkLinearizable(model, strict, { ...limits, verdictOnly: true }).verdict === 'violation'
-  );
+  return strict !== null && quickVerdict(model, strict, limits) === 'violation';
 }
 
 /** @param history is not linearizable as it was read */
 export function passesUnlessStrict(model: AnyModel, history: ParsedHistory, limits: CheckOptions): boolean {
   const lenient = withFailedCas(history, { outcome: 'fail', value: undefined });
-  return (
-    lenient !== null && checkLinearizable(model, lenient, { ...limits, verdictOnly: true }).verdict === 'ok'
-  );
+  return lenient !== null && quickVerdict(model, lenient, limits) === 'ok';
+}
+
+/** The other reading only adds a remark, so by default it gets a small budget. */
+function quickVerdict(model: AnyModel, operations: readonly Operation[], limits: CheckOptions): string {
+  const maxStates = limits.maxStates ?? budget.states + budget.statesPerOperation * operations.length;
+  return checkLinearizable(model, operations, { ...limits, maxStates, verdictOnly: true }).verdict;
 }
 
 /** `null` if that changes nothing. */

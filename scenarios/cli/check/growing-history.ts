@@ -2,8 +2,9 @@
  * Judges a history while it arrives: from standard input, from a pipe, or from a file that is too large for
  * memory. It reports a violation as soon as it is certain. Memory holds the state of the checker
  * (`HistoryCheck`) and a bounded number of operations. With these a violation is explained as fully as for a
- * file.
+ * file. If the check event by event falls behind, the history *waits*: it is kept, and judged as a whole.
  */
+import type { Outcome } from '../../../core/observe.ts';
 import { onlyModel } from '../../../properties/history/formats/guess-model.ts';
 import { missingOfAnswer, missingOfQuestion } from '../../../properties/history/formats/missing-fields.ts';
 import type { FirstValue, HistoryEvent } from '../../../properties/history/formats/history-event.ts';
@@ -11,7 +12,8 @@ import { HistoryReader } from '../../../properties/history/formats/history-reade
 import { historyLimits } from '../../../properties/history/formats/limits.ts';
 import { OperationCollector } from '../../../properties/history/formats/operation-collector.ts';
 import { historyOf } from '../../../properties/history/formats/parse-history.ts';
-import type { CheckResult } from '../../../properties/history/linearizability/check.ts';
+import { checkLinearizable, type CheckResult } from '../../../properties/history/linearizability/check.ts';
+import { Grounds } from '../../../properties/history/linearizability/grounds.ts';
 import { HistoryCheck } from '../../../properties/history/linearizability/history-check.ts';
 import type {
   HistoryVerdict,
@@ -21,7 +23,7 @@ import { describeOperation, type AnyModel } from '../../../properties/history/li
 import { monitorOf } from '../../../properties/history/linearizability/monitors/monitor-of.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { historyOrder } from '../../engine/page/history-order.ts';
-import { joinWarnings, unjudgedWarning } from '../hints.ts';
+import { joinWarnings, unjudgedWarning, untestedWarning } from '../hints.ts';
 import { assumedInitial } from './assumed-initial.ts';
 import { EventClues } from './event-clues.ts';
 import { strictCasWarning } from './failed-cas.ts';
@@ -38,7 +40,14 @@ export interface GrowthBounds {
   readonly keepMax: number;
   /** The only model that fits the whole history, if all of it has been read before. */
   readonly guess?: string;
+  /** Whether the history may be kept and judged as a whole, if it is too hard to judge event by event. */
+  readonly mayWait?: boolean;
 }
+
+/** A stream that is judged event by event is kept up to this many operations. */
+export const streamKeptMax = 200_000;
+/** The check event by event has fallen behind if it needs more states than these. */
+const keepingUp = { states: 100_000, statesPerOperation: 100 };
 
 /**
  * The number of operations after which a model is guessed. The guess is dropped if later operations
@@ -68,10 +77,14 @@ export class GrowingHistory {
   #check: HistoryCheck<unknown, unknown, unknown> | null = null;
   /** The same check with the strict reading of a failed cas, for the warning. */
   #strictCheck: HistoryCheck<unknown, unknown, unknown> | null = null;
-  /** Operations of a built-in model that have not returned yet. */
+  /** Operations of the model that have not returned yet. */
   readonly #questions = new Map<number, unknown>();
   /** The history can only be judged at its end. */
   #isWhole = false;
+  #isWaiting = false;
+  /** A look at the waiting history has found a violation. */
+  #isRefutedAsWhole = false;
+  #grounds: Grounds | null = null;
 
   constructor(file: string, options: JudgeOptions, bounds: GrowthBounds) {
     this.#file = file;
@@ -90,6 +103,29 @@ export class GrowingHistory {
   /** The operation that cannot be placed, once it is certain that the history is not linearizable. */
   get violation(): StreamedViolation | null {
     return this.#check?.isRefuted === true ? this.#check.soFar().violation : null;
+  }
+
+  /** Whether the history is certainly not linearizable, whatever follows. */
+  get isRefuted(): boolean {
+    return this.#isRefutedAsWhole || this.violation !== null;
+  }
+
+  /** Whether it is kept only because the check event by event has fallen behind. */
+  get isWaiting(): boolean {
+    return this.#isWaiting;
+  }
+
+  /** Whether it is waiting, or may still come to that. */
+  get mayWait(): boolean {
+    return this.#isWaiting || (this.#bounds.mayWait === true && this.#kept !== null && !this.#isWhole);
+  }
+
+  /** Judges a waiting history as far as it has arrived. Open operations count as those of unknown outcome. */
+  lookForViolation(): void {
+    const { maxStates } = this.#options;
+    const limits = { verdictOnly: true, ...(maxStates !== undefined && { maxStates }) };
+    const { verdict } = this.#asked(() => checkLinearizable(this.#model!, this.#kept!.operations, limits));
+    this.#isRefutedAsWhole = verdict === 'violation' && !this.#mayBeginOtherwise();
   }
 
   /** `null` until the model is known. */
@@ -111,7 +147,7 @@ export class GrowingHistory {
    * @throws InputError as `push`; UNFIT_MODEL
    */
   end(isInterrupted = false): JudgedHistory {
-    const isOver = this.violation !== null;
+    const isOver = this.isRefuted;
     if (!isOver)
       this.#take(unreadable(() => (isInterrupted ? this.#reader.interrupt() : this.#reader.end())));
     if (this.#tally.total === 0) throw nothingYet(this.#file);
@@ -136,6 +172,7 @@ export class GrowingHistory {
     const isOk = streamed.verdict === 'ok';
     const showsOrder = isOk && kept !== null && this.#options.showsOrder === true;
     const failsIfStrict = isOk && this.#asked(() => this.#strictCheck?.end())?.verdict === 'violation';
+    const isUntested = isOk && !failsIfStrict && this.#grounds?.areFound === false;
     return {
       file: this.#file,
       format: this.#reader.format!,
@@ -144,8 +181,13 @@ export class GrowingHistory {
       cut,
       howFar: null,
       shown: null,
-      order: showsOrder ? this.#asked(() => historyOrder(this.#model!, kept.operations)) : null,
+      order: showsOrder
+        ? this.#asked(() => historyOrder(this.#model!, kept.operations, this.#reader.faults))
+        : null,
+      isUntested,
+      faults: this.#reader.faults,
       warning: joinWarnings([
+        isUntested ? untestedWarning(this.#model!, counts) : null,
         isOk && counts.notJudged > 0 ? unjudgedWarning(this.#model!, this.#tally.unjudgedNames()) : null,
         failsIfStrict ? strictCasWarning : null,
       ]),
@@ -197,7 +239,7 @@ export class GrowingHistory {
     if (event.type === 'invoke') refuseOtherWorkload(this.#file, event.op, this.#options.named);
     this.#tally.take(event, this.#model);
     this.#kept?.take([event]);
-    if (!this.#isWhole) this.#reconsider(event);
+    if (!this.#isWhole || this.#isWaiting) this.#reconsider(event);
     if (this.#isWhole) {
       if (this.#tally.total <= historyLimits.operations) return;
       throw new InputError(
@@ -210,12 +252,27 @@ export class GrowingHistory {
       this.#held.push(event);
       this.#decide(false);
     } else this.#feed(event);
+    if (this.mayWait && !this.#hasMonitor && this.#isBehind()) {
+      this.#isWaiting = true;
+      this.#isWhole = true;
+      this.#check = null;
+      this.#strictCheck = null;
+    }
     if (
       this.#check !== null &&
       !this.#hasMonitor &&
       (this.#kept?.operations.length ?? 0) > this.#bounds.keepMax
     )
       this.#kept = null;
+  }
+
+  #isBehind(): boolean {
+    if (this.#check === null || this.#check.isRefuted) return false;
+    const allowed = keepingUp.states + keepingUp.statesPerOperation * this.#tally.total;
+    return [this.#check, this.#strictCheck].some((check) => {
+      const sofar = check?.soFar();
+      return sofar !== undefined && (sofar.verdict === 'undecided' || sofar.states > allowed);
+    });
   }
 
   /** Gives up judging event by event if this event rules that out, or shows that the guess was wrong. */
@@ -228,12 +285,14 @@ export class GrowingHistory {
       if (this.#kept === null && event.type !== 'operation')
         this.#checkSaid(event.at, 'this stream is too long for a drain; save it, and check the file');
       this.#isWhole = true;
+      this.#isWaiting = false;
     } else if (isGuess && models.size > cluesBefore) {
       const fitting = models.fitting();
       if (onlyModel(fitting) === this.#model!.name) return;
       if (this.#kept === null || models.isHopeless())
         throw whichModel(this.#file, this.#tally.counts().names, fitting);
       this.#isWhole = true;
+      this.#isWaiting = false;
     }
     this.#isWhole ||= this.#hasMonitor && this.#tally.total > beforeMonitor.operations;
     if (this.#isWhole) this.#check = null;
@@ -266,6 +325,7 @@ export class GrowingHistory {
     const maxStates = this.#hasMonitor ? beforeMonitor.states : this.#options.maxStates;
     const limits = maxStates === undefined ? {} : { maxStates };
     this.#check = this.#asked(() => new HistoryCheck(model, limits));
+    this.#grounds = new Grounds(model);
     const mayHaveCas = named?.file != null || model.handles?.({ f: 'cas' }) !== false;
     if (mayHaveCas && !this.#reader.isCasStrict) this.#strictCheck = new HistoryCheck(model, limits);
     for (const event of held) if (!this.#check.isRefuted) this.#feed(event);
@@ -277,19 +337,26 @@ export class GrowingHistory {
       const { id, type, value } = event;
       const op = this.#questions.get(id);
       this.#questions.delete(id);
-      if (op !== undefined) this.#checkSaid(event.at, missingOfAnswer(this.#model!.name, op, type, value));
+      if (op !== undefined && this.#options.named?.file == null)
+        this.#checkSaid(event.at, missingOfAnswer(this.#model!.name, op, type, value));
       this.#asked(() => this.#check!.complete(id, type, value));
+      if (op !== undefined && this.#grounds?.areFound === false) this.#asked(() => this.#weigh(op, event));
       const strict = event.isFailedCas === true ? ({ type: 'ok', value: false } as const) : event;
       this.#asked(() => this.#strictCheck?.complete(id, strict.type, strict.value));
       return;
     }
     const isJudged = this.#model!.handles?.(event.op) !== false;
-    if (isJudged && this.#options.named?.file == null) {
+    if (isJudged && this.#options.named?.file == null)
       this.#checkSaid(event.at, missingOfQuestion(this.#model!.name, event.op));
-      this.#questions.set(event.id, event.op);
-    }
+    if (isJudged) this.#questions.set(event.id, event.op);
     this.#asked(() => this.#check!.invoke(event.id, event.op, event.process));
     this.#asked(() => this.#strictCheck?.invoke(event.id, event.op, event.process));
+  }
+
+  /** Asks whether this response could have contradicted the model. */
+  #weigh(op: unknown, { id, process, type, value, at }: HistoryEvent & { readonly type: Outcome }): void {
+    const operation = { id, process, op, invokedAt: at, completedAt: at, outcome: type, value, place: 0 };
+    for (const prepared of this.#model!.prepare?.([operation]) ?? [operation]) this.#grounds?.take(prepared);
   }
 
   #checkSaid(at: number, missing: string | null): void {

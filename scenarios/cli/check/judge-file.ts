@@ -1,7 +1,7 @@
 /**
- * Judges one recorded history. A file is read and then judged as a whole. A pipe, and a file with very many
- * operations, is judged while it is read. If a large file has a violation, the part that matters is read
- * again to explain it.
+ * Judges one recorded history. A file is read once, and then judged as a whole. A file that does not fit into
+ * memory is judged while it is read. If it has a violation, the part that matters is read again to explain
+ * it.
  */
 import { HistoryReader } from '../../../properties/history/formats/history-reader.ts';
 import { OperationCollector } from '../../../properties/history/formats/operation-collector.ts';
@@ -14,87 +14,44 @@ import type { AnyModel } from '../../../properties/history/linearizability/model
 import { modelNamed, modelNames } from '../../../properties/history/linearizability/models-by-name.ts';
 import { monitorOf } from '../../../properties/history/linearizability/monitors/monitor-of.ts';
 import { historyViolation } from '../../engine/page/history-violation.ts';
+import { faultSentence } from '../hints.ts';
 import { assumedInitial } from './assumed-initial.ts';
 import { isDrain } from './drains.ts';
 import { EventClues } from './event-clues.ts';
 import { GrowingHistory } from './growing-history.ts';
-import { bytesOf, shownName, unreadable } from './history-input.ts';
+import { bytesOf, isMemoryFull, shownName, unreadable } from './history-input.ts';
 import { judgeOperations, type JudgedHistory, type JudgeOptions } from './judge-operations.ts';
 import { refused } from './model-fit.ts';
 
-/** A history with more operations is judged while it is read, if the model allows it, and not kept. */
-export const keptMax = 200_000;
-
 /**
  * Reads and judges a file.
- * @param keepMax see `keptMax`
+ * @param isFull whether no more than this many operations can be kept
  * @throws InputError HISTORY_NOT_FOUND, HISTORY_NOT_READABLE, the codes of `HistoryError`, and those of
  *   `judgeOperations`
  */
-export function judgeFile(file: string, options: JudgeOptions, keepMax = keptMax): JudgedHistory {
+export function judgeFile(file: string, options: JudgeOptions, isFull = isMemoryFull): JudgedHistory {
   const started = performance.now();
-  let history = read(file, options, keepMax);
+  let history = read(file, options, isFull);
   if (history === null) {
     const model = modelForEvents(file, options);
     if (model !== null) return judgeLarge(file, options, model);
-    history = read(file, options, Infinity)!;
+    history = read(file, options, () => false)!;
   }
   return judgeOperations(file, history, options, { readMs: performance.now() - started });
 }
 
-/**
- * Judges a stream, and stops at the first certain violation.
- * @param onMore called now and then with the number of operations so far
- * @param stop interrupts reading
- * @throws InputError as `judgeFile`
- */
-export async function judgeStream(
-  file: string,
-  source: AsyncIterable<Uint8Array>,
-  options: JudgeOptions,
-  onMore: (operations: number) => void,
-  stop: AbortSignal,
-  keepMax = keptMax,
-): Promise<JudgedHistory> {
-  const growing = new GrowingHistory(file, options, { keepMax });
-  for await (const chunk of until(source, stop)) {
-    growing.push(chunk);
-    onMore(growing.operations);
-    if (growing.violation !== null) break;
-  }
-  return growing.end(stop.aborted);
-}
-
-/** Yields the parts of the source until the signal. A source that stays silent must not block the command. */
-async function* until(source: AsyncIterable<Uint8Array>, stop: AbortSignal): AsyncIterable<Uint8Array> {
-  const parts = source[Symbol.asyncIterator]();
-  let end = (): void => {};
-  const stopped = new Promise<{ done: true; value: undefined }>((resolve) => {
-    end = () => resolve({ done: true, value: undefined });
-  });
-  if (stop.aborted) end();
-  else stop.addEventListener('abort', end);
-  try {
-    for (;;) {
-      const part = await Promise.race([parts.next(), stopped]);
-      if (part.done === true) return;
-      yield part.value;
-    }
-  } finally {
-    stop.removeEventListener('abort', end);
-    // Not awaited: a silent source would never let it finish.
-    void parts.return?.();
-  }
-}
-
 /** `null`: the history is too large to keep, and its beginning can be judged while it is read. */
-function read(file: string, options: JudgeOptions, keepMax: number): ParsedHistory | null {
+function read(
+  file: string,
+  options: JudgeOptions,
+  isFull: (operations: number) => boolean,
+): ParsedHistory | null {
   const reader = new HistoryReader({ ...options, name: shownName(file) });
   const collected = new OperationCollector();
   let isAsked = false;
   for (const chunk of bytesOf(file)) {
     collected.take(unreadable(() => reader.push(chunk)));
-    if (isAsked || collected.operations.length <= keepMax) continue;
+    if (isAsked || !isFull(collected.operations.length)) continue;
     isAsked = true;
     if (startsInOrder(reader, collected, options)) return null;
   }
@@ -191,12 +148,16 @@ function reasonOf(
     const result = checkLinearizable(model, collected.operations, {
       ...(maxStates !== undefined && { maxStates }),
       onProgress,
+      faults: reader.faults,
     });
     if (result.verdict === 'ok') {
       throw new Error(`invariant broken: operation ${operation.id} could not be placed, and can.`);
     }
     if (result.verdict !== 'violation') return null;
-    return { result, shown: historyViolation(model, collected.operations, result) };
+    return {
+      result: { ...result, message: result.message + faultSentence(reader.faults, result) },
+      shown: historyViolation(model, collected.operations, result, reader.faults),
+    };
   } catch (error) {
     throw refused(error, file, named?.file ?? null);
   }

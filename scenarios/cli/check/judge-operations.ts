@@ -1,10 +1,12 @@
 /** Chooses a model for a history, and judges the history as a whole. */
-import { howFar, type HowFar } from '../../../properties/history/consistency/how-far.ts';
+import type { HowFar } from '../../../properties/history/consistency/how-far.ts';
 import { onlyModel } from '../../../properties/history/formats/guess-model.ts';
 import type { FirstValue } from '../../../properties/history/formats/history-event.ts';
 import type { HistoryReadOptions } from '../../../properties/history/formats/history-reader.ts';
 import type { ParsedHistory } from '../../../properties/history/formats/parse-history.ts';
 import { checkLinearizable, type CheckResult } from '../../../properties/history/linearizability/check.ts';
+import { hasGrounds } from '../../../properties/history/linearizability/grounds.ts';
+import type { HistoryFault } from '../../../properties/history/history-fault.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import type { HistoryOrder, HistoryViolation } from '../../../reports/page/history/history-page.ts';
 import { InputError } from '../../engine/input/input-error.ts';
@@ -21,7 +23,15 @@ import { nilReadsWarning, withNilAsEmpty } from './nil-reads.ts';
 import { refuseOtherWorkload } from './other-workloads.ts';
 import { refuseIfKeysUnclear } from './unclear-keys.ts';
 import { commonVerdict, isImplied, strictnessFor, verdictsInWords } from './several-models.ts';
-import { hintSentence, joinWarnings, unjudgedSentence, unjudgedWarning } from '../hints.ts';
+import { withWeakerLevels } from './weaker-levels.ts';
+import {
+  faultSentence,
+  hintSentence,
+  joinWarnings,
+  unjudgedSentence,
+  unjudgedWarning,
+  untestedWarning,
+} from '../hints.ts';
 
 export interface JudgeOptions extends Pick<
   HistoryReadOptions,
@@ -32,7 +42,7 @@ export interface JudgeOptions extends Pick<
   /** Initial value of each object; `null`: use that of the history or of the model. */
   readonly initial?: FirstValue | null;
   readonly maxStates: number | undefined;
-  /** Whether to find weaker consistency levels that hold, if the history is not linearizable. */
+  /** Whether weaker consistency levels can be checked, if the history is not linearizable. */
   readonly howFar: boolean;
   /** Whether to find an order for the page, if the history is linearizable. */
   readonly showsOrder?: boolean;
@@ -56,6 +66,16 @@ export interface JudgedHistory {
   readonly result: CheckResult;
   /** Weaker consistency levels that hold; `null` if they were not checked. */
   readonly howFar: HowFar | null;
+  /**
+   * Set if they can be checked. That may take longer than the verdict, so it is left to the caller. A
+   * violated level turns `undecided` into a violation.
+   */
+  readonly withWeakerLevels?: (judged: JudgedHistory) => JudgedHistory;
+  readonly whyNoWeakerLevels?: string;
+  /** The history is linearizable only because no response could have contradicted the model. */
+  readonly isUntested: boolean;
+  /** The actions of the nemesis. */
+  readonly faults: readonly HistoryFault[];
   /** The violation as a page shows it; `null` if there is none, or the history was not kept. */
   readonly shown: HistoryViolation | null;
   /** A linearizable history as a page shows it; `null` without `showsOrder`, or if it was not kept. */
@@ -102,9 +122,16 @@ export function judgeOperations(
   const judged = judgeByFittingModel(file, history, options, times);
   if (judged.result.verdict === 'violation' && judged.modelFile === null && options.keyed === undefined)
     refuseIfKeysUnclear(file, history);
-  return options.howFar && judged.result.verdict !== 'ok'
-    ? withWeakerLevels(judged, history, options)
-    : judged;
+  if (!options.howFar || judged.result.verdict === 'ok') return judged;
+  const model = withFirstValue(
+    options.named?.model ?? builtInModel(judged.model),
+    judged.initial,
+    judged.modelFile,
+  );
+  return {
+    ...judged,
+    withWeakerLevels: (final) => withWeakerLevels(final, model, history.operations, options),
+  };
 }
 
 function judgeByFittingModel(
@@ -161,28 +188,6 @@ function judgeInDoubt(
 
 const isRefuted = ({ result }: JudgedHistory): boolean => result.verdict === 'violation';
 
-/** Operations. Each state of such a collection is costly, so the search for weaker levels gets fewer. */
-const largeCollection = 500;
-
-/** Adds the weaker consistency levels that hold for a history that is not known to be linearizable. */
-function withWeakerLevels(
-  judged: JudgedHistory,
-  { operations }: ParsedHistory,
-  { named, onProgress }: JudgeOptions,
-): JudgedHistory {
-  const started = performance.now();
-  const { file, modelFile, result, counts } = judged;
-  const model = withFirstValue(named?.model ?? builtInModel(judged.model), judged.initial, modelFile);
-  const isLarge = model.wrongElement !== undefined && counts.total > largeCollection;
-  try {
-    const limits = isLarge ? { maxSequentialStates: 10_000 } : {};
-    const levels = howFar(model, operations, { linearizable: result, onProgress, ...limits });
-    return { ...judged, howFar: levels, checkMs: judged.checkMs + performance.now() - started };
-  } catch (error) {
-    throw refused(error, file, modelFile);
-  }
-}
-
 function judgeBy(
   { model: asNamed, file: modelFile }: LoadedModel,
   modelFrom: JudgedHistory['modelFrom'],
@@ -203,25 +208,30 @@ function judgeBy(
   let counts: OperationCounts;
   let order: HistoryOrder | null = null;
   let warning: string | null = null;
+  let isUntested = false;
+  const { faults = [] } = history;
   try {
     if (modelFile === null) checkFields(file, model, history);
     if (asNamed === builtInModel('transactions')) checkReads(file, history);
     counts = countOperations(model, history.operations);
     checkFit(file, model, counts);
-    result = checkLinearizable(model, history.operations, limits);
+    result = checkLinearizable(model, history.operations, { ...limits, faults });
     if (result.verdict === 'violation' && !verdictOnly) {
       const hint = given === null && modelFile === null ? hintSentence(model, history, result, limits) : '';
       const unjudged = counts.notJudged === 0 ? '' : unjudgedSentence(model, unjudgedNames(model, history));
-      result = { ...result, message: result.message + hint + unjudged };
-      shown = historyViolation(model, history.operations, result);
+      result = { ...result, message: result.message + faultSentence(faults, result) + hint + unjudged };
+      shown = historyViolation(model, history.operations, result, faults);
     }
     if (result.verdict === 'ok') {
       if (assumed?.doubt !== undefined) throw whichInitial(file, assumed.doubt);
-      if (options.showsOrder === true) order = historyOrder(model, history.operations);
+      if (options.showsOrder === true) order = historyOrder(model, history.operations, faults);
+      const isWrongIfStrict = failsIfStrict(model, history, limits);
+      isUntested = !isWrongIfStrict && !hasGrounds(model, history.operations);
       warning = joinWarnings([
+        isUntested ? untestedWarning(model, counts) : undefined,
         assumed?.warning,
         counts.notJudged === 0 ? undefined : unjudgedWarning(model, unjudgedNames(model, history)),
-        failsIfStrict(model, history, limits) ? strictCasWarning : undefined,
+        isWrongIfStrict ? strictCasWarning : undefined,
       ]);
     }
   } catch (error) {
@@ -241,6 +251,8 @@ function judgeBy(
     shown,
     order,
     warning,
+    isUntested,
+    faults,
     strictCas: options.strictCas,
     streamed: null,
     cut: null,

@@ -6,7 +6,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { set } from '../../../properties/history/linearizability/models/set.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import { modelNamed } from '../../../properties/history/linearizability/models-by-name.ts';
-import { judgeFile, judgeStream } from './judge-file.ts';
+import { judgeFile } from './judge-file.ts';
+import { judgeStream } from './judge-stream.ts';
 import type { JudgedHistory, JudgeOptions } from './judge-operations.ts';
 
 let folder = '';
@@ -177,7 +178,7 @@ describe('a history that comes in', () => {
     await expect(streamed(others)).rejects.toThrow(
       'standard input has no operation that the model cas-register knows (put)',
     );
-    expect(await streamed([...others, ...lines('w x 1')])).toMatchObject({
+    expect(await streamed([...others, ...lines('w x 1', 'r x 1')])).toMatchObject({
       counts: { notJudged: 1 },
       warning: 'The responses to put were not checked, because the model cas-register has no such operation.',
     });
@@ -202,7 +203,7 @@ describe('a file of more operations than are kept', () => {
   test('is judged while it is read, and what a violation is about is read again for the reason', () => {
     const file = written('wrong.jsonl', lines(...long));
     const whole = judgeFile(file, guessed);
-    const large = judgeFile(file, guessed, 3);
+    const large = judgeFile(file, guessed, (operations) => operations > 3);
     expect(whole).toMatchObject({ cut: null, streamed: null, counts: { total: 7 } });
     expect(large).toMatchObject({ cut: 'violation', modelFrom: 'guess', counts: { total: 5 } });
     expect(large.result).toMatchObject({
@@ -214,7 +215,7 @@ describe('a file of more operations than are kept', () => {
 
   test('is linearizable if it is when read to its end', () => {
     const file = written('right.jsonl', lines(...long.filter((text) => text !== 'r x 1')));
-    expect(judgeFile(file, guessed, 3)).toMatchObject({
+    expect(judgeFile(file, guessed, (operations) => operations > 3)).toMatchObject({
       cut: null,
       streamed: { decided: 6 },
       result: { verdict: 'ok' },
@@ -224,7 +225,7 @@ describe('a file of more operations than are kept', () => {
   test('gets the model that fits all of it', () => {
     // The file is read in parts of 64 KiB, and the first one is too large to keep.
     const file = written('late.jsonl', [' '.repeat(30_000), ...lateVersion]);
-    expect(judgeFile(file, guessed, 3)).toMatchObject({
+    expect(judgeFile(file, guessed, (operations) => operations > 3)).toMatchObject({
       model: 'versioned-register',
       streamed: { decided: 601 },
       result: { verdict: 'ok' },
@@ -237,7 +238,9 @@ describe('a file of more operations than are kept', () => {
       ...all.flatMap((i) => call('enqueue', i, i)),
       ...call('drain', null, all),
     ]);
-    expect(judgeFile(file, by(modelNamed('queue')), 3).result.verdict).toBe('ok');
+    expect(judgeFile(file, by(modelNamed('queue')), (operations) => operations > 3).result.verdict).toBe(
+      'ok',
+    );
   });
 
   test('is kept all the same where the model has to know all of it', () => {
@@ -245,7 +248,9 @@ describe('a file of more operations than are kept', () => {
       `{"type":"invoke","process":0,"f":"add","value":${value}}`,
       '{"type":"ok","process":0,"value":true}',
     ]).flat();
-    expect(judgeFile(written('set.jsonl', adds), by(set as AnyModel), 3)).toMatchObject({
+    expect(
+      judgeFile(written('set.jsonl', adds), by(set as AnyModel), (operations) => operations > 3),
+    ).toMatchObject({
       streamed: null,
       result: { verdict: 'ok' },
       counts: { total: 6 },

@@ -14,12 +14,12 @@ import { nameOfOperation, type OperationCounts } from './operation-counts.ts';
 
 /** @throws InputError BAD_OPERATION for the first operation that lacks a field the model needs */
 export function checkFields(file: string, model: AnyModel, { operations, lineOf }: ParsedHistory): void {
-  for (const [place, { op, outcome, value }] of operations.entries()) {
-    if (model.handles?.(op) === false) continue;
+  operations.forEach(({ op, outcome, value }, place) => {
+    if (model.handles?.(op) === false) return;
     const question = missingOfQuestion(model.name, op);
     const missing = question ?? missingOfAnswer(model.name, op, outcome, value);
     if (missing !== null) throw unsaid(file, lineOf(place, question === null), missing);
-  }
+  });
 }
 
 /** @throws InputError BAD_OPERATION for the first transaction that does not tell what it has read */

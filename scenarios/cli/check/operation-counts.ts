@@ -24,23 +24,28 @@ function judgedBy(model: AnyModel, operations: readonly Operation[]): { judged: 
   const ids = new Set<number>();
   let judged = 0;
   let isKnown = false;
-  for (const { id, op, outcome } of model.prepare?.(operations) ?? operations) {
+  const prepared = model.prepare?.(operations) ?? operations;
+  for (const { id, op, outcome } of prepared) {
     if (model.handles?.(op) === false) continue;
     isKnown = true;
     if (outcome === 'fail') continue;
     judged += 1;
     // After `prepare`, several entries may come from one operation.
-    if (model.prepare !== undefined) ids.add(id);
+    if (prepared !== operations) ids.add(id);
   }
-  return { judged: model.prepare === undefined ? judged : ids.size, isKnown };
+  return { judged: prepared === operations ? judged : ids.size, isKnown };
 }
 
 export const namesMax = 8;
 
 export function namesOf(operations: readonly Operation[]): string[] {
   const names = new Set<string>();
+  const written = new Set<unknown>();
   for (const { op } of operations) {
     if (names.size === namesMax) break;
+    const f = typeof op === 'object' && op !== null && 'f' in op ? op.f : op;
+    if (written.has(f)) continue;
+    if (typeof f === 'string') written.add(f);
     names.add(nameOfOperation(op));
   }
   return [...names];

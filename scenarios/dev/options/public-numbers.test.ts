@@ -25,7 +25,8 @@ const noOptions = [
   // Parts of the simulator and of the core, which get their numbers from a plan or from a replica.
   /^(World|Stream|streamOf|drawDelay|drawExponential|runBareLoop|hostName)\./,
   /^(RaftNode|GroupHost|Deadlines|createMachine|isVoter|majorityOf|quorumIndexOf|voteResult|votersOf)\./,
-  // Internal: the package's types do not have it.
+  // Internal: the package's types do not have these.
+  /^(expectLinearizable|howFar|checkLinearizable)\.2\.faults\./,
   /^scenario\.0\.extraFaults\./,
   // The ids of hosts.
   /^(Replica\.(0|1\.founders)|Client\.0\.(servers|node|boot))/,

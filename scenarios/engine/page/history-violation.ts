@@ -1,13 +1,15 @@
 /** Selects the part of a history that a page shows for a violation. Its size is bounded for any history. */
 import { writeHistory } from '../../../properties/history/formats/write-history.ts';
+import { faultsAround, type HistoryFault } from '../../../properties/history/history-fault.ts';
 import type { Operation } from '../../../properties/history/history.ts';
 import { keyOfOperation } from '../../../properties/history/linearizability/bad-model.ts';
 import type { NotLinearizable } from '../../../properties/history/linearizability/check.ts';
-import { interval } from '../../../properties/history/linearizability/explain.ts';
+import { faultText, interval, timeOfFault } from '../../../properties/history/linearizability/explain.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import { describeOperation, describeState } from '../../../properties/history/linearizability/model.ts';
 import { timesFor, type Times } from '../../../properties/history/linearizability/times.ts';
 import { verdictSentence } from '../../../reports/page/data/verdict-sentence.ts';
+import type { DrawnFault } from '../../../reports/page/html/fault-lane.ts';
 import type {
   HistoryPage,
   HistoryViolation,
@@ -19,12 +21,15 @@ const beforeMax = 36;
 const afterMax = 4;
 const smallestMax = 40;
 const textMax = 20_000;
+const faultsMax = 40;
+const faultTextMax = 240;
 
 /** @param operations the history, or the part that was kept */
 export function historyViolation(
   model: AnyModel,
   operations: readonly Operation[],
   result: NotLinearizable,
+  faults: readonly HistoryFault[] = [],
 ): HistoryViolation {
   const { operation: odd, key, history, prefix, possible } = result;
   const around = aroundOf(model, operations, result);
@@ -48,6 +53,12 @@ export function historyViolation(
     smallestText: textOf(model, history),
     around: around.shown.map(report),
     leftOut: around.leftOut,
+    ...(faults.length > 0 && {
+      faults: {
+        smallest: drawnFaults(faults, smallest, times),
+        around: drawnFaults(faults, around.shown, times),
+      },
+    }),
   };
 }
 
@@ -78,6 +89,23 @@ export function shownOperation(model: AnyModel, one: Operation, times: Times): S
     fromUs: invokedAt,
     toUs: Number.isFinite(completedAt) && outcome !== 'info' ? completedAt : -1,
   };
+}
+
+/** The faults that a drawing of these operations shows. */
+export function drawnFaults(
+  faults: readonly HistoryFault[],
+  shown: readonly Operation[],
+  times: Times,
+): readonly DrawnFault[] {
+  const instants = shown.flatMap((one) => [one.invokedAt, one.completedAt]).filter(Number.isFinite);
+  const near = faultsAround(faults, Math.min(...instants), Math.max(...instants), faultsMax);
+  return near.map((fault, i) => ({
+    // Between two events of clients, and in their own order.
+    at: fault.after + (i + 1) / (near.length + 1),
+    name: fault.name,
+    text: faultText(fault, faultTextMax),
+    when: timeOfFault(fault, times),
+  }));
 }
 
 export function inOrder(operations: readonly Operation[]): readonly Operation[] {

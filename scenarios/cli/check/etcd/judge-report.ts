@@ -11,6 +11,7 @@ import {
 import { visibleInLine } from '../../../../core/text/visible.ts';
 import { counted } from '../../../../reports/words/figures.ts';
 import { InputError } from '../../../engine/input/input-error.ts';
+import { joinWarnings } from '../../hints.ts';
 import { bytesOf, shownName, unreadable } from '../history-input.ts';
 import { judgeOperations, type JudgedHistory, type JudgeOptions } from '../judge-operations.ts';
 import type { EtcdReportFiles } from './find-reports.ts';
@@ -38,7 +39,15 @@ export function judgeEtcdReport(name: string, files: EtcdReportFiles, options: J
   const judging = { ...options, howFar: false };
   const judged = judgeOperations(name, history, judging, { readMs: performance.now() - started });
   const unchecked = uncheckedParts(operations, files, reader.unknownFields);
-  return unchecked.length === 0 ? judged : { ...judged, warning: `Not checked: ${unchecked.join('; ')}.` };
+  return unchecked.length === 0
+    ? judged
+    : {
+        ...judged,
+        warning: joinWarnings([
+          judged.isUntested ? judged.warning : null,
+          `Not checked: ${unchecked.join('; ')}.`,
+        ]),
+      };
 }
 
 function* textOf(file: string): Iterable<string> {

@@ -1,0 +1,79 @@
+/** Judges a history that arrives through a pipe, and stops at the first certain violation. */
+import { GrowingHistory, streamKeptMax } from './growing-history.ts';
+import { isMemoryFull } from './history-input.ts';
+import type { JudgedHistory, JudgeOptions } from './judge-operations.ts';
+
+/**
+ * A history that is judged as a whole is first looked at after this time, also if its source falls silent.
+ */
+const firstLookMs = 1_000;
+/** The pause after a look is this many times as long as the look, so that reading gets most of the time. */
+const pausePerLook = 8;
+
+/**
+ * @param onMore called now and then with the number of operations so far
+ * @param stop interrupts reading
+ * @throws InputError as `judgeFile`
+ */
+export async function judgeStream(
+  file: string,
+  source: AsyncIterable<Uint8Array>,
+  options: JudgeOptions,
+  onMore: (operations: number) => void,
+  stop: AbortSignal,
+  keepMax = streamKeptMax,
+  isFull = isMemoryFull,
+): Promise<JudgedHistory> {
+  let growing = new GrowingHistory(file, options, { keepMax, mayWait: true });
+  /** All that was read, for as long as the history may have to be judged event by event after all. */
+  let bytes: Uint8Array[] = [];
+  let lookAt = performance.now() + firstLookMs;
+  for await (const chunk of until(source, stop)) {
+    if (chunk !== null) {
+      growing.push(chunk);
+      if (growing.mayWait) bytes.push(Uint8Array.from(chunk));
+      else bytes = [];
+    }
+    if (growing.isWaiting && isFull(growing.operations)) {
+      growing = new GrowingHistory(file, options, { keepMax });
+      for (const earlier of bytes) growing.push(earlier);
+    }
+    if (growing.isWaiting && performance.now() >= lookAt) {
+      const started = performance.now();
+      growing.lookForViolation();
+      lookAt = performance.now() + Math.max(firstLookMs, pausePerLook * (performance.now() - started));
+    }
+    onMore(growing.operations);
+    if (growing.isRefuted) break;
+  }
+  return growing.end(stop.aborted);
+}
+
+/**
+ * Yields the parts of the source until the signal, and `null` for each second of silence. A source that stays
+ * silent must not block the command.
+ */
+async function* until(
+  source: AsyncIterable<Uint8Array>,
+  stop: AbortSignal,
+): AsyncIterable<Uint8Array | null> {
+  const parts = source[Symbol.asyncIterator]();
+  let wake = (): void => {};
+  const onWake = (): void => wake();
+  const ticks = setInterval(onWake, firstLookMs);
+  stop.addEventListener('abort', onWake);
+  try {
+    for (let next = parts.next(); !stop.aborted;) {
+      const woken = new Promise<null>((resolve) => (wake = () => resolve(null)));
+      const part = await Promise.race([next, woken]);
+      if (part?.done === true) return;
+      yield part?.value ?? null;
+      if (part !== null) next = parts.next();
+    }
+  } finally {
+    clearInterval(ticks);
+    stop.removeEventListener('abort', onWake);
+    // Not awaited: a silent source would never let it finish.
+    void parts.return?.();
+  }
+}

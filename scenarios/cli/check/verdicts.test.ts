@@ -1,0 +1,223 @@
+/** What the command `check` concludes from hard, empty and unusual histories. `npm test` builds first. */
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { cellName, gridHistory, type GridCell } from '../../dev/bench/checker/grid-history.ts';
+import { installPackage, runCommand } from '../installed-package.test-support.ts';
+import { judgeStream } from './judge-stream.ts';
+
+let folder = '';
+beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), 'stormglass-verdicts-'));
+  cpSync(new URL('inputs', import.meta.url), folder, { recursive: true });
+  installPackage(folder);
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+async function check(...words: string[]) {
+  const ran = await runCommand(folder, ['check', ...words]);
+  return { ...ran, text: ran.out.replace(/\s+/g, ' ') };
+}
+
+const entryOf = async (...words: string[]) => JSON.parse((await check(...words, '--json')).out).histories[0];
+
+function saved(name: string, text: string): string {
+  writeFileSync(join(folder, name), text);
+  return name;
+}
+
+/** One operation after another, each as `f asked -> answered`. */
+const edn = (...calls: string[]): string =>
+  calls
+    .map((call) => /^(\w+) (.*?)(?: -> (.*))?$/.exec(call)!)
+    .flatMap(([, f, asked, answered = asked]) => [
+      `{:process 0, :type :invoke, :f :${f}, :value ${asked}}\n`,
+      `{:process 0, :type :ok, :f :${f}, :value ${answered}}\n`,
+    ])
+    .join('');
+
+const hard: GridCell[] = [
+  { workload: 'cas', operations: 2_000, clients: 5, unknownPercent: 5 } as const,
+  { workload: 'register', operations: 1_000, clients: 100, unknownPercent: 0 } as const,
+  { workload: 'kv', operations: 6_000, clients: 20, unknownPercent: 20 } as const,
+].flatMap((cell) => [false, true].map((hasStaleRead) => ({ ...cell, hasStaleRead })));
+
+async function* inParts(text: string) {
+  for (let at = 0; at < text.length; at += 4096)
+    yield await Promise.resolve(Buffer.from(text.slice(at, at + 4096)));
+}
+const options = { named: null, maxStates: undefined, howFar: false, onProgress() {} };
+const going = new AbortController().signal;
+
+describe.each(hard.map((cell) => [cellName(cell), cell] as const))('the history %s', (name, cell) => {
+  test('is decided as a file', async () => {
+    const { code, out } = await check(saved(`${name}.edn`, gridHistory(cell)));
+    expect([code, /^ {4}✗ .* (read|get)/m.test(out)]).toEqual([Number(cell.hasStaleRead), cell.hasStaleRead]);
+  });
+
+  test('is decided as a stream', async () => {
+    const { result } = await judgeStream('-', inParts(gridHistory(cell)), options, () => {}, going);
+    expect(result.verdict).toBe(cell.hasStaleRead ? 'violation' : 'ok');
+  });
+});
+
+test('a hard stream that stays open ends at its violation', async () => {
+  async function* open() {
+    yield* inParts(gridHistory(hard[3]!));
+    await new Promise(() => {});
+  }
+  const judged = await judgeStream('-', open(), options, () => {}, going);
+  expect(judged).toMatchObject({ cut: 'violation', result: { verdict: 'violation' } });
+});
+
+test('a hard stream that outgrows the memory is checked event by event after all', async () => {
+  const limited = { ...options, maxStates: 1_000 };
+  const judged = await judgeStream(
+    '-',
+    inParts(gridHistory(hard[2]!)),
+    limited,
+    () => {},
+    going,
+    10,
+    () => true,
+  );
+  expect(judged).toMatchObject({ counts: { total: 1_000 }, streamed: {}, result: { verdict: 'undecided' } });
+});
+
+describe('the weaker levels', () => {
+  test('refute a history that the search has left undecided', async () => {
+    expect((await check('unwritten-value.jsonl', '--max-states', '1')).code).toBe(1);
+    const file = saved('repeated.edn', edn('write 1', 'write 2', 'write 1', 'read nil -> 7'));
+    const { code, text } = await check(file, '--max-states', '1');
+    expect(code).toBe(1);
+    expect(text).toContain('✗ Not linearizable');
+    expect(text).toContain('The history violates a weaker level than linearizability');
+    expect((await check(file, 'cas-with-key.edn', '--max-states', '1')).code).toBe(1);
+  });
+
+  test('have a small budget, which --max-states raises', async () => {
+    const cell = {
+      workload: 'kv',
+      operations: 400,
+      clients: 10,
+      unknownPercent: 0,
+      hasStaleRead: true,
+    } as const;
+    const file = saved('stale.edn', gridHistory(cell));
+    expect((await entryOf(file)).howFar.sequential.states).toBeLessThan(6_000);
+    expect((await entryOf(file, '--max-states', '40000')).howFar.sequential.states).toBeGreaterThan(9_999);
+  });
+
+  test('of a long history are left out, and the output says how to get them', async () => {
+    const { text } = await check(
+      saved('long.edn', gridHistory({ ...hard[3]!, operations: 20_001, clients: 2 })),
+    );
+    expect(text).toMatch(/consistency not checked, because .* Add --max-states 8000400 /);
+  });
+});
+
+describe('the faults of a history', () => {
+  test('are in the text, between the operations', async () => {
+    const { out, text } = await check('partition.edn');
+    expect(text).toContain('came after the nemesis’s “start-partition”, and before its “stop-partition”');
+    expect(out).toMatch(/write = 1\n +! 0\.003 s +nemesis +start-partition \[:isolated .*\n.*write = 2\n/);
+  });
+
+  test('are in the JSON and on the page', async () => {
+    expect((await entryOf('partition.edn', '--out', 'out')).faults).toMatchObject([
+      { name: 'start-partition', after: 2, us: 3_000 },
+      { name: 'stop-partition', detail: ':network-healed', after: 6 },
+    ]);
+    expect(readFileSync(join(folder, 'out/partition.edn.html'), 'utf8')).toContain('start-partition');
+  });
+
+  test.each([
+    [
+      'faults.jsonl',
+      '{"process":"nemesis","type":"info","f":"kill","value":["n1"]}\n{"process":0,"type":"invoke","f":"read"}\n{"process":0,"type":"ok","value":null}\n',
+    ],
+    [
+      'faults.log',
+      'INFO  jepsen.util - :nemesis\t:info\t:kill\t["n1"]\nINFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:ok\t:read\tnil\n',
+    ],
+  ])('are read from %s', async (name, text) => {
+    const { faults } = await entryOf(saved(name, text), '--model', 'cas-register');
+    expect(faults).toEqual([{ name: 'kill', detail: '["n1"]', after: 0 }]);
+  });
+});
+
+test('two faults of one name in JSON Lines stay two', async () => {
+  const kill = (value: string) => JSON.stringify({ type: 'info', process: 'nemesis', f: 'kill', value });
+  const read = '{"process":0,"type":"invoke","f":"read"}\n{"process":0,"type":"ok","value":null}';
+  const file = saved('kills.jsonl', `${kill('n1')}\n${read}\n${kill('n2')}\n`);
+  expect((await entryOf(file, '--model', 'cas-register')).faults).toMatchObject([
+    { detail: 'n1', after: 0 },
+    { detail: 'n2', after: 2 },
+  ]);
+});
+
+describe('a history in which no response could have been wrong', () => {
+  test('is not called linearizable, as a file, in a table or as a stream', async () => {
+    const { code, text } = await check('no-read.edn');
+    expect([code, text.startsWith('? Nothing tested')]).toEqual([0, true]);
+    expect(await entryOf('no-read.edn')).toMatchObject({
+      untested: true,
+      warning: expect.stringContaining('Any system would pass'),
+    });
+    expect((await check('no-read.edn', 'cas-with-key.edn')).text).toContain(
+      '1 linearizable, 0 not linearizable, 1 in which nothing was tested',
+    );
+    const stream = inParts(readFileSync(join(folder, 'no-read.edn'), 'utf8'));
+    expect((await judgeStream('-', stream, options, () => {}, going)).isUntested).toBe(true);
+  });
+
+  test.each([
+    ['queue', ['enqueue 1', 'enqueue 2'], 'dequeue nil -> 1'],
+    ['counter', ['add 1', 'add 2'], 'read nil -> 3'],
+    ['kv', ['put "a"', 'append "b"'], 'get nil -> "ab"'],
+    ['cas-register', ['write 1'], 'cas [1 2]'],
+  ])('is recognised for the model %s', async (model, blind, telling) => {
+    expect((await entryOf(saved('blind.edn', edn(...blind)), '--model', model)).untested).toBe(true);
+    expect(
+      (await entryOf(saved('telling.edn', edn(...blind, telling)), '--model', model)).untested,
+    ).toBeUndefined();
+  });
+});
+
+describe('values', () => {
+  test.each([
+    ['#{1 2 :a}', '#{:a 2 1}', 0],
+    ['{:a #{[1 2] "x"}, :b 1}', '{:b 1, :a #{"x" [1 2]}}', 0],
+    ['#{{:a 1, :b 2} {:a 2}}', '#{{:a 2} {:b 2, :a 1}}', 0],
+    ['{#{1 2} 3}', '{#{2 1} 3}', 0],
+    ['[1 2 3]', '(1 2 3)', 0],
+    ['#uuid "F81D4FAE-7DEC-11D0-A765-00A0C91E6BF6"', '#uuid "f81d4fae-7dec-11d0-a765-00a0c91e6bf6"', 0],
+    ['[1 2 3]', '[2 1 3]', 1],
+    ['#{1 2 3}', '#{1 2 4}', 1],
+  ])('of EDN: a write of %s and a read of %s end with exit code %i', async (written, read, code) => {
+    const file = saved('values.edn', edn(`write ${written}`, `read nil -> ${read}`));
+    expect((await check(file, '--model', 'cas-register')).code).toBe(code);
+  });
+
+  test('of a cas may be [key from to]', async () => {
+    expect((await check('cas-with-key.edn')).text).toMatch(/^✓ Linearizable .* values read as \[key value\]/);
+    expect(
+      (await check(saved('wrong.edn', edn('write ["x" 1]', 'cas ["y" 1 2]', 'read ["x" nil] -> ["x" 1]'))))
+        .code,
+    ).toBe(1);
+    const { err } = await check(saved('bad.edn', edn('cas [1 2 3 4]')));
+    expect(err.replace(/\s+/g, ' ')).toContain('[from to], or with a key [key [from to]] or [key from to]');
+    expect(err).not.toContain('remove');
+  });
+
+  test.each([
+    ['correct-end', 0],
+    ['correct-lease', 0],
+    ['correct-revision', 0],
+    ['stale-end', 1],
+    ['stale-revision', 1],
+  ])('that are etcd’s defaults mean what they mean there: %s', async (name, code) => {
+    expect((await check(`${name}.jsonl`, '--model', 'etcd')).code).toBe(code);
+  });
+});
