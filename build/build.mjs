@@ -8,6 +8,7 @@ import { createHash } from 'node:crypto';
 import { chmodSync, existsSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { buildCommandLine } from './command-line-bundle.mjs';
 import { writeDeclarations } from './declarations.mjs';
 import { isFresh, markFresh, stampOfInputs } from './freshness.mjs';
 import { keepUrl } from './import-meta.mjs';
@@ -31,8 +32,9 @@ const coreSections = [
 ].map(([, file]) => `scenarios/dev/bench/${file}`);
 
 // The next lists name sources without their extension.
-/** Programs and threads that the package starts. */
+/** Programs and threads that the package starts, and a module that it loads by its path. */
 const programs = [
+  'scenarios/protocol-exports',
   'scenarios/worker/main',
   'scenarios/programs/self-test/main',
   'scenarios/programs/set-up/main',
@@ -128,6 +130,8 @@ const scriptParts = {
   },
 };
 
+const plugins = [hashTransformer, scriptParts, keepNames];
+
 /** Bundles files of the package, named without their extension. */
 const bundle = (files, options) =>
   build({
@@ -143,7 +147,7 @@ const bundle = (files, options) =>
     target: 'node20.19',
     sourcemap: true,
     sourcesContent: false,
-    plugins: [hashTransformer, scriptParts, keepNames],
+    plugins,
     metafile: true,
     logLevel: 'warning',
     ...options,
@@ -250,5 +254,6 @@ removeEmptyMaps(Object.keys(made[0].metafile.outputs));
 ignoreDevFiles({ ...made[0].metafile.outputs, ...made[1].metafile.outputs }, [...shared, ...single, notes]);
 // Older versions of Node cannot `require` an ES module.
 await bundle([notes], { format: 'cjs', outExtension: { '.js': '.cjs' }, sourcemap: false });
+await buildCommandLine(root, bundle, plugins);
 chmodSync(join(root, 'dist/scenarios/cli/main.js'), 0o755);
 markFresh(root, inputs);

@@ -27,11 +27,13 @@ export const lowerLayers = {
 export const entries = [
   // The entry points of the package.
   'scenarios/index.ts',
+  'scenarios/protocol-exports.ts',
   'properties/index.ts',
   'scenarios/testing',
   // The entry points of the command line: of its worker threads, and of commands that serve all layers.
   'scenarios/worker',
   'scenarios/cli/main.ts',
+  'scenarios/cli/command-line.ts',
   'scenarios/cli/run.ts',
   'scenarios/cli/shrink.ts',
   'scenarios/cli/inspect.ts',

@@ -2,7 +2,7 @@
 import { existsSync, lstatSync, mkdirSync, writeFileSync } from 'node:fs';
 import { slashed } from '../../sim/platform/real-paths.ts';
 import { InputError } from '../engine/input/input-error.ts';
-import { configNames } from '../engine/project/config.ts';
+import { configNames } from '../engine/project/config-names.ts';
 
 export interface Template {
   readonly path: string;

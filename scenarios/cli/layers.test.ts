@@ -11,11 +11,14 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const cwd = mkdtempSync(join(tmpdir(), 'stormglass-layers-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
 
-/** The sources of the built files that a command loads, in all its threads. Node logs them on request. */
+/**
+ * The sources of the built files that a command loads, in all its threads. Node logs them on request, but
+ * sees them one by one only with `--debug` (`quick-start.ts`).
+ */
 function sourcesLoadedBy(...args: string[]): string[] {
   const env = { ...process.env, NODE_DEBUG: 'esm' };
   const main = join(root, 'dist/scenarios/cli/main.js');
-  const { status, stderr } = spawnSync(process.execPath, [main, ...args], {
+  const { status, stderr } = spawnSync(process.execPath, [main, ...args, '--debug'], {
     cwd,
     env,
     encoding: 'utf8',

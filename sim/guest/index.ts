@@ -39,7 +39,7 @@ export type { Marking } from './load/marked.ts';
 export { findFrom } from './load/resolve.ts';
 export { readEntry, writeEntry } from './load/cache-entries.ts';
 export { digestsOfFiles, forgetFiles } from './load/run-files.ts';
-export { cacheFolder } from './load/transform-cache.ts';
+export { cacheFolder } from '../platform/cache-folder.ts';
 export { readSyntax, transform } from './load/transform.ts';
 export type { Path } from './load/transform.ts';
 export { isWorkOfTimer, PROBES, watchWith } from './load/watched.ts';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, lstatSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { scenarioFile } from '../../backend/init-app/app-files.ts';
-import { configNames } from '../../engine/project/config.ts';
+import { configNames } from '../../engine/project/config-names.ts';
 import { configuration, filesExist, isTaken, lineAbout, write, type Template } from '../init-files.ts';
 
 /** Earlier versions wrote these files. With each, the option of `discovered()` that takes its place. */

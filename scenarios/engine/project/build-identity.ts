@@ -9,6 +9,7 @@ import type { Hash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { readCached, writeCached } from '../../../sim/platform/cache-folder.ts';
 import { withLf } from '../../../sim/platform/line-ends.ts';
 
 /** Folders whose code takes part in a run. The last one holds the code that the files of a build share. */
@@ -63,9 +64,8 @@ function currentCommit(): string {
  * digits.
  */
 export function digestOfBuild(scenarioFile: string | null): string {
-  // Reading the built files takes longer than many runs.
-  built ??= hashOfBuiltFiles();
-  const hash = built.copy();
+  built ??= digestOfBuiltFiles();
+  const hash = createHash('sha256').update(built);
   if (scenarioFile !== null) {
     addScenario(hash, scenarioFile);
     const lock = lockFileAbove(dirname(scenarioFile));
@@ -106,20 +106,30 @@ function pathsIn(folder: string): string[] {
   return names.map((name) => join(folder, name).replaceAll('\\', '/')).sort();
 }
 
-let built: Hash | undefined;
+let built: string | undefined;
 
-function hashOfBuiltFiles(): Hash {
+/** Reading the built files takes longer than many runs, so their digest is cached while none has changed. */
+function digestOfBuiltFiles(): string {
+  const names = rooms
+    .filter((room) => existsSync(join(root(), room)))
+    .flatMap((room) =>
+      readdirSync(join(root(), room), { recursive: true, encoding: 'utf8' })
+        .map((name) => `${room}/${name.replaceAll('\\', '/')}`)
+        .filter((name) => /(?<!\.test|\.d)\.(js|ts)$/.test(name))
+        .sort((a, b) => (a < b ? -1 : 1)),
+    );
+  const folder = root();
+  const stamps = names.map((name) => {
+    const { size, ino, ctimeMs } = statSync(join(folder, name));
+    return `${name} ${size} ${ino} ${ctimeMs}`;
+  });
+  const cached = readCached('digest-of-build', stamps.join());
+  if (cached !== undefined) return cached.toString();
   const hash = createHash('sha256');
-  for (const room of rooms) {
-    const folder = join(root(), room);
-    if (!existsSync(folder)) continue;
-    const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-      .map((name) => name.replaceAll('\\', '/'))
-      .filter((name) => /(?<!\.test|\.d)\.(js|ts)$/.test(name))
-      .sort((a, b) => (a < b ? -1 : 1));
-    for (const name of files) add(hash, `${room}/${name}`, join(folder, name));
-  }
-  return hash;
+  for (const name of names) add(hash, name, join(folder, name));
+  const digest = hash.digest('hex');
+  writeCached('digest-of-build', stamps.join(), () => Buffer.from(digest));
+  return digest;
 }
 
 function add(hash: Hash, name: string, file: string): void {

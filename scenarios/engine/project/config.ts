@@ -3,16 +3,12 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { configNames } from './config-names.ts';
 import type { StormglassConfig } from './config-schema.ts';
 import { filesMatching } from './glob.ts';
 import { InputError } from '../input/input-error.ts';
 import { importFile } from './load-scenario.ts';
 import { shownPath } from '../input/shown-path.ts';
-
-/** Possible names, in order of priority. */
-export const configNames = ['js', 'mjs', 'ts', 'cjs', 'mts', 'cts'].map(
-  (ending) => `stormglass.config.${ending}`,
-);
 
 /** A configuration with its patterns resolved to files. */
 export interface LoadedConfig {

@@ -1,20 +1,27 @@
 /** Imports a user's TypeScript file, which Node 20 cannot do by itself. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { createPathsMatcher, getTsconfig } from 'get-tsconfig';
+import { codeCacheFolder } from '../../../sim/platform/cache-folder.ts';
+import { loadWhatFilesImport, mainEntryOnDemand } from './main-entry.ts';
 
-/** Returns the exports of a TypeScript file. Writes no cache to disk. */
+/** Returns the exports of a TypeScript file. The compiler takes long to load, so its output is cached. */
 export async function importTypeScript(file: string): Promise<unknown> {
   const { createJiti } = await import('jiti');
+  const cache = codeCacheFolder();
   const jiti = createJiti(import.meta.url, {
-    fsCache: false,
+    // The loader fails if it cannot replace a file, so each user has a folder.
+    fsCache: cache === null ? false : join(cache, `typescript-${process.getuid?.() ?? 0}`),
     nativeModules: ['stormglass'],
     tsconfigPaths: aliasFileFor(dirname(file)),
     ...ownModules(),
   });
-  return jiti.import(pathToFileURL(file).href);
+  const before = new Set(Object.keys(jiti.cache));
+  const exports = await jiti.import(pathToFileURL(file).href);
+  loadWhatFilesImport(Object.keys(jiti.cache).filter((path) => !before.has(path)));
+  return exports;
 }
 
 /**
@@ -42,7 +49,9 @@ function ownModules(): { alias?: { [name: string]: string }; virtualModules?: { 
   const require = createRequire(import.meta.url);
   const virtualModules = {};
   for (const [name, path] of Object.entries(alias)) {
-    Object.defineProperty(virtualModules, name, { get: () => require(path) as unknown });
+    const load = (): unknown => require(path);
+    const get = name === 'stormglass' ? mainEntryOnDemand : load;
+    Object.defineProperty(virtualModules, name, { get });
   }
   return { virtualModules };
 }

@@ -5,7 +5,8 @@
  */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { join } from 'node:path';
+import { cacheFolder } from '../../platform/cache-folder.ts';
 import { realFolder } from '../../platform/real-paths.ts';
 import { textOf } from '../../platform/source-map.ts';
 import { readEntry, writeEntry } from './cache-entries.ts';
@@ -59,15 +60,6 @@ function read(entry: string, sumWith: (others: readonly string[]) => string): Tr
       : null;
   } catch {
     return null;
-  }
-}
-
-/** The cache folder next to the nearest packages; null: there are none. */
-export function cacheFolder(from: string): string | null {
-  for (let at = resolve(from); ; at = dirname(at)) {
-    const packages = join(at, 'node_modules');
-    if (existsSync(packages)) return join(packages, '.cache', 'stormglass');
-    if (at === dirname(at)) return null;
   }
 }
 

@@ -1,0 +1,120 @@
+/**
+ * Builds a script for `check`, and one for `run` and `replay`. `scenarios/cli/quick-start.ts` loads them with
+ * V8's code cache. A module in a script still runs only when a command imports it.
+ */
+import { tokenizer, tokTypes } from 'acorn';
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+
+const folder = 'dist/scenarios/cli';
+/** The commands of each script. */
+const scripts = { check: ['check'], run: ['run', 'replay'] };
+/** The packages that these commands always load. They are many small files, so the script has a copy. */
+const copied = ['yargs', 'zod', 'd3-array', 'dotenv', 'edn-data', 'picocolors'];
+
+const copyPackages = (root) => ({
+  name: 'copy-packages',
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^[^./]/, namespace: 'file' }, ({ path, importer, kind }) => {
+      if (kind === 'entry-point' || /^[A-Za-z]:[\\/]/.test(path)) return undefined;
+      const isCopied = /[\\/]node_modules[\\/]/.test(importer) || copied.includes(path.split('/')[0]);
+      return isCopied ? undefined : { path, external: true };
+    });
+    // This package takes long to load Unicode's tables, which a text in ASCII does not need.
+    onResolve({ filter: /^string-width$/, namespace: 'file' }, ({ resolveDir }) => ({
+      path: relative(root, resolveDir),
+      namespace: 'width',
+    }));
+    onLoad({ filter: /./, namespace: 'width' }, ({ path }) => ({
+      contents: `export default (text, options) =>
+        /^[ -~]*$/.test(text) ? text.length : require('string-width').default(text, options);`,
+      resolveDir: join(root, path),
+    }));
+    // yargs finds its messages relative to this module.
+    onLoad({ filter: /yargs[\\/]lib[\\/]platform-shims[\\/]esm\.mjs$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8').replaceAll('import.meta.url', 'urlOfYargsShim()'),
+    }));
+  },
+});
+
+/**
+ * The modules that other commands import, and those that run scenarios in the main thread (`rareOptions`).
+ */
+const leaveOut = (commands) => ({
+  name: 'leave-out',
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^\./ }, ({ path, importer, kind }) => {
+      const isCommand = /cli[\\/]command-line\.ts$/.test(importer) && !commands.includes(path.slice(2, -3));
+      const isLeftOut = kind === 'dynamic-import' && (isCommand || path.startsWith('../worker/'));
+      return isLeftOut ? { path, namespace: 'left-out' } : undefined;
+    });
+    onLoad({ filter: /./, namespace: 'left-out' }, ({ path }) => ({
+      contents: `throw new Error(${JSON.stringify(`invariant broken: ${path} is not in the bundle`)});`,
+    }));
+    onLoad({ filter: /zod[\\/]v4[\\/]locales[\\/]index\.js$/ }, () => ({
+      contents: "export { default as en } from './en.js';",
+    }));
+  },
+});
+
+const opening = `(function (require, importModule, bundleUrl) { 'use strict';
+const module = {};
+const urlOfYargsShim = () => new URL('lib/platform-shims/esm.mjs', require('node:url').pathToFileURL(require.resolve('yargs/package.json')));`;
+
+/** @param bundle and `plugins` as for the other files of the package */
+export async function buildCommandLine(root, bundle, plugins) {
+  const inputs = [];
+  for (const [name, commands] of Object.entries(scripts)) {
+    const { outputFiles, metafile } = await bundle(['scenarios/cli/command-line'], {
+      packages: 'bundle',
+      format: 'cjs',
+      sourcemap: false,
+      write: false,
+      minifyWhitespace: true,
+      legalComments: 'none',
+      define: { 'import.meta.url': 'bundleUrl' },
+      plugins: [leaveOut(commands), copyPackages(root), ...plugins],
+    });
+    const code = inAscii(`${opening}\n${withImportModule(outputFiles[0].text)}\nreturn module.exports; })`);
+    const hash = createHash('sha256').update(code).digest('hex');
+    const notice = '// This file has copies of packages. Their licences are in bundle-licences.txt.';
+    writeFileSync(join(root, folder, `${name}.bundle`), `// ${hash}\n${notice}\n${code}\n`);
+    inputs.push(...Object.keys(metafile.inputs).filter((path) => !path.includes(':')));
+  }
+  writeFileSync(join(root, folder, 'bundle-licences.txt'), licencesOf(root, inputs));
+}
+
+/** A script from the code cache cannot use `import()`, so it gets a function for that. */
+function withImportModule(code) {
+  let [result, end, last] = ['', 0, null];
+  for (const token of tokenizer(code, { ecmaVersion: 'latest' })) {
+    if (token.type === tokTypes.parenL && last?.type === tokTypes._import && code[last.start - 1] !== '.') {
+      result += `${code.slice(end, last.start)}importModule`;
+      end = last.end;
+    }
+    last = token;
+  }
+  return result + code.slice(end);
+}
+
+/**
+ * One byte for each character is faster to read. esbuild leaves others in comments and regular expressions.
+ */
+function inAscii(code) {
+  return code.replace(/[^\0-\x7f]/g, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`);
+}
+
+function licencesOf(root, inputs) {
+  const packages = new Set(
+    inputs.flatMap((path) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []),
+  );
+  return [...packages]
+    .sort()
+    .map((path) => {
+      const { name, version, license } = JSON.parse(readFileSync(join(root, path, 'package.json'), 'utf8'));
+      const text = readdirSync(join(root, path)).find((file) => /^licen[cs]e/i.test(file));
+      return `${name} ${version} (${license})\n\n${text === undefined ? '' : readFileSync(join(root, path, text), 'utf8')}`;
+    })
+    .join('\n\n');
+}

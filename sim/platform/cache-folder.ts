@@ -1,0 +1,55 @@
+/** Where Stormglass keeps what is slow to make. The folder can be deleted at any time. */
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+/** The cache in the nearest `node_modules`; `null` if there is none. */
+export function cacheFolder(from: string): string | null {
+  for (let at = resolve(from); ; at = dirname(at)) {
+    const packages = join(at, 'node_modules');
+    if (existsSync(packages)) return join(packages, '.cache', 'stormglass');
+    if (at === dirname(at)) return null;
+  }
+}
+
+/**
+ * The cache for compiled code. It is beside the package, so whoever can write there can change that anyway.
+ */
+export function codeCacheFolder(): string | null {
+  return cacheFolder(fileURLToPath(new URL('../..', import.meta.url)));
+}
+
+const sumOf = (key: string, bytes: Uint8Array): Buffer =>
+  createHash('sha1').update(key).update(bytes).digest();
+const sumBytes = 20;
+
+/** `undefined` if the entry is missing or damaged, was made for another key, or belongs to another user. */
+export function readCached(name: string, key: string): Buffer | undefined {
+  const folder = codeCacheFolder();
+  if (folder === null) return undefined;
+  try {
+    const file = join(folder, name);
+    if (process.getuid !== undefined && statSync(file).uid !== process.getuid()) return undefined;
+    const entry = readFileSync(file);
+    const bytes = entry.subarray(sumBytes);
+    return sumOf(key, bytes).equals(entry.subarray(0, sumBytes)) ? bytes : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Does nothing if the cache cannot be written. */
+export function writeCached(name: string, key: string, make: () => Uint8Array): void {
+  const folder = codeCacheFolder();
+  if (folder === null) return;
+  const aside = join(folder, `${name}.${process.pid}`);
+  try {
+    mkdirSync(folder, { recursive: true });
+    const bytes = make();
+    writeFileSync(aside, Buffer.concat([sumOf(key, bytes), bytes]), { mode: 0o600 });
+    renameSync(aside, join(folder, name));
+  } catch {
+    if (existsSync(aside)) rmSync(aside);
+  }
+}
