@@ -163,6 +163,7 @@ describe('the cost of checkers', () => {
       );
     const shared = files.filter((file) => groupOf('f', `file:///x/properties/${file}`) === sharedGroup.id);
     expect(shared.filter((file) => file.includes('/')).sort()).toEqual([
+      'history/history-fault.ts',
       'history/history-handlers.ts',
       'history/history.ts',
       'history/id-table.ts',

@@ -3,6 +3,7 @@
  * if a world did too little.
  */
 import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { nearest } from '../../../core/text/nearest.ts';
 import { formatBadInput } from '../../../reports/terminal/bad-input.ts';
@@ -29,8 +30,9 @@ const usage = `Usage: ${command} [OPTIONS] [FOLDER]
   --clients N, --bytes N, --seconds N
                  the load of the section host
   --bugs A,B     the planted bugs of the section shrink (default: all)
+  --keep DIR     keep the histories of the section checker-grid (700 MB)
   --renew        store the hash of standard-chaos, after an intended change
-  FOLDER         recorded histories for the section checker
+  FOLDER         recorded histories for checker and checker-techniques
 
 ${hanging('Sections: ', allSections.map(({ name }) => name).join(', ')).join('\n')}`;
 
@@ -50,6 +52,7 @@ async function main(): Promise<number> {
       bytes: text,
       seconds: text,
       bugs: text,
+      keep: text,
     },
     allowPositionals: true,
   });
@@ -87,6 +90,7 @@ async function main(): Promise<number> {
       ...usualSettings,
       load: { clients: numberOf('clients', 10_000), bytes: numberOf('bytes', 60_000), seconds },
       histories: positionals[0],
+      keepIn: values.keep && resolve(values.keep),
       bugIds: bugIdsOf(values.bugs),
     },
   );

@@ -80,6 +80,8 @@ export interface Settings {
   readonly load: { readonly clients: number; readonly bytes: number; readonly seconds: number };
   /** A folder with recorded histories (checker/recorded.ts). */
   readonly histories?: string | undefined;
+  /** A folder in which the generated histories are kept, so that another checker can get them, too. */
+  readonly keepIn?: string | undefined;
   /** The planted bugs whose runs are shrunk; all of them by default. */
   readonly bugIds?: readonly string[] | undefined;
 }

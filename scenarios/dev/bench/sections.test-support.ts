@@ -20,6 +20,8 @@ export const slowSections = allSections.filter(({ name }) =>
     'replication',
     'checkers',
     'checker',
+    'checker-grid',
+    'checker-techniques',
     'shrink',
     'etcd',
     'many-keys',

@@ -4,6 +4,8 @@ import type { Section } from './section.ts';
 import * as application from './sections/application.ts';
 import * as campaign from './sections/campaign.ts';
 import * as checker from './sections/checker.ts';
+import * as checkerGrid from './sections/checker-grid.ts';
+import * as checkerTechniques from './sections/checker-techniques.ts';
 import * as coordinationChaos from './sections/coordination-chaos.ts';
 import * as etcd from './sections/etcd.ts';
 import * as groups from './sections/groups.ts';
@@ -32,5 +34,5 @@ export const allSections: readonly Section[] = [
     application,
   ],
   ...coreSections,
-  ...[checker, groups, host, manyKeys, etcd, shrink, profile],
+  ...[checkerGrid, checker, checkerTechniques, groups, host, manyKeys, etcd, shrink, profile],
 ];

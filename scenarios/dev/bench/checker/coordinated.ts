@@ -1,6 +1,6 @@
 /**
- * Histories of locks and barriers, recorded by clients of a simulated cluster. They do not contain log
- * places, which only a simulation knows, so the checker has to search.
+ * Histories of registers, locks and barriers, recorded by clients of a simulated cluster. They do not contain
+ * log places, which only a simulation knows, so the checker has to search.
  */
 import { HistoryRecorder } from '../../../../properties/history/history.ts';
 import { checkLinearizable, modelNamed } from '../../../../properties/index.ts';
@@ -8,6 +8,7 @@ import type { Operation } from '../../../../properties/index.ts';
 import type { Property } from '../../../../properties/property.ts';
 import { scenario } from '../../../programs/scenario.ts';
 import { LAST_CREATION, LAST_GENERATION } from '../../../engine/author/last-read.ts';
+import { mix } from '../../../engine/author/workload.ts';
 import { lockTurns } from '../../../raft/replica/lock-workload.ts';
 import { replica } from '../../../raft/replica/replica-system.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
@@ -29,13 +30,27 @@ export interface CoordinatedHistory {
 
 /** Wall seconds for each repetition. @throws Error if the history is not linearizable */
 export function measure({ model, operations, repeats }: CoordinatedHistory): readonly number[] {
-  const history = (model === 'lock' ? lockHistory : barrierHistory)(operations);
+  const history = coordinatedHistory(model, operations);
   return Array.from({ length: repeats }, () => {
     const beganMs = performance.now();
     const result = checkLinearizable(modelNamed(model), history, { maxStates: 1_000_000_000 });
     if (result.verdict !== 'ok') throw new Error(`the history of ${model}s: ${result.message}`);
     return (performance.now() - beganMs) / 1e3;
   });
+}
+
+/** @param operations its approximate length */
+export function coordinatedHistory(
+  model: 'register' | 'lock' | 'barrier',
+  operations: number,
+): readonly Operation[] {
+  return { register: registerHistory, lock: lockHistory, barrier: barrierHistory }[model](operations);
+}
+
+/** Twenty clients share two keys. */
+function registerHistory(operations: number): readonly Operation[] {
+  const workload = mix({ put: 4, get: 4, cas: 1 }, { keys: 2, thinkMs });
+  return historyOf('registers', workload, Math.ceil(operations * msPerBarrierOperation));
 }
 
 /** Twenty clients take turns at twenty locks. */

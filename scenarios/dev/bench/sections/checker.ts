@@ -103,7 +103,7 @@ async function judgeRecorded(measuring: Measuring, folder: string): Promise<Meas
     measureInOwnProcess('checker/recorded', { folder, once }, { stop: measuring.stop });
   const fresh = await repeated(measuring, 'recorded, in fresh processes', () => judge(true), 0);
   measuring.onProgress('recorded, warm');
-  const { files, without } = await judge(false);
+  const { files } = await judge(false);
   const referenceUs = sum(files, (one) => one.referenceUs);
   /** The time for all files, round by round. */
   const rounds = (all: RecordedFigures['files']): number[] =>
@@ -117,17 +117,9 @@ async function judgeRecorded(measuring: Measuring, folder: string): Promise<Meas
       figure('recorded-warm', 'recorded, warm', unit, rounds(files), part),
       figure('recorded-warm-mean', '  geometric mean of files', unit, logs, (all) => Math.exp(mean(all)!)),
       figure('recorded-fresh', 'recorded, in a fresh process', unit, inFresh, part),
-      ...without.map(({ technique, us }) => {
-        const label = technique === null ? 'all techniques' : `  without ${technique}`;
-        return figure(`recorded-without-${technique ?? 'none'}`, label, 'wallMs', us, (one) => one / 1e3);
-      }),
       ...files.map(({ file, referenceUs: reference, us }) =>
         figure(`recorded-${file}`, `${file}, reference ${compact(reference)}`, 'wallUs', us, Number),
       ),
     ],
-    notes: without.map(
-      ({ technique, states, undecided }) =>
-        `${technique === null ? 'all techniques' : `without ${technique}`}: ${compact(states)} states, ${undecided} undecided`,
-    ),
   };
 }
