@@ -10,7 +10,7 @@ import { isRenewing } from './captures.test-support.ts';
 import { projectOf } from './manual.test-support.ts';
 import { expectPicture, textPathOf } from './pictures.test-support.ts';
 
-const project = projectOf(['../README']);
+const project = projectOf(['../README', 'histories/check']);
 const browser = testBrowser();
 
 describe.skipIf(chromiumPath() === null)(`the picture${whySkipped}`, () => {
@@ -24,6 +24,11 @@ describe.skipIf(chromiumPath() === null)(`the picture${whySkipped}`, () => {
     const { code, out } = await project.run(`replay stormglass-out/${repro} --report page.html --no-what-if`);
     expect(code, out).toBe(1);
     await expectPicture(browser, 'linearizability', join(project.folder, 'page.html'), 1_040);
+  });
+
+  test('of a history with faults has the text of its page', async () => {
+    await project.expectAsShown('check partition.edn --out out', 1);
+    await expectPicture(browser, 'history-faults', join(project.folder, 'out/partition.edn.html'), 800);
   });
 
   test("of the README's first screen has the commands for a clone", async () => {
