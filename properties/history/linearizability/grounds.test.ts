@@ -3,12 +3,12 @@ import { hasGrounds } from './grounds.ts';
 import type { AnyModel } from './model.ts';
 import { modelNamed } from './models-by-name.ts';
 
-const own = (init: unknown, step: (state: any, op: any, value: any) => unknown): AnyModel => ({
+const own = <State, Op>(init: State, step: (state: State, op: Op, value: number) => unknown): AnyModel => ({
   name: 'own',
   init: () => init,
-  step,
+  step: step as AnyModel['step'],
 });
-const register = own({ now: null }, (state, op, value) =>
+const register = own({ now: null }, (state, op: typeof write, value) =>
   op.f === 'write' ? { now: op.value } : value === undefined || value === state.now ? state : null,
 );
 const write = { f: 'write', value: 1 };
@@ -50,7 +50,7 @@ const histories: [string, AnyModel, [unknown, unknown][], boolean][] = [
   ],
   [
     'a model that throws for an order that cannot occur',
-    own({}, (lists, op) => (op === 'create' ? { a: [] } : { a: [...lists.a, 1] })),
+    own({} as { a: number[] }, (lists, op) => (op === 'create' ? { a: [] } : { a: [...lists.a, 1] })),
     [
       ['create', null],
       ['push', null],

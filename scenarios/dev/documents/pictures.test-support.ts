@@ -12,8 +12,8 @@ export const textPathOf = (name: string): string => join(import.meta.dirname, `p
 const textWithoutCharts = `for (const chart of document.querySelectorAll('svg')) chart.remove();
   document.body.innerText`;
 
-/** These differ between checkouts, releases and machines. */
-const origin = /^(commit|stormglass|node)\n.*$/gm;
+/** These differ between checkouts, releases, machines and runs. */
+const origin = /^(commit|stormglass|node|cost|checked by)\n.*$/gm;
 
 /** The page of a campaign says how long its runs took: in its header, and from this heading on. */
 const wallTimes = /(?<=virtual) in \d.*|^Scenario by property[^]*/gm;
