@@ -5,7 +5,8 @@
  * 1. the monitor of registers whose writes are distinct;
  * 2. for a short history, a brief search of all orders;
  * 3. a search for one valid order, which proves most correct histories. Where that gets stuck, a search of a
- *    window around that place, which refutes most others. If the model has no windows, that is all of it;
+ *    window around that place, which refutes most others. For a model without windows, a brief search of the
+ *    whole history takes its place;
  * 4. a search of all orders. It has a budget of its own, so that steps 2 and 3 cannot cost it a verdict.
  */
 import type { Operation } from '../history.ts';
