@@ -10,6 +10,7 @@ import {
 } from '../data/card.ts';
 import { violationOf, type Violation } from '../finding.ts';
 import { madeAt } from '../map-entries.ts';
+import { inOrder } from '../liveness/rule.ts';
 import type { Handlers, OwnHandler, Watch, WatchContext } from '../property.ts';
 import { barrierNotEarly } from '../raft/coordination/barrier-not-early.ts';
 import { namesOf } from '../words.ts';
@@ -71,7 +72,7 @@ export class CardWatch implements Watch, Waits {
     this.on = {
       ...(terms.kind === 'barrier' && this.#earlyReleases()),
       ...this.troubles.on,
-      ...together(this.writes.on, this.#harms.on),
+      ...inOrder([this.writes.on, this.#harms.on]),
       cardAsked: (o, e) => this.#asked(o, e),
       cardEntered: (o, e) => this.#entered(o, e.at),
       cardTold: (o, e) => this.#told(o.call, e.at),
@@ -306,15 +307,4 @@ export class CardWatch implements Watch, Waits {
           : `The last error was ${this.#lastError}`;
     this.#context.undecided(`No call ${goal}, although there was no fault. ${why}`);
   }
-}
-
-/** Two sets of handlers that may listen to the same kinds. */
-function together(first: Handlers, second: Handlers): Handlers {
-  const ofKind =
-    (kind: string): OwnHandler =>
-    (observation, envelope) => {
-      first[kind]?.(observation, envelope);
-      second[kind]?.(observation, envelope);
-    };
-  return Object.fromEntries(Object.keys({ ...first, ...second }).map((kind) => [kind, ofKind(kind)]));
 }

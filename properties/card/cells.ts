@@ -5,6 +5,7 @@ import {
   cellKey,
   limitWords,
   rowKey,
+  safetyColumns,
   scriptKey,
   SCRIPTS_SECTION,
   type CardColumn,
@@ -26,9 +27,6 @@ export interface Verdict extends Violation {
 /** Adds the cause to a mistake. */
 type Explain = (violation: Violation, holds: readonly Hold[]) => Violation;
 
-/** After a mistake in one of these, the library's records are wrong, and any later failure may follow. */
-const SAFETY: readonly CardColumn[] = ['exclusion', 'early', 'generations'];
-
 export class Cells {
   /** The contexts of the card's properties. */
   readonly reporters = new Map<CardColumn | 'limits', WatchContext>();
@@ -38,6 +36,7 @@ export class Cells {
   readonly #counted = new Set<string>();
   /** The rules that the run has broken. Only the first breach of each is reported. */
   readonly #broken = new Set<string>();
+  /** After a mistake of safety, the library's records are wrong, and any later failure may follow from it. */
   #isUnsafe = false;
   /** The columns in which something went wrong that this run does not report. It has not passed them. */
   readonly #inDoubt = new Set<CardColumn>();
@@ -58,7 +57,7 @@ export class Cells {
       return;
     }
     this.#broken.add(rule);
-    this.#isUnsafe ||= SAFETY.includes(column);
+    this.#isUnsafe ||= safetyColumns.includes(column);
     this.#count(column, 'mistake');
     this.reporters.get(column)?.fail(this.#explain(violation, holds));
   }

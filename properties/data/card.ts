@@ -13,6 +13,9 @@ export const cardProperties: { readonly [Column in CardColumn]: string } = {
   errors: 'card-errors',
 };
 
+/** The columns whose failure lets a caller in, or through a barrier, that should have waited. */
+export const safetyColumns: readonly CardColumn[] = ['exclusion', 'early', 'generations'];
+
 /** The property that reports limits. Only the repro of a limit stops at one. */
 export const CARD_LIMITS = 'card-limits';
 
@@ -42,7 +45,7 @@ export interface CardLayout {
   readonly blind: readonly { readonly title: string; readonly why: string }[];
 }
 
-/** What happened in a limit. If several of these explain a run, the first one is named. */
+/** A sentence for each cause of a limit. If several of these explain a run, the first one is named. */
 export const limitWords = {
   'long-work': 'The work took longer than the lease, which is not renewed.',
   'server-forgot': 'A server restarted or was replaced, and may have lost the data that it had acknowledged.',

@@ -9,11 +9,8 @@ import { isSteps } from '../linearizability/models/transaction-steps.ts';
 import type { EdnForm } from './edn-forms.ts';
 import { entriesOf, faultIn, type EdnEvent } from './edn-entries.ts';
 import { HistoryError, quoted } from './history-error.ts';
-import { alsoKnown, type EventType, type SaidEvent } from './history-event.ts';
+import { alsoKnown, eventTypes, type EventType, type SaidEvent } from './history-event.ts';
 import { camelCase, withoutColon } from './meaning.ts';
-
-/** The valid types. */
-const types: readonly string[] = ['invoke', 'ok', 'fail', 'info'];
 
 /** @returns `null` for a remark of a process that is no client. @throws HistoryError BAD_EDN, BAD_EVENT */
 export function readEdn(form: EdnForm): SaidEvent | null {
@@ -35,7 +32,7 @@ export function readEdn(form: EdnForm): SaidEvent | null {
     );
   }
   const type = withoutColon(String(need('type')));
-  if (!types.includes(type)) {
+  if (!eventTypes.includes(type as EventType)) {
     throw bad(
       `:type is :invoke, :ok, :fail or :info; got ${quoted(String(event.get('type')))}`,
       'correct that line',

@@ -4,10 +4,9 @@
  */
 import { SimpleScanner } from './edn-simple-values.ts';
 import type { TextPlace } from './history-error.ts';
-import type { EventType, SaidEvent } from './history-event.ts';
+import { eventTypes, type EventType, type SaidEvent } from './history-event.ts';
 import { camelCase } from './meaning.ts';
 
-const types: readonly EventType[] = ['invoke', 'ok', 'fail', 'info'];
 /** The keys that matter. The last three are rare, and only the general reader knows them. */
 const keys = [
   'process',
@@ -75,7 +74,7 @@ export class FlatEvents {
   }
 
   #type(): EventType | undefined {
-    return types[this.#keywordAmong(types) ?? -1];
+    return eventTypes[this.#keywordAmong(eventTypes) ?? -1];
   }
 
   #name(): string | undefined {

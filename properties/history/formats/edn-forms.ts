@@ -10,6 +10,7 @@
  * over with the event, and counts only if that part of the event is needed.
  */
 import { FlatEvents } from './edn-flat-events.ts';
+import { safeDigits, simpleDepthMax } from './edn-simple-values.ts';
 import { cutAdvice, HistoryError, quoted, type TextPlace } from './history-error.ts';
 import type { SaidEvent } from './history-event.ts';
 import type { HistoryLimits } from './limits.ts';
@@ -47,10 +48,6 @@ const closers: { readonly [opener: string]: string } = { '(': ')', '[': ']', '{'
 const spaces = ' ,\t\n\r';
 const ends = new Uint8Array(128);
 for (const c of `${spaces}()[]{}";`) ends[c.charCodeAt(0)] = 1;
-/** Integers with more digits may be beyond 2^53. */
-const safeDigits = 15;
-/** A usual event has at most this many brackets inside one another. */
-const flatNesting = 5;
 const escapes = 'trnbf\\"u';
 /** The number of characters of a comment that are reported. */
 const commentMax = 200;
@@ -128,7 +125,8 @@ export class EdnForms {
   /** Reads a usual event, if one begins here. */
   #tookFlatEvent(): boolean {
     if (this.#mode !== 'between' || this.#from >= 0 || this.#outer?.closed === true) return false;
-    if (this.#limits.nesting < flatNesting) return false;
+    // The event's own map is one level more than its values.
+    if (this.#limits.nesting < simpleDepthMax + 1) return false;
     const event = this.#flat.read(this.#text, this.#at, this.#here());
     if (event === null || this.#flat.end - this.#at > this.#limits.eventChars) return false;
     this.#any = true;

@@ -5,9 +5,9 @@
 import { inSetOrder } from './set-order.ts';
 
 /** Deeper values go to the general parser, whose scanner enforces the limit of nesting. */
-const depthMax = 4;
+export const simpleDepthMax = 4;
 /** Integers of up to this many digits are exact in a double. */
-const digitsMax = 15;
+export const safeDigits = 15;
 
 const code = (character: string): number => character.charCodeAt(0);
 const quote = code('"');
@@ -106,7 +106,7 @@ export class SimpleScanner {
     }
     this.at = at;
     const hasOtherSpelling = text.charCodeAt(from) === zero && (isNegative || at > from + 1);
-    if (at === from || at - from > digitsMax || hasOtherSpelling || !this.#isAtEnd()) return undefined;
+    if (at === from || at - from > safeDigits || hasOtherSpelling || !this.#isAtEnd()) return undefined;
     return isNegative ? -size : size;
   }
 
@@ -123,7 +123,7 @@ export class SimpleScanner {
   }
 
   #items(openerLength: number, end: number, depth: number): unknown[] | undefined {
-    if (depth === depthMax) return undefined;
+    if (depth === simpleDepthMax) return undefined;
     this.at += openerLength;
     const items: unknown[] = [];
     while (this.peek() !== end) {

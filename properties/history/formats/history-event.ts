@@ -5,6 +5,8 @@ import type { TextPlace } from './history-error.ts';
 /** The type of an event: an invocation, or one of the three outcomes of an operation (see `Operation`). */
 export type EventType = 'invoke' | 'ok' | 'fail' | 'info';
 
+export const eventTypes: readonly EventType[] = ['invoke', 'ok', 'fail', 'info'];
+
 /**
  * The formats that can be read. All except Jepsen's log lines and etcd's reports can be written, too. A
  * report of etcd is a folder, so only `stormglass check` reads it.

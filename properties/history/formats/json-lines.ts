@@ -21,7 +21,7 @@
  */
 import type { Operation } from '../history.ts';
 import { cutAdvice, HistoryError, quoted } from './history-error.ts';
-import type { EventType, FirstValue, SaidEvent } from './history-event.ts';
+import { eventTypes, type EventType, type FirstValue, type SaidEvent } from './history-event.ts';
 import { placeIn, type JsonElement } from './json-array.ts';
 import type { HistoryLimits } from './limits.ts';
 import { camelCase, withoutColon } from './meaning.ts';
@@ -39,7 +39,6 @@ export type JsonLine =
 type Fields = { readonly [name: string]: unknown };
 type Bad = (what: string, next: string, code?: 'TIME_GOES_BACK') => HistoryError;
 
-const types: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'];
 const outcomes: readonly unknown[] = ['ok', 'fail', 'info'];
 
 /** @throws HistoryError BAD_JSON, CUT_HISTORY, MIXED_FORMATS, NESTED_TOO_DEEP, BAD_EVENT */
@@ -169,7 +168,7 @@ function eventOf(fields: Fields, line: TextLine, bad: Bad): SaidEvent {
   const { process, id, value } = fields;
   const timeUs = fields['timeUs'] ?? (isJepsens(fields) ? (fields['time'] as number) / 1000 : undefined);
   const type = nameIn(fields['type']);
-  if (!types.includes(type)) {
+  if (!eventTypes.includes(type as EventType)) {
     throw bad(
       `"type" is invoke, ok, fail or info; got ${JSON.stringify(type) ?? 'none'}`,
       'write {"type":"invoke","process":0,"f":"read"}, or an operation with "invokedAt"',

@@ -43,35 +43,22 @@ export class OperationCollector {
 
 type Mutable = { -readonly [K in keyof Operation]: Operation[K] };
 
-/** Literals without a spread are several times faster, and take less memory. */
+/** A literal without a spread is several times faster, and takes less memory. */
 function invoked({ id, process, op, at, us, also }: HistoryEvent & { readonly type: 'invoke' }): Operation {
-  const outcome = 'info';
-  const never = Infinity;
-  if (us === undefined || also !== undefined) {
-    const plain = {
-      id,
-      process,
-      op,
-      invokedAt: at,
-      completedAt: never,
-      outcome,
-      value: undefined,
-      place: 0,
-    } as const;
-    return also === undefined
-      ? plain
-      : { ...plain, ...also, ...(us !== undefined && { invokedUs: us, completedUs: never }) };
-  }
-  return {
+  const operation: Mutable = {
     id,
     process,
     op,
     invokedAt: at,
-    completedAt: never,
-    outcome,
+    completedAt: Infinity,
+    outcome: 'info',
     value: undefined,
     place: 0,
-    invokedUs: us,
-    completedUs: never,
   };
+  if (also !== undefined) Object.assign(operation, also);
+  if (us !== undefined) {
+    operation.invokedUs = us;
+    operation.completedUs = Infinity;
+  }
+  return operation;
 }

@@ -67,7 +67,12 @@ export function checkedStep(model: AnyModel): Step {
     const isLookedAt = steps < lookedAt && typeof before === 'object';
     const identity = isLookedAt ? identityOf(model, before) : '';
     const next = model.step(before, op, value);
-    if (next === undefined) checkNext(model, next);
+    if (next === undefined)
+      throw new BadModel(
+        model,
+        'step() returned undefined',
+        'Return the state after the operation, or null where it cannot have been answered so.',
+      );
     if (isLookedAt) {
       steps += 1;
       checkUnchanged(model, before, identity);
@@ -78,16 +83,6 @@ export function checkedStep(model: AnyModel): Step {
     }
     return next;
   };
-}
-
-/** @throws BadModel if `step` returned something that cannot be a state; `null` is valid */
-export function checkNext(model: AnyModel, next: unknown): void {
-  if (next !== undefined) return;
-  throw new BadModel(
-    model,
-    'step() returned undefined',
-    'Return the state after the operation, or null where it cannot have been answered so.',
-  );
 }
 
 /** @throws BadModel if `step` mutated the state that it received, whose identity was `identity` */

@@ -17,6 +17,7 @@ import { describeOperation, describeState, type AnyModel } from './model.ts';
 import { byInvocation } from './monitors/monitor.ts';
 import type { Reduced } from './reduce.ts';
 import { timesFor, type Times } from './times.ts';
+import { optional } from './window.ts';
 
 /** The longest linearizable prefix of a history: everything before the first response that fits no order. */
 export interface LinearizablePrefix<Op = unknown, Value = unknown> {
@@ -187,7 +188,7 @@ function prefixOf(
   const isOpen = (o: Operation): boolean => o.outcome === 'ok' && o.completedAt >= failed.completedAt;
   const found = linearize(
     model,
-    before.map((o) => (isOpen(o) ? { ...o, outcome: 'info', completedAt: Infinity } : o)),
+    before.map((o) => (isOpen(o) ? optional(o) : o)),
     stepsPerPrefixMax + stepsPerOperation * before.length,
   );
   if (found === null) return null;

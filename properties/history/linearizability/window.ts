@@ -73,6 +73,6 @@ export function windowAround(
 }
 
 /** The operation as an optional one: it took effect with this result, or never. */
-export function optional(operation: Operation): Operation {
+export function optional<Op, Value>(operation: Operation<Op, Value>): Operation<Op, Value> {
   return { ...operation, outcome: 'info', completedAt: Infinity };
 }

@@ -2,7 +2,7 @@
  * The verdict with which a card opens: when too many can be inside, when callers wait, and what protects
  * against that. It says only what the cells show.
  */
-import type { CardColumn, LimitCause } from '../../../properties/data/card.ts';
+import { safetyColumns, type CardColumn, type LimitCause } from '../../../properties/data/card.ts';
 import { counted, exact, preciseDuration } from '../../words/figures.ts';
 import type { CardCell } from './cells.ts';
 import { conditions, failureOf, type Library } from './limit-words.ts';
@@ -20,7 +20,6 @@ export interface Results {
   readonly isPartial: boolean;
 }
 
-const SAFETY: readonly CardColumn[] = ['exclusion', 'early', 'generations'];
 /** These stop a single caller or process, while the others go on. */
 const OF_ONE_CALLER: readonly LimitCause[] = ['half-open', 'lost-call', 'no-reconnect'];
 
@@ -57,7 +56,7 @@ function noRun({ isPartial }: Results): string {
 
 function onSafety(results: Results): string {
   const { library, pauses } = results;
-  const why = reasons(results, SAFETY);
+  const why = reasons(results, safetyColumns);
   const isBarrier = library.kind === 'barrier';
   const tooMany = `${failureOf('exclusion', library)} at once`;
   if (why !== '')
@@ -96,7 +95,7 @@ function onProtection(results: Results): string {
   const falls = reasons(results, ['fencing']);
   if (causesIn(results, ['exclusion']).length === 0) {
     if (falls !== '') return `The fencing tokens can fall ${falls}.`;
-    if (marksOf([...SAFETY, 'progress', 'errors']).length > 0)
+    if (marksOf([...safetyColumns, 'progress', 'errors']).length > 0)
       return 'Only a fix of the library prevents a mistake.';
     return cells.some(({ causes }) => causes.length > 0)
       ? 'The notes say what protects against each limit.'

@@ -6,6 +6,7 @@
 import type { Budget } from './guesser.ts';
 import { hasRevision, type EtcdOperation } from './requests.ts';
 import { searchByRevision, type RevisionSearch } from './revision-search.ts';
+import { optional } from '../../window.ts';
 
 /** Operations without a valid order, and the search that has shown that. */
 export interface Refutation {
@@ -55,11 +56,7 @@ function tailFrom(operations: readonly EtcdOperation[], revision: number): reado
 export function upTo(operations: readonly EtcdOperation[], last: EtcdOperation): readonly EtcdOperation[] {
   return operations
     .filter((one) => one.invokedAt <= last.completedAt)
-    .map((one) =>
-      one.outcome === 'ok' && byReturn(one, last) > 0
-        ? { ...one, outcome: 'info', completedAt: Infinity }
-        : one,
-    );
+    .map((one) => (one.outcome === 'ok' && byReturn(one, last) > 0 ? optional(one) : one));
 }
 
 export function byReturn(a: EtcdOperation, b: EtcdOperation): number {
