@@ -1,4 +1,4 @@
-/** What the checkers know of a run before it begins, besides the terms of its card. */
+/** The checkers of a card get these facts about a run before it begins: its row, and its script. */
 
 /** The worker at whose steps scripts aim. */
 export const VICTIM = 0;
@@ -10,7 +10,7 @@ export interface CardRow {
   readonly needs: 'nothing' | 'long-work' | 'fault';
 }
 
-/** What a script aims at, as the run without its fault has shown it. A repro stores it. */
+/** The target of a script's fault, learnt from a run without that fault. A repro stores it. */
 export interface Aim {
   /**
    * Tells the script from the others of its row: `releasing, between GET (lock.js:41) and DEL (lock.js:44)`.

@@ -1,4 +1,4 @@
-/** The commands and their options, as `--help` prints them. `main.ts` says what each command does. */
+/** The commands and their options, as `--help` prints them. `command-line.ts` runs them. */
 import type { InferredOptionType, Options } from 'yargs';
 import { firstLookSeeds, standardSeeds } from './arguments.ts';
 import { groupCommands } from './group/commands.ts';

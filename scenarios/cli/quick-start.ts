@@ -63,12 +63,12 @@ function load(bundleUrl: URL, isCheck: boolean, mayWrite: boolean): CommandLine 
   const bundle = script.runInThisContext() as Bundle;
   const loadedNow = bundle(createRequire(bundleUrl), (name) => import(name), bundleUrl.href);
   const write = (): void => writeCached(cacheName, key, () => script.createCachedData());
-  // V8 rejects a cache that was made with other flags, so none is written after a flag has changed.
+  // V8 rejects a cache that was made with other flags, so this flag is set only if none is to be written.
   if (script.cachedDataRejected === false) {
     if (isCheck) optimizeOnlyHotCode();
     return loadedNow;
   }
-  // A campaign sets flags.
+  // A campaign sets flags of V8, so its cache is written before it begins.
   if (!isCheck) write();
   if (!isCheck || !mayWrite) return loadedNow;
   return {

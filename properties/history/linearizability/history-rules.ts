@@ -1,4 +1,4 @@
-/** What a model may need to know about a history, beyond one operation and its response. */
+/** The members of a model that need more of a history than one operation and its response. */
 import type { Operation } from '../history.ts';
 
 /** For models that depend on the history as a whole, such as a lock whose holder is a session. */

@@ -1,4 +1,4 @@
-/** What a model may tell the search, so that it has less to try. */
+/** The members of a model that give the search less to try. */
 import type { Operation } from '../history.ts';
 
 /**

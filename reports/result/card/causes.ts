@@ -61,7 +61,8 @@ function merged(kinds: Cause, tally: ScenarioTally): ViolationKind {
   const ids = kinds.map(({ told }) => told.finding.id);
   const { id } = lead.told.finding;
   tally.violations = tally.violations.map((one) => (ids.includes(one.id) ? { ...one, id } : one));
-  // What a sample matches would let the known finding of another cause cover this one.
+  // A sample fits many causes. With its fingerprints, the known finding of another cause would cover this
+  // one.
   const naming = kinds.filter((one) => isClear(one) === isClear(lead));
   const seeds = [...new Set(kinds.flatMap((one) => one.seeds))].sort((a, b) => a - b);
   return { ...lead, seeds, identity: joinedIdentity(lead, naming) };

@@ -12,7 +12,7 @@ export interface ComparedCell {
   readonly answer: CardCell['answer'] | 'none';
   /** Its mistakes first, and then its limits: `two holders`, `waiting`. */
   readonly failures: readonly { readonly answer: 'mistake' | 'limit'; readonly what: string }[];
-  /** What it says if it has no failure. */
+  /** The cell shows this if it has no failure. */
   readonly text: string;
 }
 

@@ -6,7 +6,7 @@ import {
   type LimitCause,
 } from '../../../properties/data/card.ts';
 
-/** What the runs have shown of the library, besides its limits. */
+/** The words for a limit depend on these facts about the library. */
 export interface Library extends Pick<CardLayout, 'kind' | 'permits'> {
   /** `unchecked`: the tokens of such a lock have no single order. */
   readonly tokens: 'passed' | 'absent' | 'unchecked';

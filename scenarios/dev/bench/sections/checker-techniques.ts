@@ -1,4 +1,4 @@
-/** What each technique of the search for linearizability is worth. */
+/** Measures how many states each technique saves the search for linearizability. */
 import { resolve } from 'node:path';
 import {
   everyTechnique,

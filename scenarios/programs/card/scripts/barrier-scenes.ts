@@ -58,7 +58,7 @@ function hasFailed({ parts }: Stage): boolean {
   return parts.some((part) => part.hasFailed);
 }
 
-/** What comes before the arrival that completes the first round. */
+/** Prepares the arrival that completes the first round. In the scene `middle`, it waits out the fault. */
 function* beLast(stage: Stage): Playing {
   const { scene, fault } = stage.script;
   if (scene.name === 'middle' && fault !== undefined && isHit(stage)) {

@@ -50,7 +50,9 @@ export function scriptsOf(
   ];
 }
 
-/** What the victim's faults leave behind shows against writers. Against readers, only the races are new. */
+/**
+ * Rivals that write already show the damage that a fault leaves. Readers add only races, which need pauses.
+ */
 function isTriedIn({ name, rivals }: Scene, fault: ScriptFault): boolean {
   return rivals === 'write' || name === 'company' || fault === 'pause';
 }

@@ -1,5 +1,5 @@
 /**
- * What a scene can do: make calls, end their work, and wait. A scene is a generator, which the director
+ * A scene can make calls, end their work, and wait. A scene is a generator, which the director
  * resumes whenever a call has changed or its time is up.
  */
 import type { CardObservation, VictimPhase } from '../../../../core/observe-card.ts';
