@@ -113,6 +113,11 @@ export interface Violation {
   /** The observations that prove it. */
   readonly evidence?: readonly Evidence[];
   /**
+   * Set if a user's property gave no evidence: the kinds of observation that it listens to. A timeline looks
+   * among them for the other side of the conflict. @internal
+   */
+  readonly heardKinds?: readonly string[];
+  /**
    * More lines for the reader, such as the part of a history that is not linearizable, or a diff of two
    * values.
    */

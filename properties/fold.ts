@@ -219,6 +219,7 @@ function watchFold<S>(id: string, spec: FoldSpec<S>, context: WatchContext): Wat
         const isGiven = before.some((one) => one.at === at && one.node === node);
         context.fail({
           ...violation,
+          ...(violation.evidence === undefined && { heardKinds: Object.keys(on) }),
           evidence: isGiven ? before : [...before, evidence(observation, envelope)],
         });
       }

@@ -71,6 +71,8 @@ export class Watchers {
   private readonly ends: { readonly owner: number; readonly end: (envelope: Envelope) => void }[] = [];
   private readonly waiters: { readonly owner: number; readonly waits: NonNullable<Watch['waits']> }[] = [];
   private readonly failed: boolean[];
+  /** By owner. */
+  private readonly watches: Watch[] = [];
   private shown: Observation | null = null;
   private now: Envelope = { at: 0, node: 0, group: 0, boot: 0, seq: 0 };
 
@@ -94,7 +96,9 @@ export class Watchers {
       if (ids.has(one.id))
         throw badProperty(one.id, 'another one has that id', 'Give each an id of its own.');
       ids.add(one.id);
-      this.subscribe(one.watch(this.contextOf(owner)), owner);
+      const watch = one.watch(this.contextOf(owner));
+      this.watches.push(watch);
+      this.subscribe(watch, owner);
     });
   }
 
@@ -229,12 +233,19 @@ export class Watchers {
 
   private report(owner: number, violation: Violation): void {
     if (this.failed[owner] === true) return;
-    const finding = this.findingOf(owner, violation);
+    const finding = this.findingOf(owner, this.withHeardKinds(owner, violation));
     if (this.ignores(finding) || this.facts.goesPast?.(finding) === true) return;
     this.failed[owner] = true;
     this.findings.push(finding);
     this.leaveOutFailed();
     this.onFinding(finding);
+  }
+
+  /** Built-in properties have a family, and give the evidence that their timelines need. */
+  private withHeardKinds(owner: number, violation: Violation): Violation {
+    const { family = 'own' } = this.properties[owner] as Property;
+    if (family !== 'own' || violation.evidence !== undefined) return violation;
+    return { ...violation, heardKinds: Object.keys(this.watches[owner]?.on ?? {}) };
   }
 
   private suspect(suspicion: Suspicion): void {

@@ -151,6 +151,8 @@ export type {
   Workload,
   WrittenSpec,
 } from './engine/author/scenario.ts';
+export { protocol } from './engine/author/protocol.ts';
+export type { Protocol, ProtocolFoldSpec, ProtocolPorts, ProtocolProcess } from './engine/author/protocol.ts';
 export { withConnections } from './engine/author/with-connections.ts';
 export type { ConnectedClient, ConnectedSystem } from './engine/author/with-connections.ts';
 export { acrossGroups, mix } from './engine/author/workload.ts';

@@ -5,6 +5,7 @@
  */
 export { atEnd } from './engine/author/at-end.ts';
 export { exactly } from './engine/author/exactly.ts';
+export { protocol } from './engine/author/protocol.ts';
 export { withConnections } from './engine/author/with-connections.ts';
 export { mix } from './engine/author/workload.ts';
 export { scenario } from './programs/scenario.ts';

@@ -950,14 +950,9 @@ export class World {
   }
 
   private takeDown(host: Host, power: boolean): void {
-    // The timelines of programs name all lost data. Others name only what a reordering disk did to names.
-    const { tears, reordersNames = false } = this.plan.disk;
-    const before = power && this.isTold && (tears === 'ends' || reordersNames) ? host.disk.contents() : null;
+    const before = power && this.isTold ? host.disk.contents() : null;
     this.endBoot(host, power);
-    if (before === null) return;
-    const losses = lossesBetween(before, host.disk.contents()).filter(
-      ({ how }) => tears === 'ends' || (how !== 'shortened' && how !== 'reverted'),
-    );
+    const losses = before === null ? [] : lossesBetween(before, host.disk.contents());
     if (losses.length > 0) this.note?.(host, { kind: 'filesLost', losses });
   }
 

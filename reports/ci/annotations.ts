@@ -61,7 +61,7 @@ function ofTrouble(campaign: CampaignTally, { scenario, seed, message }: Trouble
   return {
     level: 'error',
     place: tally?.about,
-    title: `${name(scenario)}, seed ${exact(seed)}, ${what}`,
+    title: `${name(scenario)}, seed ${seed}, ${what}`,
     message,
   };
 }
@@ -89,7 +89,7 @@ function ofScenario(tally: ScenarioTally, eventLimitMs: number | undefined): Ann
       const seen = `Seen in ${exact(seeds.length)} of ${counted(tally.seeds, 'seed')}.`;
       add(
         'error',
-        `${what} ${own}, seed ${exact(told.seed)}`,
+        `${what} ${own}, seed ${told.seed}`,
         [
           cut(finding.message, maxMessage),
           ...(finding.subject === undefined ? [] : (finding.details ?? [])),
@@ -103,7 +103,7 @@ function ofScenario(tally: ScenarioTally, eventLimitMs: number | undefined): Ann
       );
     } else if (cell.state === 'undecided' && cell.searches.length > 0) {
       const { seed, message } = cell.searches[0]!;
-      add('warning', `${name(cell.property)} undecided in ${own}, seed ${exact(seed)}`, message);
+      add('warning', `${name(cell.property)} undecided in ${own}, seed ${seed}`, message);
     }
   }
   for (const kind of tally.suspicions ?? []) {
@@ -116,7 +116,7 @@ function ofScenario(tally: ScenarioTally, eventLimitMs: number | undefined): Ann
       `To enforce: ${toRule}`,
       `To silence: ${toSilence}`,
     ];
-    add('warning', `Warning: ${name(finding.property)} in ${own}, seed ${exact(seed)}`, said.join('\n'));
+    add('warning', `Warning: ${name(finding.property)} in ${own}, seed ${seed}`, said.join('\n'));
   }
   if (tally.seeds === 0 && !isSkipped(tally)) add('warning', `${own} was not run`, 'No seed was run.');
   const coverage = coverageOf(tally);

@@ -116,7 +116,7 @@ function propertyOutcome(
       return { as: 'failure', type: cell.property, message, body };
     }
     case 'undecided': {
-      const said = cell.searches.map(({ seed, message }) => `seed ${exact(seed)}: ${message}`);
+      const said = cell.searches.map(({ seed, message }) => `seed ${seed}: ${message}`);
       const message =
         said.length === 0
           ? 'No seed was run.'
@@ -195,8 +195,8 @@ function determinismCase(tally: ScenarioTally, troubles: readonly Trouble[]): Ca
 function troubleCase(name: string, type: string, troubles: readonly Trouble[]): Case[] {
   const [one] = troubles;
   if (one === undefined) return [];
-  const body = lines(first(troubles.map(({ seed, message }) => `seed ${exact(seed)}: ${message}`)));
-  return [{ name, outcome: { as: 'error', type, message: `Seed ${exact(one.seed)}: ${one.message}`, body } }];
+  const body = lines(first(troubles.map(({ seed, message }) => `seed ${seed}: ${message}`)));
+  return [{ name, outcome: { as: 'error', type, message: `Seed ${one.seed}: ${one.message}`, body } }];
 }
 
 /**

@@ -122,7 +122,7 @@ function formatViolation(
   const bounded = boundedKind(kind);
   const lines = formatForCheckout(bounded, runs, campaign, inRepository).slice(2);
   return [
-    `### ✗ ${nameOf(kind)}, seed ${exact(told.seed)}`,
+    `### ✗ ${nameOf(kind)}, seed ${told.seed}`,
     block(lines, told.hostNames === undefined ? maxBlock : maxBlockOfPrograms),
     fenced('mermaid', [sequenceDiagram(shownRun(bounded))]),
   ].join('\n\n');

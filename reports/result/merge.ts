@@ -130,7 +130,7 @@ function assertSameCampaign(one: NamedResult, other: NamedResult): void {
 /** The difference between two documents that should be of one campaign, in words; `null`: none. */
 function configurationDifference(a: RunDocument, b: RunDocument): string | null {
   const range = ({ first, seeds, shard }: RunDocument): string =>
-    `seeds ${exact(first)}–${exact(first + seeds - 1)} in ${exact(shard.of)} ${shard.of === 1 ? 'part' : 'parts'}`;
+    `seeds ${first}–${first + seeds - 1} in ${exact(shard.of)} ${shard.of === 1 ? 'part' : 'parts'}`;
   if (range(a) !== range(b)) return `${range(a)}, and ${range(b)}`;
   const names = ({ scenarios }: RunDocument): string[] => scenarios.map((scenario) => scenario.name);
   const [ours, theirs] = [names(a), names(b)];

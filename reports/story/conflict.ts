@@ -6,10 +6,11 @@ import type { Observation } from '../../core/observe.ts';
 import { isReferredTo, type Evidence, type Finding } from '../../properties/finding.ts';
 import type { Causes } from '../../properties/run/causality.ts';
 import { countWhile, type RunRecord } from '../../properties/run/run-record.ts';
+import { heardBefore } from './heard-before.ts';
 
 export interface ConflictStep {
   readonly step: number;
-  /** Null if the finding has no evidence. */
+  /** Null if the finding has no evidence for this step. */
   readonly evidence: Evidence | null;
   /** The observation that the evidence refers to; null if there is none. */
   readonly observation: Observation | null;
@@ -53,7 +54,7 @@ export interface StorySources {
 
 /**
  * The steps of a finding's evidence, in order, each once. Without evidence: the last step of the hosts that
- * the finding names, or of the run.
+ * the finding names, or of the run. If the property gave none, also the likeliest other side of the conflict.
  */
 export function conflictOf(record: RunRecord, finding: Finding): ConflictStep[] {
   const { steps } = record;
@@ -66,6 +67,9 @@ export function conflictOf(record: RunRecord, finding: Finding): ConflictStep[] 
     while (step >= 0 && hosts.size > 0 && !hosts.has(steps.host[step]!)) step -= 1;
     if (step >= 0) byStep.set(step, { step, evidence: null, observation: null });
   }
+  const [other] = heardBefore(record, finding);
+  if (other?.shared != null && !byStep.has(other.step))
+    byStep.set(other.step, { step: other.step, evidence: null, observation: other.observation });
   return [...byStep.values()].sort((a, b) => a.step - b.step);
 }
 

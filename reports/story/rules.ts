@@ -18,7 +18,8 @@
  * - `message`: the senders of the messages that the conflict's steps received; other answers that such a step
  *   counted; the last messages between the hosts of the conflict, except heartbeats; lost messages
  *   (`messages.ts`).
- * - `near`: the last steps before the conflict, only to fill up a story of fewer than five.
+ * - `near`: the last steps before the conflict, to fill up a story of fewer than five; the last observations
+ *   of a property that gave no evidence (`follow-value.ts`).
  */
 import type { KnownObservation, Observation, ObservationOf } from '../../core/observe.ts';
 import type { Subject } from './conflict.ts';
@@ -102,7 +103,9 @@ const host: Weigh = {
   damageFound: (_, mine) => (mine ? as('host', 72) : as('host', 32)),
   snapshotRewritten: (_, mine) => (mine ? as('host', 40) : null),
   rejoined: (_, mine) => (mine ? as('host', 62) : null),
-  filesLost: (_, mine) => (mine ? as('host', 70) : null),
+  // The step of the power cut says if only the content of files was lost.
+  filesLost: ({ losses }, mine) =>
+    mine && losses.some(({ how }) => how !== 'shortened' && how !== 'reverted') ? as('host', 70) : null,
   diskRefused: (_, mine) => (mine ? as('host', 71) : null),
   threw: () => as('host', 79),
 };

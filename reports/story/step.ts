@@ -5,6 +5,8 @@ import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 /** The number of steps of a story. It has fewer if the causal past has fewer. */
 export const storyStepsMin = 5;
 export const storyStepsMax = 12;
+/** The same for a property without evidence, whose timeline also follows a value through the messages. */
+export const ownStepsMax = 16;
 /** The same for a small run of programs, which is shown whole. */
 export const programStepsMax = 25;
 /** The same if it also shows the writes to the key of a lock. No timeline is longer. */
@@ -18,6 +20,8 @@ export const keyStepsMax = 10;
 export const raftKeyStepsMax = 15;
 /** A sentence with its host's name is cut at this length, so that it fits on a line. */
 export const sentenceMax = 90;
+/** The same for a property without evidence, where a step may have a message and the answer to it. */
+export const ownSentenceMax = 200;
 /** The same for programs, whose requests are longer. */
 export const programSentenceMax = 480;
 /** The reason why the timeline contains a step: see `rules.ts`. */
@@ -98,8 +102,8 @@ export interface PlacedMistake extends Mistake {
 }
 
 /**
- * At most twelve steps that led to a violation; of a small run of programs, at most 25. If a lock was granted
- * twice, the writes to its key are added to these.
+ * The steps that led to a violation: at most twelve, or 16 if its property gave no evidence, or 25 in a small
+ * run of programs. If a lock was granted twice, the writes to its key are added to these.
  */
 export type Story = readonly StoryStep[];
 

@@ -15,12 +15,15 @@ import { observationText } from '../words/step-words.ts';
 import { countWhile, observationsOf, type RunRecord } from '../../properties/run/run-record.ts';
 import { deciders } from './deciders.ts';
 import { conflictOf, subjectOf, type ConflictStep, type StorySources } from './conflict.ts';
+import { followValue } from './follow-value.ts';
 import { eventWords, heard, isRoutine, senderOf, sentInVain } from './messages.ts';
 import { faded, ruleMax, weigh, weightMin, type Candidate, type StepWords } from './rules.ts';
 import { since } from './since.ts';
 import { refusedCandidacy } from './standstill/refused-candidacy.ts';
 import { standstill } from './standstill/standstill.ts';
 import {
+  ownSentenceMax,
+  ownStepsMax,
   sentenceMax,
   storyStepsMax,
   storyStepsMin,
@@ -58,15 +61,18 @@ export function buildStory(record: RunRecord, finding: Finding): Story {
   const found = [
     ...[...observed(sources), ...sentInVain(sources)].filter(matters),
     ...heard(sources),
+    ...followValue(sources, finding),
     ...since(sources),
     ...timersBetween(sources),
     ...(isWaiting(conflict) && inVain.length === 0 ? refusedCandidacy(record, conflict.at(-1)!.step) : []),
   ].filter(({ step }) => !reported.some((one) => one.step === step));
   const faults = faultsInForce(sources);
   const before = reported.length + faults.length;
-  const chosen = [...reported, ...choose(record, strongest(found), before, storyStepsMax - before)];
+  const isOwn = finding.heardKinds !== undefined;
+  const room = (isOwn ? ownStepsMax : storyStepsMax) - before;
+  const chosen = [...reported, ...choose(record, strongest(found), before, room)];
   const filled = [...chosen, ...near(sources, chosen)];
-  return inOrder(record, filled, faults);
+  return inOrder(record, filled, faults, isOwn ? ownSentenceMax : sentenceMax);
 }
 
 /**
@@ -342,14 +348,19 @@ interface StoryFault {
   readonly text: string;
 }
 
-function inOrder(record: RunRecord, chosen: readonly Candidate[], faults: readonly StoryFault[]): Story {
+function inOrder(
+  record: RunRecord,
+  chosen: readonly Candidate[],
+  faults: readonly StoryFault[],
+  lengthMax: number,
+): Story {
   const { steps, messages } = record;
   const reported = chosen.map((candidate) => {
     const { step, text, rule } = candidate;
     const node = steps.host[step]!;
     const message = steps.message[step]!;
     const sent = messages.step[message];
-    const length = sentenceMax - hostName(node, record).length - 1;
+    const length = lengthMax - hostName(node, record).length - 1;
     const arrow = arrowOf(record, candidate, length);
     return {
       seq: steps.seq[step]!,
@@ -365,7 +376,7 @@ function inOrder(record: RunRecord, chosen: readonly Candidate[], faults: readon
   });
   const outside = faults.map((fault) => ({
     ...fault,
-    text: cut(fault.text, sentenceMax),
+    text: cut(fault.text, lengthMax),
     node: null,
     rule: 'fault' as const,
   }));

@@ -72,9 +72,10 @@ function timeline(steps: readonly StoryStep[], violation: ExplainedViolation): s
   ];
 }
 
-/** The earliest step goes first, but the conflict and the faults stay longest. */
+/** Steps that only fill the timeline go first, then the earliest. The conflict and the faults stay longest. */
 function withoutOne(steps: readonly StoryStep[]): readonly StoryStep[] {
   const spare =
+    steps.find(({ rule }) => rule === 'near') ??
     steps.find(({ rule }) => rule !== 'conflict' && rule !== 'fault' && rule !== 'host') ??
     steps.find(({ rule }) => rule !== 'conflict') ??
     steps[0];

@@ -1,7 +1,7 @@
 /** Tells what came of the search for a smaller run with a violation. */
 import type { ExplainedViolation, ViolationKind } from '../result/tally.ts';
 import { shellWord } from '../words/commands.ts';
-import { columns, counted, exact, hanging, label, wrap } from '../words/figures.ts';
+import { columns, counted, hanging, label, wrap } from '../words/figures.ts';
 import { isFailedAssertion } from '../words/heading.ts';
 import { isWhole } from '../words/shrunk-words.ts';
 import type { Style } from '../words/style.ts';
@@ -30,7 +30,7 @@ export function formatSearch({ smallest, told }: ViolationKind, search: Search, 
     const lines = formatViolation(smallest, style);
     return search.ended === 'complete' ? lines : [...lines, ...hanging(label('search'), why)];
   }
-  const what = `${isFailedAssertion(told.finding) ? 'the failed assertion' : told.finding.property} in ${told.scenario}, seed ${exact(told.seed)}`;
+  const what = `${isFailedAssertion(told.finding) ? 'the failed assertion' : told.finding.property} in ${told.scenario}, seed ${told.seed}`;
   // The campaign has left it to this search.
   return [...wrap(`No smaller run shows ${what}: ${why}`, columns), ...advice(smallest ?? told)];
 }

@@ -52,7 +52,7 @@ export function formatSuspicion(
   more: readonly string[] = [],
   code: readonly string[] = [],
 ): string[] {
-  const head = `${style.warn('?')} ${style.strong(`warning: ${finding.property}`)} — ${run.scenario}, seed ${exact(run.seed)}`;
+  const head = `${style.warn('?')} ${style.strong(`warning: ${finding.property}`)} — ${run.scenario}, seed ${run.seed}`;
   const next = [...more, `${label('To enforce:')}${toRule}`, `${label('To silence:')}${toSilence}`];
   return [head, ...formatBody(run, [], next, code)];
 }

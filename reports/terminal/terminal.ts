@@ -46,11 +46,11 @@ const maxOpenNamed = 3;
 /** `stormglass 0.1.0 · node 20.20.2 · 2 workers · 16 scenarios × seeds 1–40` */
 export function formatHeader(campaign: CampaignTally, untilCovered = false, isChanged = false): string {
   const { version, node, workers, scenarios, first, seeds, shard } = campaign;
-  const fixed = seeds === 1 ? `seed ${exact(first)}` : `seeds ${exact(first)}–${exact(first + seeds - 1)}`;
+  const fixed = seeds === 1 ? `seed ${first}` : `seeds ${first}–${first + seeds - 1}`;
   const all = scenarios.every(({ about }) => about.card !== undefined)
     ? 'all scripts and samples'
     : 'all tests';
-  const from = first === 1 ? '' : `, from seed ${exact(first)}`;
+  const from = first === 1 ? '' : `, from seed ${first}`;
   const range = untilCovered ? `as many seeds as ${isChanged ? 'the changes' : all} need${from}` : fixed;
   const part = shard.of === 1 ? '' : `, shard ${shard.index}/${shard.of}`;
   return `stormglass ${version} · node ${node} · ${counted(workers, 'worker')} · ${counted(scenarios.length, 'scenario')} × ${range}${part}`;
@@ -213,7 +213,7 @@ export function formatTroubles(campaign: CampaignTally, style: Style, traces = f
 
 function formatTrouble(trouble: Trouble, what: string, style: Style, more: readonly string[]): string[] {
   return [
-    `${style.bad('✗')} ${style.strong(trouble.scenario)}, seed ${exact(trouble.seed)}, ${what}`,
+    `${style.bad('✗')} ${style.strong(trouble.scenario)}, seed ${trouble.seed}, ${what}`,
     '',
     ...wrap(trouble.message, columns - 2).map((line) => `  ${line}`),
     '',
@@ -485,7 +485,7 @@ export function formatOpen(campaign: CampaignTally, countsUntried: boolean): str
         .flatMap((open) =>
           hanging(
             label('undecided'),
-            `${tally.about.name}, seed ${exact(open.seed)}: ${open.property}: ${open.message}`,
+            `${tally.about.name}, seed ${open.seed}: ${open.property}: ${open.message}`,
           ),
         ),
     ),

@@ -73,7 +73,7 @@ export function headLine(violation: ExplainedViolation, style: Style): string {
   const where =
     (finding.subject === undefined ? undefined : finding.place) ??
     `${instant(finding.at)} (event ${exact(finding.seq)})`;
-  return `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${violation.scenario}, seed ${exact((from ?? violation).seed)}, at ${where}`;
+  return `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${violation.scenario}, seed ${(from ?? violation).seed}, at ${where}`;
 }
 
 export function evidenceLines(evidence: readonly Evidence[], run: RunHosts): string[] {
@@ -191,7 +191,7 @@ function seenIn(seeds: readonly number[], runs: number): string {
 /** The lowest seeds: `2, 3, 5, 6, 7, 9, …` */
 export function someSeeds(seeds: readonly number[]): string {
   const sorted = [...seeds].sort((a, b) => a - b);
-  return `${sorted.slice(0, maxSeedsNamed).map(exact).join(', ')}${sorted.length > maxSeedsNamed ? ', …' : ''}`;
+  return `${sorted.slice(0, maxSeedsNamed).join(', ')}${sorted.length > maxSeedsNamed ? ', …' : ''}`;
 }
 
 function moment(at: number, host: number, run: RunHosts): string {

@@ -1,10 +1,11 @@
 /** A step of a recorded run in words, by what its host received, or by what the world did. */
-import type { Observation } from '../../core/observe.ts';
+import type { Observation, ObservationOf } from '../../core/observe.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import type { ObservedStep, RunRecord } from '../../properties/run/run-record.ts';
 import { countWhile, observationsOf } from '../../properties/run/run-record.ts';
 import { deliveryOf } from './event-text.ts';
 import { instant } from './figures.ts';
+import { fileLossWords } from './file-loss-words.ts';
 import { formatObservation, formatOperation } from './observation-words.ts';
 
 export function messageText({ steps, messages, texts }: RunRecord, step: number): string {
@@ -34,7 +35,8 @@ export function stepText(record: RunRecord, step: number): string {
 export function observationText(record: RunRecord, step: number, observation: Observation): string {
   const { kind, id, outcome, power } = observation as { readonly [field: string]: unknown };
   const text = formatObservation(observation, record);
-  if (kind === 'crashed' && power === true) return `${text}${notDurable(record, step)}`;
+  if (kind === 'crashed' && power === true)
+    return `${text}${notDurable(record, step) || lostData(record, step)}`;
   if (kind !== 'completed' || outcome === 'ok') return text;
   const asked = record.observations.find(
     ({ observation: one }) => one.kind === 'invoked' && (one as { id?: unknown }).id === id,
@@ -58,6 +60,13 @@ function notDurable(record: RunRecord, step: number): string {
     if (kind === 'fsyncStarted') break;
   }
   return '';
+}
+
+/** What a power cut took that no fsync was about to save. */
+function lostData(record: RunRecord, step: number): string {
+  const lost = observationsOf(record, step).find(({ observation }) => observation.kind === 'filesLost');
+  if (lost === undefined) return '';
+  return `, and ${fileLossWords((lost.observation as ObservationOf<'filesLost'>).losses)}`;
 }
 
 /** Up to which entry the log of a host was durable after an fsync; null where that was not told. */

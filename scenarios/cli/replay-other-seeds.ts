@@ -57,7 +57,7 @@ export async function replayOtherSeeds(
   outlet.redraw('');
   outlet.say(wrap(formatOtherSeeds({ property: found.property, before, now: tried }), columns));
   const endless = stop.aborted ? null : unfinished;
-  if (endless !== null) outlet.say([`With seed ${exact(endless)}, an event did not end.`]);
+  if (endless !== null) outlet.say([`With seed ${endless}, an event did not end.`]);
   const failing = [...(tried.examples ?? []), ...(endless === null ? [] : [endless])];
   const example =
     known === null

@@ -43,7 +43,7 @@ function kindHtml(kind: ShownKind, id: string, violated: boolean): Html {
         >${shortCount(count)}?<span class="unseen"> runs undecided</span></span
       >`;
   const page =
-    href === null ? null : html`<a class="run-link" href="${href}">Why: the page of seed ${exact(seed)}</a>`;
+    href === null ? null : html`<a class="run-link" href="${href}">Why: the page of seed ${seed}</a>`;
   return html`<li id="${id}" tabindex="-1">
     <div class="kind-head">
       ${box}

@@ -124,7 +124,7 @@ function shownCell(cell: Cell, tally: ScenarioTally, kinds: CampaignKinds): Matr
         kind: { told },
       } = cell;
       const said = oneLine(told.finding.message, messageMax);
-      const tip = `violated in ${exact(seeds)} of ${runs}, first by seed ${exact(told.seed)}. ${said}`;
+      const tip = `violated in ${exact(seeds)} of ${runs}, first by seed ${told.seed}. ${said}`;
       return shown('violated', seeds, tip, kinds.placeOf('violated', scenario, cell.property));
     }
     case 'undecided': {

@@ -78,13 +78,18 @@ describe('a custom property', () => {
 
   test('with a long message keeps all of it in the details', () => {
     const text = 'put the snapshot of entry 1,204 in the place of a log that had been durable up to 1,300';
-    const { pair } = pageOf({ evidence: [{ at: 2_000, node: 1, text }] });
+    const { pair } = pageOf({
+      evidence: [
+        { at: 1_000, node: 0, text: 'sent 5' },
+        { at: 2_000, node: 1, text },
+      ],
+    });
     expect(pair!.observed).toMatchObject({ answer: text, reason: `n1 ${text}.` });
   });
 
-  test('with one piece of evidence shows its name against it', () => {
+  test('with one piece of evidence has no pair, because the heading says all', () => {
     const { pair } = pageOf({ evidence: [{ at: 2_000, node: 1, text: 'got 7' }] });
-    expect([pair!.expected.answer, pair!.observed.answer]).toEqual(['no-change passes', 'got 7']);
+    expect(pair).toBeNull();
   });
 
   test('without evidence has a verdict but no pair', () => {

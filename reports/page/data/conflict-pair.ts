@@ -3,7 +3,7 @@
  * that does not say it, as of users' older properties, the first evidence against the last.
  */
 import { lengthOfTime } from '../../../core/text/length-of-time.ts';
-import type { Evidence, Finding, Side } from '../../../properties/finding.ts';
+import { evidence, type Evidence, type Finding, type Side } from '../../../properties/finding.ts';
 import type { EntryAskers } from '../../../properties/run/entry-askers.ts';
 import type { EntryTimes } from '../../../properties/run/entry-times.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
@@ -95,37 +95,34 @@ function entryOf(operation: AskedOperation | undefined): number | null {
 }
 
 function ofSides(known: PairSources, finding: Finding): ConflictPair | null {
-  const { expected, observed, evidence } = finding;
+  const { expected, observed, evidence: all } = finding;
   if (expected === undefined || observed === undefined) return null;
   const side = ({ answer, reason, entry }: Side, proof: Evidence | undefined): ConflictSide =>
     sideOf(known, answer, reason, { ...placeOf(finding, proof), entry: entry ?? null });
   // The wrong entry of two logs may be the older one.
   const ofOtherLog =
-    finding.rule === 'different-logs'
-      ? evidence.find(({ node }) => node !== evidence.at(-1)?.node)
-      : undefined;
+    finding.rule === 'different-logs' ? all.find(({ node }) => node !== all.at(-1)?.node) : undefined;
   return {
     ...subjectOf(known, finding),
-    expected: side(expected, ofOtherLog ?? evidence[0]),
-    observed: side(observed, evidence.at(-1)),
+    expected: side(expected, ofOtherLog ?? all[0]),
+    observed: side(observed, all.at(-1)),
   };
 }
 
-/** First evidence against last; of one alone the rule against it. */
+/** The observation that the timeline has found for a property that gave no evidence. */
+function heardEarlier({ conflict, record }: PageSources): Evidence | undefined {
+  const { step = -1, observation } = conflict.find((one) => one.evidence === null) ?? {};
+  if (observation == null) return undefined;
+  return evidence(observation, { at: record.steps.at[step]!, node: record.steps.host[step]! });
+}
+
+/** The first evidence against the last. Of a single one, the heading has said all. */
 function ofEvidence(known: PairSources, finding: Finding): ConflictPair | null {
   const last = finding.evidence.at(-1);
-  if (last === undefined) return null;
-  const first = finding.evidence[0]!;
-  // The heading has all that a failed check says.
-  if (first === last && known.sources.record.ofPrograms === true) return null;
-  const whole = (evidence: Evidence): string => `${nameOf(known, evidence.node)} ${evidence.text}.`;
-  const expected =
-    first === last
-      ? sideOf(known, `${finding.property} passes`, 'That is what the property says.', {
-          ...placeOf(finding, last),
-          entry: null,
-        })
-      : sideOf(known, first.text, whole(first), { ...placeOf(finding, first), entry: null });
+  const first = finding.evidence.length > 1 ? finding.evidence[0] : heardEarlier(known.sources);
+  if (first === undefined || last === undefined) return null;
+  const whole = ({ node, text }: Evidence): string => `${nameOf(known, node)} ${text}.`;
+  const expected = sideOf(known, first.text, whole(first), { ...placeOf(finding, first), entry: null });
   return {
     ...subjectOf(known, finding),
     expected,

@@ -14,7 +14,7 @@ import {
   type StoryStep,
 } from '../../story/step.ts';
 import { replayCommands } from '../../words/commands.ts';
-import { exact, instant } from '../../words/figures.ts';
+import { instant } from '../../words/figures.ts';
 import { headingOf } from '../../words/heading.ts';
 import { nearMissSentence } from '../../words/near-miss-words.ts';
 import type { Style } from '../../words/style.ts';
@@ -38,7 +38,7 @@ const placeInText = /(?<![^\s(])[^\s(]+:\d+/g;
 export function formatShortFailure(run: ExplainedViolation, sources: Sources, style: Style): string[] {
   const { finding, scenario, shrunkFrom } = run;
   const top = [
-    `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${scenario}, seed ${exact((shrunkFrom ?? run).seed)}`,
+    `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${scenario}, seed ${(shrunkFrom ?? run).seed}`,
     ...paragraph('  ', finding.message, limitsOf(run).messageLines),
     // These details say who voted and who acknowledged, or what the leases of two holders were.
     ...(citesRaftMessages(finding) || isOfCard(finding) ? (finding.details ?? []) : []).flatMap((line) =>

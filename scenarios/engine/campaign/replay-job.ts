@@ -10,7 +10,8 @@ import { seedEpoch } from '../author/draw-plan.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { exportRun } from '../replay/export-run.ts';
 import type { pageOfRun } from '../replay/page-of-run.ts';
-import { TraceLines, type TraceLine } from '../replay/trace-lines.ts';
+import { ProtocolTrace } from '../replay/protocol-trace.ts';
+import type { TraceLine, TraceLines } from '../replay/trace-lines.ts';
 import type { RunOptions, SeedResult } from '../run/run-contract.ts';
 import { explainSeed, runSeed } from '../run/run-seed.ts';
 import type { Run } from '../run/system-runtime.ts';
@@ -44,7 +45,7 @@ export function replayJob(
 ): Reply & { type: 'ran' } {
   const { ref, seed, pinned, page } = request;
   const { plan = pinned?.plan ?? scenario.plan(seed) } = how;
-  const { lines = new TraceLines(), run = runSeed, recordAfter } = how;
+  const { lines = new ProtocolTrace(scenario.system.codec), run = runSeed, recordAfter } = how;
   let batch: TraceLine[] = [];
   const flush = (): void => {
     if (batch.length > 0) worker.send({ type: 'traced', events: batch });

@@ -1,4 +1,4 @@
-/** The lines of `replay --trace`: each event, and what its process printed. */
+/** The lines of `replay --trace`: each event, and what its process printed, observed and sent. */
 import type { KnownObservation, Observation } from '../../../core/observe.ts';
 import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../../sim/world.ts';
 
@@ -28,7 +28,8 @@ export interface PrintPoint {
 
 export type Detail = Pick<TraceLine, 'kind' | 'text' | 'to'> & { readonly host?: number };
 
-export class TraceLines {
+/** What the traces of all kinds of systems have. */
+export abstract class TraceLines {
   /** The lines about the current event. */
   protected details: Detail[] = [];
 
@@ -42,8 +43,7 @@ export class TraceLines {
     this.details.push({ kind: 'value', text });
   }
 
-  /** The delivery of a message has an event of its own, so its sending needs no line. */
-  sent(_message: SentMessage): void {}
+  abstract sent(message: SentMessage): void;
 
   /** The event is over. */
   linesOf(event: RecordedEvent, _delivered: DeliveredMessage | null): readonly TraceLine[] {

@@ -41,7 +41,7 @@ export class ProgramTrace extends TraceLines {
     this.details.push({ kind: 'timer', text });
   }
 
-  override sent(sent: SentMessage): void {
+  sent(sent: SentMessage): void {
     const message = this.#reader.read(sent);
     const { from, to, number, copies } = sent;
     this.#messages.set(`${from}>${to} #${number}`, message);

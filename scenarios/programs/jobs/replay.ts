@@ -6,7 +6,7 @@ import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { replayJob } from '../../engine/campaign/replay-job.ts';
 import type { Request } from '../../engine/campaign/worker-messages.ts';
 import type { Work, WorkerTools } from '../../engine/campaign/worker-service.ts';
-import { TraceLines } from '../../engine/replay/trace-lines.ts';
+import { ProtocolTrace } from '../../engine/replay/protocol-trace.ts';
 import type { RunOptions, SeedResult } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { recorderOf } from '../../engine/run/what-led-to.ts';
@@ -24,7 +24,7 @@ export async function replayOfPrograms(
     const { system } = scenario;
     const { tracesRequests } = traitsOf(system);
     const trace = tracesRequests && system.codec ? new ProgramTrace(system.codec) : undefined;
-    const lines = trace ?? new TraceLines();
+    const lines = trace ?? new ProtocolTrace(system.codec);
     const printing = Printer && new Printer(request.print ?? [], (text) => lines.value(text));
     const plan = request.pinned?.plan ?? scenario.plan(request.seed);
     // Only the verdict says where programs need stacks.
