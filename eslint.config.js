@@ -139,6 +139,7 @@ const allowed = {
     'properties/requests',
     'properties/run',
     'properties/finding.ts',
+    'properties/map-entries.ts',
     statedFacts,
   ],
 };

@@ -8,12 +8,13 @@ import { buildStory } from './story.ts';
 function timelineOf(
   fill: (run: RecordBuilder) => number,
   heardKinds: Finding['heardKinds'] = ['decided', 'acked', 'read'],
+  failing?: { kind: string; tx: string },
 ) {
   const run = new RecordBuilder(3, 3);
   const last = fill(run);
   const record = run.record();
   const [at, seq, node] = [record.steps.at[last]!, record.steps.seq[last]!, record.steps.host[last]!];
-  const evidence = [{ at, node, text: 'failed' }];
+  const evidence = [{ at, node, text: 'failed', ...(failing && { observation: failing }) }];
   const finding = { property: 'own', message: '', at, seq, nodes: [node], evidence, heardKinds };
   return buildStory(record, finding).map((step) => storySentence(step, record));
 }
@@ -42,6 +43,27 @@ test('many reads of a key do not hide its last write', () => {
     return run.step(1, { observed: [{ kind: 'read', key: 'a', value: 5 }] });
   });
   expect(timeline).toContain('n0 emitted the observation "acked": key a, value 7');
+});
+
+test('what the same step emits after the failing observation does not count', () => {
+  const decided = (tx: string) => ({ kind: 'decided', tx });
+  const fill = (run: RecordBuilder) => {
+    for (let tx = 1; tx < 9; tx += 1) run.step(1, { observed: [decided(`t${tx}`)] });
+    return run.step(2, { observed: [decided('t1'), decided('t8')] });
+  };
+  expect(timelineOf(fill, ['decided'], decided('t1'))).toContain(
+    'n1 emitted the observation "decided": tx t1',
+  );
+});
+
+test('a message that a host of the conflict heard late is shown', () => {
+  const timeline = timelineOf((run) => {
+    const [older, newer] = [run.send(run.step(0), 2), run.send(run.step(0), 2)];
+    run.step(2, { message: newer, text: '0>2 #2 "new"' });
+    run.step(2, { message: older, text: '0>2 #1 "old"' });
+    return split(run);
+  });
+  expect(timeline).toContain('n2 heard from n0 late, after a newer message: "old"');
 });
 
 test('without a shared value, the last observations are shown', () => {

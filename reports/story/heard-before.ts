@@ -5,7 +5,7 @@
  * it says: few observations name t7, while many say abort.
  */
 import type { Observation } from '../../core/observe.ts';
-import type { Finding } from '../../properties/finding.ts';
+import { isReferredTo, type Finding } from '../../properties/finding.ts';
 import { firstOfEach } from '../../properties/map-entries.ts';
 import type { ObservedStep, RunRecord } from '../../properties/run/run-record.ts';
 
@@ -22,14 +22,20 @@ export interface HeardBefore extends ObservedStep {
 }
 
 /** The most telling one comes first. Empty if the property gave evidence of its own. */
-export function heardBefore(record: RunRecord, { heardKinds, seq }: Finding): readonly HeardBefore[] {
+export function heardBefore(
+  record: RunRecord,
+  { heardKinds, seq, evidence }: Finding,
+): readonly HeardBefore[] {
   if (heardKinds === undefined || record.ofPrograms === true) return [];
   const { steps, observations } = record;
   const heard = observations
     .filter(({ step, observation }) => steps.seq[step]! <= seq && heardKinds.includes(observation.kind))
     .reverse();
-  // A check at the end of a run has no failing observation.
-  const failing = steps.seq[heard[0]?.step ?? -1] === seq ? heard.shift()?.observation : undefined;
+  // One step may emit further observations after the failing one. A check at the end of a run has none.
+  const reference = evidence.at(-1)?.observation;
+  const isFailing = ({ step, observation }: ObservedStep): boolean =>
+    steps.seq[step] === seq && (reference === undefined || isReferredTo(reference, observation));
+  const failing = heard.splice(0, heard.findIndex(isFailing) + 1).at(-1)?.observation;
   const byField = fieldsOf(failing)
     .map((shared) => heard.filter((one) => has(one.observation, shared)).map((one) => ({ ...one, shared })))
     .sort((a, b) => a.length - b.length);

@@ -51,6 +51,8 @@ export interface StoryStep {
   readonly rule: StoryRule;
   /** Experiments have shown that the violation goes if this step is moved or removed. At most one has it. */
   readonly decides?: true;
+  /** The message that broke a rule of Raft, with which the finding opens. At most one step has it. */
+  readonly isMistake?: true;
   /** The line of a program that led to it: `shop.ts:14`. */
   readonly place?: string;
   /** The line within a package that did it: `undici/lib/core/request.js:332`. */

@@ -17,6 +17,7 @@ import { deciders } from './deciders.ts';
 import { conflictOf, subjectOf, type ConflictStep, type StorySources } from './conflict.ts';
 import { followValue } from './follow-value.ts';
 import { eventWords, heard, isRoutine, senderOf, sentInVain } from './messages.ts';
+import { outOfOrder } from './out-of-order.ts';
 import { faded, ruleMax, weigh, weightMin, type Candidate, type StepWords } from './rules.ts';
 import { since } from './since.ts';
 import { refusedCandidacy } from './standstill/refused-candidacy.ts';
@@ -58,17 +59,18 @@ export function buildStory(record: RunRecord, finding: Finding): Story {
   // Where all stand still, it does not matter what else clients do.
   const matters = ({ step }: Candidate): boolean =>
     inVain.length === 0 || record.steps.host[step]! < record.servers;
+  const isOwn = finding.heardKinds !== undefined;
   const found = [
     ...[...observed(sources), ...sentInVain(sources)].filter(matters),
     ...heard(sources),
     ...followValue(sources, finding),
+    ...(isOwn ? outOfOrder(sources) : []),
     ...since(sources),
     ...timersBetween(sources),
     ...(isWaiting(conflict) && inVain.length === 0 ? refusedCandidacy(record, conflict.at(-1)!.step) : []),
   ].filter(({ step }) => !reported.some((one) => one.step === step));
   const faults = faultsInForce(sources);
   const before = reported.length + faults.length;
-  const isOwn = finding.heardKinds !== undefined;
   const room = (isOwn ? ownStepsMax : storyStepsMax) - before;
   const chosen = [...reported, ...choose(record, strongest(found), before, room)];
   const filled = [...chosen, ...near(sources, chosen)];

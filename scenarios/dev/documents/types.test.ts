@@ -120,6 +120,7 @@ test('all other blocks type-check', () => {
       "teams.ts",
       "tickets.ts",
       "two-leaders.ts",
+      "typed.ts",
       "visitor.ts",
       "visitors.ts",
       "visits-scenario.ts",

@@ -1,4 +1,7 @@
-/** The lines of `replay --trace` for synchronous processes: also each message that leaves, and each observation. */
+/**
+ * The lines of `replay --trace` for synchronous processes: also each message that leaves, and each
+ * observation.
+ */
 import type { Observation } from '../../../core/observe.ts';
 import type { Codec } from '../../../core/ports.ts';
 import { plainCodec } from '../../../sim/digest.ts';
