@@ -163,6 +163,11 @@ export interface Violation {
    * the bug in place of a line, because one bug shows at different lines in different seeds. @internal
    */
   readonly raftRule?: Breach['rule'] | 'unknown';
+  /**
+   * The message of Raft that broke that rule, by its `number` and its time. It is among the evidence, and the
+   * cause of the violation, so no experiment needs to look for one. @internal
+   */
+  readonly breach?: { readonly number: number; readonly at: number };
   /** @internal */
   readonly former?: Former;
   /**

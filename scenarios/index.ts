@@ -70,7 +70,7 @@ export type { ExpectHoldsOptions } from './testing/vitest.ts';
 /* Test a Raft of your own. */
 export { raftScenario } from './programs/own-raft/raft-scenario.ts';
 export type { RaftOptions, RaftReplica } from './programs/own-raft/options.ts';
-export type { ReadMessage, ReplicaMessage } from './programs/messages/listener.ts';
+export type { ReadMessage, ReplicaMessage } from './programs/messages/translation.ts';
 
 /* Faults. */
 export { lateAnswers, lostAnswers } from '../sim/nemesis/answers.ts';

@@ -19,6 +19,18 @@ export function sentWords(message: RaftMessage, to: string): string {
   }
 }
 
+/** Says when its sender did something: `as leader of term 3`. */
+export function occasionWords(message: RaftMessage, to: string): string {
+  const isOfLeader = message.type === 'AppendEntries' || message.type === 'InstallSnapshot';
+  if (isOfLeader) return `as leader of ${termWords(message)}`;
+  if (message.type !== 'RequestVote') return `when it ${sentWords(message, to)}`;
+  const end =
+    message.lastIndex === null
+      ? ''
+      : ` with a log that ends at ${indexWords(message.lastIndex, message.lastTerm)}`;
+  return `when it asked for votes in ${termWords(message)}${end}`;
+}
+
 /** The rest of a sentence that begins with the receiver. */
 export function gotWords(message: RaftMessage, from: string): string {
   const term = termWords(message);

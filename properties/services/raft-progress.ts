@@ -21,6 +21,8 @@ interface Times {
   readonly startMs: number;
   /** The length of the fault phase. */
   readonly durationMs: number;
+  /** The number of replicas. Default: all servers. */
+  readonly replicas?: number;
 }
 
 /** The first client calls the function `calls` after the faults, as for `atEnd()`. */
@@ -28,6 +30,7 @@ export function raftProgress({
   electionMs,
   startMs,
   durationMs,
+  replicas,
 }: Times): Property & { readonly calls: string } {
   const withinMs = startMs + TIMEOUTS * Math.max(electionMs, TIMEOUT_MIN_MS);
   return {
@@ -40,7 +43,7 @@ export function raftProgress({
     settleMs: durationMs + withinMs,
     watch(context) {
       const judged = judgedCount(context, 'recoveries');
-      const links = new Links(context.servers.length);
+      const links = new Links(replicas ?? context.servers.length);
       let askingSince: Evidence | null = null;
       /** The client prints why each attempt has failed. These are the last ones, one for each replica. */
       let attempts: readonly Evidence[] = [];
@@ -56,7 +59,7 @@ export function raftProgress({
           printed(observation, envelope) {
             if (envelope.node !== askingSince?.node) return;
             const attempt = evidence(observation, envelope, `failed to ${observation.text}`);
-            attempts = [...attempts, attempt].slice(-context.servers.length);
+            attempts = [...attempts, attempt].slice(-(replicas ?? context.servers.length));
           },
           [WROTE_AGAIN]() {
             judged.count += 1;

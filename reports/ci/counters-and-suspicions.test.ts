@@ -122,6 +122,12 @@ test('suspicions are in all reports, and fail none', () => {
   ]);
 });
 
+test('calls get no warning if a violation has ended each run before they could succeed', () => {
+  const counters = { calls: { 'info order': 1 }, 'ended-early': { runs: 1 } };
+  const run = { seed: 1, counts: { ...noCounts, activeRuns: 1, operationsInfo: 1 }, counters };
+  expect(textOf(campaignOf([run]))).not.toContain('so what it does was not tested');
+});
+
 test('all reports show the most frequent error of calls that never succeeded', () => {
   const counts = { ...noCounts, activeRuns: 1, operationsInfo: 1 };
   const failing = Array.from({ length: 50 }, (_, i) => ({

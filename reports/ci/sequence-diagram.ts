@@ -18,7 +18,7 @@ const textLengths = [90, 70, 50, 35, 20, 10];
 const mermaidArrows = { request: '->>', response: '-->>', lost: '-x' } as const;
 
 /** What a diagram uses of a timeline's step. */
-type DiagramStep = Pick<StoryStep, 'number' | 'at' | 'node' | 'text' | 'decides' | 'arrow'>;
+type DiagramStep = Pick<StoryStep, 'number' | 'at' | 'node' | 'text' | 'decides' | 'isMistake' | 'arrow'>;
 
 /** An arrow between two hosts, or a note. */
 interface Line {
@@ -83,7 +83,7 @@ function draw(lines: readonly Line[], run: RunHosts, length: number): string {
 function storyLines(story: readonly DiagramStep[]): Line[] {
   return story.map((step, i) => ({
     ...(step.arrow ?? { from: null, to: step.node, text: step.text }),
-    head: `${step.number}. ${instant(step.at)} ${i === story.length - 1 ? '✗ ' : step.decides === true ? '(trigger) ' : ''}`,
+    head: `${step.number}. ${instant(step.at)} ${i === story.length - 1 ? '✗ ' : step.isMistake === true ? '(mistake) ' : step.decides === true ? '(trigger) ' : ''}`,
   }));
 }
 

@@ -65,8 +65,8 @@ export function programStory(
   if (isOfCard(finding)) return wholeStory(cardRows(record, all, finding));
   const log = finding.subject === undefined ? all : ofTrial(all, finding);
   const focus = focusOf(record, log, finding);
-  const isCited: IsPinned = ({ id, isEvidence }) =>
-    isEvidence === true || findings?.named.includes(id) === true;
+  const isCited: IsPinned = ({ id, isEvidence, isResponder }) =>
+    (isEvidence ?? isResponder) === true || findings?.named.includes(id) === true;
   const lockWrites = new Set(lockWritesOf(record, log, finding));
   const lockRows = new Set(foldLockWrites([...lockWrites], isCited));
   const lockIds = new Set([...lockRows].map(({ id }) => id));
@@ -82,8 +82,12 @@ export function programStory(
   const count = Math.min(usual + lockRows.size, lockStepsMax);
   const others = log.filter((line) => !lockWrites.has(line));
   const whole = [...others, ...lockRows, ...(findings?.added ?? [])].sort(inOrderOfRun);
+  // The timers of a Raft and of its clients run all the time. Its elections and messages say what came of
+  // them.
+  const hasResponder = log.some(({ isResponder }) => isResponder === true);
+  const tells = (line: Line): boolean => !saysNothing(line) && !(hasResponder && line.kind === 'timer');
   const telling = whole.filter(
-    (line) => isPinned(line) || (line.raft !== undefined && isLandmark(line)) || !saysNothing(line),
+    (line) => isPinned(line) || (line.raft !== undefined && isLandmark(line)) || tells(line),
   );
   const focused = new Set(
     ofRaft(record, telling, isPinned) ?? (isSmall ? telling : inFocus(record, telling, focus, isPinned)),

@@ -72,6 +72,7 @@ export function stepOf(row: Row, number: number, letters: Letters): StoryStep {
     node: host,
     text: finished(sentence, programSentenceMax),
     rule: isEvidence === true ? 'conflict' : ruleOf[kind],
+    ...(row.isMistake && { isMistake: true }),
     ...(letter !== undefined && { strand: letter }),
     ...(place !== undefined && place !== '' && { place }),
     ...(within !== undefined && { within }),

@@ -132,6 +132,8 @@ function worstFirst(a: Unnumbered<Listed>, b: Unnumbered<Listed>): number {
     harms.indexOf(a.harm) - harms.indexOf(b.harm) ||
     Number(a.finding.isMinor ?? false) - Number(b.finding.isMinor ?? false) ||
     Number(tellsLess(a.finding)) - Number(tellsLess(b.finding)) ||
+    // A Raft that has broken a rule often fails in further ways, which do not name the mistake.
+    Number(b.finding.breach !== undefined) - Number(a.finding.breach !== undefined) ||
     a.seed - b.seed ||
     a.finding.seq - b.finding.seq ||
     ascending(kindOfViolation(a.finding), kindOfViolation(b.finding))

@@ -36,6 +36,9 @@ export function thrownAt({ details = [] }: Finding): readonly string[] {
 
 /** The places of a finding, the main one first. They may be in packages. */
 export function placesOf(run: Told): readonly string[] {
+  // The lines of other messages would be taken for the mistake's.
+  const mistake = run.story?.find(({ isMistake }) => isMistake === true);
+  if (mistake !== undefined) return mistake.place === undefined ? [] : [mistake.place];
   const places = run.story?.at(-1)?.mistake?.places ?? placesWithoutMistake(run);
   return places.length > 0 ? places : placesInTimeline(inPackages(run));
 }

@@ -1,4 +1,5 @@
 /** Reads the counters of the messages of a program's Raft, and of the writes of `raftScenario()`. */
+import { firstOfEach } from '../../properties/map-entries.ts';
 import { counted } from '../words/figures.ts';
 import type { Counters } from './counters.ts';
 
@@ -9,6 +10,19 @@ const WRITES_PER_RUN_MIN = 3;
 /** Whether the runs are those of `raftScenario()`. */
 export function isOfOwnRaft(counters: Counters = {}): boolean {
   return counters['raft-writes'] !== undefined;
+}
+
+/** Whether the scenario says that its messages do not show all, so that unchecked rules are expected. */
+export function mayLackMessages(counters: Counters = {}): boolean {
+  return counters['raft-writes']?.['without logs'] !== undefined;
+}
+
+/** One sample of each kind of message that was not understood, in runs whose logs could not be checked. */
+export function gapsIn(counters: Counters = {}): readonly { missing: string; sample: string }[] {
+  const all = Object.keys(counters['raft-gaps'] ?? {}).map(
+    (key) => JSON.parse(key) as [string, string, string],
+  );
+  return firstOfEach(all, ([kind]) => kind).map(([, missing, sample]) => ({ missing, sample }));
 }
 
 /** Whether one replica has sent another a message of this type. */
@@ -23,7 +37,8 @@ export function undecodedIn(counters: Counters = {}): number {
 
 /** Null if enough was committed, or the runs are not those of `raftScenario()`. */
 export function whyTooFewWrites(counters: Counters = {}): string | null {
-  const { runs = 0, acknowledged = 0, committed = Infinity } = counters['raft-writes'] ?? {};
+  const { runs = 0, acknowledged = 0, committed: shown = Infinity } = counters['raft-writes'] ?? {};
+  const committed = mayLackMessages(counters) ? Infinity : shown;
   if (Math.min(acknowledged, committed) >= WRITES_PER_RUN_MIN * runs) return null;
   const undecoded = undecodedIn(counters);
   const writes = `clients saw ${counted(acknowledged, 'write')} succeed`;

@@ -21,6 +21,7 @@ test('so does a story, with advice and all that its steps can have', () => {
     text: 'charged order 7 again',
     rule: 'message',
     decides: true,
+    isMistake: true,
     place: 'shop.ts:14',
     within: 'ioredis/built/Redis.js:332',
     wrapper: 'p-retry/index.js:57',

@@ -18,6 +18,7 @@ const step = z.strictObject({
   text: z.string(),
   rule: z.enum(Object.keys(ruleMax) as [StoryRule, ...StoryRule[]]),
   decides: z.literal(true).exactOptional(),
+  isMistake: z.literal(true).exactOptional(),
   place: z.string().exactOptional(),
   within: z.string().exactOptional(),
   wrapper: z.string().exactOptional(),

@@ -20,7 +20,7 @@ import { betterSample, sampleOf, type SampleRun } from './sample-run.ts';
 import { isPartial, type Selection } from './selection.ts';
 import { addSuspicions, type SuspicionKind } from './suspicions.ts';
 import type { CodePlace } from './places.ts';
-import { undecodedIn, whyTooFewWrites } from './raft-messages.ts';
+import { mayLackMessages, undecodedIn, whyTooFewWrites } from './raft-messages.ts';
 import { unjudgedGroups, unnotedRoles } from './unjudged.ts';
 import { whyNothingWritten } from './writes.ts';
 
@@ -659,6 +659,7 @@ export function idlenessJudged(tally: ScenarioTally): boolean {
 /** Ordinary programs show Raft, locks and barriers only by notes. Checkers and aimed faults need them. */
 export function missedNotes(tally: ScenarioTally): readonly string[] {
   if (tally.about.ofPrograms !== true || tally.kinds.length > 0 || isPartial(tally)) return [];
+  if (mayLackMessages(tally.counters)) return [];
   const groups = unjudgedGroups(tally).map(({ name }) => name);
   const lack =
     undecodedIn(tally.counters) > 0

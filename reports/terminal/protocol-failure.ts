@@ -72,7 +72,9 @@ function timeline(steps: readonly StoryStep[], violation: ExplainedViolation): s
   ];
 }
 
-/** Steps that only fill the timeline go first, then the earliest. The conflict and the faults stay longest. */
+/**
+ * Steps that only fill the timeline go first, then the earliest. The conflict and the faults stay longest.
+ */
 function withoutOne(steps: readonly StoryStep[]): readonly StoryStep[] {
   const spare =
     steps.find(({ rule }) => rule === 'near') ??

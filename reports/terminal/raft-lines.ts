@@ -3,7 +3,14 @@
  */
 import { checkerGroups } from '../result/checker-groups.ts';
 import type { Counts } from '../result/counters.ts';
-import { undecodedIn, whatMessagesLack, wasHeard, WITHIN_ONE_HOST } from '../result/raft-messages.ts';
+import {
+  gapsIn,
+  mayLackMessages,
+  undecodedIn,
+  whatMessagesLack,
+  wasHeard,
+  WITHIN_ONE_HOST,
+} from '../result/raft-messages.ts';
 import type { ScenarioTally } from '../result/tally.ts';
 import { judgedIn, unjudgedIn } from '../result/unjudged.ts';
 import { counted, exact } from '../words/figures.ts';
@@ -13,6 +20,8 @@ type Lines = readonly (readonly [label: string, text: string])[];
 
 const types = ['RequestVote', 'VoteReply', 'AppendEntries', 'AppendReply', 'InstallSnapshot'];
 const REASONS_MAX = 3;
+const GAPS_MAX = 6;
+const GAP_MAX = 500;
 const notesOfRules = checkerGroups.find(({ family }) => family === 'raft')!.lines;
 
 /** @param counts by type */
@@ -42,6 +51,8 @@ export function undecodedLines(counts: Counts, { counters = {} }: ScenarioTally)
   const hasNotes = Object.keys(counters['notes'] ?? {}).some((name) => name.startsWith('raft.'));
   // A Raft that is checked by its notes alone may use any encoding.
   if (hasNotes && counters['raft-messages'] === undefined) return [];
+  // The scenario expects it, and the lines of unchecked rules show a sample.
+  if (mayLackMessages(counters)) return [];
   const reasons = Object.entries(counts)
     .sort(([, a], [, b]) => b - a)
     .slice(0, REASONS_MAX)
@@ -56,13 +67,18 @@ export function undecodedLines(counts: Counts, { counters = {} }: ScenarioTally)
   ];
 }
 
-/** Which rules of Raft were checked, and why the others were not. Empty unless messages were heard. */
+/**
+ * Which rules of Raft were checked, and why the others were not. Empty unless messages were heard, or the
+ * scenario expects none.
+ */
 export function raftRuleLines(tally: ScenarioTally): Lines {
   const { counters } = tally;
-  if (!types.some((type) => wasHeard(type, counters))) return [];
+  if (!types.some((type) => wasHeard(type, counters)) && !mayLackMessages(counters)) return [];
   const checked = judgedIn(tally).filter(({ count }) => count > 0);
   const unchecked =
     tally.kinds.length > 0 ? [] : unjudgedIn(tally).filter(({ property }) => notesOfRules.has(property));
+  const gaps = unchecked.length === 0 ? [] : gapsIn(counters).slice(0, GAPS_MAX);
+  const isOutdated = mayLackMessages(counters) && unchecked.length === 0 && tally.kinds.length === 0;
   return [
     [
       'checked',
@@ -71,6 +87,12 @@ export function raftRuleLines(tally: ScenarioTally): Lines {
     ...unchecked.map(
       ({ property }) => ['unchecked', `${property}: ${whatMessagesLack(property, counters)}`] as const,
     ),
+    ...gaps.map(
+      ({ missing, sample }) => ['unknown', oneLine(`${missing}, as in this one ${sample}`, GAP_MAX)] as const,
+    ),
+    ...(isOutdated
+      ? [['advice', 'the messages now show the logs, so delete messagesShow from the scenario'] as const]
+      : []),
     ...(counters?.['raft-writes']?.['without crashes'] === undefined
       ? []
       : [['unchecked', 'crashes and power cuts, because the scenario has crashes: false'] as const]),

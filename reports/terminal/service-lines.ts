@@ -18,7 +18,9 @@ type Lines = readonly (readonly [label: string, text: string])[];
 const namedMax = 20;
 const nameMax = 120;
 
-export function callLines(_: Counts, { counters }: ScenarioTally): Lines {
+export function callLines(_: Counts, { counters, seeds }: ScenarioTally): Lines {
+  // If a violation has ended each run early, the calls may only have lacked the time.
+  const hadTime = (counters?.['ended-early']?.['runs'] ?? 0) < Math.max(1, seeds);
   const functions = callsByFunction(counters).map((one) => ({
     ...one,
     name: shownCall(oneLine(one.name, nameMax)),
@@ -34,7 +36,7 @@ export function callLines(_: Counts, { counters }: ScenarioTally): Lines {
     ...failedWithoutFaultsLines(functions),
     ...warnings(
       functions
-        .filter(({ ok }) => ok === 0)
+        .filter(({ ok }) => ok === 0 && hadTime)
         .map((one) =>
           wasCalled(one)
             ? `${one.name} never succeeded, so what it does was not tested${one.error === undefined ? '' : `. It failed with ${one.error}`}`

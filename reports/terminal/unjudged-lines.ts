@@ -80,8 +80,8 @@ function missingNotes(runs: CountedRuns, unjudged: readonly CheckerGroup[]): str
   if (groups.length === 0) return [];
   if (isOfOwnRaft(runs.counters))
     return [
-      'Stormglass recognised no leader in the messages between the replicas. If they do not use the names',
-      'of the Raft paper, or are not JSON or gRPC, give raftScenario() a function "message" to decode them.',
+      'Stormglass recognised no leader in the messages between the replicas. The function "message" of',
+      'raftScenario() can translate them to the names of the Raft paper.',
       'See docs/protocols/raft.md in the package.',
     ];
   const listed = unjudgedIn(runs).map(({ property }) => property);

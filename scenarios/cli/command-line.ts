@@ -72,26 +72,33 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>, caller: Cal
   },
   async init(args) {
     const { example, dir, color, compose, service, entry, agents, start, addons, package: member } = args;
-    const { node, write, read, client } = args;
+    const { node, write, read, client, modules } = args;
     const outlet = new Outlet(color, false);
-    const isOwnRaft = [node, write, read, client].some((one) => one !== undefined);
+    const isOwnRaft = [node, write, read, client, modules].some((one) => one !== undefined);
     if (isOwnRaft && example !== 'raft')
-      throw new InputError('BAD_OPTION', '--node, --write, --read and --client go with init raft only.', [
-        "try: npx stormglass init raft --node 'PORT=7101 node server.js' --node …",
-      ]);
+      throw new InputError(
+        'BAD_OPTION',
+        '--node, --write, --read, --client and --modules go with init raft only.',
+        ["try: npx stormglass init raft --node 'PORT=7101 node server.js' --node …"],
+      );
     if (example === 'app')
       return (await import('./backend/init-app.ts')).initApp(
         dir,
         { compose, service, entry, agents, member, start, addons },
         outlet,
       );
-    const isOfApp = [member, service, entry, addons].some((one) => one !== undefined) || agents || !start;
-    if (!isOfApp && example === 'raft' && (isOwnRaft || compose !== undefined))
-      return (await import('./init-raft.ts')).initRaft(dir, { node, compose, write, read, client }, outlet);
-    if (!isOfApp && compose === undefined) return (await import('./init.ts')).init(example, dir, outlet);
+    const isOfApp = [member, service, entry].some((one) => one !== undefined) || agents || !start;
+    const isOfProject = compose !== undefined || addons !== undefined;
+    if (!isOfApp && example === 'raft' && (isOwnRaft || isOfProject))
+      return (await import('./init-raft.ts')).initRaft(
+        dir,
+        { node, compose, write, read, client, addons, modules },
+        outlet,
+      );
+    if (!isOfApp && !isOfProject) return (await import('./init.ts')).init(example, dir, outlet);
     throw new InputError(
       'BAD_OPTION',
-      '--package, --service, --entry, --addons, --no-start and --agents go with init app only, and --compose also with init raft.',
+      '--package, --service, --entry, --no-start and --agents go with init app only, and --compose and --addons also with init raft.',
       ['try: npx stormglass init app --entry src/server.ts'],
     );
   },

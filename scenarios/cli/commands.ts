@@ -266,7 +266,9 @@ export const commands = {
       node: repeated(
         'with raft: the command line that starts one replica (repeat it for each), or one that forks them all',
       ),
-      write: text(`with raft: the HTTP request that writes a key, such as 'PUT /kv/$key {"value":"$value"}'`),
+      write: text(
+        `with raft: the HTTP request that writes a key, such as 'PUT /kv/$key {"value":"$value"}', or a line of curl`,
+      ),
       read: text("with raft: the HTTP request that reads a key, such as 'GET /kv/$key'"),
       client: text('with raft: a module that exports write() and read(), if clients do not use HTTP'),
       package: text('with app: name or folder of the backend in a workspace (default: detected)'),
@@ -278,7 +280,8 @@ export const commands = {
       start: usual(
         'with app: start your server in the simulation, to check that the scenario works; --no-start skips it',
       ),
-      addons: repeated('with app: a package whose native addon may load; may be repeated'),
+      addons: repeated('with app or raft: a package whose native addon may load; may be repeated'),
+      modules: repeated('with raft: a package and its stand-in, such as leveldown=memdown; may be repeated'),
       agents: flag('with app: add a section for coding agents to AGENTS.md'),
     },
   },

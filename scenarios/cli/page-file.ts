@@ -47,6 +47,13 @@ export function pageTarget(file: string, until: string | undefined): string {
   return file;
 }
 
+/** The page of a run of programs may take many seconds, so its command says what it is doing. */
+export function announcePage({ repro }: ReplayOptions, outlet: Outlet): void {
+  const line = '  … repeating the run for its page';
+  if (outlet.live) outlet.redraw(line);
+  else if (repro?.plan.world.hostNames !== undefined) outlet.say([line]);
+}
+
 /** Adds the option of this command as the next step of an error. */
 function ofReport(error: unknown): unknown {
   if (!(error instanceof InputError) || error.problem.code !== 'OUT_NOT_WRITABLE') return error;
@@ -104,6 +111,7 @@ async function makeAndWrite(
   const onRun = (done: number, of: number): void =>
     outlet.redraw(`  ▸ what if: ${exact(done)} of ${exact(of)} runs`);
   const recorded = what.isOtherSeed === true ? null : what.repro;
+  if (recorded?.shrunkFrom !== undefined) outlet.redraw('  … writing the test for the page');
   const made = await withShrunkRun(replayed.page, recorded, { ref, watchdogMs }, acquireWorker);
   const page = await withWhatIf(made, replayed, { ref, workers, watchdogMs, onRun }, acquireWorker);
   outlet.redraw('');

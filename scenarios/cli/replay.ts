@@ -72,6 +72,7 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
       ...(page !== null && { page: pageRequest(what, args.what, command, args['what-if']) }),
     };
     if (looksInside(args)) return inspectRun(recorded, command, args, outlet, conclude, keep);
+    pages?.announcePage(what, outlet);
     const replayed = await replayRun(recorded, acquireWorker);
     return keep(replayed, conclude(replayed));
   };
@@ -128,13 +129,14 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
 /** Writes the page of a repro, and prints only its name. Returns the exit code. */
 export async function writePageOfRepro(path: string, file: string, outlet: Outlet): Promise<number> {
   const { openRepro } = await import('../engine/replay/open-repro.ts');
-  const { writePage } = await import('./page-file.ts');
+  const { announcePage, writePage } = await import('./page-file.ts');
   const repro = openRepro(path);
   const { config } = await loadConfig(process.cwd());
   const watchdogMs = eventLimitOf(undefined, config.eventLimitMs, repro);
   const ref = await checkedRef(repro, { what: path }, watchdogMs);
   const what = { ref, seed: repro.seed, repro, watchdogMs };
   const command = replayCommand({ scenario: ref.name, seed: repro.seed, repro: path, file: null });
+  announcePage(what, outlet);
   const replayed = await replayRun({ ...what, page: pageRequest(what, path, command, false) }, acquireWorker);
   return writePage(file, replayed, what, exitCodes.held, outlet);
 }

@@ -8,7 +8,7 @@ import type { Counters } from '../../reports/result/counters.ts';
 import type { Words } from '../../sim/distributions.ts';
 import type { Refusal } from '../../sim/guest/index.ts';
 import type { Scenario, ScenarioPlan } from '../engine/author/scenario.ts';
-import type { ReadMessage } from './messages/listener.ts';
+import type { ReadMessage } from './messages/translation.ts';
 import type { SteeredWorld } from './runtime/steerer.ts';
 import type { Selecting } from './schedule/selection.ts';
 
@@ -18,8 +18,15 @@ declare module '../engine/author/scenario.ts' {
      * The user's files that the set-up has read, such as migrations. Empty before the first run. @internal
      */
     readonly filesOfSetUp?: () => readonly string[];
-    /** The options `message` and `crashes` of `raftScenario()`. Other systems lack this field. @internal */
-    readonly ownRaft?: { readonly message: ReadMessage | undefined; readonly crashes: boolean };
+    /**
+     * Options of `raftScenario()`, and the names of its replicas. Other systems lack this field. @internal
+     */
+    readonly ownRaft?: {
+      readonly message: ReadMessage | undefined;
+      readonly crashes: boolean;
+      readonly messagesShow?: string;
+      readonly replicas?: readonly string[];
+    };
     /**
      * Replaces `client` if the user gave no client module, which a generated workload does not need.
      * @internal

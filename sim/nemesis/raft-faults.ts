@@ -42,6 +42,17 @@ type Timeouts = (from: number, to: number, plusMs?: number) => [number, number];
  * @throws BadFaultError for an unknown or invalid option
  */
 export function raftFaults(options: RaftFaultsOptions = {}): readonly Nemesis[] {
+  return aimedRaftFaults(options, 'links');
+}
+
+/**
+ * What faults can aim at: the links of each new leader; only the leader, because its messages pass through a
+ * broker; or nothing, because nobody knows who leads.
+ */
+export type Aim = 'links' | 'leader' | 'nothing';
+
+/** @throws BadFaultError for an unknown or invalid option */
+export function aimedRaftFaults(options: RaftFaultsOptions, aim: Aim): readonly Nemesis[] {
   const defaults = { electionMs: 200, startMs: 0, crashes: true };
   const { electionMs, startMs, crashes: mayCrash } = withDefaults('raftFaults()', options, defaults);
   checkElectionMs(electionMs);
@@ -50,9 +61,14 @@ export function raftFaults(options: RaftFaultsOptions = {}): readonly Nemesis[] 
     Math.ceil(from * electionMs + plusMs),
     Math.ceil(to * electionMs + plusMs),
   ];
-  const ofDisks = mayCrash ? diskFaults(span, startMs) : [];
-  const byElections = [leaderChurn({ electionMs }), ...lateMessages(span), ...ofDisks];
-  const byClock = [...cutsAndPauses(span), ...ofDisks];
+  const ofDisks = mayCrash ? diskFaults(span, startMs, aim) : [];
+  const cuts = cutsAndPauses(span, aim);
+  const byElections = [
+    ...(aim === 'links' ? [leaderChurn({ electionMs })] : cuts),
+    ...lateMessages(span),
+    ...ofDisks,
+  ];
+  const byClock = [...cuts, ...ofDisks];
   // Short terms find most bugs sooner. In more than half of the seeds, they would delay those of long terms.
   const followsElections = (seed: number): boolean => seed % 2 === 1;
   const all: ChoosingNemesis = {
@@ -67,23 +83,34 @@ export function raftFaults(options: RaftFaultsOptions = {}): readonly Nemesis[] 
   return [all];
 }
 
-function diskFaults(span: Timeouts, startMs: number): readonly Nemesis[] {
-  const aims = { power: 0.8, leader: 0.1, aimedAtFsync: 0.4 };
+function diskFaults(span: Timeouts, startMs: number, aim: Aim): readonly Nemesis[] {
+  const isAimed = aim !== 'nothing';
+  const aims = { power: 0.8, leader: isAimed ? 0.1 : 0, aimedAtFsync: 0.4 };
   const atVotes = [aimedKind(powerCutInVote, 1, [atVote])];
   return [
     varying((n) => crashes({ everyMs: span(3 * n, 9 * n, startMs), downMs: [1, 30], ...aims })),
-    varying((n) => storm({ everyMs: span(3 * n, 9 * n, startMs), lastMs: [1, 30], kinds: atVotes })),
+    ...(isAimed
+      ? [varying((n) => storm({ everyMs: span(3 * n, 9 * n, startMs), lastMs: [1, 30], kinds: atVotes }))]
+      : []),
     varying((n) => majorityRestarts({ everyMs: span(5 * n, 15 * n, startMs), downMs: [10, 100] })),
     varying((n) =>
-      fsyncStalls({ everyMs: span(2 * n, 6 * n), lastMs: span(0.25, 3), leader: 0.5, inVote: 0 }),
+      fsyncStalls({
+        everyMs: span(2 * n, 6 * n),
+        lastMs: span(0.25, 3),
+        leader: isAimed ? 0.5 : 0,
+        inVote: 0,
+      }),
     ),
   ];
 }
 
-function cutsAndPauses(span: Timeouts): readonly Nemesis[] {
-  const kinds = { split: 1, isolated: 1, isolatedLeader: 2, isolatedAtElection: 4, bridge: 1 };
+function cutsAndPauses(span: Timeouts, aim: Aim): readonly Nemesis[] {
+  const isAimed = aim !== 'nothing';
+  const kinds = isAimed
+    ? { split: 1, isolated: 1, isolatedLeader: 2, isolatedAtElection: 4, bridge: 1 }
+    : { split: 2, isolated: 6, bridge: 1 };
   return [
-    varying((n) => pauses({ everyMs: span(5 * n, 20 * n), lastMs: span(1, 4), leader: 0.5 })),
+    varying((n) => pauses({ everyMs: span(5 * n, 20 * n), lastMs: span(1, 4), leader: isAimed ? 0.5 : 0 })),
     varying((n) => partitions({ everyMs: span(1.5 * n, 5 * n), lastMs: span(1, 5), kinds })),
   ];
 }

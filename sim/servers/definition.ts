@@ -2,6 +2,7 @@
 import type { ChangeFacts, Json, RequestFacts } from '../../core/observe-requests.ts';
 import type { Guest, Program } from '../guest/index.ts';
 import type { Change } from '../store.ts';
+import type { Broker } from '../wire/broker.ts';
 import type { Protocol } from '../wire/protocol.ts';
 import type { Detection } from './detection.ts';
 import type { ServerFixes } from './fixes.ts';
@@ -11,6 +12,8 @@ export interface ServerDefinition<Request = unknown> {
   readonly name: string;
   /** Missing: it speaks HTTP, or stories show only its bytes. */
   readonly protocol?: Protocol<Request>;
+  /** Programs may pass each other messages through it, which the checkers of Raft then read there. */
+  readonly broker?: Broker;
   readonly faults: {
     /**
      * - `database`: the team runs it, so `production()` crashes, pauses, moves and cuts it off.

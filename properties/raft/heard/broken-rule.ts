@@ -22,14 +22,22 @@ export function brokenRuleOf(
   return rule === 'older-log' && hasVoterLostEntries(first, book.sent, lastEntries) ? 'lost-entries' : rule;
 }
 
-/** The messages that break a rule about the entry or the term of the violation, the earliest first. */
-export function breachesBehind({ rule, about = {} }: Violation, sent: readonly Sent[]): readonly Sent[] {
-  const { entry, term } = about;
-  return sent.filter(({ breach, message }) => {
+/**
+ * The messages that break a rule about the entry or the term of the violation, or that are its evidence. The
+ * earliest comes first.
+ */
+export function breachesBehind(violation: Violation, sent: readonly Sent[]): readonly Sent[] {
+  const { rule, about: { entry, term } = {}, evidence = [] } = violation;
+  const cited = evidence.map(({ observation }) => observation?.kind === 'raftSent' && observation['number']);
+  const related = sent.filter(({ breach, message, number }) => {
     if (breach === null || rule === 'two-votes') return false;
+    if (cited.includes(number)) return true;
     if (breach.entries === null) return entry !== undefined || message.term === term;
     return entry !== undefined && breach.entries[0] <= entry && entry <= breach.entries[1];
   });
+  // A wrong election of another term may have done no harm, so it counts only if nothing else explains it.
+  const direct = related.filter(({ breach, message }) => breach?.entries !== null || message.term === term);
+  return direct.length > 0 ? direct : related;
 }
 
 /**

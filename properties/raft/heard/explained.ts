@@ -1,8 +1,11 @@
 /**
  * Adds to a violation what the messages say about it: the votes of its leaders, who had acknowledged its
- * entry, and the messages that broke a rule of the paper on the way to it.
+ * entry, and the messages that broke a rule of the paper on the way to it. Such a message is the mistake, and
+ * the violation may come much later, so the mistake opens the finding.
  */
+import { occasionWords } from '../../../core/text/message-words.ts';
 import type { Evidence, Violation } from '../../finding.ts';
+import { reworded } from '../../former-messages.ts';
 import { listed } from '../../listed.ts';
 import { firstOfEach } from '../../map-entries.ts';
 import { breachesBehind } from './broken-rule.ts';
@@ -26,13 +29,40 @@ export function explained(violation: Violation, book: Messages, nameOf: NameOf):
     book.sent.filter(({ number }) => breach!.because.includes(number)),
   );
   const cited = [...accounts.flatMap((one) => one.cited), ...because, ...breaches];
+  if (violation.rule === 'two-votes') return withSecondVote(violation, book);
   if (accounts.length + cited.length === 0) return violation;
   const all = [...cited.map((sent) => sentEvidence(sent, nameOf)), ...evidence];
   return {
     ...violation,
+    ...openedWithMistake(violation, book, breaches, nameOf),
     evidence: firstOfEach(all, (one) => JSON.stringify(one)),
     ...(accounts.length > 0 && { details: [...details, ...accounts.map(({ sentence }) => sentence)] }),
   };
+}
+
+/** @param cited the breaches in the timeline. Those of other rules than the first one's may follow from it */
+function openedWithMistake(
+  violation: Violation,
+  book: Messages,
+  cited: readonly Sent[],
+  nameOf: NameOf,
+): Partial<Violation> {
+  const [first] = breachesBehind(violation, book.sent);
+  const sent = cited.find(({ breach }) => breach?.rule === first?.breach?.rule);
+  if (sent?.breach == null) return {};
+  const { node, to, number, at, message, breach } = sent;
+  const headline = `${nameOf(node)} broke a rule of Raft ${occasionWords(message, nameOf(to))}: ${breach.words}`;
+  const opened = reworded(`${headline}. The consequence: ${violation.message}`, violation.message);
+  return { ...opened, headline, breach: { number, at } };
+}
+
+/** A second vote is its own mistake, so the violation says it already. */
+function withSecondVote(violation: Violation, { sent }: Messages): Violation {
+  const last = sent.at(-1);
+  const isCited = violation.evidence?.some(({ observation }) => observation?.['number'] === last?.number);
+  return last?.breach?.rule === 'second-vote' && isCited === true
+    ? { ...violation, breach: { number: last.number, at: last.at } }
+    : violation;
 }
 
 function accountsOf(violation: Violation, book: Messages, nameOf: NameOf): readonly (Account | null)[] {
@@ -102,14 +132,42 @@ function acknowledgementsOf(index: number, commit: Evidence, book: Messages, nam
     covering.length > 0
       ? `${listed(ofTerm.map(({ node }) => nameOf(node)))} had acknowledged that index to ${nameOf(first.sent.to)}, the leader of term ${term}`
       : `no replica had acknowledged it. In term ${term}, ${listed(ofTerm.map(({ node, upTo }) => `${nameOf(node)} had come up to ${upTo}`))}`;
+  const late = covering.length === 0 ? lateAcknowledgement(index, commit, term, book, nameOf) : '';
   return {
-    sentence: `When ${nameOf(commit.node)} took entry ${index} as committed, ${who}.`,
+    sentence: `When ${nameOf(commit.node)} took entry ${index} as committed, ${who}.${late}`,
     cited: [first.sent],
   };
 }
 
-/** The last one of each rule that concerns the entry or the term of the violation. */
+/** A leader may have taken the reply to an earlier request for one to its latest. Empty if none came late. */
+function lateAcknowledgement(
+  index: number,
+  { node: leader, at: commitUs }: Evidence,
+  term: number,
+  book: Messages,
+  nameOf: NameOf,
+): string {
+  const ofTerm = book.sent.filter(({ message }) => message.term === term);
+  const offered = ofTerm.find(
+    ({ node, message }) =>
+      node === leader &&
+      message.type === 'AppendEntries' &&
+      (message.prevIndex ?? -Infinity) + message.entries.length >= index,
+  );
+  for (const { node, to, number, message } of offered === undefined ? [] : ofTerm.toReversed()) {
+    const readUs = book.readAtUs.get(number) ?? Infinity;
+    const isBetween = to === leader && readUs > (offered?.at ?? 0) && readUs <= commitUs;
+    if (isBetween && message.type === 'AppendReply' && message.isSuccess && message.upTo !== null)
+      return ` After it had sent entry ${index}, it still read ${nameOf(node)}'s reply to an earlier request, which went up to ${message.upTo}.`;
+  }
+  return '';
+}
+
+/**
+ * Of the first rules that were broken about the entry or the term of the violation: the last breach of each.
+ */
 function breachesOf(violation: Violation, book: Messages): readonly Sent[] {
   const related = breachesBehind(violation, book.sent);
-  return firstOfEach(related.toReversed(), ({ breach }) => breach!.rule).slice(0, BREACHES_MAX);
+  const rules = [...new Set(related.map(({ breach }) => breach?.rule))].slice(0, BREACHES_MAX);
+  return rules.flatMap((rule) => related.findLast(({ breach }) => breach?.rule === rule) ?? []);
 }

@@ -9,7 +9,7 @@ import { html, type Html } from './html.ts';
 import { ring } from './marks-html.ts';
 import { otherAnswer } from './other-answer.ts';
 import { rich, type TokenColours } from './rich-text.ts';
-import { linkOf, sentence, stepTextHtml } from './story-html.ts';
+import { linkOf, markOf, sentence, stepTextHtml } from './story-html.ts';
 
 const textMax = 2_000;
 const noTokens: TokenColours = new Map();
@@ -85,7 +85,7 @@ function stepHtml(page: RunPage, step: StoryStep, others: Story): Html {
     <time>${(at / 1e6).toFixed(3)}</time>${link}
     <span>
       ${differs === true ? html`<span class="unseen">Differs: </span>` : null}
-      ${stepTextHtml(text, strand, placesOf(step).slice(0, 1), inStory?.decides === true)}
+      ${stepTextHtml(text, strand, placesOf(step).slice(0, 1), markOf(inStory ?? {}))}
     </span>
   </li>`;
 }

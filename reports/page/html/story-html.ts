@@ -44,15 +44,15 @@ interface StepParts {
 
 function stepHtml(page: RunPage, step: StoryStep, { links, colours, current }: StepParts): Html {
   const last = step.number === page.story.length && page.verdict.state === 'violated';
-  const decides = step.decides === true;
-  const classes = `${current ? ' current' : ''}${last ? ' violation' : ''}${decides ? ' decides' : ''}`;
+  const mark = markOf(step);
+  const classes = `${current ? ' current' : ''}${last ? ' violation' : ''}${mark === null ? '' : ' decides'}`;
   return html`<li class="step${classes}" data-step="${step.number}">
     ${step.skipped === undefined ? null : html`<p class="gap">${counted(step.skipped, 'step')} not shown</p>`}
     <a class="told" href="${linkOf(page, step.number)}" ${current ? html`aria-current="step"` : null}>
       ${ring(step.number, last)}
       <time>${(step.at / 1e6).toFixed(3)}</time>
       <span class="sentence"
-        >${stepTextHtml(sentence(step, page.about, colours), step.strand, placesOf(step), decides)}</span
+        >${stepTextHtml(sentence(step, page.about, colours), step.strand, placesOf(step), mark)}</span
       >
     </a>
     <p class="trail">
@@ -62,19 +62,25 @@ function stepHtml(page: RunPage, step: StoryStep, { links, colours, current }: S
   </li>`;
 }
 
+/** The word beside the one step that explains the failure. */
+export function markOf({ decides, isMistake }: Pick<StoryStep, 'decides' | 'isMistake'>): string | null {
+  if (isMistake === true) return 'mistake';
+  return decides === true ? 'trigger' : null;
+}
+
 /** The sentence of a step between its letter and its lines of code. */
 export function stepTextHtml(
   text: Html,
   strand: string | undefined,
   places: readonly string[],
-  decides: boolean,
+  mark: string | null,
 ): Html {
   const letter =
     strand === undefined
       ? null
       : html`<span class="strand strand-${strand.charCodeAt(0) % 3}">${strand}</span> `;
   const lines = places.map((place) => html` <code class="place">${place}</code>`);
-  return html`${letter}${text}${lines}${decides ? html` <b class="deciding">trigger</b>` : null}`;
+  return html`${letter}${text}${lines}${mark === null ? null : html` <b class="deciding">${mark}</b>`}`;
 }
 
 /** `caused by 6, 9`, each number a link to its step. */

@@ -82,6 +82,10 @@ export interface Entry {
     readonly message: RaftMessage;
     readonly isElection: boolean;
   };
+  /** The message of Raft with which the finding opens. */
+  readonly isMistake?: true;
+  /** The replica of a Raft that gave the wrong response of the finding. */
+  readonly isResponder?: true;
   /** A program ended, and no fault says so. */
   readonly isCrash?: boolean;
   /** The host at the other end. */

@@ -18,6 +18,7 @@ import { withTellingLines } from './package-lines.ts';
 import { processesOf } from './processes.ts';
 import { programEntries } from './programs.ts';
 import { raftEntries } from './raft-messages.ts';
+import { responderEntries } from './raft-responder.ts';
 import { recordedEntries } from './recorded.ts';
 import { requestEntries } from './requests.ts';
 import { strandsOf } from './strands.ts';
@@ -51,7 +52,8 @@ export function logOf(record: RunRecord, finding: Finding | null): readonly Line
     ...lossEntries(record),
     ...detailEntries(record),
     ...recordedEntries(record),
-    ...raftEntries(record),
+    ...raftEntries(record, finding?.breach?.number),
+    ...responderEntries(record, finding),
   ];
   const polls = pollsIn(requests);
   const processesIn = processesOf(record);

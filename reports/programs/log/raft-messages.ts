@@ -11,13 +11,16 @@ import { notedIn, whenAndWho } from './noted.ts';
 
 type Sent = ObservationOf<'raftSent'>;
 
-export function raftEntries(record: RunRecord): readonly Entry[] {
+/** @param mistake the number of the message with which the finding opens. Its reason is not said again */
+export function raftEntries(record: RunRecord, mistake: number | undefined): readonly Entry[] {
   const sent = notedIn(record, 'raftSent');
   const lineOf = sendingLines(sent);
   return [
     ...sent.map((one): Entry => {
       const place = lineOf(one);
-      const mark = one.breach === null ? '' : `. This breaks a rule of Raft: ${one.breach.words}`;
+      const isMistake = one.number === mistake;
+      const mark =
+        one.breach === null ? '' : `. This breaks a rule of Raft${isMistake ? '' : `: ${one.breach.words}`}`;
       const from = record.steps.host[one.step]!;
       const content = one.message.type === 'AppendEntries' ? appendContent(one.message) : null;
       return {
@@ -27,6 +30,7 @@ export function raftEntries(record: RunRecord): readonly Entry[] {
         ...(content !== null && { arrow: { from, to: one.to, kind: 'request', text: content + mark } }),
         ...(place !== undefined && { place }),
         raft: { way: 'sent', message: one.message, isElection: one.shows[0]?.name === 'raft.leads' },
+        ...(isMistake && { isMistake }),
         isRoutine: true,
       };
     }),
@@ -41,16 +45,19 @@ export function raftEntries(record: RunRecord): readonly Entry[] {
 }
 
 /**
- * Finds the line that is a message's own. A line that sends votes and entries alike belongs to the transport,
- * and so, probably, does the rest of its file.
+ * Finds the line that is a message's own. A line that sends two of votes, entries and their replies belongs
+ * to the transport, and so, probably, does the rest of its file. If no caller of the transport is known, a
+ * message has no line.
  */
 export function sendingLines(all: readonly Sent[]): (sent: Sent) => string | undefined {
-  const isOfElection = ({ message }: Sent): boolean => message.type.includes('Vote');
-  const ofElections = new Set(all.filter(isOfElection).flatMap(({ lines }) => lines));
-  const ofEntries = all.filter((one) => !isOfElection(one)).flatMap(({ lines }) => lines);
-  const shared = new Set(ofEntries.filter((line) => ofElections.has(line)));
+  const jobOf = ({ message: { type } }: Sent): string => (type.includes('Vote') ? 'election' : type);
+  const jobs = new Map<string, Set<string>>();
+  // One function often sends a snapshot in place of entries.
+  for (const one of all.filter(({ message }) => message.type !== 'InstallSnapshot'))
+    for (const line of one.lines) jobs.set(line, (jobs.get(line) ?? new Set<string>()).add(jobOf(one)));
+  const shared = new Set([...jobs].flatMap(([line, { size }]) => (size > 1 ? line : [])));
   const fileOf = (line: string): string => line.replace(/:\d+$/, '');
   const transport = new Set([...shared].map(fileOf));
   return ({ lines }) =>
-    lines.find((line) => !transport.has(fileOf(line))) ?? lines.find((line) => !shared.has(line)) ?? lines[0];
+    lines.find((line) => !transport.has(fileOf(line))) ?? lines.find((line) => !shared.has(line));
 }

@@ -69,9 +69,13 @@ export function formatFindingList(campaign: CampaignTally, style: Style): string
 
 /** The line of a finding while the campaign goes on. It has no number yet. */
 export function formatNewFinding(found: Placed, style: Style): string {
-  const head = `Found ${harmWords[harmOf(found.finding)]} (${placeOf(found)}): `;
+  const { finding } = found;
+  // The report follows with the same headline, only with the smaller numbers of the shrunk run.
+  if (finding.breach !== undefined)
+    return `${style.bad('✗')} Found ${harmWords[harmOf(finding)]}: a replica broke a rule of Raft, and ${finding.property} failed.`;
+  const head = `Found ${harmWords[harmOf(finding)]} (${placeOf(found)}): `;
   // Routes with long paths differ only at their ends, so the message keeps its length.
-  return `${style.bad('✗')} ${head}${oneLine(found.finding.message, 2 * lineMax)}`;
+  return `${style.bad('✗')} ${head}${oneLine(finding.message, 2 * lineMax)}`;
 }
 
 /** The same for a protocol, whose finding has no line of code. */

@@ -24,7 +24,7 @@ import { paragraph, width } from './width.ts';
 
 const usualLimits = { lines: 30, messageLines: 3, steps: keyStepsMax, stepLines: 3 };
 /** The steps of a Raft are messages of two lines, and one that breaks a rule comes with the reason. */
-const raftLimits = { lines: 50, messageLines: 3, steps: raftKeyStepsMax, stepLines: 5 };
+const raftLimits = { lines: 50, messageLines: 7, steps: raftKeyStepsMax, stepLines: 5 };
 /** A mistake of a lock is told by all commands that touched it. */
 const cardLimits = { lines: 100, messageLines: 6, steps: 50, stepLines: 3 };
 /** With the heading, the cause ends within the first ten lines. */
@@ -130,8 +130,8 @@ function whatHappened(run: ExplainedViolation, room: number): readonly string[] 
   const limits = limitsOf(run);
   const steps = story.filter(({ isMinor }) => isMinor !== true).slice(-Math.min(limits.steps, room));
   const widest = Math.max(...steps.map(({ at }) => instant(at).length));
-  const headOf = ({ at, decides }: StoryStep): string =>
-    `  ${decides === true ? '>' : ' '} ${instant(at).padStart(widest)}  `;
+  const headOf = ({ at, decides, isMistake }: StoryStep): string =>
+    `  ${(decides ?? isMistake) === true ? '>' : ' '} ${instant(at).padStart(widest)}  `;
   const linesOf = (step: StoryStep, most: number): readonly string[] =>
     stepLines(headOf(step), step, run, most);
   // The longest steps are cut first, and among those the earliest.

@@ -30,6 +30,8 @@ const noOptions = [
   /^scenario\.0\.extraFaults\./,
   // The ids of hosts.
   /^(Replica\.(0|1\.founders)|Client\.0\.(servers|node|boot))/,
+  // It passes these on to services(), and their name here would be that of a replica.
+  /^raftScenario\.0\.services\./,
   // The fields of the user's requests.
   /^discovered\.0\.(accounts|values)\./,
 ];

@@ -4,7 +4,7 @@ import { shrinkKinds } from './shrink-kinds.ts';
 import { WorkerLost } from './worker-thread.ts';
 import type { RunWorker } from './worker-thread.ts';
 
-const kind = { told: { scenario: 'one', seed: 1, finding: { property: 'p', rule: 'r' } } };
+const kind = { seeds: [1], told: { scenario: 'one', seed: 1, finding: { property: 'p', rule: 'r' } } };
 const tally = { scenarios: [{ about: { name: 'one' }, kinds: [kind] }] } as unknown as CampaignTally;
 const options = {
   refs: new Map([['one', { from: 'file', name: 'one', file: 'one.ts' } as never]]),

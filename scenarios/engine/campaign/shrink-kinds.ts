@@ -169,6 +169,7 @@ async function shrinkKind(
       deadline,
       isNew: true,
       calls: told.calls,
+      otherSeeds: kind.seeds.filter((other) => other !== seed),
       watchdogMs,
       onSmaller: (smaller) => onSmaller(kind, smaller),
     },

@@ -24,6 +24,8 @@ interface ShrinkTask extends FoundRun {
   readonly deadline?: AbortSignal;
   /** The violation has just been found by a campaign. */
   readonly isNew?: boolean;
+  /** As in `ShrinkOptions`. */
+  readonly otherSeeds?: readonly number[];
   /** The operations of clients that its story is about. */
   readonly calls?: StoryCalls | undefined;
   readonly watchdogMs: number;
@@ -67,7 +69,17 @@ export async function shrinkViolation(
   signal?.addEventListener('abort', stop, { once: true });
   deadline?.addEventListener('abort', end, { once: true });
   try {
-    const request = { type: 'shrink', ref, pinned, found, eventsMax, cpuMs, isNew, calls } as const;
+    const request = {
+      type: 'shrink',
+      ref,
+      pinned,
+      found,
+      eventsMax,
+      cpuMs,
+      isNew,
+      calls,
+      otherSeeds: task.otherSeeds,
+    } as const;
     const reply = await orLost(
       worker.ask(request, watchdogMs, (part) => {
         if (part.type !== 'smaller') return;

@@ -55,12 +55,20 @@ export async function testbedJob(
     }
     case 'shrink': {
       const { shrinkRepro } = await import('./after-violation.ts');
-      const { pinned, found, eventsMax, isNew = false, calls, cpuMs = Infinity } = request;
+      const { pinned, found, eventsMax, isNew = false, calls, otherSeeds, cpuMs = Infinity } = request;
       const beganMs = usedMs();
       const isLate = (): boolean => usedMs() - beganMs >= cpuMs;
       // Each of them, because the next run may never end: then the last one sent is the result.
       const onSmaller = (smaller: SmallerRun): void => worker.send({ type: 'smaller', ...smaller });
-      const options = { eventsMax, isNew, calls, isLate, onProgress: () => onProgress(), onSmaller };
+      const options = {
+        eventsMax,
+        isNew,
+        calls,
+        otherSeeds,
+        isLate,
+        onProgress: () => onProgress(),
+        onSmaller,
+      };
       return () => ({ type: 'shrunk', outcome: shrinkRepro(scenario, pinned, found, options) });
     }
     case 'other-seeds': {

@@ -144,6 +144,7 @@ type TestbedRequest =
       readonly cpuMs?: number | undefined;
       /** The violation has just been found. */
       readonly isNew?: boolean | undefined;
+      readonly otherSeeds?: readonly number[] | undefined;
       /** The operations of clients that its story is about, if it has been told. */
       readonly calls?: StoryCalls | undefined;
     })

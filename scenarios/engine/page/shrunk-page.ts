@@ -15,7 +15,9 @@ import { pinnedOf } from '../replay/repro-file.ts';
 import { vitestText } from '../replay/vitest-text.ts';
 
 /** For the test on the page: some hundred short runs. */
-const eventsMax = 200_000;
+const usualEventsMax = 200_000;
+/** An event of a program takes about a hundred times as long. */
+const programEventsMax = 20_000;
 
 /** Returns the page unchanged if its run was not shrunk. */
 export async function withShrunkRun(
@@ -29,6 +31,7 @@ export async function withShrunkRun(
   const { seed } = from;
   const file = ref.from === 'file' ? shownPath(ref.file) : null;
   const command = replayCommand({ scenario: ref.name, seed, repro: from.repro, file });
+  const eventsMax = repro.plan.world.hostNames === undefined ? usualEventsMax : programEventsMax;
   const run = { ref, pinned: pinnedOf(repro), found: repro.violation, eventsMax, share: shareOf(from) };
   const test = await orLost(writeTest(run, process.cwd(), watchdogMs, acquire));
   // The seed of the shrunk run draws another plan, so the page and its test name the seed in which the

@@ -18,7 +18,7 @@ import { SourceFiles } from '../sources/source-files.ts';
 import { placedHistory } from './placed-history.ts';
 import type { Pinned } from './repro-fit.ts';
 import { vitestText } from './vitest-text.ts';
-import { askWhatIf, type WhatIfQuestion } from './what-if.ts';
+import { askWhatIf, graceUs, type WhatIfQuestion } from './what-if.ts';
 
 /** Data for the page that the run itself does not have. */
 export interface PageRequest {
@@ -93,6 +93,8 @@ export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildSt
   });
   if (!request.whatIf || finding === null || request.finding !== null || plan.trials !== undefined)
     return { page };
+  // A message that broke a rule of Raft is the cause, so no run needs to look for one.
+  if (finding.breach !== undefined) return { page };
   const { decisions = [] } = pinned ?? {};
   const reported = { ...result, findings: [finding] };
   const { progressBoundUs } = scenario;
@@ -116,12 +118,14 @@ function storyOf({ result, record }: RecordedRun, finding: Finding, tell: typeof
 /** The history of clients, judged again in a run that goes to its end. */
 function placed(run: RecordedRun, finding: Finding | null): PlacedHistory | null {
   const { scenario, seed, plan, pinned, result, onProgress } = run;
+  // Only the calls that were open at the violation need their responses, and a run of programs is slow.
+  const end = finding !== null && traitsOf(scenario.system).isSlow && { untilUs: finding.at + graceUs };
   return placedHistory(
     scenario,
     seed,
     finding,
     result.switchedOff,
-    { ...pinned, plan, onProgress },
+    { ...pinned, ...end, plan, onProgress },
     run.history,
   );
 }

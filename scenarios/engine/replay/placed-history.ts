@@ -42,7 +42,7 @@ const passedMax = 500;
 const orderedMax = 5_000;
 const orderLimits = { stepsMax: 300_000, lengthMax: Infinity };
 
-export type SameRun = Pick<RunOptions, 'plan' | 'decisions' | 'resolutions' | 'onProgress'>;
+export type SameRun = Pick<RunOptions, 'plan' | 'decisions' | 'resolutions' | 'untilUs' | 'onProgress'>;
 
 /** The history of a group's clients: of the whole run, and up to the violation. */
 interface Heard {

@@ -4,3 +4,5 @@
 export const standardEventsMax = 12_000_000;
 /** For `stormglass shrink`: about a minute on one core. */
 export const thoroughEventsMax = 60_000_000;
+/** A reader can follow so many faults, so a run of Raft with no more than these is small enough. */
+export const FEW_FAULTS = 4;

@@ -36,7 +36,7 @@ export type ShrinkAnswer =
   /** Two runs of the same plan differ; `message` names the first event. */
   | { readonly answer: 'nondeterministic'; readonly message: string };
 
-export interface ShrinkReproOptions extends Pick<ShrinkOptions, 'isLate'> {
+export interface ShrinkReproOptions extends Pick<ShrinkOptions, 'isLate' | 'otherSeeds'> {
   readonly eventsMax: number;
   /**
    * The run has just been found, and need not be compared with itself first: for programs, that takes long.
@@ -53,7 +53,7 @@ export function shrinkRepro(
   scenario: Scenario,
   run: Pinned,
   found: FoundViolation,
-  { eventsMax, isNew, calls, isLate, onSmaller, onProgress }: ShrinkReproOptions,
+  { eventsMax, isNew, calls, otherSeeds, isLate, onSmaller, onProgress }: ShrinkReproOptions,
 ): ShrinkAnswer {
   const { seed } = run.plan.world;
   const traits = traitsOf(scenario.system);
@@ -79,6 +79,7 @@ export function shrinkRepro(
   const shrunk = shrinkRun(scenario, sought, shown, {
     eventsMax,
     calls: calls ?? needed(),
+    otherSeeds,
     ...(isLate !== undefined && { isLate }),
     onProgress,
     onSmaller: (smaller) =>

@@ -27,9 +27,11 @@ import { frozen } from './frozen-messages.ts';
 import * as later from './later-calls.ts';
 import { standardEventsMax } from './limits.ts';
 import { oneName, plainerNames } from './plainer-names.ts';
+import { runSize } from './run-size.ts';
 import * as smaller from './smaller-plans.ts';
 import * as staged from './stages.ts';
 import { isShown, tryRun, type Held, type Shown } from './try-run.ts';
+import { hasWay, searchWays } from './way-search.ts';
 import { workOf } from './work.ts';
 
 /**
@@ -58,14 +60,21 @@ const pausesUs = [10_000, 300_000, 1_500_000];
 
 /** The standard limit of work grows to that of so many long runs. */
 const longRuns = 60;
+/** The search for a short way needs about 200 short runs, however short the first run is. */
+const wayFactor = 12;
 /** As `failuresMax`, between two excerpts. */
 const trimFailuresMax = 8;
+const otherSeedsMax = 12;
 
 export interface ShrinkOptions {
   /** Most events of all runs together, as `workOf` counts them. A long run of programs gets more. */
   readonly eventsMax?: number;
   /** The operations of clients that the story of the violation is about, by id. They are tried first. */
   readonly calls?: StoryCalls | undefined;
+  /**
+   * Further seeds of the campaign with this violation. In a Raft, one of them may have a shorter way to it.
+   */
+  readonly otherSeeds?: readonly number[] | undefined;
   readonly onSmaller?: (shown: Shown) => void;
   /** Whether the time for the search is over. It is asked before each run. */
   readonly isLate?: () => boolean;
@@ -100,6 +109,7 @@ class Shrinking {
   readonly #options: ShrinkOptions;
   readonly #tried = new Set<string>();
   readonly #isLong: boolean;
+  readonly #hasWay: boolean;
   readonly #needsStory: boolean;
   #best: Shown;
   #eventsLeft: number;
@@ -116,14 +126,17 @@ class Shrinking {
     this.#options = options;
     this.#best = shown;
     this.#isLong = isLong(scenario, shown);
+    this.#hasWay = hasWay(scenario, shown);
     this.#needsStory = needsStory(scenario, shown);
     const work = workOf(scenario, shown.run.plan, shown.result.events);
-    const factor = this.#isLong ? Math.max(1, (longRuns * work) / standardEventsMax) : 1;
+    const least = this.#hasWay ? wayFactor : 1;
+    const factor = Math.max(least, this.#isLong ? (longRuns * work) / standardEventsMax : 1);
     this.#eventsLeft = factor * (options.eventsMax ?? standardEventsMax);
     this.#limit = this.#eventsLeft > 0 ? null : 'work';
   }
 
   run(): Shrunk {
+    if (this.#hasWay) return this.#shrinkWay();
     const hasStages = this.#plan.stages !== undefined;
     // A run of programs is slow, so it gets large cuts first. A run of Raft skips those steps.
     const { isSlow } = traitsOf(this.#scenario.system);
@@ -149,7 +162,38 @@ class Shrinking {
     this.#repeat(0.1, failuresMax);
     this.#repeat(1, Infinity);
     this.#step(0, Infinity, () => this.#calmMessages());
+    return this.#shrunk;
+  }
+
+  get #shrunk(): Shrunk {
     return { shown: this.#best, isSmallest: this.#limit === null, limit: this.#limit, runs: this.#runs };
+  }
+
+  /** The search tries many seeds, so the later steps keep the random numbers that it has found. */
+  #shrinkWay(): Shrunk {
+    const forTrimming = this.#eventsLeft / 5;
+    searchWays({
+      best: () => this.#best,
+      run: (plan, withSecondRuns) =>
+        this.#eventsLeft > forTrimming
+          ? this.#run({ plan, decisions: [], resolutions: [] }, withSecondRuns)
+          : null,
+      take: (shown) => this.#take(shown),
+      otherPlans: (this.#options.otherSeeds ?? [])
+        .slice(0, otherSeedsMax)
+        .map((seed) => () => this.#scenario.plan(seed)),
+    });
+    this.#cut();
+    // Most faults that wait for an election never strike, and removing them one by one would take long.
+    const struck = new Set(this.#best.course.strikes.map(({ episode }) => episode));
+    const plan = smaller.withFaults(
+      this.#plan,
+      faultsOf(this.#plan).filter(({ id }) => struck.has(id)),
+    );
+    this.#step(0, trimFailuresMax, () => this.#changes(plan));
+    this.#pinFaults(true);
+    this.#repeat(0, trimFailuresMax);
+    return this.#shrunk;
   }
 
   /**
@@ -258,8 +302,10 @@ class Shrinking {
     return true;
   }
 
-  /** Whether a second run has added as many faults as the step had removed. */
-  #undoesStep(proposed: Pinned, { run }: Shown): boolean {
+  /** Whether a second run has added as many faults as the step had removed, or more. */
+  #undoesStep(proposed: Pinned, shown: Shown): boolean {
+    const { run } = shown;
+    if (this.#hasWay && runSize(shown).faults > runSize(this.#best).faults) return true;
     const before = faultsOf(this.#plan).length;
     return faultsOf(proposed.plan).length < before && faultsOf(run.plan).length >= before;
   }

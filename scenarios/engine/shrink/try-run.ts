@@ -11,6 +11,7 @@ import type { SeedResult } from '../run/run-contract.ts';
 import { isSameViolation, soughtOf, type Sought } from '../run/same-violation.ts';
 import { secondRunsOf } from '../run/second-runs.ts';
 import { ServerTraffic } from './busiest-server.ts';
+import { Course } from './course.ts';
 
 /** Setting up a world costs as much as this many events. */
 export const worldEvents = 500;
@@ -33,12 +34,14 @@ export interface Shown {
   /** For each client, the planned operations that began, by position. */
   readonly taken: readonly ReadonlyMap<number, Taken>[];
   readonly busiest?: Busiest;
+  readonly course: Course;
 }
 
 export interface Held {
   readonly events: number;
   /** The run violates something else, or in another way. */
   readonly hasOther: boolean;
+  readonly course?: Course;
   readonly busiest?: Busiest;
 }
 
@@ -84,8 +87,11 @@ function judged(
   const traffic = new ServerTraffic(servers);
   const onSend = ({ from, to }: SentMessage): void => traffic.sent(from, to);
   const busiest = new Map<number, number | undefined>();
+  const course = new Course();
   const listener: Handlers = {
-    faultStarted: ({ episode }) => {
+    ...course.on,
+    faultStarted: ({ episode }, { at }) => {
+      course.strikes.push({ episode, atUs: at });
       busiest.set(episode, traffic.busiest);
     },
     invoked: ({ id }, { at, node }) => {
@@ -97,6 +103,7 @@ function judged(
       if (operation === undefined) return;
       operation.toUs = at;
       operation.isOk = outcome === 'ok';
+      if (operation.isOk) course.servedUs ||= at;
     },
   };
   const isSought = (finding: Finding): boolean => isSameViolation(soughtOf(finding), sought);
@@ -113,8 +120,8 @@ function judged(
   const second = result.secondRun?.plan;
   if (again.verdict === 'same')
     return second === undefined
-      ? { run, finding: again.finding, result, taken, busiest }
+      ? { run, finding: again.finding, result, taken, busiest, course }
       : judged(scenario, sought, { ...run, plan: second }, onProgress, false);
   const hasOther = again.verdict === 'other' && second === undefined;
-  return { events: result.events * (1 + secondRunsOf(result)), hasOther, busiest };
+  return { events: result.events * (1 + secondRunsOf(result)), hasOther, busiest, course };
 }

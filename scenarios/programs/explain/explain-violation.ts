@@ -1,5 +1,7 @@
 /** Runs the experiments on a violation in a worker. What is known is kept, whatever ends them. */
+import { isOfOwnRaft, wasHeard } from '../../../reports/result/raft-messages.ts';
 import type { Explained } from '../../../reports/story/explanation.ts';
+import { FEW_FAULTS } from '../../engine/shrink/limits.ts';
 import { orLost, unexpected } from '../../engine/campaign/replies.ts';
 import type { ShrunkRun } from '../../engine/replay/shrunk-repro.ts';
 import type { FoundRun } from '../../engine/campaign/worker-messages.ts';
@@ -22,12 +24,23 @@ export async function explainShrunk<Run extends ShrunkRun>(
   const { smallest, result } = shrunk;
   // Only the timelines of programs know their calls.
   if (result.calls === undefined || task.runsMax === 0 || signal?.aborted === true) return shrunk;
+  // A user who asks for a number of experiments gets them.
+  if (task.runsMax === undefined && isPointless(shrunk)) return shrunk;
   const explained = await inWorker(
     { ...task, pinned: smallest.run, found: result.findings[0]! },
     acquire,
     signal,
   );
   return explained === null ? shrunk : { ...shrunk, explained };
+}
+
+/**
+ * A message that broke a rule of Raft is the cause. And in a Raft with many faults, any change elects other
+ * leaders, so that each experiment passes and proves nothing.
+ */
+function isPointless({ result, smallest }: ShrunkRun): boolean {
+  const isOfRaft = isOfOwnRaft(result.counters) || wasHeard('AppendEntries', result.counters);
+  return result.findings[0]?.breach !== undefined || (isOfRaft && smallest.after.faults > FEW_FAULTS);
 }
 
 async function inWorker(

@@ -3,18 +3,29 @@
  * its own.
  */
 import type { RaftMessage } from '../../../core/observe-messages.ts';
-import type { RaftOptions } from '../own-raft/options.ts';
+import type { Gap } from '../messages/gaps.ts';
+import type { RaftOptions, RaftReplica } from '../own-raft/options.ts';
 
-export interface RaftTry {
-  /**
-   * `election`: start the replicas, and pause their first leader. `clients`: write, read, and restart all.
-   */
-  readonly kind: 'election' | 'clients';
-  /** Paths are relative to `from`. */
-  readonly options: Omit<RaftOptions, 'message' | 'faults'> & { readonly from: string };
-  /** For `clients`: the time from which a leader can serve them. */
-  readonly readyMs: number;
+/** A built-in server, by the name of its function. */
+export interface BuiltInServer {
+  readonly server: string;
+  readonly aliases?: readonly string[];
 }
+
+/** The options of `raftScenario()` as plain data. Paths are relative to `from`. */
+export interface PlainOptions extends Omit<RaftOptions, 'message' | 'faults' | 'services' | 'from'> {
+  readonly from: string;
+  readonly services: { readonly [host: string]: RaftReplica | BuiltInServer };
+}
+
+export type RaftTry = { readonly options: PlainOptions } & (
+  | /** Starts the replicas. If their messages show a leader, it is paused. */
+    { readonly kind: 'start' }
+  /** Writes and reads for at most `limitMs`. Then it kills all replicas, and reads again. */
+  | { readonly kind: 'clients'; readonly limitMs: number }
+  /** Pauses one replica after the first write, and writes until that works again. */
+  | { readonly kind: 'failover'; readonly limitMs: number; readonly paused: string }
+);
 
 export interface SeenProcess {
   /** Relative to the project. */
@@ -31,28 +42,40 @@ export interface SeenHost {
   readonly processes: readonly SeenProcess[];
   /** By port: the transport on which it served messages of Raft there. */
   readonly raftPorts: { readonly [port: number]: string };
-  /** No message of Raft went from it to another host, or came to it. */
+  /** The ports at which another replica has sent it anything. */
+  readonly peerPorts?: readonly number[];
+  /** No message went from it to a replica, or came to it from one. */
   readonly isSilent?: boolean;
 }
 
-export interface SeenOperation {
-  readonly kind: 'write' | 'read';
-  /** The value that it wrote or read. */
-  readonly value: unknown;
-  /** Null: it succeeded. */
-  readonly error: string | null;
+/** What a client has found out, without any message between the replicas. */
+export interface SeenByClient {
+  readonly canRead: boolean;
+  /** When a write was first read back, or acknowledged if there is no read. Null: never. */
+  readonly servedMs: number | null;
+  /** From the pause of a replica until a write worked again. Null: it never did, or nobody was paused. */
+  readonly failoverMs: number | null;
+  /** Whether a value was still there after all replicas were killed. Null: no read has shown it. */
+  readonly keepsValue: boolean | null;
+  /** The last different errors: `write: raft-1 answered 404`. */
+  readonly errors: readonly string[];
 }
 
-export interface SeenRaft {
-  /** Null if the run reached its end. */
-  readonly failure: { readonly lines: readonly string[]; readonly isOfProgram: boolean } | null;
+export interface SeenRaft extends SeenByClient {
+  /** Null if the run reached its end. `host` is missing if the simulation could not go on. */
+  readonly failure: { readonly lines: readonly string[]; readonly host?: string | undefined } | null;
+  /** The replicas, and then the other services. */
   readonly hosts: readonly SeenHost[];
   /** The types of the messages between hosts. */
   readonly types: readonly (RaftMessage['type'] | 'pre-vote')[];
+  readonly gaps: readonly Gap[];
   readonly hasNotes: boolean;
+  /** Whether one replica has sent another anything. */
+  readonly hasTraffic: boolean;
   /** Replicas within one host have sent each other messages of Raft. */
   readonly sharesHost: boolean;
-  readonly showsEntries: boolean;
+  /** Whether messages have shown that an entry was committed. */
+  readonly showsLog: boolean;
   readonly firstRequestMs: number | null;
   readonly firstLeaderMs: number | null;
   /** From the last message of the paused leader to the first request for votes. */
@@ -61,7 +84,10 @@ export interface SeenRaft {
   readonly eventsPerSecond: number;
   /** Whether the replicas went on from their terms or logs after the restart. Null: it was not seen. */
   readonly keepsState: boolean | null;
-  readonly operations: readonly SeenOperation[];
+  /** Names that no host has, and local ports where nothing listens: `db`, `localhost:6379`. */
+  readonly inVain: readonly string[];
+  /** The packages whose native addon a replica was not allowed to load. */
+  readonly refusedAddons: readonly string[];
   /** The last lines that the first replica printed, and what replicas looked for in vain. */
   readonly hints: readonly string[];
 }
@@ -69,14 +95,8 @@ export interface SeenRaft {
 /** @param lines why the simulation could not run the replicas */
 export function notRun(lines: readonly string[]): SeenRaft {
   const times = { firstRequestMs: null, firstLeaderMs: null, electionMs: null, eventsPerSecond: 0 };
-  const flags = { hasNotes: false, sharesHost: false, showsEntries: false, keepsState: null };
-  return {
-    failure: { lines, isOfProgram: false },
-    hosts: [],
-    types: [],
-    operations: [],
-    hints: [],
-    ...times,
-    ...flags,
-  };
+  const flags = { hasNotes: false, hasTraffic: false, sharesHost: false, showsLog: false, keepsState: null };
+  const ofClient = { canRead: false, servedMs: null, failoverMs: null, keepsValue: null, errors: [] };
+  const lists = { hosts: [], types: [], gaps: [], inVain: [], refusedAddons: [], hints: [] };
+  return { failure: { lines }, ...lists, ...times, ...flags, ...ofClient };
 }

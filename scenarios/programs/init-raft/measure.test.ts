@@ -1,37 +1,42 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { notRun, type RaftTry, type SeenRaft } from './contract.ts';
 import { measure } from './measure.ts';
+import { scenarioText } from './scenario-text.ts';
+import type { Cluster } from './start-lines.ts';
 import { whatWasSeen } from './what-was-seen.ts';
 
-const starts = ['a', 'b'].map((host) => ({ host, run: 'main.js', args: [], env: {}, envFiles: [] }));
+const startOf = (host: string) => ({ host, run: 'main.js', args: [], env: {}, envFiles: [] });
+const clusterOf = (replicas: string[], programs: string[] = []): Cluster => ({
+  replicas: replicas.map(startOf),
+  programs: programs.map(startOf),
+  servers: {},
+  leftOut: [],
+});
 const listening = (...tcpPorts: number[]) => ({ run: 'main.js', args: [], env: {}, tcpPorts, udpPorts: [] });
 const host = { processes: [listening(7000, 9100, 8000)], raftPorts: { 7000: 'TCP' } };
-const elected: SeenRaft = {
+const unread: SeenRaft = {
   ...notRun([]),
   failure: null,
   hosts: [host, host],
-  types: ['RequestVote'],
-  firstLeaderMs: 300,
-  electionMs: 212,
+  hasTraffic: true,
+  canRead: true,
   eventsPerSecond: 100,
 };
+const elected: SeenRaft = { ...unread, types: ['RequestVote'], firstLeaderMs: 300, electionMs: 212 };
 
-const optionsOf = async (seen: (order: RaftTry) => Partial<SeenRaft>, given = starts) =>
-  (
-    await measure({ from: '.', write: 'PUT /$value' }, given, (order) =>
-      Promise.resolve({ ...elected, ...seen(order) }),
-    )
-  ).options;
+async function measured(seen: (order: RaftTry) => Partial<SeenRaft>, cluster = clusterOf(['a', 'b'])) {
+  const result = await measure({ from: '.', write: 'PUT /$value', read: 'GET /' }, cluster, (order) =>
+    Promise.resolve({ ...elected, ...seen(order) }),
+  );
+  return { ...result, summary: whatWasSeen(result).join('\n'), file: scenarioText(result, 'stormglass') };
+}
 
 test('clients get the port at which a write works, and the port of Raft is tried last', async () => {
   const tried: unknown[] = [];
-  const options = await optionsOf(({ kind, options: { replicas } }) => {
+  const { options } = await measured(({ kind, options: { replicas } }) => {
     const { port } = replicas['a']!;
     if (kind === 'clients') tried.push(port);
-    return {
-      keepsState: true,
-      operations: [{ kind: 'write', value: 'x', error: port === 8000 ? null : '404' }],
-    };
+    return { keepsState: true, servedMs: port === 8000 ? 400 : null };
   });
   expect([tried, options]).toMatchObject([
     [9100, 8000],
@@ -39,28 +44,79 @@ test('clients get the port at which a write works, and the port of Raft is tried
   ]);
 });
 
-test('a slow start and busy replicas change the times', async () => {
-  expect(await optionsOf(() => ({ firstLeaderMs: 5_120, eventsPerSecond: 1_000 }))).toMatchObject({
-    startMs: 5_100,
-    durationMs: 10_000,
-    crashes: false,
+describe('without a message that can be read', () => {
+  const gap = { kind: 'k', missing: 'a message has no term', sample: 'from a to b: {}', hidesEntries: false };
+  const outside = (order: RaftTry) => ({
+    ...unread,
+    gaps: [gap],
+    servedMs: 400,
+    keepsValue: true,
+    failoverMs: order.kind === 'failover' && order.paused === 'b' ? 333 : 5,
+  });
+
+  test('a client measures the failover and the disk', async () => {
+    const { options, summary } = await measured(outside);
+    expect(options).toMatchObject({ electionMs: 330, crashes: true, messagesShow: 'nothing' });
+    expect(summary).toContain('election-safety, vote-once, log-matching, leader-completeness and state-');
+  });
+
+  test('the summary and a stub of message() show a sample', async () => {
+    const { summary, file } = await measured(outside);
+    expect(summary).toContain('a message has no term, as in this one from a to b: {}');
+    expect(file).toMatch(/message\(\{ json, bytes \}\) \{\n.*has no term.*\n.*from a to b: \{\}/);
+  });
+
+  test('what no client could measure is called a guess', async () => {
+    const { summary, file } = await measured(() => unread);
+    expect(summary).toContain('electionMs: 150 in the scenario is a guess');
+    expect(file.match(/a guess/g)).toHaveLength(3);
   });
 });
 
-test('the children of a single program become the replicas', async () => {
-  const children = [1, 2].map((n) => ({ ...listening(8000 + n), run: 'child.js', args: [`${n}`] }));
-  const ofParent = { hosts: [{ processes: [listening(), ...children], raftPorts: {} }] };
-  const { replicas } = await optionsOf(
-    ({ options }) => ('a' in options.replicas ? ofParent : {}),
-    starts.slice(0, 1),
-  );
-  expect(replicas).toMatchObject({ 'raft-1': { run: 'child.js', args: ['1'] }, 'raft-2': { args: ['2'] } });
+test('a slow start and busy replicas change the times, and long timeouts get advice', async () => {
+  const { options, summary } = await measured(() => ({ firstLeaderMs: 5_120, eventsPerSecond: 1_000 }));
+  expect(options).toMatchObject({ startMs: 5_100, durationMs: 10_000, crashes: false });
+  expect(summary).not.toContain('make it shorter');
+  expect((await measured(() => ({ electionMs: 15_000 }))).summary).toContain('make it shorter');
 });
 
-test('a replica without messages of Raft is reported, if the others have some', async () => {
-  const textOf = async (seen: Partial<SeenRaft>) =>
-    whatWasSeen(await measure({ from: '.' }, starts, () => Promise.resolve({ ...elected, ...seen }))).join();
-  const hosts = [host, { ...host, isSilent: true }];
-  expect((await textOf({ hosts })).match(/from or to \w+/g)).toEqual(['from or to b']);
-  expect(await textOf({ hosts, types: [], hasNotes: true })).not.toContain('from or to');
+describe('the hosts', () => {
+  test('the children of a single program become the replicas', async () => {
+    const children = [1, 2].map((n) => ({ ...listening(8000 + n), run: 'child.js', args: [`${n}`] }));
+    const ofParent = { hosts: [{ processes: [listening(), ...children], raftPorts: {} }] };
+    const { options } = await measured(
+      (order) => ('a' in order.options.replicas ? ofParent : {}),
+      clusterOf(['a']),
+    );
+    expect(options.replicas).toMatchObject({
+      'raft-1': { run: 'child.js', args: ['1'] },
+      'raft-2': { args: ['2'] },
+    });
+  });
+
+  test.each([
+    ['localhost:6379', { server: 'redis' }],
+    ['my-redis', { server: 'redis', aliases: ['my-redis'] }],
+  ])('replicas that look for %s get a Redis', async (name, redis) => {
+    const { options } = await measured(() => ({ inVain: [name] }));
+    expect(options.services).toEqual({ redis });
+  });
+
+  test('a replica that talks to no other is left out, because clients would see two clusters', async () => {
+    const { options, summary } = await measured(
+      (order) => ('c' in order.options.replicas ? { hosts: [host, host, { ...host, isSilent: true }] } : {}),
+      clusterOf(['a', 'b', 'c']),
+    );
+    expect(Object.keys(options.replicas)).toEqual(['a', 'b']);
+    expect(summary).toContain('c, because no message went between it and the other replicas');
+  });
+
+  test('a program that listens nowhere is left out', async () => {
+    const idle = { processes: [listening()], raftPorts: {} };
+    const { leftOut } = await measured(
+      () => ({ hosts: [host, host, idle] }),
+      clusterOf(['a', 'b'], ['load']),
+    );
+    expect(leftOut).toEqual(['load, because it listens on no port.']);
+  });
 });

@@ -1,31 +1,37 @@
-/** Finds the options of `raftScenario()` by trial runs: ports, election timeout, and the use of a disk. */
-import { LENGTH, type RaftOptions, type RaftReplica } from '../own-raft/options.ts';
-import type { RaftTry, SeenHost, SeenRaft } from './contract.ts';
-import { hostName, type Start } from './start-lines.ts';
+/**
+ * Finds the options of `raftScenario()` by trial runs. A client finds the ports, the time of a failover and
+ * the use of a disk. Messages that Stormglass understands only add to that.
+ */
+import type { RaftOptions } from '../own-raft/options.ts';
+import { parseTemplate } from '../own-raft/request-template.ts';
+import { entrancesOf, type Entrance } from './client-ports.ts';
+import type { PlainOptions, RaftTry, SeenRaft } from './contract.ts';
+import type { Cluster } from './start-lines.ts';
+import { hasStarted, startCluster } from './start-cluster.ts';
+import { timesOf, USUAL_ELECTION_MS } from './times.ts';
 
-export type Given = Pick<RaftOptions, 'write' | 'read' | 'client' | 'node'> & { readonly from: string };
+export type Given = Pick<PlainOptions, 'write' | 'read' | 'client' | 'node' | 'from'>;
+export type Attempt = (order: RaftTry) => Promise<SeenRaft>;
 
 export interface Measured {
-  readonly options: RaftTry['options'];
+  readonly options: PlainOptions;
   /** The trial run that started the replicas, and the one with a client. Null: it was not made. */
-  readonly election: SeenRaft;
+  readonly start: SeenRaft;
   readonly clients: SeenRaft | null;
+  /** The longest time without a write, after a pause of one replica. Null: it was not measured. */
+  readonly failoverMs: number | null;
+  /** A sentence for each service or replica that the scenario lacks. */
+  readonly leftOut: readonly string[];
 }
 
-/** It stands until one has been measured. */
-const USUAL_ELECTION_MS = 150;
-const ELECTION_MIN_MS = 20;
-/** A start that takes more election timeouts than this has a delay of its own. */
-const START_TIMEOUTS = 5;
-/** Replicas that are busy while they idle get shorter runs, but of at least so many election timeouts. */
-const EVENTS_MAX = 5_000;
-const LENGTH_MIN = 15;
+/** How long a client tries if no message has shown how quick the Raft is. */
+const PATIENCE_MS = 60_000;
+/** How long it tries otherwise: for so many election timeouts, and some seconds for the rest of a start. */
+const PATIENCE = { timeouts: 30, plusMs: 5_000 };
+/** A write is this late for other reasons than an election. */
+const FAILOVER_MS_MIN = 20;
 
-export async function measure(
-  given: Given,
-  starts: readonly Start[],
-  attempt: (order: RaftTry) => Promise<SeenRaft>,
-): Promise<Measured> {
+export async function measure(given: Given, cluster: Cluster, attempt: Attempt): Promise<Measured> {
   const { from, node } = given;
   const common = {
     from,
@@ -34,110 +40,93 @@ export async function measure(
     electionMs: USUAL_ELECTION_MS,
     crashes: false,
   };
-  const start = (all: readonly Start[]): Promise<SeenRaft> =>
-    attempt({ kind: 'election', options: { ...common, replicas: replicasOf(all, []) }, readyMs: 0 });
+  const { hosts, start, leftOut } = await startCluster(cluster, (tried) =>
+    attempt({ kind: 'start', options: { ...common, ...tried } }),
+  );
+  const early = { ...given, ...common, ...hosts, ...timesOf(start, null, null) };
+  const limitMs =
+    start.firstLeaderMs === null
+      ? PATIENCE_MS
+      : start.firstLeaderMs + PATIENCE.timeouts * early.electionMs + PATIENCE.plusMs;
+  const entrances = entrancesOf(hosts, start.hosts, portOf(given));
+  const candidates = entrances.length === 0 ? [early] : entrances.map((one) => withEntrance(early, one));
+  const canTry = hasClients(given)
+    ? given.client !== undefined || entrances.length > 0
+    : start.firstLeaderMs !== null;
+  const { options, clients } =
+    hasStarted(start) && canTry
+      ? await firstServed(hasClients(given) ? candidates : candidates.slice(0, 1), limitMs, attempt)
+      : { options: candidates[0] ?? early, clients: null };
+  const needsFailover = start.electionMs === null && clients?.servedMs != null;
+  const failoverMs = needsFailover ? await longestFailover(options, limitMs, attempt) : null;
+  const { startMs: _, durationMs: __, ...untimed } = options;
+  const found = { crashes: keepsState(clients) === true, messagesShow: shownBy(start, clients) };
+  return {
+    options: { ...untimed, ...timesOf(start, clients, failoverMs), ...found },
+    start,
+    clients,
+    failoverMs,
+    leftOut,
+  };
+}
 
-  let replicas = starts;
-  let election = await start(replicas);
-  if (
-    election.failure !== null &&
-    !hasSpoken(election) &&
-    replicas.some(({ built }) => built !== undefined)
-  ) {
-    const builds = replicas.map((one) => ({ ...one, run: one.built ?? one.run }));
-    const ofBuilds = await start(builds);
-    if (ofBuilds.failure === null) {
-      replicas = builds;
-      election = ofBuilds;
-    }
-  }
-  const children = replicas.length === 1 ? (election.hosts[0]?.processes.slice(1) ?? []) : [];
-  if (children.length > 1) {
-    replicas = children.map(({ run, args, env }, at) => ({
-      host: hostName(at),
-      run,
-      args,
-      env,
-      envFiles: [],
-    }));
-    election = await start(replicas);
-  }
+export function hasClients({ write, client }: Pick<Given, 'write' | 'client'>): boolean {
+  return (write ?? client) !== undefined;
+}
 
-  const [usualPorts = [], ...otherPorts] = clientPorts(election.hosts);
-  const optionsWith = (ports: readonly number[]): RaftTry['options'] => ({
-    ...given,
-    ...common,
-    ...timesOf(election),
-    replicas: replicasOf(replicas, ports),
-  });
-  const options = optionsWith(usualPorts);
-  if (election.firstLeaderMs === null || (given.write !== undefined && usualPorts.length === 0))
-    return { options, election, clients: null };
-  const readyMs = election.firstLeaderMs + 2 * options.electionMs;
-  const tried: Measured[] = [];
-  for (const one of [
-    options,
-    ...((given.write ?? given.client) === undefined ? [] : otherPorts.map(optionsWith)),
-  ]) {
-    const clients = await attempt({ kind: 'clients', options: one, readyMs });
-    tried.push({ options: { ...one, crashes: clients.keepsState === true }, election, clients });
-    if (hasWritten(clients)) return tried.at(-1)!;
+/** Either sign is enough: a Raft that keeps only its log, or only its term, is meant to survive a crash. */
+export function keepsState(clients: SeenRaft | null): boolean | null {
+  return clients?.keepsValue === true ? true : (clients?.keepsState ?? clients?.keepsValue ?? null);
+}
+
+/** If no candidate works, the likeliest one stays. */
+async function firstServed(
+  candidates: readonly PlainOptions[],
+  limitMs: number,
+  attempt: Attempt,
+): Promise<{ options: PlainOptions; clients: SeenRaft }> {
+  const tried = [];
+  for (const options of candidates) {
+    const clients = await attempt({ kind: 'clients', options, limitMs });
+    if (clients.servedMs !== null) return { options, clients };
+    tried.push({ options, clients });
   }
   return tried[0]!;
 }
 
-export function hasSpoken({ types, hasNotes }: SeenRaft): boolean {
-  return types.length > 0 || hasNotes;
+/** A client cannot see who leads, so each replica is paused in a run of its own. */
+async function longestFailover(
+  options: PlainOptions,
+  limitMs: number,
+  attempt: Attempt,
+): Promise<number | null> {
+  let longestMs = 0;
+  for (const paused of Object.keys(options.replicas)) {
+    const { failoverMs } = await attempt({ kind: 'failover', options, limitMs, paused });
+    longestMs = Math.max(longestMs, failoverMs ?? 0);
+  }
+  return longestMs < FAILOVER_MS_MIN ? null : longestMs;
 }
 
-export function hasWritten({ operations }: SeenRaft): boolean {
-  return operations.some(({ kind, error, value }) => error === null && (kind === 'write' || value !== null));
+function shownBy(start: SeenRaft, clients: SeenRaft | null): NonNullable<RaftOptions['messagesShow']> {
+  const runs = clients === null ? [start] : [start, clients];
+  if (runs.every(({ firstLeaderMs }) => firstLeaderMs === null))
+    return hasStarted(start) && start.hasTraffic ? 'nothing' : 'logs';
+  // Without a write, it is not known whether the messages would show its entry.
+  return clients?.servedMs == null || runs.some(({ showsLog, hasNotes }) => showsLog || hasNotes)
+    ? 'logs'
+    : 'elections';
 }
 
-function replicasOf(starts: readonly Start[], ports: readonly number[]): RaftOptions['replicas'] {
-  const replicaOf = ({ run, args, env, envFiles }: Start, port: number | undefined): RaftReplica => ({
-    run,
-    args,
-    env,
-    envFiles,
-    ...(port !== undefined && { port }),
-  });
-  return Object.fromEntries(starts.map((start, at) => [start.host, replicaOf(start, ports[at])]));
+function portOf({ write }: Given): number | null {
+  const template = write === undefined ? '' : parseTemplate('write', write);
+  return typeof template === 'string' ? null : template.port;
 }
 
-/**
- * The candidates for the ports of clients, each with one port of every replica. Replicas open their ports in
- * the same order. A port that carries no Raft is the likeliest, and then one that carries it over HTTP.
- */
-export function clientPorts(hosts: readonly SeenHost[]): (readonly number[])[] {
-  const all = hosts.map(({ processes }) => {
-    const tcp = processes.flatMap(({ tcpPorts }) => tcpPorts);
-    return tcp.length > 0 ? tcp : processes.flatMap(({ udpPorts }) => udpPorts.slice(0, 1));
-  });
-  const count = all.length === 0 ? 0 : Math.min(...all.map(({ length }) => length));
-  const rankOf = (ports: readonly number[]): number =>
-    Math.max(
-      ...ports
-        .map((port, host) => [undefined, 'HTTP'].indexOf(hosts[host]!.raftPorts[port]))
-        .map((at) => (at < 0 ? 2 : at)),
-    );
-  return Array.from({ length: count }, (_, at) => all.map((ports) => ports[at]!)).sort(
-    (a, b) => rankOf(a) - rankOf(b),
+function withEntrance(options: PlainOptions, entrance: Entrance): PlainOptions {
+  if ('via' in entrance) return { ...options, ...entrance };
+  const replicas = Object.entries(options.replicas).map(
+    ([host, replica], at) => [host, { ...replica, port: entrance.ports[at]! }] as const,
   );
-}
-
-export function timesOf(seen: SeenRaft): Pick<RaftOptions, 'electionMs' | 'startMs' | 'durationMs'> {
-  const { firstRequestMs, firstLeaderMs, eventsPerSecond } = seen;
-  const rounded = (ms: number): number => Math.round(Number(ms.toPrecision(2)));
-  const electionMs = rounded(
-    Math.max(ELECTION_MIN_MS, seen.electionMs ?? firstRequestMs ?? USUAL_ELECTION_MS),
-  );
-  const startMs =
-    firstLeaderMs !== null && firstLeaderMs > START_TIMEOUTS * electionMs ? rounded(firstLeaderMs) : 0;
-  const affordableMs = Math.max(LENGTH_MIN * electionMs, (1_000 * EVENTS_MAX) / eventsPerSecond);
-  return {
-    electionMs,
-    ...(startMs > 0 && { startMs }),
-    ...(affordableMs < LENGTH * electionMs && { durationMs: rounded(startMs + affordableMs) }),
-  };
+  return { ...options, replicas: Object.fromEntries(replicas) };
 }

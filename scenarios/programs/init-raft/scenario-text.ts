@@ -1,42 +1,124 @@
-/** The scenario file that `init raft` writes. */
+/** The scenario file that `init raft` writes. A comment marks each value that is only a guess. */
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
+import { oneLine } from '../../../reports/words/visible-text.ts';
 import { withLf } from '../../../sim/platform/line-ends.ts';
 import type { RaftReplica } from '../own-raft/options.ts';
 import { fields, indented, key, list, object, quote } from '../project/literals.ts';
-import type { RaftTry } from './contract.ts';
+import type { BuiltInServer } from './contract.ts';
+import { gapsOf, isTimeMeasured } from './conclusions.ts';
+import { hasClients, keepsState, type Measured } from './measure.ts';
+
+type PathOf = (file: string) => string;
+
+const COMMENT_MAX = 500;
 
 /** @param folder of the file, within the project */
-export function scenarioText(options: RaftTry['options'], folder: string): string {
-  const { write, read, client, electionMs, startMs, durationMs, crashes, node } = options;
-  const pathOf = (file: string): string => quote(posix.relative(folder, file).replace(/^(?!\.\.\/)/, './'));
-  const replicaOf = ({ run, args = [], env = {}, envFiles = [], port }: RaftReplica): string =>
-    object([
-      `run: ${pathOf(run)}`,
-      ...(args.length > 0 ? [`args: ${list(args.map(quote))}`] : []),
-      ...(Object.keys(env).length > 0 ? fields([['env', env]]) : []),
-      ...(envFiles.length > 0 ? [`envFiles: ${list(envFiles.map(pathOf))}`] : []),
-      ...(port === undefined ? [] : [`port: ${port}`]),
-    ]);
-  const lines = [
-    'replicas: {',
-    ...Object.entries(options.replicas).map(([host, replica]) =>
-      indented(`${key(host)}: ${replicaOf(replica)},`),
+export function scenarioText(measured: Measured, folder: string): string {
+  const { options, clients, start } = measured;
+  const {
+    write,
+    read,
+    client,
+    via,
+    electionMs,
+    startMs,
+    durationMs,
+    messagesShow = 'logs',
+    node,
+    services,
+  } = options;
+  const pathOf: PathOf = (file) => posix.relative(folder, file).replace(/^(?!\.\.\/)/, './');
+  const hosts = (name: string, all: Measured['options']['services']): string[] => [
+    `${name}: {`,
+    ...Object.entries(all).map(([host, one]) =>
+      indented(`${key(host)}: ${'server' in one ? serverText(one) : programText(one, pathOf)},`),
     ),
     '},',
-    'sharedLocalhost: true, // localhost:PORT reaches the replica that listens on PORT',
+  ];
+  const hasPorts = Object.values(options.replicas).every(({ port }) => port !== undefined);
+  const isPortKnown = !hasClients(options) || clients?.servedMs != null;
+  const lines = [
+    ...start.refusedAddons.map(
+      (name) =>
+        `// To do: give each replica modules: { ${key(name)}: 'A-STAND-IN' }, or addons: [${quote(name)}].`,
+    ),
+    !isPortKnown &&
+      (hasPorts
+        ? '// To do: no write has worked, so each port is a guess. It must be the one for clients.'
+        : '// To do: give each replica the port at which it serves clients, as in port: 8080.'),
+    ...hosts('replicas', options.replicas),
+    ...(Object.keys(services).length > 0 ? hosts('services', services) : []),
+    'sharedLocalhost: true, // localhost:PORT reaches the host that listens on PORT',
+    via !== undefined && `via: ${quote(via)}, // clients send their requests to this host`,
     write !== undefined && `write: ${quote(write)},`,
     read !== undefined && `read: ${quote(read)},`,
-    client !== undefined && `client: ${pathOf(client)},`,
-    `electionMs: ${electionMs}, // faults and timeouts are multiples of this`,
-    startMs !== undefined && `startMs: ${startMs}, // the time until the first leader`,
+    client !== undefined && `client: ${quote(pathOf(client))},`,
+    `electionMs: ${electionMs}, // ${isTimeMeasured(measured) ? '' : 'a guess: set your election timeout; '}faults and timeouts are multiples of this`,
+    startMs !== undefined && `startMs: ${startMs}, // the time until the replicas work`,
     durationMs !== undefined &&
       `durationMs: ${durationMs}, // shorter than usual, because the replicas are busy even without clients`,
-    `crashes: ${crashes}, // ${crashes ? 'the replicas read their state back from a disk' : 'set it to true once the replicas keep their state on a disk'}`,
+    crashesText(measured),
     node !== undefined && `node: ${node},`,
+    messagesShow !== 'logs' &&
+      `messagesShow: '${messagesShow}', // delete this line when message() is complete`,
+    ...stubOf(measured),
   ].filter((line) => line !== false);
-  const body = `import { raftScenario } from 'stormglass';\n\nexport default raftScenario({\n${indented(lines.join('\n'))}\n});\n`;
+  const servers = new Set(Object.values(services).flatMap((one) => ('server' in one ? one.server : [])));
+  const imports = `import { ${['raftScenario', ...servers].sort().join(', ')} } from 'stormglass';`;
+  const body = `${imports}\n\nexport default raftScenario({\n${indented(lines.join('\n'))}\n});\n`;
   return headOf(body) + body;
+}
+
+function programText(program: RaftReplica, pathOf: PathOf): string {
+  const { run, args = [], env = {}, envFiles = [], aliases = [], addons = [], modules = {}, port } = program;
+  const listed = (name: string, texts: readonly string[]): string[] =>
+    texts.length === 0 ? [] : [`${name}: ${list(texts.map(quote))}`];
+  const named = (name: string, values: { readonly [name: string]: string }): string[] =>
+    Object.keys(values).length === 0 ? [] : fields([[name, values]]);
+  const moved = (name: string): string => (name.startsWith('.') ? pathOf(name) : name);
+  return object([
+    `run: ${quote(pathOf(run))}`,
+    ...listed('args', args),
+    ...named('env', env),
+    ...listed('envFiles', envFiles.map(pathOf)),
+    ...listed('aliases', aliases),
+    ...listed('addons', addons),
+    ...named(
+      'modules',
+      Object.fromEntries(Object.entries(modules).map((pair) => pair.map(moved) as [string, string])),
+    ),
+    ...(port === undefined ? [] : [`port: ${port}`]),
+  ]);
+}
+
+function serverText({ server, aliases }: BuiltInServer): string {
+  return aliases === undefined ? `${server}()` : `{ ...${server}(), aliases: ${list(aliases.map(quote))} }`;
+}
+
+function crashesText({ clients }: Measured): string {
+  const keeps = keepsState(clients);
+  if (keeps === true) return 'crashes: true, // the replicas still have their state after a restart';
+  return keeps === false
+    ? 'crashes: false, // set it to true once the replicas keep their state on a disk'
+    : 'crashes: false, // a guess: set it to true if the replicas keep their state on a disk';
+}
+
+function stubOf(measured: Measured): readonly string[] {
+  const gaps = gapsOf(measured);
+  if (gaps.length === 0) return [];
+  const comment = (text: string): string => indented(`// ${oneLine(text, COMMENT_MAX)}`);
+  return [
+    '// Return each message with the names of the Raft paper, so that its rules can be checked:',
+    '//   { term, candidateId, lastLogIndex, lastLogTerm }, and its reply { term, voteGranted };',
+    '//   { term, leaderId, prevLogIndex, prevLogTerm, entries: [{ index, term, command }], leaderCommit },',
+    '//   and its reply { term, success }. If a reply names its request, give both the same id.',
+    '// json is undefined if the bytes are not JSON, MessagePack or gRPC.',
+    'message({ json, bytes }) {',
+    ...gaps.flatMap(({ missing, sample }) => [comment(`${missing}, as in this one`), comment(sample)]),
+    indented('return undefined; // leaves the message as it is'),
+    '},',
+  ];
 }
 
 /** Whether `init raft` has written this text, and nobody has changed it. */

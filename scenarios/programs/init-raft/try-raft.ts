@@ -8,12 +8,15 @@ import { slashed } from '../../../sim/platform/real-paths.ts';
 import { exactly, type ExactRun } from '../../engine/author/exactly.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import type { ClientOptions } from '../own-raft/client.ts';
-import { valueOf } from '../own-raft/raft-scenario.ts';
-import { raftSystem } from '../own-raft/raft-system.ts';
+import { masked } from '../../engine/secrets/mask.ts';
+import type { RaftOptions } from '../own-raft/options.ts';
+import { clientOptionsOf, raftSystem } from '../own-raft/raft-system.ts';
+import { listenerOf } from '../runtime/raft-messages.ts';
 import { soughtInVain } from '../runtime/unserved.ts';
 import { scenario } from '../scenario.ts';
-import { notRun, type RaftTry, type SeenProcess, type SeenRaft } from './contract.ts';
+import { detectedServers } from '../servers/detected.ts';
+import { notRun, type PlainOptions, type RaftTry, type SeenProcess, type SeenRaft } from './contract.ts';
+import { DOWN_MS, Prober, SERVED } from './prober.ts';
 import { RaftWatch } from './raft-watch.ts';
 
 /** Some Rafts that were written for a demonstration wait 20 seconds for an election. */
@@ -22,69 +25,104 @@ const ELECTIONS_MS = 90_000;
 const LEADS_MS = 1_000;
 /** A parent has started its children by then. */
 const FORKS_MS = 5_000;
-/** A write is acknowledged only after one like it has been read back, so each replica is asked again. */
-const ROUNDS = 3;
+/** If so many messages show no leader, later ones will not either. */
+const MESSAGES_MAX = 100;
+/** Time for the pauses of the client between its steps. */
+const SPARE_MS = 10_000;
 const PRINTED_MAX = 5;
+
+type Machines = Kernel['machine'][];
 
 /** Call it outside of promises. */
 export function tryRaft(order: RaftTry): SeenRaft {
+  const machines: Machines = [];
   try {
-    return run(order);
+    return run(order, machines);
   } catch (error) {
     if (!(error instanceof CannotRun || error instanceof ScenarioError)) throw error;
-    return notRun([error.message, error.next]);
+    return { ...notRun([error.message, error.next]), refusedAddons: refusedAddonsOf(machines) };
   }
 }
 
-function run(order: RaftTry): SeenRaft {
-  const { options } = order;
-  const { system, clients } = raftSystem(options, options.from);
+/** @param machines gets that of each start, because a kernel drops its machine when its program ends */
+function run(order: RaftTry, machines: Machines): SeenRaft {
+  const { from } = order.options;
+  const options = withServers(order.options);
+  const clients = order.kind === 'start' ? null : clientOptionsOf(options, from);
+  const prober = order.kind === 'start' || clients === null ? null : new Prober(order, clients);
+  const system = raftSystem(options, from, prober && ((guest) => ({ probe: () => prober.probe(guest) })));
   const watch = new RaftWatch();
   const kernels: Kernel[] = [];
-  const process: typeof system.process = (ports, ...rest) =>
-    (kernels[ports.node] = system.process(ports, ...rest) as Kernel);
+  const process: typeof system.process = (ports, ...rest) => {
+    const kernel = system.process(ports, ...rest) as Kernel;
+    kernels[ports.node] = kernel;
+    machines.push(kernel.machine);
+    return kernel;
+  };
   const watcher: Property = {
     id: 'watched',
     sentence: 'The trial run hears what the replicas send.',
     assumes: [],
     needs: 'nothing',
     hearsMessages: true,
-    hearsNotes: clients !== null,
     watch: () => ({ on: watch.on }),
   };
-  const plan = order.kind === 'election' ? pausingLeader(order) : servingClient(order, clients);
+  const plan = planOf(order, prober !== null);
   const base = scenario({
     name: 'try',
     process: { ...system, process },
     durationMs: plan.untilMs,
     properties: [watcher],
   });
+  const listener = (): ReturnType<typeof listenerOf> => listenerOf(kernels[0]?.ports.lan);
   // A host forgets its programs when the first one ends.
   let processes: SeenProcess[][] = [];
   let passedMs = 0;
+  const isDone = (): boolean => {
+    if (prober !== null) return prober.isDone;
+    const isUnreadable = watch.seen.firstLeaderMs === null && (listener()?.traffic.count ?? 0) > MESSAGES_MAX;
+    return (
+      watch.isDone || isUnreadable || (Object.keys(options.replicas).length === 1 && passedMs >= FORKS_MS)
+    );
+  };
   const eachSecond = (runSecond: () => void): void => {
-    if (watch.isDone || (kernels.length === 1 && passedMs >= FORKS_MS)) return;
+    if (isDone()) return;
     runSecond();
     passedMs += 1_000;
     processes = kernels.map((kernel, host) =>
-      kernel.service.life.hasEnded ? (processes[host] ?? []) : processesOf(kernel, options.from),
+      kernel.service.life.hasEnded ? (processes[host] ?? []) : processesOf(kernel, from),
     );
   };
   const { findings, events } = runSeed(exactly(base, plan), 1, { eachSecond, tellStory: false });
   const [crash] = findings;
-  const printed = (kernels[0]?.machine.printed.flat() ?? []).slice(-PRINTED_MAX);
+  const states = kernels.map((kernel) => kernel.describe());
+  const printed = (machines[0]?.printed.flat() ?? []).slice(-PRINTED_MAX);
   return {
+    ...notRun([]),
     ...watch.seen,
+    ...prober?.seen,
     eventsPerSecond: events / Math.max(1, passedMs / 1_000),
     failure:
-      crash === undefined ? null : { lines: [crash.message, ...(crash.details ?? [])], isOfProgram: true },
+      crash === undefined
+        ? null
+        : {
+            lines: [crash.message, ...(crash.details ?? [])],
+            host: system.hostNames?.[crash.nodes[0] ?? -1],
+          },
     hosts: processes.map((own, host) => ({
       processes: own,
       raftPorts: watch.raftPorts.get(host) ?? {},
-      isSilent: !watch.peers.has(host),
+      peerPorts: listener()?.traffic.portsOf(host) ?? [],
+      isSilent: listener()?.traffic.hosts.has(host) !== true,
     })),
+    gaps: masked(listener()?.gaps.all ?? []),
+    hasTraffic: (listener()?.traffic.count ?? 0) > 0,
+    inVain: [
+      ...new Set(machines.flatMap(({ setbacks }) => [...setbacks.unknownHosts, ...setbacks.closedPorts])),
+    ],
+    refusedAddons: crash === undefined ? [] : refusedAddonsOf(machines),
     hints: [
-      ...soughtInVain(kernels.map((kernel) => kernel.describe())),
+      ...soughtInVain(states),
       ...printed.map(
         (line) => `${kernels[0]!.service.program.name} printed: ${stripVTControlCharacters(line)}`,
       ),
@@ -92,30 +130,33 @@ function run(order: RaftTry): SeenRaft {
   };
 }
 
-function pausingLeader({ options }: RaftTry): ExactRun {
-  const pause = { atMs: 0, fault: 'pause', on: { event: 'leaderElected', afterMs: LEADS_MS } };
-  return { servers: Object.keys(options.replicas).length, faults: [pause], untilMs: ELECTIONS_MS };
+function withServers({ services, ...options }: PlainOptions): RaftOptions {
+  const all = Object.entries(services).map(([host, one]) => {
+    if (!('server' in one)) return [host, one] as const;
+    const { server, ...names } = one;
+    return [host, { ...detectedServers[server]!({}), ...names }] as const;
+  });
+  return { ...options, services: Object.fromEntries(all) };
 }
 
-/** One client writes and reads at each replica in turn. Then all replicas are killed, and start again. */
-function servingClient({ options, readyMs }: RaftTry, clients: ClientOptions | null): ExactRun {
-  const hosts = Object.keys(options.replicas);
-  const ops = Array.from({ length: clients === null ? 0 : ROUNDS * hosts.length }, (_, at) => {
-    const read = { f: 'read', key: 'k0', replica: 1 + (at % hosts.length) };
-    return [{ ...read, f: 'write', value: valueOf(clients!, 0, at) }, ...(clients!.canRead ? [read] : [])];
-  }).flat();
-  const gapMs = Math.ceil(options.electionMs / 4);
-  const operations = ops.map((op, at) => ({ atMs: readyMs + at * gapMs, client: 'client-1', op }));
-  const afterLast = { event: 'completed', host: 'client-1', nth: ops.length, afterMs: options.electionMs };
-  const restart = {
-    atMs: readyMs,
-    fault: 'crash',
-    hosts,
-    forMs: 100,
-    ...(ops.length > 0 && { on: afterLast }),
-  };
-  const untilMs = 2 * readyMs + (5 * ops.length + 10) * options.electionMs;
-  return { servers: hosts.length, faults: [restart], operations, untilMs };
+function planOf(order: RaftTry, hasClient: boolean): ExactRun {
+  const replicas = Object.keys(order.options.replicas);
+  const servers = replicas.length + Object.keys(order.options.services).length;
+  const afterElection = { atMs: 0, on: { event: 'leaderElected', afterMs: LEADS_MS } };
+  if (order.kind === 'start')
+    return { servers, faults: [{ ...afterElection, fault: 'pause' }], untilMs: ELECTIONS_MS };
+  const fault =
+    order.kind === 'failover'
+      ? { fault: 'pause', hosts: [order.paused] }
+      : { fault: 'crash', hosts: replicas, forMs: DOWN_MS };
+  const untilMs = 2 * order.limitMs + SPARE_MS;
+  if (!hasClient) return { servers, faults: [{ ...afterElection, ...fault }], untilMs };
+  const faults = [{ atMs: 0, on: { event: SERVED, host: 'client-1' }, ...fault }];
+  return { servers, faults, operations: [{ atMs: 0, client: 'client-1', op: { f: 'probe' } }], untilMs };
+}
+
+function refusedAddonsOf(machines: Machines): string[] {
+  return [...new Set(machines.flatMap(({ setbacks }) => [...setbacks.addons]))];
 }
 
 function processesOf({ programs }: Kernel, folder: string): SeenProcess[] {

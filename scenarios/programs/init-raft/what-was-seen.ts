@@ -1,32 +1,55 @@
-/** The end of `init raft`: what the trial runs have shown, each with its label. */
-import type { SeenHost, SeenOperation, SeenRaft } from './contract.ts';
-import { hasSpoken, type Measured } from './measure.ts';
+/** The end of `init raft`: what the trial runs have shown, each with its label. A guess is called a guess. */
+import { duration } from '../../../reports/words/figures.ts';
+import type { SeenHost } from './contract.ts';
+import { gapsOf, hasLeader, isServed, isTimeMeasured, typesOf } from './conclusions.ts';
+import { hasClients, keepsState, type Measured } from './measure.ts';
+import { isSlowToSimulate } from './times.ts';
 
 export type Line = readonly [label: string, text: string];
 
 const listed = new Intl.ListFormat('en-GB');
-const ERRORS_MAX = 3;
 const FAILURE_LINES_MAX = 4;
+const LOG_RULES = ['log-matching', 'leader-completeness', 'state-machine-safety'];
 
 export function whatWasSeen(measured: Measured): readonly Line[] {
-  const { options, election, clients } = measured;
-  const failure = election.failure ?? clients?.failure;
-  const replicas = Object.keys(options.replicas).map(
-    (host, at) =>
-      `${host} ${portWords([election.hosts[at], clients?.hosts[at]], options.replicas[host]!.port)}`,
-  );
-  return [
-    ...replicas.map((text, at): Line => [at === 0 ? 'Replicas:' : '', text]),
-    ['Messages:', messageWords(election, clients)],
-    ...outsiderWords(measured).map((text): Line => ['', text]),
-    ...(election.firstLeaderMs === null ? election.hints.map((hint): Line => ['', hint]) : []),
+  const { start, clients, leftOut } = measured;
+  const failure = start.failure ?? clients?.failure;
+  const sections: readonly (readonly [label: string, texts: readonly string[]])[] = [
+    ['Replicas:', replicaWords(measured)],
+    ['Services:', serviceWords(measured)],
+    ['Left out:', leftOut],
+    ['Clients:', clientWords(measured)],
     ['Elections:', electionWords(measured)],
-    ['Disk:', diskWords(clients)],
-    ...clientWords(measured).map((text, at): Line => [at === 0 ? 'Clients:' : '', text]),
-    ...(failure?.lines
-      .slice(0, FAILURE_LINES_MAX)
-      .map((text, at): Line => [at === 0 ? 'Failure:' : '', text]) ?? []),
+    ['Disk:', [diskWords(measured)]],
+    ['Messages:', [messageWords(measured)]],
+    ['Unknown:', gapsOf(measured).map(({ missing, sample }) => `${missing}, as in this one ${sample}`)],
+    ['Unchecked:', uncheckedWords(measured)],
+    [
+      'Hints:',
+      isServed(measured) || (hasLeader(measured) && !hasClients(measured.options))
+        ? []
+        : (clients ?? start).hints,
+    ],
+    ['Failure:', failure?.lines.slice(0, FAILURE_LINES_MAX) ?? []],
   ];
+  return sections.flatMap(([label, texts]) => texts.map((text, at): Line => [at === 0 ? label : '', text]));
+}
+
+function replicaWords(measured: Measured): readonly string[] {
+  const { options, start, clients } = measured;
+  return Object.entries(options.replicas).map(([host, { port }], at) => {
+    const served = isServed(measured) ? port : undefined;
+    return `${host} ${portWords([start.hosts[at], clients?.hosts[at]], served)}`;
+  });
+}
+
+function serviceWords(measured: Measured): readonly string[] {
+  const { replicas, services, via = '' } = measured.options;
+  return Object.entries(services).map(([host, service], at) => {
+    if ('server' in service) return `${host} is the built-in ${service.server}()`;
+    const served = isServed(measured) && via.startsWith(`${host}:`) ? Number(via.split(':')[1]) : undefined;
+    return `${host} ${portWords([measured.start.hosts[Object.keys(replicas).length + at]], served)}`;
+  });
 }
 
 /** @param seen one host in each trial run. A replica that has only led may have got no request of Raft */
@@ -34,67 +57,90 @@ function portWords(seen: readonly (SeenHost | undefined)[], clientPort: number |
   const ports = new Set(seen[0]?.processes.flatMap(({ tcpPorts, udpPorts }) => [...tcpPorts, ...udpPorts]));
   const words = [...ports].map((port) => {
     const transport = seen.map((host) => host?.raftPorts[port]).find(Boolean);
-    const uses = [transport && `Raft over ${transport}`, port === clientPort && 'clients'].filter(Boolean);
+    const isOfPeers = seen.some((host) => host?.peerPorts?.includes(port));
+    const uses = [
+      transport ? `Raft over ${transport}` : isOfPeers && 'peers',
+      port === clientPort && 'clients',
+    ].filter(Boolean);
     return uses.length === 0 ? String(port) : `${port} (${uses.join(', ')})`;
   });
   return words.length === 0 ? 'was not seen to listen on a port' : `listens on ${listed.format(words)}`;
 }
 
-function messageWords(election: SeenRaft, clients: SeenRaft | null): string {
-  if (!hasSpoken(election))
-    return 'no Raft message was recognised. If yours do not use the names of the Raft paper, or are not JSON or gRPC, give the scenario a function "message" to decode them (docs/protocols/raft.md in the package).';
-  const types = [...new Set([...election.types, ...(clients?.types ?? [])])];
-  if (types.length === 0) return 'none was recognised, but the replicas make notes, which the checkers use.';
-  const showsEntries = election.showsEntries || clients?.showsEntries === true;
-  return `${listed.format(types)}. ${showsEntries ? 'From these, Stormglass can check elections and logs.' : 'None of them carried a log entry, so perhaps only elections can be checked.'}`;
-}
-
-/** A Compose file may have a service of another cluster that starts the same file. */
-function outsiderWords({ options, election, clients }: Measured): readonly string[] {
-  if (election.types.length === 0) return [];
-  return Object.keys(options.replicas)
-    .filter((_, at) => election.hosts[at]?.isSilent === true && clients?.hosts[at]?.isSilent !== false)
-    .map(
-      (host) =>
-        `No Raft message went from or to ${host}. If it is not a member of this cluster, remove it from the scenario.`,
-    );
-}
-
-function electionWords({ options: { electionMs }, election }: Measured): string {
-  if (election.firstLeaderMs === null)
-    return `no leader was seen. Check electionMs: ${electionMs} in the scenario, which is a guess.`;
-  const first = `the first leader came after ${election.firstLeaderMs} ms.`;
-  return election.electionMs === null
-    ? `${first} No replica started an election while the leader was paused, so electionMs: ${electionMs} is the time of the first election.`
-    : `${first} The election timeout is about ${electionMs} ms.`;
-}
-
-function diskWords(clients: SeenRaft | null): string {
-  if (clients?.keepsState === true)
-    return 'the replicas read their state back after a restart, so the faults include crashes and power cuts.';
-  return clients?.keepsState === false
-    ? 'the replicas forget their term and their log in a restart. Raft needs a disk to survive a crash, so no fault crashes them.'
-    : 'no election was seen after a restart, so no fault crashes the replicas. If they keep their state on a disk, set crashes: true.';
-}
-
-function clientWords({ options: { write, client }, clients }: Measured): readonly string[] {
-  if ((write ?? client) === undefined)
-    return ['none, so the logs stay empty and "run" cannot pass. Add --write, or --client for a module.'];
-  if (clients === null) return ['they were not tried.'];
-  const of = (wanted: SeenOperation['kind']): SeenOperation[] =>
-    clients.operations.filter(({ kind }) => kind === wanted);
-  if (of('read').some(({ error, value }) => error === null && value !== null))
-    return ['a write was read back.'];
-  if (of('read').length === 0 && of('write').some(({ error }) => error === null))
-    return ['a write was acknowledged. Without a read, linearizability is not checked.'];
-  const errorsOf = (kind: SeenOperation['kind']): string[] =>
-    [...new Set(of(kind).map(({ error }) => `${kind}: ${error ?? 'the key had no value'}`))].slice(
-      0,
-      ERRORS_MAX,
-    );
+function clientWords(measured: Measured): readonly string[] {
+  const { options, clients } = measured;
+  if (!hasClients(options)) return ['none, so the logs stay empty and "run" cannot pass.'];
+  if (clients === null) return ['they were not tried, because not all replicas listen on a fixed port.'];
+  const { canRead } = clients;
+  if (isServed(measured))
+    return [
+      canRead
+        ? 'a write was read back.'
+        : 'a write was acknowledged. Without a read, linearizability is not checked.',
+    ];
   return [
-    of('read').length > 0 ? 'no write was read back.' : 'no write was acknowledged.',
-    ...errorsOf('write'),
-    ...errorsOf('read'),
+    `no write was ${canRead ? 'read back' : 'acknowledged'} at any port. At the likeliest one:`,
+    ...clients.errors,
+  ];
+}
+
+function electionWords(measured: Measured): readonly string[] {
+  const { options, start, failoverMs } = measured;
+  const { electionMs } = options;
+  const first = start.firstLeaderMs === null ? '' : `the first leader came after ${start.firstLeaderMs} ms. `;
+  const sentence = (text: string): string =>
+    first === '' ? text : first + text[0]!.toUpperCase() + text.slice(1);
+  if (!isTimeMeasured(measured)) {
+    const why =
+      hasLeader(measured) || isServed(measured)
+        ? 'no failover was seen while a replica was paused'
+        : 'no leader was seen';
+    return [sentence(`${why}, so electionMs: ${electionMs} in the scenario is a guess.`)];
+  }
+  const found =
+    start.electionMs === null
+      ? `after a pause of one replica, writes failed for up to ${failoverMs} ms. That is taken as the election timeout.`
+      : `the election timeout is about ${electionMs} ms.`;
+  const advice = `Each run has to simulate many timeouts of ${duration(electionMs * 1_000)}, with all the heartbeats between them, which is slow. If your Raft has a setting for its election timeout, make it shorter, and repeat init raft.`;
+  return [sentence(found), ...(isSlowToSimulate(start, electionMs) ? [advice] : [])];
+}
+
+function diskWords({ clients }: Measured): string {
+  const keeps = keepsState(clients);
+  if (keeps === true)
+    return 'the replicas still have their state after a restart, so the faults include crashes and power cuts.';
+  return keeps === false
+    ? 'the replicas forget their state in a restart. Raft needs a disk to survive a crash, so no fault crashes them.'
+    : 'it was not seen whether the replicas keep their state in a restart, so no fault crashes them. If they do, set crashes: true.';
+}
+
+function messageWords(measured: Measured): string {
+  const { start, clients } = measured;
+  const types = typesOf(measured);
+  if (types.length > 0) {
+    const showsLog = start.showsLog || clients?.showsLog === true;
+    return `${listed.format(types)}.${showsLog ? ' From these, Stormglass can check elections and logs.' : ''}`;
+  }
+  if (start.hasNotes) return 'none was recognised, but the replicas make notes, which the checkers use.';
+  return start.hasTraffic
+    ? 'none was recognised as a message of Raft.'
+    : 'no replica sent another anything. Check that each one gets the addresses of its peers.';
+}
+
+function uncheckedWords(measured: Measured): readonly string[] {
+  const { messagesShow = 'logs' } = measured.options;
+  const rules = [
+    ...(messagesShow === 'nothing' ? ['election-safety'] : []),
+    ...(typesOf(measured).includes('RequestVote') ? [] : ['vote-once']),
+    ...(messagesShow === 'logs' ? [] : LOG_RULES),
+  ];
+  if (rules.length === 0 || !isServed(measured) || measured.start.hasNotes) return [];
+  const checked = [
+    measured.clients?.canRead === true && 'linearizability',
+    'progress',
+    'uncaught errors',
+  ].filter((one) => one !== false);
+  return [
+    `${listed.format(rules)}. "run" still checks ${listed.format(checked)}. For the other rules, complete the function message() in the scenario.`,
   ];
 }

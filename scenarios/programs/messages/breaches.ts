@@ -30,6 +30,8 @@ export class Breaches {
   readonly #acknowledged = new Map<string, Map<number, { readonly upTo: number; readonly number: number }>>();
   /** Up to here, entries are committed by the rules, or their commit has been marked already. */
   #committed: number | null = null;
+  /** The highest index that a majority has acknowledged in any one term. */
+  #onMajority = -1;
   /** Whether a winner's first request has followed the very index that it had named as its last. */
   #countsAlike = false;
 
@@ -115,6 +117,7 @@ export class Breaches {
     // No later leader can lack an entry that all replicas have.
     const safe = isOfThisTerm ? onMajority : this.#onReplicas(to, message.term, this.#replicas.size);
     this.#committed = Math.max(this.#committed ?? safe, safe);
+    this.#onMajority = Math.max(this.#onMajority, onMajority);
   }
 
   commits(request: Heard<'AppendEntries'>, index: number, term: number | undefined): Breach | null {
@@ -123,8 +126,10 @@ export class Breaches {
     if (index <= before || this.#acknowledged.size === 0) return null;
     const { from, message } = request;
     const entries = [before + 1, index] as const;
-    if (index <= this.#onReplicas(from, message.term, this.#majority)) {
-      const words = `it commits entry ${index}, which is of the earlier term ${term}, before a majority has an entry of its own term`;
+    // A leader may announce a commit only in its next term, or one that its predecessor has made.
+    const isOld = (term ?? -1) < message.term && index <= this.#onMajority;
+    if (isOld || index <= this.#onReplicas(from, message.term, this.#majority)) {
+      const words = `it commits entry ${index}, which is of ${term === undefined ? 'an earlier term' : `the earlier term ${term}`}, before a majority has an entry of its own term`;
       return { rule: 'old-term-commit', words, entries, because: [] };
     }
     const acknowledged = [...(this.#acknowledged.get(`${from} ${message.term}`) ?? [])];

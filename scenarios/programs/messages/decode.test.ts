@@ -64,14 +64,14 @@ test.each([
   [`42[${request}`, 'a packet of Socket.IO has invalid JSON'],
   [`${request}{"group":`, 'the JSON is invalid'],
   [request + '\x01'.repeat(20), 'only a part of the message is JSON'],
-  ['\x01\x02', 'the encoding is neither JSON nor gRPC'],
+  ['\x01\x02', 'the encoding is not JSON, MessagePack or gRPC'],
 ])('%j proves nothing', (data, reason) => {
   const run = new HeardRun().send('a', 'c', text(data), websocket).send('b', 'c', text(data), websocket);
   expect([run.verdicts(), run.listener.unreadable.failures.get(reason)?.count]).toEqual([[], 2]);
 });
 
 test.each([
-  [btoa(request), { transport: 'WebSocket' }, ['the encoding is neither JSON nor gRPC']],
+  [btoa(request), { transport: 'WebSocket' }, ['the encoding is not JSON, MessagePack or gRPC']],
   ['ping', { transport: 'WebSocket' }, []],
   ['This replica is not the leader, so ask another one.', { exchange: 1, isResponse: true }, []],
   [`40/${'namespace'.repeat(9)},`, websocket, []],

@@ -1,6 +1,7 @@
 /** Turns the bytes of bodies and messages into JSON values, or says why it cannot. */
 import { isUtf8 } from 'node:buffer';
 import { JsonObjects } from '../../../sim/wire/json-objects.ts';
+import { messagePackIn } from '../../../sim/wire/message-pack.ts';
 import { FRAMING_MAX, type Payload } from '../../../sim/wire/payloads.ts';
 import { parsed, type Decoded } from './decoded.ts';
 import type { DecodeGrpc } from './protobuf.ts';
@@ -29,6 +30,9 @@ export class Decoder {
     if (packets !== null) return packets;
     const json = parsed(text);
     if (json !== undefined) return [{ bytes, json }];
+    const packed = messagePackIn(bytes);
+    if (packed !== null)
+      return packed.map(({ value, data }) => ({ bytes: data, json: value, isPacked: true }));
     if (ofGrpc !== null) return [ofGrpc];
     if (transport === 'HTTP' && !isResponse) {
       const form = text === '' ? (route.split('?')[1] ?? '') : text;
@@ -52,7 +56,7 @@ function framedJsonIn(payload: Payload, text: string): Decoded[] {
   const found = objects.read(bytes);
   const values = found.map(({ data }) => parsed(utf8.decode(data)));
   if (found.length === 0 && (isBinary(bytes) || (!objects.isWithinObject && mayEncodeRequest(payload))))
-    return [{ bytes, failure: 'the encoding is neither JSON nor gRPC' }];
+    return [{ bytes, failure: 'the encoding is not JSON, MessagePack or gRPC' }];
   if (values.includes(undefined) || objects.isWithinObject)
     return [{ bytes, failure: 'the JSON is invalid' }];
   if (found.length === 0) return [{ bytes }];

@@ -16,6 +16,8 @@ export interface Decoded {
   /** Why it was not, as a clause that is the same for all such messages. A text like `OK` has none. */
   readonly failure?: string;
   readonly bytes: Uint8Array;
+  /** It was MessagePack. */
+  readonly isPacked?: true;
   readonly address?: Address;
   /** The binary data of a packet of Socket.IO. It is also within `json`. */
   readonly attachments?: readonly Uint8Array[];

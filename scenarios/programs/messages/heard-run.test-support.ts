@@ -4,7 +4,8 @@
 import type { Ports } from '../../../core/ports.ts';
 import { NotedRun } from '../../../properties/raft/noted/noted-run.test-support.ts';
 import type { Payload } from '../../../sim/wire/payloads.ts';
-import { RaftListener, type ReadMessage } from './listener.ts';
+import { RaftListener } from './listener.ts';
+import type { ReadMessage } from './translation.ts';
 
 export type Host = 'a' | 'b' | 'c';
 const hosts: Host[] = ['a', 'b', 'c'];

@@ -53,6 +53,18 @@ describe('a violation', () => {
     expect(run.finding.details!.join().includes('no replica had acknowledged')).toBe(!hasReply);
   });
 
+  test('an early commit comes with the reply to an earlier request that the leader read just before', () => {
+    const run = committed();
+    const request = { term: 1, prevIndex: 1, prevTerm: 1, entries: [] };
+    run.send('a', 'c', { ...request, id: 1 });
+    run.send('a', 'c', { ...request, id: 2, entries: [{ term: 1, command: 'y' }] }).wait(1);
+    run.send('c', 'a', { id: 1, term: 1, success: true }).appends('a', 'c', 1, { after: [2, 1], commit: 2 });
+    run.elects('c', 'b', 2, [1, 1]).appends('b', 'c', 2, { after: [1, 1], entries: [[2, 'z']] });
+    expect(run.finding.details![0]).toContain(
+      "After it had sent entry 2, it still read c's reply to an earlier",
+    );
+  });
+
   test('figure 8 is marked at the commit of the earlier term', () => {
     const run = committed().appends('a', 'b', 1, { after: [1, 1], entries: [[1, 'y']] });
     run.elects('b', 'c', 2, [1, 1]).appends('c', 'a', 2, { after: [1, 1], entries: [[2, 'z']] });

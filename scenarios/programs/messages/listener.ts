@@ -4,44 +4,27 @@ import { formatError } from '../../../core/text/errors.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { OnRead, SentPayload, Wiretap } from '../../../sim/guest/index.ts';
-import { formatPayload } from '../../../sim/wire/format.ts';
+import type { Broker } from '../../../sim/wire/broker.ts';
 import type { World } from '../../../sim/world.ts';
+import { Channels } from './channels.ts';
 import { Decoder } from './decode.ts';
-import { parsed, type Address, type Decoded } from './decoded.ts';
+import type { Address, Decoded } from './decoded.ts';
+import { etcdFormOf, isOfEtcd } from './etcd-form.ts';
 import { messagesIn } from './fields.ts';
-import { paperFormOf, type PaperForm } from './paper-form.ts';
+import { Gaps, whatIsMissing } from './gaps.ts';
+import { groupIn, paperFormOf, type PaperForm } from './paper-form.ts';
 import type { DecodeGrpc } from './protobuf.ts';
 import { Readings } from './readings.ts';
 import { routingOf, type Routing } from './routing.ts';
+import { Traffic } from './traffic.ts';
+import { formatSample, translated, type Passage, type ReadMessage } from './translation.ts';
 import { Unreadable } from './unreadable.ts';
-
-/** A body or a message that one replica sends to another. */
-export interface ReplicaMessage {
-  /** Its JSON, or a message of gRPC as an object. Undefined: it has another encoding. */
-  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- as the result of JSON.parse
-  readonly json: any;
-  /** Without the framing of HTTP, WebSocket and gRPC. Over TCP, one JSON object, or else one write. */
-  readonly bytes: Uint8Array;
-  /** The path of its request in HTTP or gRPC, or of its WebSocket, and whether it is a response. */
-  readonly path: string;
-  readonly isResponse: boolean;
-  /** The query after that path, without `?`, and its namespace in Socket.IO. Each is empty if it has none. */
-  readonly query?: string;
-  readonly namespace?: string;
-  /** The names of the two hosts. */
-  readonly from: string;
-  readonly to: string;
-}
-
-/**
- * Returns the message with the names of the Raft paper, such as `{ term, candidateId, lastLogIndex,
- * lastLogTerm }`, or a list of such messages. Null: it is no message of Raft. Undefined: read it as it is.
- */
-export type ReadMessage = (message: ReplicaMessage) => object | null | undefined;
 
 export interface ListenerSettings {
   /** The names of the hosts that run programs of the user, by number. */
   readonly programs: ReadonlyMap<number, string>;
+  /** By host: the servers that carry messages between others. */
+  readonly brokers?: ReadonlyMap<number, Broker | undefined>;
   readonly decodeGrpc: DecodeGrpc;
   readonly message: ReadMessage | undefined;
   readonly isAimedAt: boolean;
@@ -50,14 +33,18 @@ export interface ListenerSettings {
 
 /** A response of this size may say that a request has arrived, but it has no room for entries. */
 const RECEIPT_BYTES_MAX = 40;
-const SAMPLE_MAX = 200;
 
 export class RaftListener implements Wiretap {
   /** Why a message could not be read. The run then has no verdict. */
   failure: CannotRun | null = null;
   /** As of the latest message. */
   hasGroupsAtAddresses = false;
+  /** Whether the messages have shown that an entry was committed. */
+  showsCommit = false;
   readonly unreadable = new Unreadable();
+  readonly gaps = new Gaps();
+  readonly traffic = new Traffic();
+  readonly #channels = new Channels();
   readonly #settings: ListenerSettings;
   readonly #decoder: Decoder;
   readonly #groups = new Map<string | null, Readings>();
@@ -71,14 +58,20 @@ export class RaftListener implements Wiretap {
   }
 
   listensTo(host: number): boolean {
-    return this.#settings.programs.has(host);
+    return this.#settings.programs.has(host) || this.brokerAt(host) !== undefined;
+  }
+
+  brokerAt(host: number): Broker | undefined {
+    return this.#settings.brokers?.get(host);
   }
 
   /** It runs within a write of the program, which must not be blamed for an error of ours. */
   sent(sender: Ports, sent: SentPayload): OnRead | null {
     try {
-      return this.#hear(sender, sent);
+      const isAtBroker = (this.brokerAt(sender.node) ?? this.brokerAt(sent.to)) !== undefined;
+      return isAtBroker ? this.#hearAtBroker(sender, sent) : this.#hear(sender, sent);
     } catch (error) {
+      if (error instanceof CannotRun) this.failure ??= error;
       this.failure ??= new CannotRun(
         'BAD_MESSAGE',
         `Stormglass could not read a message of ${this.#nameOf(sender.node)}: ${formatError(error).message}.`,
@@ -88,65 +81,88 @@ export class RaftListener implements Wiretap {
     }
   }
 
-  #hear(sender: Ports, sent: SentPayload): OnRead | null {
-    const { payload, to, connection } = sent;
+  #hear(sender: Ports, sent: SentPayload, isMeantForReceiver = true): OnRead | null {
+    const { payload, to, connection, server } = sent;
     const routing = routingOf(sent);
     const all = this.#decoder.read(payload, sender.node, connection);
     const reads = all.flatMap((decoded) => {
       const address = { ...routing.address, ...decoded.address };
-      return this.#formsOf(sender.node, sent, decoded, routing).map((form) =>
-        this.#emit(sender, sent, form, { exchange: routing.exchange, address }),
-      );
+      return this.#formsOf(sender.node, sent, decoded, routing)
+        .filter((form) => isMeantForReceiver || this.#isForAnybody(sender.node, sent, decoded, form))
+        .map((form) => this.#emit(sender, sent, form, { exchange: routing.exchange, address }));
     });
     const hasRoom = payload.data.length > (payload.isResponse ? RECEIPT_BYTES_MAX : 0);
     if (all.length > 0 && reads.length === 0 && hasRoom) this.#sentUnknown(to);
+    if (to !== sender.node) this.traffic.add(sender.node, to, server);
     return reads.length === 0 ? null : (receiver) => reads.forEach((read) => read?.(receiver));
   }
 
-  #formsOf(from: number, sent: SentPayload, decoded: Decoded, routing: Routing): PaperForm[] {
-    const { payload, to } = sent;
-    const { called, group, exchange } = routing;
-    const translated = this.#translated(from, sent, decoded);
-    if (translated === undefined && decoded.failure !== undefined) {
-      const sample = (): string => this.#formatSample(from, sent, decoded);
-      this.unreadable.add({ from, to, exchange }, decoded.failure, sample);
-      this.#sentUnknown(to);
+  #hearAtBroker(sender: Ports, sent: SentPayload): OnRead | null {
+    const { node: from } = sender;
+    const { payload } = sent;
+    if (payload.command === undefined) return this.#channels.handedOver(sent.to, payload.data);
+    this.#channels.noteReader(from, payload.command);
+    for (const { channel, data } of payload.command.posts ?? []) {
+      const posted = { ...payload, data, route: channel };
+      const [decoded] = this.#decoder.read(posted, from, sent.connection);
+      const { hosts, isSure } = this.#channels.receiversOf(from, channel, decoded?.json);
+      for (const to of hosts) {
+        const onRead = this.#hear(sender, { ...sent, payload: posted, to }, isSure);
+        if (onRead !== null) this.#channels.expect(to, data, onRead);
+      }
+      // Somebody may read that list later.
+      if (hosts.length === 0 && !isSure)
+        for (const to of this.#settings.programs.keys()) {
+          this.unreadable.mayHaveMissed({ from, to, exchange: null });
+          this.#sentUnknown(to);
+        }
     }
-    return (translated ?? [decoded.json]).flatMap(messagesIn).flatMap((message) => {
-      const form = paperFormOf(message, called, payload.isResponse);
+    return null;
+  }
+
+  /** A vote that all replicas get would seem to be one for each of them. */
+  #isForAnybody(from: number, sent: SentPayload, decoded: Decoded, form: PaperForm): boolean {
+    if (form.type !== 'Reply') return true;
+    const reason = 'a reply reaches several replicas, and no field "to" names one of them';
+    this.#cannotRead(from, sent, decoded, null, reason);
+    return false;
+  }
+
+  #formsOf(from: number, sent: SentPayload, decoded: Decoded, routing: Routing): PaperForm[] {
+    const { called, group, exchange } = routing;
+    const { message: translate } = this.#settings;
+    const passage = this.#passageOf(from, sent);
+    const given = translate && translated(translate, passage, decoded);
+    if (given === undefined && decoded.failure !== undefined)
+      this.#cannotRead(from, sent, decoded, exchange, decoded.failure);
+    return (given ?? [decoded.json]).flatMap(messagesIn).flatMap((message) => {
+      const { fields } = message;
+      const isEtcd = isOfEtcd(fields);
+      const form = isEtcd
+        ? etcdFormOf(fields, groupIn(fields))
+        : paperFormOf(message, called, sent.payload.isResponse);
+      const missing = isEtcd || fields.size === 0 ? null : whatIsMissing(form, message);
+      const hasEntries = form?.type === 'AppendEntries' && form.entries.length > 0;
+      if (missing !== null) this.gaps.add(missing, message, () => formatSample(passage, decoded), hasEntries);
       return form === null ? [] : group === null ? form : { ...form, group };
     });
   }
 
-  /** What the user's function makes of it. Undefined: it is to be read as it is. */
-  #translated(from: number, sent: SentPayload, decoded: Decoded): unknown[] | undefined {
-    const { message: translate } = this.#settings;
-    if (translate === undefined) return undefined;
-    const { route, isResponse } = sent.payload;
-    const [path = '', query = ''] = route.split('?');
-    const namespace = decoded.address?.namespace ?? '';
-    const about = { path, query, namespace, isResponse, from: this.#nameOf(from), to: this.#nameOf(sent.to) };
-    const ask = ({ json, bytes }: Decoded): object | null | undefined => {
-      try {
-        return json === undefined && bytes.length === 0 ? undefined : translate({ ...about, json, bytes });
-      } catch (error) {
-        this.failure ??= failureOf(error, this.#formatSample(from, sent, { json, bytes }));
-        return null;
-      }
-    };
-    const whole = ask(decoded);
-    if (whole != null) return [whole].flat();
-    // A function that decodes `bytes` finds a message of Socket.IO in its attachment.
-    const attached = (decoded.attachments ?? []).flatMap(
-      (bytes) => ask({ bytes, json: parsed(Buffer.from(bytes).toString()) }) ?? [],
-    );
-    return attached.length > 0 || whole === null ? attached : undefined;
+  #cannotRead(
+    from: number,
+    sent: SentPayload,
+    decoded: Decoded,
+    exchange: string | null,
+    reason: string,
+  ): void {
+    const sample = (): string => formatSample(this.#passageOf(from, sent), decoded);
+    this.unreadable.add({ from, to: sent.to, exchange }, reason, sample);
+    this.gaps.add(reason, undefined, sample);
+    this.#sentUnknown(sent.to);
   }
 
-  #formatSample(from: number, { payload, to }: SentPayload, { json, bytes }: Decoded): string {
-    const way = `${payload.transport} ${payload.route}`.trim();
-    const content = json === undefined ? formatPayload(bytes) : JSON.stringify(json);
-    return `from ${this.#nameOf(from)} to ${this.#nameOf(to)} over ${way}: ${content.slice(0, SAMPLE_MAX)}`;
+  #passageOf(from: number, { payload, to }: SentPayload): Passage {
+    return { payload, from: this.#nameOf(from), to: this.#nameOf(to) };
   }
 
   #sentUnknown(to: number): void {
@@ -171,6 +187,7 @@ export class RaftListener implements Wiretap {
     if (transcribed === null) return null;
     const { message, doubt, breach, apart } = transcribed;
     const shows = from === to ? [] : transcribed.shows;
+    this.showsCommit ||= shows.some(({ name }) => name === 'raft.applied');
     const { isAimedAt, writesOf } = this.#settings;
     const { transport } = payload;
     sender.emit({
@@ -199,13 +216,4 @@ export class RaftListener implements Wiretap {
   #nameOf(host: number): string {
     return this.#settings.programs.get(host)!;
   }
-}
-
-function failureOf(error: unknown, sample: string): CannotRun {
-  const { name, message } = formatError(error);
-  return new CannotRun(
-    'BAD_MESSAGE',
-    `the function "message" of raftScenario() threw ${name}: ${message}. It got a message ${sample}.`,
-    'Let it return undefined for a message that it does not know.',
-  );
 }

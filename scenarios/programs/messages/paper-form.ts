@@ -1,26 +1,10 @@
 /**
  * Decides which message of the paper (figure 2) some fields are, by their names and their usual short forms.
  */
-import {
-  bytesAsText,
-  entriesName,
-  flat,
-  isObject,
-  successName,
-  termName,
-  unwrapped,
-  whole,
-} from './fields.ts';
 import { addAt } from '../../../properties/map-entries.ts';
+import { entriesOf, type WireEntry } from './entries.ts';
+import { entriesName, flat, isObject, successName, termName, whole } from './fields.ts';
 import type { Fields, Flattened } from './fields.ts';
-
-export interface WireEntry {
-  readonly term: number | null;
-  /** Only if the entry states it. */
-  readonly index: number | null;
-  /** As JSON with sorted keys. */
-  readonly command: string | null;
-}
 
 export type PaperForm = Addressing &
   (
@@ -225,6 +209,11 @@ function hasPreVoteRole(fields: Fields): boolean {
   return false;
 }
 
+/** The Raft group that a field of a message names. */
+export function groupIn(fields: Fields): string | null {
+  return new Values(fields).text('group');
+}
+
 /** The Raft group that the query of a request names, as in `/vote?group=2`. */
 export function groupInQuery(query: string): string | null {
   for (const [name, value] of new URLSearchParams(query)) if (meaningOf(flat(name)) === 'group') return value;
@@ -276,42 +265,4 @@ function idsOf(values: Values): readonly string[] {
   const replyTo = values.text('replyTo');
   if (replyTo !== null) return [`any ${replyTo}`];
   return values.named('id');
-}
-
-const commandName = /^(command|cmd|data|value|op|operation|payload|msg|message|action|content|args|key)$/;
-
-function entriesOf(given: unknown): WireEntry[] {
-  if (given === null || given === undefined) return [];
-  return (Array.isArray(given) ? given : [given]).map(entryOf);
-}
-
-function entryOf(given: unknown): WireEntry {
-  const entry = unwrapped(given);
-  const command: [string, unknown][] = [];
-  let term = null;
-  let index = null;
-  for (const [name, value] of Object.entries(isObject(entry) ? entry : {})) {
-    if (/^(log|entry)?term(received|number|no|id)?$/.test(flat(name))) term = whole(value);
-    else if (/^(log|entry)?(index|idx)$/.test(flat(name))) index = whole(value);
-    // Other fields, such as `committed`, may differ between two copies of an entry.
-    else if (commandName.test(flat(name))) command.push([name, value]);
-  }
-  return { term, index, command: commandText(command) };
-}
-
-function commandText(fields: readonly [name: string, value: unknown][]): string | null {
-  const [first, second] = fields;
-  if (first === undefined) return null;
-  return JSON.stringify(
-    withSortedKeys(second === undefined ? unwrapped(first[1]) : Object.fromEntries(fields)) ?? null,
-  );
-}
-
-function withSortedKeys(given: unknown): unknown {
-  const value = bytesAsText(given);
-  if (!isObject(value)) return typeof value === 'bigint' ? String(value) : value;
-  if (Array.isArray(value)) return value.map(withSortedKeys);
-  const sorted: { [name: string]: unknown } = {};
-  for (const name of Object.keys(value).sort()) sorted[name] = withSortedKeys(value[name]);
-  return sorted;
 }

@@ -14,8 +14,13 @@ export class Unreadable {
   readonly #terms = new Map<string, number>();
   #highestTerm = 0;
 
-  add({ from, to, exchange }: Way, reason: string, sample: () => string): void {
+  add(way: Way, reason: string, sample: () => string): void {
     madeAt(this.failures, reason, () => ({ count: 0, sample: sample() })).count += 1;
+    this.mayHaveMissed(way);
+  }
+
+  /** A request may have taken this way unseen. */
+  mayHaveMissed({ from, to, exchange }: Way): void {
     this.#terms.set(`${from} ${to} ${exchange}`, this.#highestTerm);
   }
 

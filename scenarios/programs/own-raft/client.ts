@@ -11,6 +11,7 @@ import { filled, type RequestTemplate, type TemplateValues } from './request-tem
 import { isRefusal, KnownWrites, type Response } from './responses.ts';
 
 export interface ClientOptions {
+  /** Where clients send their requests: the replicas, or else their gateway. */
   readonly replicas: readonly { readonly host: string; readonly port: number | undefined }[];
   /** Null: the client's module has the functions. */
   readonly templates: { readonly write: RequestTemplate; readonly read: RequestTemplate | null } | null;
@@ -51,7 +52,7 @@ export function raftClient(options: ClientOptions): OwnFunctions {
   };
 }
 
-class RaftClient {
+export class RaftClient {
   readonly #guest: Guest;
   readonly #number: number;
   readonly #options: ClientOptions;
@@ -179,8 +180,8 @@ class RaftClient {
     target: Target,
     signal: AbortSignal,
   ): Promise<Response> {
-    const { method, path, body, contentType } = template;
-    const content = body !== null && { body: filled(body, values), headers: { 'content-type': contentType } };
+    const { method, path, body, headers } = template;
+    const content = { headers: { ...headers }, ...(body !== null && { body: filled(body, values) }) };
     let url = new URL(`http://${target.host}:${target.port}${filled(path, values)}`);
     for (let redirects = 0; ; redirects += 1) {
       const response = await this.#web.fetch(url.href, { method, ...content, signal, redirect: 'manual' });

@@ -3,16 +3,19 @@ import { inspect } from 'node:util';
 import type { Fault, Nemesis } from '../../../sim/faults.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import type { ReadMessage } from '../messages/listener.ts';
+import type { ReadMessage } from '../messages/translation.ts';
 import type { Service, ServicesOptions } from '../services/services.ts';
 
 /** One replica of a Raft: a program that runs on a host of its own. */
-export interface RaftReplica extends Pick<Service, 'run' | 'args' | 'modules' | 'addons' | 'commands'> {
+export interface RaftReplica extends Pick<
+  Service,
+  'run' | 'args' | 'aliases' | 'modules' | 'addons' | 'commands'
+> {
   /** Its environment variables. */
   readonly env?: { readonly [name: string]: string };
   /** Files such as `.env` with further variables. `env` wins over them. */
   readonly envFiles?: readonly string[];
-  /** The port at which it serves clients. `write` needs it. */
+  /** The port at which it serves clients. `write` needs it, unless there is `via`. */
   readonly port?: number;
 }
 
@@ -26,8 +29,16 @@ export interface RaftOptions extends Pick<
   /** By the name of its host: two or more replicas. */
   readonly replicas: { readonly [host: string]: RaftReplica };
   /**
-   * The HTTP request that writes a value: `PUT /kv/$key {"value":"$value"}`. `$client` and `$serial` stand
-   * for numbers that identify the request. A body that begins with `text ` is sent as plain text.
+   * Other hosts, as for `services()`, such as a broker or a gateway. The usual faults can cut a
+   * replica off from them, but never crash or pause them.
+   */
+  readonly services?: { readonly [host: string]: string | (Service & Pick<RaftReplica, 'envFiles'>) };
+  /** The host and port to which clients send all requests, in place of the replicas: `gateway:3000`. */
+  readonly via?: string;
+  /**
+   * The HTTP request that writes a value: `PUT /kv/$key {"value":"$value"}`, or a line of curl. `$client` and
+   * `$serial` stand for numbers that identify the request. A body that begins with `text ` is sent as plain
+   * text.
    */
   readonly write?: string;
   /** The HTTP request that reads a key: `GET /kv/$key`. With it, the history must be linearizable. */
@@ -41,7 +52,10 @@ export interface RaftOptions extends Pick<
   readonly electionMs: number;
   /** The time in which the replicas start and elect a leader, if it is many election timeouts. Default: 0. */
   readonly startMs?: number;
-  /** How long faults happen in each run. Default: `startMs` and 60 election timeouts. */
+  /**
+   * How long faults happen in each run, after a calm beginning of 8 election timeouts. Default: `startMs` and
+   * 60 election timeouts.
+   */
   readonly durationMs?: number;
   /** Whether replicas crash and lose power. That is only fair if they keep their state on a disk. */
   readonly crashes: boolean;
@@ -51,6 +65,11 @@ export interface RaftOptions extends Pick<
   readonly vary?: boolean;
   /** Translates messages whose names or encoding Stormglass does not know. */
   readonly message?: ReadMessage;
+  /**
+   * How much Stormglass can read in the messages. Default: `'logs'`. With less, a campaign can pass although
+   * the rules that need more had nothing to check. With `'nothing'`, the usual faults do not aim at leaders.
+   */
+  readonly messagesShow?: 'logs' | 'elections' | 'nothing';
   /** Faults in place of the usual ones. */
   readonly faults?: readonly (Fault | Nemesis)[];
 }
@@ -72,6 +91,9 @@ export function checkOptions(options: RaftOptions): void {
   checkNames('options of raftScenario()', options, {
     name: true,
     replicas: true,
+    services: true,
+    via: true,
+    messagesShow: true,
     write: true,
     read: true,
     client: true,
@@ -95,7 +117,9 @@ export function checkOptions(options: RaftOptions): void {
       `replicas must name at least two hosts; got ${count}`,
       "Write replicas: { 'raft-1': { run: './server.js' }, … }.",
     );
-  for (const [name, replica] of Object.entries(replicas)) checkReplica(name, replica, write !== undefined);
+  for (const [name, replica] of Object.entries(replicas))
+    checkReplica(name, replica, write !== undefined && options.via === undefined);
+  checkOtherHosts(options);
   for (const [name, value, least] of [
     ['electionMs', electionMs, 1],
     ['startMs', startMs, 0],
@@ -105,6 +129,12 @@ export function checkOptions(options: RaftOptions): void {
         `${name} must be a whole number from ${least} to ${HOUR_MS}; got ${inspect(value)}`,
         `Write ${name}: 150.`,
       );
+  const { durationMs = 1 } = options;
+  if (typeof durationMs !== 'number' || !(durationMs >= 0))
+    refuse(
+      `durationMs must be a number of at least 0; got ${inspect(durationMs)}`,
+      'Write durationMs: 10_000.',
+    );
   if (typeof crashes !== 'boolean')
     refuse(
       `crashes must be true or false; got ${inspect(crashes)}`,
@@ -115,10 +145,32 @@ export function checkOptions(options: RaftOptions): void {
       `message must be a function; got ${inspect(message)}`,
       'Write message: ({ json }) => ({ term: json.epoch, … }).',
     );
+  if (!['logs', 'elections', 'nothing', undefined].includes(options.messagesShow))
+    refuse(
+      `messagesShow must be 'logs', 'elections' or 'nothing'; got ${inspect(options.messagesShow)}`,
+      "Write messagesShow: 'nothing'.",
+    );
   if (client !== undefined && (write ?? read) !== undefined)
     refuse('it has a client, and also write or read', 'Keep either the module or the requests.');
   if (read !== undefined && write === undefined)
     refuse('read needs write', `Add write: 'PUT /kv/$key {"value":"$value"}'.`);
+}
+
+function checkOtherHosts({ replicas, services = {}, via }: RaftOptions): void {
+  if (typeof services !== 'object' || services === null || Array.isArray(services))
+    refuse(
+      `services must be an object; got ${inspect(services)}`,
+      "Write services: { gateway: './gateway.js' }.",
+    );
+  const both = Object.keys(services).find((host) => Object.hasOwn(replicas, host));
+  if (both !== undefined)
+    refuse(`"${both}" is both a replica and one of the services`, 'Rename one of them.');
+  const [, host = ''] = (typeof via === 'string' && /^(.+):\d{1,5}$/.exec(via)) || [];
+  if (via !== undefined && !Object.hasOwn({ ...services, ...replicas }, host))
+    refuse(
+      `via must name a host of the scenario and its port; got ${inspect(via)}`,
+      "Write via: 'gateway:3000'.",
+    );
 }
 
 function checkReplica(name: string, replica: RaftReplica, needsPort: boolean): void {
@@ -130,6 +182,7 @@ function checkReplica(name: string, replica: RaftReplica, needsPort: boolean): v
   checkNames(`replica "${name}"`, replica, {
     run: true,
     args: true,
+    aliases: true,
     env: true,
     envFiles: true,
     port: true,

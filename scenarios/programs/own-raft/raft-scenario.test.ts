@@ -71,6 +71,21 @@ test('the notes of replicas that share a process leave the run undecided', () =>
   }));
 
 const replica = { run: './tcp.mjs', port: 7001 };
+
+test.each(['logs', 'nothing'] as const)(
+  'if messages show %s, the faults leave a calm beginning, and crash no other host',
+  (messagesShow) => {
+    const replicas = { a: replica, b: replica, c: replica };
+    const options = { from, replicas, services: { store: './tcp.mjs' }, electionMs: 100, crashes: true };
+    const raft = raftScenario({ ...options, messagesShow });
+    const episodes = Array.from({ length: 20 }, (_, seed) => raft.plan(seed + 1).world.episodes).flat();
+    const times = episodes.flatMap(({ when }) => ('atUs' in when ? when.atUs : []));
+    expect(Math.min(...times)).toBeGreaterThanOrEqual(800_000);
+    const hit = episodes.flatMap(({ target }) => ('hosts' in target ? target.hosts : []));
+    expect([...new Set(hit)].sort()).toEqual([0, 1, 2]);
+  },
+);
+
 test.each([
   [{ replicas: { a: replica } }, 'at least two hosts; got 1'],
   [{ replicas: { a: replica, b: { run: './tcp.mjs' } } }, '"b" needs the port'],
@@ -85,6 +100,10 @@ test.each([
     '.env of envFiles cannot be read (ENOENT)',
   ],
   [{ client: './common.cjs', write: undefined }, 'cannot be told from its text'],
+  [{ services: { a: './tcp.mjs' } }, '"a" is both a replica and one of the services'],
+  [{ via: 'gateway:80' }, 'via must name a host of the scenario'],
+  [{ messagesShow: 'all' }, 'messagesShow must be'],
+  [{ replicas: { a: replica, b: { ...replica, aliases: ['a'] } } }, 'is the name of another host'],
   [{ election: 150 }, 'has no "election"'],
   [{ vary: 'yes' }, 'vary takes true or false'],
 ])('raftScenario() refuses %j', (changes, message) => {

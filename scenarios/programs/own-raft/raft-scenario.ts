@@ -6,16 +6,18 @@ import { logMatching } from '../../../properties/raft/log-matching.ts';
 import { stateMachineSafety } from '../../../properties/raft/state-machine-safety.ts';
 import { voteOnce } from '../../../properties/raft/vote-once.ts';
 import { raftProgress } from '../../../properties/services/raft-progress.ts';
-import { raftFaults } from '../../../sim/nemesis/raft-faults.ts';
+import type { Aim } from '../../../sim/nemesis/raft-faults.ts';
+import { definitionOf } from '../../../sim/servers/index.ts';
 import { checkDisk } from '../../engine/author/disk-plan.ts';
-import type { Scenario, Workload } from '../../engine/author/scenario.ts';
+import type { Scenario, System, Workload } from '../../engine/author/scenario.ts';
 import { scenario } from '../scenario.ts';
 import { callerFolder } from '../services/caller-folder.ts';
 import { calls, type CallContext } from '../services/calls.ts';
 import { folderAt } from '../services/services.ts';
-import type { ClientOptions, Operation } from './client.ts';
+import { raftClient, type ClientOptions, type Operation } from './client.ts';
+import { CALM, usualFaults } from './faults.ts';
 import { checkOptions, LENGTH, type RaftOptions } from './options.ts';
-import { raftSystem } from './raft-system.ts';
+import { clientOptionsOf, raftSystem } from './raft-system.ts';
 import { hasKeys, needsNumbers } from './request-template.ts';
 
 const CLIENTS = 3;
@@ -32,10 +34,14 @@ export function raftScenario(options: RaftOptions): Scenario {
   checkOptions(options);
   checkDisk('raftScenario()', options.disk);
   const { name = 'raft', electionMs, startMs = 0, crashes = false } = options;
-  const { faults = raftFaults({ electionMs, startMs, crashes }) } = options;
   const from = options.from === undefined ? callerFolder(raftScenario) : folderAt(options.from);
-  const { system, clients } = raftSystem(options, from);
-  const { durationMs = startMs + LENGTH * electionMs } = options;
+  const clients = clientOptionsOf(options, from);
+  const system = raftSystem(options, from, clients && raftClient(clients));
+  const replicas = Object.keys(options.replicas).length;
+  const { faults = usualFaults({ electionMs, startMs, crashes, replicas, aim: aimOf(options, system) }) } =
+    options;
+  const calmMs = options.faults === undefined ? CALM * electionMs : 0;
+  const durationMs = calmMs + (options.durationMs ?? startMs + LENGTH * electionMs);
   return scenario({
     name,
     summary: 'The rules of Raft hold for its messages, and its clients are served.',
@@ -54,9 +60,14 @@ export function raftScenario(options: RaftOptions): Scenario {
       leaderCompleteness,
       stateMachineSafety,
       ...(clients?.canRead === true ? [linearizable('cas-register')] : []),
-      ...(clients === null ? [] : [raftProgress({ electionMs, startMs, durationMs })]),
+      ...(clients === null ? [] : [raftProgress({ electionMs, startMs, durationMs, replicas })]),
     ],
   });
+}
+
+function aimOf({ messagesShow }: RaftOptions, { services = [] }: System): Aim {
+  if (messagesShow === 'nothing') return 'nothing';
+  return services.some(({ kind }) => definitionOf(kind)?.broker !== undefined) ? 'leader' : 'links';
 }
 
 function loadOf(options: ClientOptions): Workload {

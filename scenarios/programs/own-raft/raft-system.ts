@@ -4,22 +4,32 @@ import { resolve } from 'node:path';
 import { parse } from 'dotenv';
 import { exportedNames } from '../../../sim/guest/index.ts';
 import type { System } from '../../engine/author/scenario.ts';
+import type { OwnFunctions } from '../services/callee.ts';
 import { fileAt } from '../services/service.ts';
-import { services, type Service } from '../services/services.ts';
-import { raftClient, type ClientOptions } from './client.ts';
+import { services, type Environment, type Service } from '../services/services.ts';
+import type { ClientOptions } from './client.ts';
 import { refuse, type RaftOptions, type RaftReplica } from './options.ts';
 import { examples, parseTemplate, type RequestTemplate } from './request-template.ts';
 
-export interface RaftSystem {
-  readonly system: System;
-  /** Null: it has no clients. */
-  readonly clients: ClientOptions | null;
-}
-
-/** @param from the folder for relative paths. @throws ScenarioError */
-export function raftSystem(options: RaftOptions, from: string): RaftSystem {
-  const { replicas, client, node, sharedLocalhost, hideEnvFiles, message, crashes } = options;
-  const all = Object.entries(replicas).map(([host, replica]) => [host, serviceOf(replica, from)] as const);
+/**
+ * @param from the folder for relative paths
+ * @param ownFunctions what its clients can call. Null: it has no clients
+ * @throws ScenarioError
+ */
+export function raftSystem(options: RaftOptions, from: string, ownFunctions: OwnFunctions | null): System {
+  const {
+    replicas,
+    client,
+    node,
+    sharedLocalhost,
+    hideEnvFiles,
+    message,
+    crashes,
+    messagesShow = 'logs',
+  } = options;
+  const all = Object.entries({ ...replicas, ...options.services }).map(
+    ([host, one]) => [host, typeof one === 'string' ? one : serviceOf(one, from)] as const,
+  );
   const plain = services(Object.fromEntries(all), {
     from,
     ...(client !== undefined && { client }),
@@ -27,23 +37,21 @@ export function raftSystem(options: RaftOptions, from: string): RaftSystem {
     ...(sharedLocalhost !== undefined && { sharedLocalhost }),
     ...(hideEnvFiles !== undefined && { hideEnvFiles }),
   });
-  const system = { ...plain, ownRaft: { message, crashes } };
-  const clients = clientOptionsOf(options, from);
-  if (clients === null) return { system, clients };
-  const ownFunctions = raftClient(clients);
+  const ownRaft = { message, crashes, messagesShow, replicas: Object.keys(replicas) };
+  const system = { ...plain, ownRaft };
+  if (ownFunctions === null) return system;
   const makeClient = (plain.client ?? plain.emptyClient)!;
   return {
-    clients,
-    system: {
-      ...system,
-      functions: () => null,
-      client: (ports, configuration, ...rest) =>
-        makeClient(ports, { ...(configuration as object), ownFunctions }, ...rest),
-    },
+    ...system,
+    functions: () => null,
+    client: (ports, configuration, ...rest) =>
+      makeClient(ports, { ...(configuration as object), ownFunctions }, ...rest),
   };
 }
 
-function serviceOf({ envFiles = [], port: _, env, ...service }: RaftReplica, from: string): Service {
+function serviceOf(given: Service & Pick<RaftReplica, 'envFiles' | 'port'>, from: string): Service {
+  const { envFiles = [], port: _, ...service } = given;
+  const { env } = service;
   const fromFiles = envFiles.flatMap((file) => {
     try {
       return Object.entries(parse(readFileSync(resolve(from, file))));
@@ -55,15 +63,24 @@ function serviceOf({ envFiles = [], port: _, env, ...service }: RaftReplica, fro
       );
     }
   });
-  return { ...service, env: { ...Object.fromEntries(fromFiles), ...env } };
+  const withFiles = (own: Environment = {}): Environment => ({ ...Object.fromEntries(fromFiles), ...own });
+  return {
+    ...service,
+    env: typeof env === 'function' ? (replica) => withFiles(env(replica)) : withFiles(env),
+  };
 }
 
-function clientOptionsOf(
-  { replicas, write, read, client, electionMs }: RaftOptions,
+/** Null: the scenario has no clients. @throws ScenarioError */
+export function clientOptionsOf(
+  { replicas, via, write, read, client, electionMs }: RaftOptions,
   from: string,
 ): ClientOptions | null {
+  const [gateway = '', gatewayPort] = via?.split(':') ?? [];
   const common = {
-    replicas: Object.entries(replicas).map(([host, { port }]) => ({ host, port })),
+    replicas:
+      via === undefined
+        ? Object.entries(replicas).map(([host, { port }]) => ({ host, port }))
+        : [{ host: gateway, port: Number(gatewayPort) }],
     electionMs,
   };
   if (client !== undefined) {

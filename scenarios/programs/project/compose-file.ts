@@ -17,6 +17,8 @@ const serviceSchema = optional({
   image: text,
   container_name: text,
   hostname: text,
+  scale: text,
+  deploy: optional({ replicas: text }),
   build: z.union([text, optional({ context: text, dockerfile: text, target: text, args: pairs })]),
   command: line.nullable(),
   entrypoint: line.nullable(),

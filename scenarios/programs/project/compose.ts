@@ -21,6 +21,11 @@ export interface Container {
   readonly name: string;
   /** All names by which other containers reach it. */
   readonly aliases: readonly string[];
+  /** Its `hostname`, or else its `container_name`, or else `name`. */
+  readonly ownName: string;
+  readonly hostname?: string;
+  /** How many copies of it run. */
+  readonly replicas: number;
   readonly image?: string;
   readonly build?: Build;
   readonly command?: CommandLine;
@@ -105,10 +110,14 @@ function containerOf(project: Project, file: string, name: string, service: Serv
   for (const [key, value] of Object.entries(service.environment ?? {}))
     if (value === null) env.set(key, null);
   checkCount(file, env.size);
+  const copies = service.deploy?.replicas ?? service.scale ?? '';
   const inNetworks = Object.values(service.networks ?? {}).flatMap((one) => one?.aliases ?? []);
   return {
     name,
     aliases: [name, container_name, hostname, ...inNetworks].flatMap((alias) => alias || []),
+    ownName: hostname || container_name || name,
+    ...(hostname && { hostname }),
+    replicas: /^\d{1,2}$/.test(copies) ? Number(copies) : 1,
     ...(image !== undefined && { image }),
     ...(command !== null && { command: withoutMarks(command) }),
     ...(entrypoint !== null && { entrypoint: withoutMarks(entrypoint) }),
@@ -138,9 +147,12 @@ function withoutMarks(line: CommandLine): CommandLine {
 
 function buildOf(project: Project, build: NonNullable<Service['build']>, folder: string): Build {
   const context = project.shortest(build.context ?? folder);
+  const pathOf = (name: string): string => project.shortest(posix.join(context, name));
+  // Docker also takes the default name in lower case.
+  const usual = ['Dockerfile', 'dockerfile'].find((name) => project.has(pathOf(name))) ?? 'Dockerfile';
   return {
     context,
-    dockerfile: project.shortest(posix.join(context, build.dockerfile ?? 'Dockerfile')),
+    dockerfile: pathOf(build.dockerfile ?? usual),
     ...(build.target !== undefined && { target: build.target }),
     args: variablesOf(build.args),
   };

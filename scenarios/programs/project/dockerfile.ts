@@ -9,10 +9,12 @@ import {
   type Instruction,
   type Property,
 } from 'dockerfile-ast';
+import { z } from 'zod';
 import type { Build, CommandLine } from './compose.ts';
 import { isSecretName } from '../../engine/secrets/signs.ts';
 import { interpolate, type Variables } from './env-files.ts';
 import { dockerfileValue } from './env-quoting.ts';
+import { jsonIn } from './manifest.ts';
 import { badFile, type Project } from './project.ts';
 
 export interface Copy {
@@ -104,6 +106,16 @@ function writtenValue(property: Property): string {
   return dockerfileValue(property.getUnescapedValue() ?? '');
 }
 
+/** The words of the form `["sh", "-c", "…"]`. Undefined: the instruction has the form of a shell. */
+function wordsOf(instruction: JSONInstruction, text: string): readonly string[] | undefined {
+  // The parser drops the spaces of a word that has an escaped quote.
+  const exact = z.array(z.string()).min(1).safeParse(jsonIn(text)).data;
+  const words = instruction
+    .getJSONStrings()
+    .map((word) => word.getValue().slice(1, -1).replace(/\\(.)/g, '$1'));
+  return exact ?? (words.length > 0 ? words : undefined);
+}
+
 function changesBy(
   instruction: Instruction,
   { env, workdir = '/', copies = [] }: Image,
@@ -115,9 +127,7 @@ function changesBy(
     return { env: new Map([...env, ...pairs]) };
   }
   const text = (instruction.getArgumentsContent() ?? '').replace(/\\[ \t]*\n/g, ' ');
-  const words = instruction instanceof JSONInstruction ? instruction.getJSONStrings() : [];
-  const line =
-    words.length > 0 ? words.map((word) => word.getValue().slice(1, -1).replace(/\\(.)/g, '$1')) : text;
+  const line = (instruction instanceof JSONInstruction ? wordsOf(instruction, text) : undefined) ?? text;
   // A path is only a hint, so a form such as `${NAME%.js}` must not stop the command.
   const pathOf = (word: string): string => word.replaceAll('"', '').replace(/\$\{\w+\}|\$\w+/g, fill);
   switch (instruction.getKeyword()) {

@@ -1,8 +1,10 @@
 /** Lets the checkers of Raft hear the messages of a world, and counts them for the summary. */
 import type { Count, Counter } from '../../../properties/counters.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
+import type { ServiceFacts } from '../../../sim/faults.ts';
 import { tapNetwork } from '../../../sim/guest/index.ts';
 import { leaderLinkCut } from '../../../sim/nemesis/partitions.ts';
+import { definitionOf } from '../../../sim/servers/index.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, System } from '../../engine/author/scenario.ts';
 import { RaftListener } from '../messages/listener.ts';
@@ -17,10 +19,15 @@ const listeners = new WeakMap<object, RaftListener>();
 export function listenToRaft(world: World, { system, properties, faults }: Scenario): void {
   if (!properties.some(({ hearsMessages }) => hearsMessages === true)) return;
   const { services = [], hostNames = [], folders = [], ownRaft } = system;
-  const hosts = services.flatMap(({ kind, hosts: own }) => (kind === 'program' ? own : []));
+  const isReplica = ({ kind, name }: ServiceFacts): boolean =>
+    ownRaft?.replicas?.includes(name) ?? kind === 'program';
+  const hosts = services.filter(isReplica).flatMap((one) => one.hosts);
   const decoders = folders.map((folder) => madeAt(grpcDecoders, folder, () => grpcDecoderOf(folder)));
   const listener = new RaftListener({
     programs: new Map(hosts.map((host) => [host, hostNames[host]!])),
+    brokers: new Map(
+      services.flatMap(({ kind, hosts: own }) => own.map((host) => [host, definitionOf(kind)?.broker])),
+    ),
     decodeGrpc: (payload) => {
       const results = decoders.map((decode) => decode(payload));
       return results.find(({ json }) => json !== undefined) ?? results[0] ?? { bytes: payload.data };
@@ -34,13 +41,18 @@ export function listenToRaft(world: World, { system, properties, faults }: Scena
   tapNetwork(world.lan, listener);
 }
 
+/** @param lan stands for the network of a world */
+export function listenerOf(lan: object | undefined): RaftListener | undefined {
+  return lan && listeners.get(lan);
+}
+
 /** Whether the replicas have so far shown several Raft groups, each at an address of its own. */
 export function hasGroupsAtAddresses(lan: object): boolean {
   return listeners.get(lan)?.hasGroupsAtAddresses === true;
 }
 
 /**
- * Counts the messages of this world that could not be decoded, and whether it had several groups.
+ * Counts the messages of this world that were not understood, and whether it had several groups.
  * @throws CannotRun if the user's function `message` has failed
  */
 export function checkListener(world: World, count: Count): void {
@@ -51,6 +63,9 @@ export function checkListener(world: World, count: Count): void {
     count('raft-undecoded', reason, failure.count);
     count('raft-undecoded-sample', failure.sample, 0);
   }
+  if (listener?.showsCommit === false)
+    for (const { kind, missing, sample } of listener.gaps.all)
+      count('raft-gaps', JSON.stringify([kind, missing, sample]));
 }
 
 /** reports/result/raft-messages.ts reads the sections `raft-messages` and `raft-writes`. */
@@ -64,6 +79,7 @@ export function raftCounter({ ownRaft }: System, count: Count): Counter {
     if (ownRaft !== undefined) count('raft-writes', key, by);
   };
   countWrites('runs');
+  if ((ownRaft?.messagesShow ?? 'logs') !== 'logs') countWrites('without logs');
   if (ownRaft?.crashes === false) countWrites('without crashes');
   return {
     on: {

@@ -51,6 +51,7 @@ export function hostsOf(all: readonly NamedService[], from: string, common: Comm
     }
     names.set(name, hosts);
   }
+  addAliases(all, names);
   for (const { name } of all) {
     const first = programs[names.get(name)![0]!]!;
     const problem = definitionOf(kindOf(first))?.problemOf?.(name, programs) ?? null;
@@ -61,6 +62,17 @@ export function hostsOf(all: readonly NamedService[], from: string, common: Comm
     refuse(`it has ${programs.length} hosts; the limit is ${HOSTS_MAX}`, 'Run fewer replicas.');
   }
   return { common, programs, names };
+}
+
+/** @throws ScenarioError if an alias is the name of another service or host */
+function addAliases(all: readonly NamedService[], names: Map<string, readonly number[]>): void {
+  const own = new Map(names);
+  for (const { name, aliases = [] } of all)
+    for (const alias of new Set(aliases.map((one) => one.toLowerCase()).filter((one) => one !== name))) {
+      if (own.has(alias))
+        refuse(`the alias "${alias}" of "${name}" is the name of another host`, 'Remove that alias.');
+      names.set(alias, [...(names.get(alias) ?? []), ...(own.get(name) ?? [])]);
+    }
 }
 
 /**

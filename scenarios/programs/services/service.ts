@@ -15,6 +15,8 @@ export interface Service {
   readonly run: string;
   /** Number of hosts that run it (default 1): `shop-1`, `shop-2` … The name `shop` stands for all of them. */
   readonly replicas?: number;
+  /** Further names by which programs find its hosts: `['db_1']`. Several services may share one. */
+  readonly aliases?: readonly string[];
   readonly env?: Environment | ((replica: number) => Environment);
   readonly args?: readonly string[];
   /** Further arguments of one replica, which follow `args`. Replicas count from 1. */
@@ -99,6 +101,7 @@ export function checkService(name: string, given: string | Service): Service {
   const names = {
     run: true,
     replicas: true,
+    aliases: true,
     env: true,
     args: true,
     replicaArgs: true,
@@ -123,7 +126,12 @@ export function checkService(name: string, given: string | Service): Service {
     if (typeof value !== 'boolean')
       refuse(`${field} of "${name}" must be true or false; got ${inspect(value)}`, `Write ${field}: true.`);
   }
-  const { replicaArgs = () => [] } = service;
+  const { aliases = [], replicaArgs = () => [] } = service;
+  if (!Array.isArray(aliases) || !aliases.every((one) => typeof one === 'string' && /^[\w.-]+$/.test(one)))
+    refuse(
+      `aliases of "${name}" must be a list of host names; got ${inspect(aliases)}`,
+      "Write aliases: ['db_1'].",
+    );
   if (typeof replicaArgs !== 'function' || !Array.isArray(replicaArgs(1)))
     refuse(
       `replicaArgs of "${name}" must be a function that returns a list; got ${String(replicaArgs)}`,

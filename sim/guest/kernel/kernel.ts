@@ -183,8 +183,13 @@ export class Kernel implements Process, ProgramHost {
     const hosts = [...this.service.program.names.keys()];
     const unknownHosts = [...this.unknownHosts].map((name) => noHost(name, hosts));
     const { exitCode } = this.service.life;
-    const { setbacks } = this.machine;
-    const inVain = [...this.unknownHosts, ...[...setbacks.closedPorts].filter(isOwnPort)];
+    const { setbacks, localhost } = this.machine;
+    const { node } = this.ports;
+    // With a shared localhost, the owner of that port may only have been slower to start.
+    const isUnowned = (address: string): boolean =>
+      isOwnPort(address) &&
+      (localhost?.hostOf('tcp', Number(address.split(':').at(-1)), node) ?? node) === node;
+    const inVain = [...this.unknownHosts, ...[...setbacks.closedPorts].filter(isUnowned)];
     const state = {
       program,
       file,

@@ -5,6 +5,7 @@
 import type { Ports } from '../../../core/ports.ts';
 import { connectionName, type Address } from '../../streams/connection.ts';
 import { joined } from '../../wire/bytes.ts';
+import type { Broker } from '../../wire/broker.ts';
 import { Payloads, withoutExchange, type Payload } from '../../wire/payloads.ts';
 import { outside } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
@@ -29,6 +30,8 @@ export type OnRead = (receiver: Ports) => void;
 
 export interface Wiretap {
   listensTo(host: number): boolean;
+  /** Undefined unless that host is a server whose commands may carry messages. */
+  brokerAt?(host: number): Broker | undefined;
   sent(sender: Ports, payload: SentPayload): OnRead | null;
 }
 
@@ -98,7 +101,12 @@ export class SocketTap {
     const name = `${isClient ? node : peer} ${connectionName(address, isClient)}`;
     const flow = (): Flow => ({ written: 0, read: 0, unread: [] });
     if (isClient)
-      connections.set(name, { name, payloads: new Payloads(), ofClient: flow(), ofServer: flow() });
+      connections.set(name, {
+        name,
+        payloads: new Payloads(listener.brokerAt?.(peer)),
+        ofClient: flow(),
+        ofServer: flow(),
+      });
     const connection = connections.get(name);
     if (!isClient) connections.delete(name);
     const server = isClient ? { host: peer, port: address.peerPort } : { host: node, port: address.port };

@@ -1,4 +1,5 @@
 import type { ServerDefinition } from '../definition.ts';
+import { broker } from './broker.ts';
 import { detection } from './detection.ts';
 import type { ParsedCommand } from './facts.ts';
 import { describeAnswer, describeChange, describeCommand } from './facts.ts';
@@ -14,6 +15,7 @@ export const redis: ServerDefinition<ParsedCommand> = {
     describe: describeCommand,
     describeAnswer,
   },
+  broker,
   faults: { role: 'database' },
   lockFacts: (argv) => ({
     isDurable: ['--appendonly yes', '--appendfsync always'].every((words) => argv.join(' ').includes(words)),

@@ -13,7 +13,8 @@ function parsePeer(text) {
   return { id: Number(match[1]), host: match[2], port: Number(match[3]) };
 }
 
-export const transport = oneOf('TRANSPORT', ['http', 'websocket', 'tcp', 'udp', 'grpc'], 'http');
+export const transport = oneOf('TRANSPORT', ['http', 'websocket', 'tcp', 'udp', 'grpc', 'redis'], 'http');
+export const isEncrypted = oneOf('ENCRYPTION', ['none', 'xor'], 'none') === 'xor';
 export const hasDisk = oneOf('STORAGE', ['disk', 'memory'], 'disk') === 'disk';
 export const dummyHeartbeats = oneOf('HEARTBEAT', ['empty', 'dummy'], 'empty') === 'dummy';
 /** A planted mistake. Without one, the replica is correct. */

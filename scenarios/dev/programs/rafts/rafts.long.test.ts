@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { raftProject } from './rafts.test-support.ts';
 
-test.each(['http', 'websocket', 'tcp HEARTBEAT=dummy', 'udp', 'grpc HEARTBEAT=dummy'])(
+test.each(['http', 'websocket', 'tcp HEARTBEAT=dummy', 'udp', 'grpc HEARTBEAT=dummy', 'redis'])(
   'the correct Raft over %s passes without a warning',
   async (transport) => {
     const { init, run } = raftProject();

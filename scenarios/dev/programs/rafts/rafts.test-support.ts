@@ -12,7 +12,7 @@ export function copyRaftTo(folder: string): void {
 export function raftProject(files: { [path: string]: string } = {}) {
   const folder = projectWith({ 'package.json': '{ "type": "module" }', ...files });
   copyRaftTo(folder);
-  installPackage(folder, 'ws', '@grpc');
+  installPackage(folder, 'ws', '@grpc', 'ioredis', '@msgpack');
   const command = (...words: string[]) => runCommand(folder, words);
   return {
     folder,

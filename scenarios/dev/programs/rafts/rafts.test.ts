@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { raftProject } from './rafts.test-support.ts';
@@ -11,14 +11,14 @@ test('two commands find a mistake in a Raft without notes, and mark the message 
   expect([written.code, inOneLine(written.out)]).toEqual([
     0,
     expect.stringMatching(
-      /Raft over gRPC.* pre-vote, .* can check elections and logs.* read their state back.* a write was read back/,
+      /Raft over gRPC.* a write was read back.* still have their state.* pre-vote, .* can check elections and logs/,
     ),
   ]);
   const { code, out } = await run(5);
   expect([code, inOneLine(out)]).toEqual([
     1,
     expect.stringMatching(
-      /This breaks a rule of Raft: it commits entry \d+ without a majority.*?\(raft\.mjs:\d+\)/,
+      /seed \d raft-\d broke a rule of Raft as leader of term \d+: it commits entry \d+ without a majority.* The consequence: .* > .*This breaks a rule of Raft \(raft\.mjs:\d+\)/,
     ),
   ]);
 });
@@ -43,6 +43,80 @@ test('a correct Raft in memory passes with a client module, and the summary says
   ]);
 });
 
+test('replicas that pass MessagePack through Redis get a Redis, and their logs are checked', async () => {
+  const { init, run } = raftProject();
+  expect(inOneLine((await init('TRANSPORT=redis')).out)).toMatch(
+    /redis is the built-in redis\(\).* a write was read back.* can check elections and logs/,
+  );
+  const { code, out } = await run(1);
+  expect([code, out]).toEqual([0, expect.not.stringMatching(/warning|unchecked/)]);
+});
+
+test('an encrypted Raft behind a gateway is tested through its clients, and the summary names the other rules', async () => {
+  const replica = (id: number) =>
+    `  node${id}: { build: ., container_name: raft${id}, environment: { ID: ${id}, TRANSPORT: udp, ENCRYPTION: xor, PEERS: '1@raft1:7101,2@raft2:7101,3@node3:7101' } }`;
+  const { command, run } = raftProject({
+    Dockerfile: 'FROM node:20\nCMD ["node", "server.mjs"]',
+    'compose.yml': `services:\n${[1, 2, 3].map(replica).join('\n')}\n  gateway: { build: ., command: node gateway.mjs }`,
+    'gateway.mjs': `
+      import { createServer } from 'node:http';
+      import { text } from 'node:stream/consumers';
+      let turn = 0;
+      createServer(async (request, response) => {
+        try {
+          const { method, url } = request;
+          const body = (await text(request)) || undefined;
+          const reply = await fetch(\`http://raft\${1 + (turn++ % 3)}:8101\${url.replace('/api', '/kv')}\`, { method, body });
+          const content = await reply.text();
+          response.writeHead(reply.status).end(content);
+        } catch {
+          response.writeHead(502).end();
+        }
+      }).listen(3000);`,
+  });
+  const write = `curl -X PUT localhost:3000/api/$key --json '{"value":"$value"}'`;
+  const written = await command(
+    'init',
+    'raft',
+    '--compose',
+    'compose.yml',
+    '--write',
+    write,
+    '--read',
+    '/api/$key',
+  );
+  expect(inOneLine(written.out)).toMatch(
+    /gateway listens on 3000 \(clients\).* a write was read back.* writes failed for up to \d+ ms.* still have their state.* Next: npx stormglass run/,
+  );
+  const { code, out } = await run(1);
+  expect([code, inOneLine(out)]).toEqual([
+    0,
+    expect.stringMatching(/checked linearizable.* unchecked election-safety.* unknown the encoding is not/),
+  ]);
+});
+
+test('if a native addon keeps the replicas from starting, the scenario is written, and the advice works', async () => {
+  const { folder, command } = raftProject({
+    'replica.cjs': `require('leveldown'); ${silent}`,
+    'memory.cjs': '',
+  });
+  const addon = join(folder, 'node_modules/leveldown');
+  mkdirSync(addon);
+  writeFileSync(join(addon, 'package.json'), '{ "name": "leveldown" }');
+  writeFileSync(join(addon, 'index.js'), "module.exports = require('./leveldown.node');");
+  writeFileSync(join(addon, 'leveldown.node'), '');
+  const init = (...more: string[]) =>
+    command('init', 'raft', '--node', 'node replica.cjs 1', '--node', 'node replica.cjs 2', ...more);
+  expect(await init()).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('--modules leveldown=STAND-IN'),
+  });
+  expect(readFileSync(join(folder, 'stormglass/raft.scenario.mjs'), 'utf8')).toContain(
+    'To do: give each replica modules',
+  );
+  expect((await init('--modules', 'leveldown=./memory.cjs')).out).toContain('raft-2 listens on 2');
+});
+
 const silent = `require('node:net').createServer().listen(Number(process.argv[2]));`;
 
 test('without a message of Raft, both commands end with exit code 4, and a changed scenario is kept', async () => {
@@ -50,7 +124,7 @@ test('without a message of Raft, both commands end with exit code 4, and a chang
   const init = () => command('init', 'raft', '--node', 'node silent.cjs 1', '--node', 'node silent.cjs 2');
   expect([(await init()).code, (await init()).code]).toEqual([4, 4]);
   const { code, out } = await run(1);
-  expect([code, out]).toEqual([4, expect.stringContaining('give raftScenario() a function "message"')]);
+  expect([code, out]).toEqual([4, expect.stringContaining('The function "message" of')]);
   const file = join(folder, 'stormglass/raft.scenario.mjs');
   writeFileSync(file, `${readFileSync(file, 'utf8')}// mine\n`);
   expect(await init()).toMatchObject({ code: 2, err: expect.stringContaining('FILES_EXIST') });

@@ -7,7 +7,7 @@
  */
 import { randomInt } from 'node:crypto';
 import { createSocket } from 'node:dgram';
-import { me, peers, port } from '../config.mjs';
+import { isEncrypted, me, peers, port } from '../config.mjs';
 import { keyOf, parse, renameFields } from '../json.mjs';
 import { onReply, onRequest } from '../raft.mjs';
 
@@ -36,9 +36,10 @@ let lastSeq = randomInt(2 ** 47);
 
 const encode = (message) => renameFields(message, (name) => shortNames[name] ?? name);
 const decode = (wire) => renameFields(wire, (name) => keyOf(shortNames, name) ?? name);
+const crypt = (data) => Buffer.from(data).map((byte) => (isEncrypted ? byte ^ 0x80 : byte));
 
 export function listen() {
-  socket.on('message', (bytes) => receive(parse(bytes) ?? {}));
+  socket.on('message', (bytes) => receive(parse(crypt(bytes)) ?? {}));
   socket.bind(port);
 }
 
@@ -76,5 +77,5 @@ export function send(kind, peer, request) {
 function post(peer, text) {
   const { host, port } = peers.get(peer);
   // To Raft, an error is one more lost message.
-  socket.send(text, port, host, () => {});
+  socket.send(crypt(text), port, host, () => {});
 }

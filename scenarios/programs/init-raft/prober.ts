@@ -1,0 +1,143 @@
+/**
+ * The client of a trial run. It measures a Raft from outside, as Jepsen would, so it needs no message between
+ * the replicas. It knows no time of that Raft yet, so its attempts overlap, at growing intervals.
+ */
+import { formatError } from '../../../core/text/errors.ts';
+import { firstOfEach } from '../../../properties/map-entries.ts';
+import type { Kernel } from '../../../sim/guest/index.ts';
+import { RaftClient, type ClientOptions } from '../own-raft/client.ts';
+import { valueOf } from '../own-raft/raft-scenario.ts';
+import { hasKeys } from '../own-raft/request-template.ts';
+import type { RaftTry, SeenByClient } from './contract.ts';
+
+/** The client emits this when a write has worked. The fault of the trial run waits for it. */
+export const SERVED = 'served';
+export const DOWN_MS = 100;
+/** Each interval is at least this long, and at least this share of the time so far. */
+const INTERVAL_MS = 10;
+const INTERVAL_SHARE = 1 / 8;
+/** The client waits four of these for a response. */
+const PATIENT_ELECTION_MS = 2_500;
+/** The attempts that are still on their way end within this time, or are late anyway. */
+const SETTLE_MS = 500;
+/** A new leader may answer a read before it has applied its log, so the value gets several chances. */
+const READS = 5;
+const ERRORS_MAX = 4;
+
+type Order = Exclude<RaftTry, { kind: 'start' }>;
+
+export class Prober {
+  isDone = false;
+  readonly #order: Order;
+  readonly #options: ClientOptions;
+  readonly #seen: { -readonly [K in Exclude<keyof SeenByClient, 'errors' | 'canRead'>]: SeenByClient[K] } = {
+    servedMs: null,
+    failoverMs: null,
+    keepsValue: null,
+  };
+  /** By kind of request and replica: the last one. */
+  readonly #errors = new Map<string, string>();
+  #writes = 0;
+
+  constructor(order: Order, options: ClientOptions) {
+    this.#order = order;
+    this.#options = { ...options, electionMs: PATIENT_ELECTION_MS };
+  }
+
+  get seen(): SeenByClient {
+    const ofAnyHost = (error: string): string =>
+      error.replace(/^(\w+:) \S+ (?=answered|did not)|[\d.:]+$/, '$1');
+    const errors = firstOfEach([...this.#errors.values()], ofAnyHost);
+    const first = (kind: string): string[] =>
+      errors.filter((one) => one.startsWith(kind)).slice(0, ERRORS_MAX / 2);
+    return { ...this.#seen, canRead: this.#options.canRead, errors: [...first('write'), ...first('read')] };
+  }
+
+  async probe(guest: Kernel['service']): Promise<void> {
+    const order = this.#order;
+    const at = { guest, client: new RaftClient(guest, 0, this.#options) };
+    const values = new Set<string>();
+    this.#seen.servedMs = await this.#untilServed(at, 'k0', values);
+    if (this.#seen.servedMs !== null) {
+      await sleep(guest, SETTLE_MS);
+      guest.ports.emit({ kind: SERVED });
+      await sleep(guest, order.kind === 'clients' ? DOWN_MS : 1);
+      if (order.kind === 'failover') this.#seen.failoverMs = await this.#untilServed(at, 'k0', new Set());
+      else this.#seen.keepsValue = await this.#findsAgain(at, values);
+    }
+    this.isDone = true;
+  }
+
+  /** @param values gets those that it writes. @returns how long it took until one of them worked */
+  async #untilServed({ guest, client }: At, key: string, values: Set<string>): Promise<number | null> {
+    const attempt = async (replica: number): Promise<boolean> => {
+      const value = valueOf(this.#options, 0, (this.#writes += 1));
+      values.add(value);
+      const isAcknowledged = await this.#noted('write', replica, client.write({ key, value, replica }));
+      if (!this.#options.canRead) return isAcknowledged !== FAILED;
+      const read = await this.#noted('read', replica, client.read({ key, replica }));
+      if (read === null) this.#errors.set(`read ${replica}`, 'read: the key had no value');
+      return typeof read === 'string' && values.has(read);
+    };
+    return this.#until(guest, attempt);
+  }
+
+  async #findsAgain(at: At, values: ReadonlySet<string>): Promise<boolean | null> {
+    const { templates, canRead } = this.#options;
+    const { guest, client } = at;
+    const reads = new Set<string | null>();
+    const read = async (replica: number): Promise<boolean> => {
+      const value = await client.read({ key: 'k0', replica }).catch(() => undefined);
+      if (value !== undefined) reads.add(value);
+      return value !== undefined;
+    };
+    // A Raft commits the entries of earlier terms only together with a new one.
+    const canWrite = !canRead || templates === null || hasKeys(templates.write);
+    const isUp = await (canWrite ? this.#untilServed(at, 'k1', new Set()) : this.#until(guest, read));
+    // The messages of the first election may still show it.
+    if (!canRead) return null;
+    for (let round = 0; round < READS; round += 1) {
+      for (const replica of this.#replicas) void read(replica);
+      await sleep(guest, SETTLE_MS);
+      if ([...values].some((value) => reads.has(value))) return true;
+    }
+    return isUp === null ? null : false;
+  }
+
+  /** @returns the milliseconds until an attempt has succeeded; null after the limit */
+  async #until(guest: At['guest'], attempt: (replica: number) => Promise<boolean>): Promise<number | null> {
+    const sinceUs = guest.ports.clock.monotonicUs();
+    const passedMs = (): number => Math.round((guest.ports.clock.monotonicUs() - sinceUs) / 1_000);
+    const first: { ms: number | null } = { ms: null };
+    while (first.ms === null && passedMs() < this.#order.limitMs) {
+      for (const replica of this.#replicas)
+        void attempt(replica).then((hasWorked) => hasWorked && (first.ms ??= passedMs()));
+      await sleep(guest, Math.max(INTERVAL_MS, INTERVAL_SHARE * passedMs()));
+    }
+    return first.ms;
+  }
+
+  get #replicas(): number[] {
+    return this.#options.replicas.map((_, at) => at + 1);
+  }
+
+  #noted<T>(kind: string, replica: number, request: Promise<T>): Promise<T | typeof FAILED> {
+    return request.catch((error: unknown) => {
+      const { message, cause } = error as Error;
+      const why = cause === undefined ? message : `${message}: ${formatError(cause).message}`;
+      this.#errors.set(`${kind} ${replica}`, `${kind}: ${why ?? formatError(error).message}`);
+      return FAILED;
+    });
+  }
+}
+
+interface At {
+  readonly guest: Kernel['service'];
+  readonly client: RaftClient;
+}
+
+const FAILED = Symbol('failed');
+
+function sleep(guest: At['guest'], ms: number): Promise<void> {
+  return new Promise((resolve) => guest.work(Math.round(ms * 1_000), resolve));
+}

@@ -1,0 +1,90 @@
+/**
+ * Reads the messages of etcd's Raft library and of its ports. They all have the same fields, and their `type`
+ * says what those mean (`raftpb/raft.proto` in https://github.com/etcd-io/raft).
+ */
+import { entriesOf } from './entries.ts';
+import { whole, type Fields } from './fields.ts';
+import type { PaperForm } from './paper-form.ts';
+
+/** By the number of the type: its name in etcd, and in the port to Rust where that differs. */
+const types: readonly (readonly [number, name: string, ...others: string[]])[] = [
+  [3, 'MsgApp', 'MsgAppend'],
+  [4, 'MsgAppResp', 'MsgAppendResponse'],
+  [5, 'MsgVote', 'MsgRequestVote'],
+  [6, 'MsgVoteResp', 'MsgRequestVoteResponse'],
+  [7, 'MsgSnap', 'MsgSnapshot'],
+  [8, 'MsgHeartbeat'],
+  [9, 'MsgHeartbeatResp', 'MsgHeartbeatResponse'],
+  [17, 'MsgPreVote', 'MsgRequestPreVote'],
+  [18, 'MsgPreVoteResp', 'MsgRequestPreVoteResponse'],
+];
+const names = new Map<unknown, string>(types.flatMap((all) => all.map((one) => [one, all[1]])));
+
+/**
+ * A numbered type counts only beside etcd's fields. A named one may omit those that are 0, as protobuf does.
+ */
+export function isOfEtcd(fields: Fields): boolean {
+  const type = typeOf(fields);
+  const has = (name: string): boolean => fields.has(name);
+  if (typeof type === 'string') return /^Msg[A-Z]/.test(type) && has('term') && has('from') && has('to');
+  return typeof type === 'number' && ['term', 'logterm', 'index', 'reject'].every(has);
+}
+
+/** Null for a type that proves nothing, such as a proposal on its way to the leader. */
+export function etcdFormOf(fields: Fields, group: string | null): PaperForm | null {
+  const name = names.get(typeOf(fields));
+  const [term = 0, logTerm = 0, index = 0, commit = 0, snapshotIndex = 0] = [
+    'term',
+    'logterm',
+    'index',
+    'commit',
+    'metadataindex',
+  ].map((field) => whole(fields.get(field)) ?? 0);
+  const isYes = fields.get('reject') !== true;
+  // A reply has no id, but it names the last index that it accepts, or the one before the entries it refuses.
+  const about = (...ids: string[]): Pick<PaperForm, 'group' | 'ids'> & { term: number } => ({
+    group,
+    term,
+    ids: ids.map((id) => `etcd ${term} ${id}`),
+  });
+  const isPreVote = name?.startsWith('MsgPre') === true;
+  const reply = { type: 'Reply', isYes, isPreVote, matchIndex: null } as const;
+  const append = { type: 'AppendEntries', leader: null, commit } as const;
+  switch (name) {
+    case 'MsgApp': {
+      const entries = entriesOf(fields.get('entries'));
+      const ids = [`up to ${index + entries.length}`, `after ${index}`];
+      return { ...append, ...about(...ids), prevIndex: index, prevTerm: logTerm, entries };
+    }
+    case 'MsgAppResp': {
+      const id = `${isYes ? 'up to' : 'after'} ${index}`;
+      return { ...reply, ...about(id), answers: 'AppendEntries', matchIndex: index };
+    }
+    case 'MsgHeartbeat':
+      return { ...append, ...about('heartbeat'), prevIndex: null, prevTerm: null, entries: [] };
+    case 'MsgHeartbeatResp':
+      // It says nothing about the log, so it must not count as an acknowledgement.
+      return { ...reply, ...about('heartbeat'), answers: 'AppendEntries', isYes: true, matchIndex: -1 };
+    case 'MsgVote':
+    case 'MsgPreVote':
+      return {
+        type: 'RequestVote',
+        ...about(name),
+        isPreVote,
+        lastIndex: index,
+        lastTerm: logTerm,
+        channel: name,
+      };
+    case 'MsgVoteResp':
+    case 'MsgPreVoteResp':
+      return { ...reply, ...about(name.replace('Resp', '')), answers: 'RequestVote' };
+    case 'MsgSnap':
+      return { type: 'InstallSnapshot', ...about(), leader: null, lastIndex: snapshotIndex };
+    default:
+      return null;
+  }
+}
+
+function typeOf(fields: Fields): unknown {
+  return fields.get('msgtype') ?? fields.get('type');
+}
