@@ -12,7 +12,13 @@ import type { Outlet } from '../engine/output/outlet.ts';
 import { clusterOfCompose, noEntryFile } from '../programs/init-raft/compose-cluster.ts';
 import { notRun, type RaftTry, type SeenRaft } from '../programs/init-raft/contract.ts';
 import { hasLeader, isServed } from '../programs/init-raft/conclusions.ts';
-import { hasClients, measure, type Given, type Measured } from '../programs/init-raft/measure.ts';
+import {
+  hasClients,
+  mayBeConnected,
+  measure,
+  type Given,
+  type Measured,
+} from '../programs/init-raft/measure.ts';
 import { isUnchanged, scenarioText } from '../programs/init-raft/scenario-text.ts';
 import { hasStarted } from '../programs/init-raft/start-cluster.ts';
 import { clusterOfLines, UNKNOWN_FILE, type Cluster, type Start } from '../programs/init-raft/start-lines.ts';
@@ -72,6 +78,9 @@ export async function initRaft(dir: string, choices: RaftChoices, outlet: Outlet
   }).finally(() => thread.stop());
   checkProcesses(measured);
 
+  // A slip in a flag must not cost the user what an earlier try has measured.
+  if (isOurs && !hasStarted(measured.start))
+    throw notStarted(measured, `Correct that and repeat init raft. ${path} stays as it was`);
   if (isOurs) rmSync(path);
   const file = {
     path: FILE,
@@ -82,12 +91,13 @@ export async function initRaft(dir: string, choices: RaftChoices, outlet: Outlet
   outlet.say([...written, '']);
   if (cluster.replicas.some(({ run }) => run === UNKNOWN_FILE))
     throw noEntryFile(choices.compose ?? [], cluster.leftOut, `Replace ${UNKNOWN_FILE} in ${path}.`);
-  if (!hasStarted(measured.start)) throw notStarted(measured, path);
+  if (!hasStarted(measured.start))
+    throw notStarted(measured, `Correct that and repeat init raft, or finish ${path} by hand`);
   const isFound =
     configured === undefined ||
     readFileSync(configured, 'utf8') === configuration(`${folder}/${PATTERN}`).text;
   const run = `npx stormglass run${isFound ? '' : ` --scenario ${path}`}`;
-  const next: Line = ['Next:', isServed(measured) ? run : whatToCorrect(measured, path)];
+  const next: Line = ['Next:', whatToCorrect(measured, path) ?? run];
   outlet.say(
     [...whatWasSeen(measured), next].flatMap(([label, text]) =>
       hanging(label.padEnd(LABEL_WIDTH), oneLine(text, LINE_MAX)),
@@ -171,13 +181,13 @@ function checkProcesses({ options, start }: Measured): void {
   );
 }
 
-function notStarted({ start, leftOut }: Measured, path: string): InputError {
+function notStarted({ start, leftOut }: Measured, next: string): InputError {
   const lines = start.failure?.lines ?? [];
   // The advice of a refusal names options of a scenario, and here flags do the same.
   const reasons = start.refusedAddons.length === 0 ? lines : [...lines.slice(0, 1), ...addonAdvice(start)];
   return new InputError(
     'RAFT_NOT_STARTED',
-    `the replicas did not start, so nothing was measured. Correct that and repeat init raft, or finish ${path} by hand.`,
+    `the replicas did not start, so nothing was measured. ${next}.`,
     [...reasons, ...leftOut.map((sentence) => `Left out: ${sentence}`)].map((line) =>
       oneLine(line, LINE_MAX),
     ),
@@ -191,7 +201,13 @@ function addonAdvice({ refusedAddons }: SeenRaft): readonly string[] {
   ]);
 }
 
-function whatToCorrect({ options }: Measured, path: string): string {
+/** Null if the scenario can work. */
+function whatToCorrect(measured: Measured, path: string): string | null {
+  const { options, start } = measured;
+  if (isServed(measured))
+    return mayBeConnected(start, options.services)
+      ? null
+      : 'give each replica the addresses of its peers, and repeat init raft.';
   return hasClients(options)
     ? `"run" cannot pass while no write works. Correct the flags and repeat init raft, or finish ${path} by hand.`
     : 'repeat init raft with --write and --read, or with --client.';

@@ -66,6 +66,20 @@ describe('without a message that can be read', () => {
     expect(file).toMatch(/message\(\{ json, bytes \}\) \{\n.*has no term.*\n.*from a to b: \{\}/);
   });
 
+  test('replicas that talk only through another host can pass without their messages', async () => {
+    const relayed = (order: RaftTry) => ({
+      ...outside(order),
+      gaps: [],
+      hasTraffic: false,
+      hosts: [host, host, host],
+    });
+    const { options, summary } = await measured(relayed, clusterOf(['a', 'b'], ['hub']));
+    expect([options.messagesShow, summary]).toEqual([
+      'nothing',
+      expect.stringContaining('through another host'),
+    ]);
+  });
+
   test('what no client could measure is called a guess', async () => {
     const { summary, file } = await measured(() => unread);
     expect(summary).toContain('electionMs: 150 in the scenario is a guess');

@@ -60,7 +60,7 @@ export async function measure(given: Given, cluster: Cluster, attempt: Attempt):
   const needsFailover = start.electionMs === null && clients?.servedMs != null;
   const failoverMs = needsFailover ? await longestFailover(options, limitMs, attempt) : null;
   const { startMs: _, durationMs: __, ...untimed } = options;
-  const found = { crashes: keepsState(clients) === true, messagesShow: shownBy(start, clients) };
+  const found = { crashes: keepsState(clients) === true, messagesShow: shownBy(start, clients, hosts) };
   return {
     options: { ...untimed, ...timesOf(start, clients, failoverMs), ...found },
     start,
@@ -108,14 +108,26 @@ async function longestFailover(
   return longestMs < FAILOVER_MS_MIN ? null : longestMs;
 }
 
-function shownBy(start: SeenRaft, clients: SeenRaft | null): NonNullable<RaftOptions['messagesShow']> {
+function shownBy(
+  start: SeenRaft,
+  clients: SeenRaft | null,
+  { services }: Pick<PlainOptions, 'services'>,
+): NonNullable<RaftOptions['messagesShow']> {
   const runs = clients === null ? [start] : [start, clients];
   if (runs.every(({ firstLeaderMs }) => firstLeaderMs === null))
-    return hasStarted(start) && start.hasTraffic ? 'nothing' : 'logs';
+    return hasStarted(start) && !start.hasNotes && mayBeConnected(start, services) ? 'nothing' : 'logs';
   // Without a write, it is not known whether the messages would show its entry.
   return clients?.servedMs == null || runs.some(({ showsLog, hasNotes }) => showsLog || hasNotes)
     ? 'logs'
     : 'elections';
+}
+
+/** Replicas that send each other nothing may still talk through another host. */
+export function mayBeConnected(
+  { hasTraffic, hasNotes }: SeenRaft,
+  services: PlainOptions['services'],
+): boolean {
+  return hasTraffic || hasNotes || Object.keys(services).length > 0;
 }
 
 function portOf({ write }: Given): number | null {

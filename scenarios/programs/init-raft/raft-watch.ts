@@ -10,6 +10,7 @@ export class RaftWatch {
   readonly on: Handlers = {
     raftSent: (sent, envelope) => this.#sent(sent, envelope),
     raftGot: ({ message }, { node, at }) => {
+      if (this.#hasRestarted) this.#told.add(node);
       if (message.type === 'AppendEntries') this.#heardLeaderUs.set(node, at);
     },
     recorded: ({ protocol: note }, { node, at }) => {
@@ -26,6 +27,8 @@ export class RaftWatch {
   readonly #types = new Set<SeenRaft['types'][number]>();
   /** By follower: when it last read an AppendEntries. */
   readonly #heardLeaderUs = new Map<number, number>();
+  /** The replicas that have read a message since the restart. A broker may have kept it, with its term. */
+  readonly #told = new Set<number>();
   #hasNotes = false;
   #sharesHost = false;
   #showsLog = false;
@@ -80,7 +83,7 @@ export class RaftWatch {
     if (this.#pausedUs !== undefined)
       this.#electionUs ??= atUs - (this.#heardLeaderUs.get(node) ?? this.#pausedUs);
     // A replica without a disk asks again as it did at its first start.
-    if (this.#hasRestarted)
+    if (this.#hasRestarted && !this.#told.has(node))
       this.#keepsState ??= request.term > first.term || (request.lastIndex ?? -1) > (first.lastIndex ?? -1);
   }
 }

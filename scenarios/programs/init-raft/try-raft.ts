@@ -97,10 +97,15 @@ function run(order: RaftTry, machines: Machines): SeenRaft {
   const [crash] = findings;
   const states = kernels.map((kernel) => kernel.describe());
   const printed = (machines[0]?.printed.flat() ?? []).slice(-PRINTED_MAX);
+  // A broker outlives the restart, and may hand a replica without files all of its old messages again.
+  const mayBeReplayed =
+    kernels.some((_, host) => listener()?.brokerAt(host) !== undefined) &&
+    kernels[0]?.ports.disk.list('').length === 0;
   return {
     ...notRun([]),
     ...watch.seen,
     ...prober?.seen,
+    ...(mayBeReplayed && { keepsValue: null, keepsState: watch.seen.keepsState === false ? false : null }),
     eventsPerSecond: events / Math.max(1, passedMs / 1_000),
     failure:
       crash === undefined

@@ -2,7 +2,7 @@
 import { duration } from '../../../reports/words/figures.ts';
 import type { SeenHost } from './contract.ts';
 import { gapsOf, hasLeader, isServed, isTimeMeasured, typesOf } from './conclusions.ts';
-import { hasClients, keepsState, type Measured } from './measure.ts';
+import { hasClients, keepsState, mayBeConnected, type Measured } from './measure.ts';
 import { isSlowToSimulate } from './times.ts';
 
 export type Line = readonly [label: string, text: string];
@@ -122,8 +122,9 @@ function messageWords(measured: Measured): string {
     return `${listed.format(types)}.${showsLog ? ' From these, Stormglass can check elections and logs.' : ''}`;
   }
   if (start.hasNotes) return 'none was recognised, but the replicas make notes, which the checkers use.';
-  return start.hasTraffic
-    ? 'none was recognised as a message of Raft.'
+  if (start.hasTraffic) return 'none was recognised as a message of Raft.';
+  return isServed(measured) && mayBeConnected(start, measured.options.services)
+    ? 'none was seen. The replicas may talk through another host, whose messages Stormglass does not read.'
     : 'no replica sent another anything. Check that each one gets the addresses of its peers.';
 }
 
@@ -140,7 +141,11 @@ function uncheckedWords(measured: Measured): readonly string[] {
     'progress',
     'uncaught errors',
   ].filter((one) => one !== false);
+  const remedy =
+    gapsOf(measured).length > 0
+      ? 'complete the function message() in the scenario'
+      : 'add notes to your Raft';
   return [
-    `${listed.format(rules)}. "run" still checks ${listed.format(checked)}. For the other rules, complete the function message() in the scenario.`,
+    `${listed.format(rules)}. "run" still checks ${listed.format(checked)}. For the other rules, ${remedy}.`,
   ];
 }

@@ -8,7 +8,7 @@ test.each([
   ['SUBSCRIBE other raft', 'PUBLISH raft hello'],
   ['PSUBSCRIBE r*t', 'publish raft hello'],
   ['BLPOP raft 0', 'RPUSH raft hello'],
-  ['XREAD BLOCK 0 STREAMS raft $', 'XADD raft * message hello'],
+  ['XREAD BLOCK 0 STREAMS raft $', 'XADD raft * data hello from 1'],
 ])('a replica that says %s gets the message of %s', (reading, posting) => {
   const channels = new Channels();
   channels.noteReader(1, meaningOf(reading));

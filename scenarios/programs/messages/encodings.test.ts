@@ -64,6 +64,18 @@ describe.each([
   });
 });
 
+test("a Raft whose types only sound like etcd's is read by the paper's fields", () => {
+  const run = new HeardRun().elects('b', 'a', 1);
+  for (const [from, voteGranted] of [
+    ['a', true],
+    ['b', false],
+  ] as const) {
+    run.send(from, 'c', { type: 'MsgVote', from, to: 'c', term: 2, lastLogIndex: 0, lastLogTerm: 0 });
+    run.send('c', from, { type: 'MsgVoteResp', from: 'c', to: from, term: 2, voteGranted });
+  }
+  expect(run.verdicts()).toEqual([]);
+});
+
 describe('a message that is not understood', () => {
   const append = { type: 'append', term: 1, leaderId: 'a', prevLogTerm: 0, leaderCommit: 0 };
 

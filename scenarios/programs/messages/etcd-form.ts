@@ -20,14 +20,21 @@ const types: readonly (readonly [number, name: string, ...others: string[]])[] =
 ];
 const names = new Map<unknown, string>(types.flatMap((all) => all.map((one) => [one, all[1]])));
 
+const ownFields =
+  /^((msg)?type|to|from|(log)?term|index|commit|reject(hint)?|vote|(snapshot|metadata|confstate).*)$/;
+
 /**
- * A numbered type counts only beside etcd's fields. A named one may omit those that are 0, as protobuf does.
+ * A message may omit the fields that are 0 or false, as protobuf does. Then it must have no other number or
+ * boolean, because another Raft may call a type `MsgVoteResp` too, and refuse with `granted: false`.
  */
 export function isOfEtcd(fields: Fields): boolean {
   const type = typeOf(fields);
   const has = (name: string): boolean => fields.has(name);
-  if (typeof type === 'string') return /^Msg[A-Z]/.test(type) && has('term') && has('from') && has('to');
-  return typeof type === 'number' && ['term', 'logterm', 'index', 'reject'].every(has);
+  const isNamed = typeof type === 'string' && /^Msg[A-Z]/.test(type);
+  if (['term', 'logterm', 'index', 'reject'].every(has)) return isNamed || typeof type === 'number';
+  const isForeign = ([name, value]: readonly [string, unknown]): boolean =>
+    !ownFields.test(name) && (typeof value === 'boolean' || whole(value) !== null);
+  return isNamed && ['term', 'from', 'to'].every(has) && ![...fields].some(isForeign);
 }
 
 /** Null for a type that proves nothing, such as a proposal on its way to the leader. */

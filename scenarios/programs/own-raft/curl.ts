@@ -18,7 +18,8 @@ const harmlessOption = /^(-[mow]|--(max-time|connect-timeout|output|write-out|ma
 
 /** @returns the request, or what is wrong with it, as the rest of a sentence */
 export function parseCurl(line: string): CurlRequest | string {
-  const words = wordsOf(line).slice(1);
+  const words = wordsOf(line)?.slice(1);
+  if (words === undefined) return 'has a ${…} that a shell cannot read';
   const headers: { [name: string]: string } = {};
   const data: string[] = [];
   let method: string | undefined;
@@ -60,10 +61,18 @@ export function parseCurl(line: string): CurlRequest | string {
 }
 
 /** The words up to a pipe. Variables stay as they are, and so does a `&` within a URL. */
-function wordsOf(line: string): string[] {
+function wordsOf(line: string): string[] | null {
   const words: string[] = [];
   let joins = false;
-  for (const token of parse(line.replace(/\\\r?\n/g, ' '), (name) => `$${name}`)) {
+  // A README may write http://<leader>:3000, which a shell would take for a redirection.
+  const plain = line.replace(/\\\r?\n/g, ' ').replace(/(?<=\/\/|:)<([\w -]+)>/g, '$$HOST');
+  let tokens;
+  try {
+    tokens = parse(plain, (name) => `$${name}`);
+  } catch {
+    return null;
+  }
+  for (const token of tokens) {
     const word = typeof token === 'string' ? token : 'pattern' in token ? token.pattern : null;
     if (word === null && !('op' in Object(token) && (token as { op: string }).op === '&')) break;
     if (word !== null) words.push(joins ? `${words.pop()}&${word}` : word);

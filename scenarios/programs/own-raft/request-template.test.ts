@@ -15,6 +15,8 @@ test.each([
   ],
   [`$ curl -XPUT --json '{"v":"$value"}' 127.0.0.1/kv/$key`, put],
   ['curl node1:80/set -d k=$key -d v=$value', { method: 'POST', body: 'k=$key&v=$value', headers: form }],
+  ['curl -X PUT http://<leader>:8001/$key -d $value', { path: '/$key', body: '$value', port: 8001 }],
+  ['curl -X PUT localhost:$PORT/$key -d $value', { path: '/$key', port: null }],
   ['curl -L http://a/set?k=$key&v=$value', { method: 'GET', path: '/set?k=$key&v=$value', body: null }],
   [
     'curl -G http://a/set -d v=$value -u me:pw',
@@ -38,6 +40,7 @@ test.each([
   ['PUT https://a/kv/$value', 'uses HTTPS'],
   ['curl -F v=$value http://a/', 'has the option -F of curl'],
   ['curl -d @body.json http://a/$value', 'reads its body from a file'],
+  ['curl localhost/$value -d ${', 'a shell cannot read'],
   ['curl -d v=$value', 'without a URL'],
   ['curl --json {v:$value} http://a/', 'is not JSON'],
 ])('the write %s is refused: it %s', (text, reason) => {

@@ -24,7 +24,8 @@ export interface TemplateValues {
 
 const methodAndUrl = /^(?:([A-Z]+|get|put|post|patch|delete) +)?(\S+)(?: +HTTP\/[\d.]+)?(?:\s+(.+))?$/s;
 /** The host may be a placeholder, as in `http://<leader>:3000/kv`. */
-const urlParts = /^(?:(https?):\/\/[^/?]*?|localhost|[\d.]+|[\w.-]+(?=:\d)|)(?::(\d+))?([/?]\S*)?$/;
+const urlParts =
+  /^(?:(https?):\/\/[^/?]*?|localhost|[\d.]+|[\w.$-]+(?=:[\d$])|)(?::(\d+)|:\$\w+)?([/?]\S*)?$/;
 const variable = /\$(key|value|client|serial)\b/g;
 const JSON_TYPE = 'application/json';
 

@@ -13,11 +13,11 @@ function meaningOf(words: readonly Uint8Array[]): BrokerCommand {
     words.slice(from, to).map((word) => decoder.decode(word));
   const [name = '', channel = ''] = texts(0, 2);
   const command = name.toUpperCase();
-  const posting = (from: number): BrokerCommand => ({
-    posts: words.slice(from).map((data) => ({ channel, data })),
-  });
-  if (/^(S?PUBLISH|[LR]PUSHX?)$/.test(command)) return posting(2);
-  if (command === 'XADD') return posting(-1);
+  if (/^(S?PUBLISH|[LR]PUSHX?)$/.test(command))
+    return { posts: words.slice(2).map((data) => ({ channel, data })) };
+  // An entry of a stream may have other fields beside the message, such as its sender.
+  const longest = words.slice(2).reduce((a, b) => (b.length >= a.length ? b : a), new Uint8Array());
+  if (command === 'XADD') return { posts: [{ channel, data: longest }] };
   if (/^S?SUBSCRIBE$/.test(command)) return { reads: texts(1) };
   if (command === 'PSUBSCRIBE') return { patterns: texts(1).map(expressionOf) };
   if (/^B[LR]POP$/.test(command)) return { reads: texts(1, -1) };

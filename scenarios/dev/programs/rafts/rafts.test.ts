@@ -46,7 +46,7 @@ test('a correct Raft in memory passes with a client module, and the summary says
 test('replicas that pass MessagePack through Redis get a Redis, and their logs are checked', async () => {
   const { init, run } = raftProject();
   expect(inOneLine((await init('TRANSPORT=redis')).out)).toMatch(
-    /redis is the built-in redis\(\).* a write was read back.* can check elections and logs/,
+    /redis is the built-in redis\(\).* a write was read back.* still have their state.* can check elections and logs/,
   );
   const { code, out } = await run(1);
   expect([code, out]).toEqual([0, expect.not.stringMatching(/warning|unchecked/)]);
@@ -115,6 +115,7 @@ test('if a native addon keeps the replicas from starting, the scenario is writte
     'To do: give each replica modules',
   );
   expect((await init('--modules', 'leveldown=./memory.cjs')).out).toContain('raft-2 listens on 2');
+  expect((await init()).err).toContain('raft.scenario.mjs stays as it was');
 });
 
 const silent = `require('node:net').createServer().listen(Number(process.argv[2]));`;
