@@ -22,6 +22,13 @@ test('a lost rename brings back both files', () => {
   ]);
 });
 
+test('an earlier file that comes back without its end is torn, and its folder is not blamed', () => {
+  const torn = { id: 1, bytes: new Uint8Array(1), lostEnd: { bytes: 2, isTorn: true } };
+  expect(lossesBetween(disk({ state: [2, 'new'] }), new Map([['state', torn]]))).toEqual([
+    { path: '/state', how: 'shortened', bytes: 2, isTorn: true, isEarlier: true },
+  ]);
+});
+
 test('a lost end differs from a lost overwrite or truncation', () => {
   const before = disk({ log: [1, 'abcd'], term: [2, '8'], cut: [3, 'a'] });
   expect(lossesBetween(before, disk({ log: [1, 'a'], term: [2, '7'], cut: [3, 'ab'] }))).toEqual([

@@ -4,4 +4,5 @@
  */
 export type FileLoss =
   | { path: string; how: 'removed' | 'restored' | 'replaced' | 'reverted' }
-  | { path: string; how: 'shortened'; bytes: number };
+  /** `isTorn`: a part of its unsynced data has stayed. `isEarlier`: it was also restored or replaced. */
+  | { path: string; how: 'shortened'; bytes: number; isTorn?: boolean; isEarlier?: boolean };

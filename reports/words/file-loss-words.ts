@@ -6,8 +6,21 @@ const namedMax = 3;
 
 /** `the power cut removed /journal: its folder was not synced` */
 export function fileLossWords(losses: readonly FileLoss[]): string {
+  const tornFirst = losses.toSorted((a, b) => Number(isTorn(b)) - Number(isTorn(a)));
   const more = losses.length > namedMax ? [`changed ${counted(losses.length - namedMax, 'more file')}`] : [];
-  return `the power cut ${[...losses.slice(0, namedMax).map(wordsOf), ...more].join('. It ')}`;
+  return `the power cut ${[...tornFirst.slice(0, namedMax).map(wordsOf), ...more].join('. It ')}`;
+}
+
+function isTorn(loss: FileLoss): boolean {
+  return loss.how === 'shortened' && loss.isTorn === true;
+}
+
+function shortenedWords(loss: Extract<FileLoss, { how: 'shortened' }>): string {
+  const file = loss.isEarlier === true ? `an earlier ${loss.path}` : loss.path;
+  const bytes = counted(loss.bytes, 'byte');
+  return isTorn(loss)
+    ? `left ${file} torn, without its last ${bytes}: its data was not synced`
+    : `removed ${bytes} from the end of ${file}: the write was not synced`;
 }
 
 function wordsOf(loss: FileLoss): string {
@@ -20,7 +33,7 @@ function wordsOf(loss: FileLoss): string {
     case 'replaced':
       return `brought back the earlier ${path}: its folder was not synced`;
     case 'shortened':
-      return `removed ${counted(loss.bytes, 'byte')} from the end of ${path}: the write was not synced`;
+      return shortenedWords(loss);
     case 'reverted':
       return `undid a change of ${path}: it was not synced`;
   }
