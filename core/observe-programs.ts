@@ -146,6 +146,8 @@ export type DetailObservation =
       kind: 'errorSeen';
       error: number;
       by: 'throw' | 'catch' | 'await' | 'listener' | 'nobody';
+      /** For an unhandled rejection: the line that has made its promise. */
+      promise?: string;
       thrown: { text: string; place: string; within: string; isLoading: boolean; caller?: string };
     });
 

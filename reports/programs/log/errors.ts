@@ -70,7 +70,7 @@ function entryOf(
   const isOwnThrow = place !== '' && within === '';
   const catcher = isUncaught ? null : (catcherOf(way) ?? catcherOf(wholeWay));
   const fate = isUncaught
-    ? `nobody caught it${timerOf(record, cause, first.observed)}`
+    ? `nobody caught it${promiseOf(way)}${timerOf(record, cause, first.observed)}`
     : (catcher ?? 'the program did not catch it');
   return [
     {
@@ -83,6 +83,12 @@ function entryOf(
       isRoutine,
     },
   ];
+}
+
+/** The stack of an error shows where it began, and not who has forgotten to handle its promise. */
+function promiseOf(way: readonly Seen[]): string {
+  const line = way.find(({ promise }) => promise !== undefined)?.promise;
+  return line === undefined ? '' : `. The rejected promise was made at ${line}`;
 }
 
 /** The stack of an error from a query or a socket does not lead back to the timer whose work it was. */

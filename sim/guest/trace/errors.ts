@@ -26,7 +26,7 @@ export function noteError(
   error: unknown,
   by: Seen['by'],
   handler: Frame | null = null,
-  cause = toldCause(guest),
+  { cause = toldCause(guest), promise }: { cause?: string; promise?: string | undefined } = {},
 ): void {
   if (!hasLines(guest) || guest.hasEnded || error instanceof Exit || typeof error === 'function') return;
   let one = known.get(error);
@@ -36,7 +36,15 @@ export function noteError(
   }
   const frames = handler === null ? [] : [handler];
   const lines = { place: placeIn(frames), within: withinIn(frames) };
-  note(guest, { kind: 'errorSeen', error: one.number, by, thrown: one.thrown, cause, ...lines });
+  note(guest, {
+    kind: 'errorSeen',
+    error: one.number,
+    by,
+    thrown: one.thrown,
+    cause,
+    ...lines,
+    ...(promise && { promise }),
+  });
 }
 
 /** The calls that `load/catches.ts` adds to a program's own files go here. */

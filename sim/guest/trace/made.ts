@@ -11,6 +11,8 @@ export interface Made extends Readonly<Pick<Origin, 'cause' | 'place'>> {
   readonly number: number;
   /** The frame that made it; null: Node did. */
   readonly maker: Frame | null;
+  /** Only for the result of an asynchronous function: the frame that has called the function. */
+  readonly caller?: Frame | undefined;
   readonly stack: CallStack | undefined;
   /** It is the result of an asynchronous function. */
   readonly isOfFunction: boolean;

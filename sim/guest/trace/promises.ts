@@ -47,6 +47,12 @@ export function promisesSoFar(): number {
   return count;
 }
 
+/** The line that has made a promise, and so could have handled its rejection. Undefined: it is not known. */
+export function lineOfPromise(promise: unknown): string | undefined {
+  const one = made.get(promise as Promise<unknown>);
+  return (one?.caller ?? one?.maker)?.line;
+}
+
 /** The line of the program that a package goes on working for, after an `await` or a `then`. */
 export function inheritedPlace(guest: Guest): string {
   return running?.guest === guest ? running.place : '';
@@ -84,6 +90,7 @@ function init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): 
     cause: toldCause(guest),
     place: ownLine || inheritedPlace(guest),
     maker: isInNode ? null : (frames[0] ?? null),
+    caller: isOfFunction ? frames[1] : undefined,
     stack,
     isOfFunction,
     by: ways[builtin] ?? 'await',
@@ -128,7 +135,7 @@ function before(promise: Promise<unknown>): void {
 
 function after(promise: Promise<unknown>): void {
   if (reason !== undefined && running?.by === 'then' && reasonOf(promise) !== reason)
-    noteError(running.guest, reason, 'catch', running.maker, running.cause);
+    noteError(running.guest, reason, 'catch', running.maker, { cause: running.cause });
   running = reason = undefined;
   inheritFrom(undefined);
 }

@@ -7,6 +7,7 @@ import { Exit } from '../../program/exit.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Uncaught } from '../../program/life.ts';
 import { noteError } from '../../trace/errors.ts';
+import { lineOfPromise } from '../../trace/promises.ts';
 import { captureOf } from './process.ts';
 
 /** Node's exit code for a process whose listener of `uncaughtException` throws. */
@@ -19,7 +20,7 @@ export const LISTENER_FAILED = 7;
 export function handleUncaught(guest: Guest, error: unknown, kind: Uncaught, promise?: unknown): void {
   if (error instanceof CannotRun) return guest.cannotRun(error);
   if (guest.hasEnded || error instanceof Exit || isForgiven(guest, error)) return;
-  noteError(guest, error, 'nobody');
+  noteError(guest, error, 'nobody', null, { promise: lineOfPromise(promise) });
   const process = guest.globals['process'] as NodeJS.EventEmitter;
   const handlesRejection = kind === 'unhandledRejection' && process.listenerCount(kind) > 0;
   try {
