@@ -86,6 +86,14 @@ export interface About {
 /** A part of today's message, and the text that an earlier release had in its place. @internal */
 export type Rewording = readonly [now: string, before: string];
 
+/** @internal */
+export interface StuckEdit {
+  /** The host of a replica that is wrong. */
+  readonly replica: number;
+  /** Missing if the replica never opened. */
+  readonly edit?: { readonly id: string; readonly author: number; readonly at: number };
+}
+
 /** A violation as a property reports it. */
 export interface Violation {
   /**
@@ -168,6 +176,13 @@ export interface Violation {
    * cause of the violation, so no experiment needs to look for one. @internal
    */
   readonly breach?: { readonly number: number; readonly at: number };
+  /**
+   * Something had still not happened at the end of the run. Its cause may come after all the evidence, so the
+   * timeline goes on to that end. @internal
+   */
+  readonly lastsToEnd?: true;
+  /** For `converges()`: the replica that its timeline follows, and the edit. @internal */
+  readonly stuck?: StuckEdit;
   /** @internal */
   readonly former?: Former;
   /**

@@ -236,7 +236,7 @@ function watchFold<S>(id: string, spec: FoldSpec<S>, context: WatchContext): Wat
           end(state, failFold);
         } catch (error) {
           if (!(error instanceof FoldFailure)) throw nameThrower(error, id, 'end');
-          context.fail(error.violation);
+          context.fail({ ...error.violation, lastsToEnd: true });
         }
       });
     },

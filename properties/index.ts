@@ -67,6 +67,7 @@ export { agentProperties, barrierProperties, lockProperties, raftSafety } from '
 export * from './raft/coordination/merge-laws.ts';
 export { progress } from './progress.ts';
 export { lostUpdates, type LostUpdatesOptions } from './services/lost-updates.ts';
+export { converges, type ConvergesOptions } from './notes/converges.ts';
 export { allDone, type AllDoneOptions } from './notes/all-done.ts';
 export { atMostHolders, type AtMostHoldersOptions } from './notes/at-most-holders.ts';
 export { atMostOnce, type AtMostOnceOptions } from './notes/at-most-once.ts';

@@ -170,8 +170,9 @@ export interface Watch {
    * Whether the run must go on, for a property with `settleMs`. It is asked ten times a virtual second once
    * all faults are healed, and may report a violation.
    * @param isLoadOver until the clients' calls are over, the run goes on whatever it returns
+   * @param events how many the run has had so far
    */
-  waits?(nowUs: number, isLoadOver?: boolean): boolean;
+  waits?(nowUs: number, isLoadOver?: boolean, events?: number): boolean;
   /** Called after the last event, unless the property was violated before. */
   end?(envelope: Envelope): void;
 }

@@ -127,7 +127,7 @@ export class Watchers {
     this.now = envelope;
     this.shown = null;
     const waiting = this.waiters.filter(
-      ({ owner, waits }) => !this.hasFailed(owner) && waits(envelope.at, isLoadOver),
+      ({ owner, waits }) => !this.hasFailed(owner) && waits(envelope.at, isLoadOver, envelope.seq),
     );
     return waiting.some(({ owner }) => restedUs < (this.properties[owner]?.settleMs ?? 0) * 1_000);
   }

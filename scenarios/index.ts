@@ -217,6 +217,7 @@ export {
   atMostOnce,
   barrierProperties,
   checkNotes,
+  converges,
   evidence,
   inOrder,
   inSequence,
@@ -231,6 +232,7 @@ export {
 } from '../properties/index.ts';
 export type {
   AllDoneOptions,
+  ConvergesOptions,
   AtMostHoldersOptions,
   AtMostOnceOptions,
   Evidence,

@@ -3,7 +3,7 @@
  * nothing. This file imports nothing, so it may be bundled, or copied into a project.
  *
  * ```ts
- * import { barrier, lock, raft, record, sometimes } from 'stormglass/notes';
+ * import { barrier, lock, raft, record, sometimes, syncReplica } from 'stormglass/notes';
  * ```
  *
  * @module stormglass/notes
@@ -177,3 +177,88 @@ export const barrier = {
     hook?.protocol?.('barrier.released', [name, options], barrier.released);
   },
 };
+
+/** The three functions through which `converges()` tests one replica of a sync engine. Each may be async. */
+export interface SyncReplica<Call extends { readonly id: string } = { readonly id: string }> {
+  /** Creates the replica and begins to sync. If it rejects, it is called again a second later. */
+  open(): unknown;
+  /**
+   * Makes one edit.
+   * @param id no other edit of the run has it.
+   * @param call all fields of the client's call
+   */
+  edit(id: string, call: Call): unknown;
+  /** Returns what the replica shows its user. Arrays have an order, but objects, Maps and Sets have none. */
+  state(): unknown;
+}
+
+/**
+ * `state()` may be costly, so the pauses between looks at an unchanged state grow from the first to the
+ * second.
+ */
+const [LOOK_MS, LOOK_MAX_MS] = [1_000, 8_000];
+
+/**
+ * Opens a replica, and notes its edits and states for `converges()`. Call it once in the clients' module, and
+ * export its result: `export const edit = syncReplica({ open, edit, state })`.
+ */
+export function syncReplica<Call extends { readonly id: string }>(
+  replica: SyncReplica<Call>,
+): (call: Call) => Promise<void> {
+  for (const name of ['open', 'edit', 'state'] as const)
+    if (typeof replica?.[name] !== 'function')
+      throw new TypeError(`syncReplica() needs a function "${name}".`);
+  let isOpen = false;
+  let last: string | undefined;
+  // The names of these notes are those of properties/data/sync-notes.ts.
+  const look = async (): Promise<void> => {
+    try {
+      const json = JSON.stringify(await replica.state(), withoutChanceOrder);
+      if (json === undefined) throw new TypeError('it returned nothing');
+      if (json !== last) record('sync.state', { json: (last = json) });
+    } catch (error) {
+      last = undefined;
+      record('sync.state', { error });
+    }
+  };
+  const keepLooking = async (lastPauseMs = 0): Promise<void> => {
+    const before = last;
+    await look();
+    const pauseMs = last === before ? Math.min(LOOK_MAX_MS, LOOK_MS + lastPauseMs) : LOOK_MS;
+    setTimeout(() => void keepLooking(pauseMs), pauseMs);
+  };
+  const open = async (): Promise<void> => {
+    try {
+      await replica.open();
+    } catch (error) {
+      record('sync.not-opened', { error });
+      return void setTimeout(() => void open(), LOOK_MS);
+    }
+    isOpen = true;
+    record('sync.opened');
+    if (hook !== undefined) void keepLooking();
+  };
+  record('sync.started');
+  void open();
+  return async (call) => {
+    // An edit that waited for the replica could come after the faults, and heal what they have broken.
+    if (!isOpen) return;
+    record('sync.edits', { id: call.id });
+    await replica.edit(call.id, call);
+    record('sync.edited', { id: call.id });
+  };
+}
+
+/** Correct replicas may have got the keys of a map in different orders. */
+function withoutChanceOrder(_name: string, value: unknown): unknown {
+  if (typeof value === 'bigint') return String(value);
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  const textOf = (one: unknown): string => JSON.stringify(one, withoutChanceOrder) ?? '';
+  const sorted = <T>(all: Iterable<T>): T[] => [...all].sort((a, b) => (textOf(a) < textOf(b) ? -1 : 1));
+  if (value instanceof Set) return sorted(value);
+  if (ArrayBuffer.isView(value)) return [...new Uint8Array(value.buffer, value.byteOffset, value.byteLength)];
+  const entries = value instanceof Map ? [...value] : Object.entries(value);
+  return Object.fromEntries(
+    sorted(entries.map(([key, one]) => [typeof key === 'string' ? key : textOf(key), one])),
+  );
+}

@@ -92,15 +92,8 @@ export function allDone(options: AllDoneOptions = {}): Property {
               'So many of them were done in the end.',
             ),
             about: job.about,
-            // A story ends with the last evidence, and must show the faults.
-            evidence: [
-              note.evidence,
-              {
-                at: Math.max(restsUs, note.evidence.at),
-                node: note.evidence.node,
-                text: `had not seen ${job.words} done when the faults and the calls were over`,
-              },
-            ],
+            evidence: [note.evidence],
+            lastsToEnd: true,
             details: [
               ...(more.length === 0
                 ? []

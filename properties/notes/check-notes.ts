@@ -122,5 +122,6 @@ function report(run: NoteRun, rule: string, failure: Failure | null, current: re
     details,
     evidence: cited.map(({ evidence }) => evidence),
     ...(about && { about }),
+    ...(rule === 'end' && { lastsToEnd: true }),
   });
 }

@@ -14,6 +14,7 @@ import {
   storyStepsMax,
   type Story,
 } from '../story/step.ts';
+import { untilEnd } from './aftermath.ts';
 import { cardRows } from './card-story.ts';
 import { keySteps, mostTelling, type Interest } from './choose.ts';
 import { sharesData } from './data.ts';
@@ -29,6 +30,7 @@ import { mistakeIn } from './mistake.ts';
 import { isOfRaft } from './protocol-notes.ts';
 import type { IsPinned, Row } from './rows.ts';
 import { lettersFor, stepOf, type Letters } from './steps.ts';
+import { stuckEditRows } from './sync/stuck-edit-story.ts';
 
 /** A run with more calls or faults than this is long. */
 const callsMax = 12;
@@ -63,14 +65,20 @@ export function programStory(
   findings: Findings | null = null,
 ): ProgramStory {
   if (isOfCard(finding)) return wholeStory(cardRows(record, all, finding));
-  const log = finding.subject === undefined ? all : ofTrial(all, finding);
+  if (finding.stuck !== undefined)
+    return wholeStory(stuckEditRows(record, all, finding, findings?.decides), findings?.decides);
+  const { log, aftermath } = untilEnd(
+    finding.subject === undefined ? all : ofTrial(all, finding),
+    finding,
+    findings?.named,
+  );
   const focus = focusOf(record, log, finding);
   const isCited: IsPinned = ({ id, isEvidence, isResponder }) =>
     (isEvidence ?? isResponder) === true || findings?.named.includes(id) === true;
   const lockWrites = new Set(lockWritesOf(record, log, finding));
   const lockRows = new Set(foldLockWrites([...lockWrites], isCited));
   const lockIds = new Set([...lockRows].map(({ id }) => id));
-  const isPinned: IsPinned = (line) => isCited(line) || lockIds.has(line.id);
+  const isPinned: IsPinned = (line) => isCited(line) || lockIds.has(line.id) || aftermath.has(line.id);
   const isSmall =
     callsIn(log).length <= (findings === null ? callsMax : 3 * callsMax) && record.faults.length <= faultsMax;
   const landmarks = landmarksOf(log, finding);
@@ -124,10 +132,13 @@ export function programStory(
 }
 
 /** Shows each row, also in the short form. */
-function wholeStory(rows: readonly Row[]): ProgramStory {
+function wholeStory(rows: readonly Row[], decides?: string | null): ProgramStory {
   const letters: Letters = new Map();
   return {
-    story: rows.map((row, i) => stepOf(withNewLines(row, rows.slice(0, i)), i + 1, letters)),
+    story: rows.map((row, i) => ({
+      ...stepOf(withNewLines(row, rows.slice(0, i)), i + 1, letters),
+      ...(row.id === decides && { decides: true as const }),
+    })),
     letters,
     numbers: new Map(rows.map(({ id }, i) => [id, i + 1])),
   };

@@ -69,7 +69,7 @@ export function buildStory(record: RunRecord, finding: Finding): Story {
     ...timersBetween(sources),
     ...(isWaiting(conflict) && inVain.length === 0 ? refusedCandidacy(record, conflict.at(-1)!.step) : []),
   ].filter(({ step }) => !reported.some((one) => one.step === step));
-  const faults = faultsInForce(sources);
+  const faults = faultsInForce(sources, finding);
   const before = reported.length + faults.length;
   const room = (isOwn ? ownStepsMax : storyStepsMax) - before;
   const chosen = [...reported, ...choose(record, strongest(found), before, room)];
@@ -324,16 +324,20 @@ function near({ record, past, conflict }: StorySources, chosen: readonly Candida
  * The last faults in force around the conflict, if possible those that affect its hosts. Crashes are steps of
  * their hosts already.
  */
-function faultsInForce({ record, conflict, subject }: StorySources): StoryFault[] {
+function faultsInForce(
+  { record, conflict, subject }: StorySources,
+  { lastsToEnd, at }: Finding,
+): StoryFault[] {
   const { steps, faults } = record;
   const from = steps.at[conflict[0]!.step]!;
-  const until = steps.at[conflict.at(-1)!.step]!;
+  const until = lastsToEnd === true ? at : steps.at[conflict.at(-1)!.step]!;
   const isStep = (seq: number): boolean =>
     steps.seq[countWhile(steps.seq.length, (step) => steps.seq[step]! < seq)] === seq;
   const around = faults.filter(
     (fault) => fault.fromUs <= until && fault.toUs >= Math.min(from, until - faultLingersUs),
   );
-  const outside = around.filter((fault) => !isStep(fault.seq));
+  // No step after the conflict is shown, so a later fault needs a step of its own.
+  const outside = around.filter(({ seq }) => !isStep(seq) || seq > steps.seq[conflict.at(-1)!.step]!);
   const concerned = outside.filter((fault) => fault.hosts.some((one) => subject.hosts.has(one)));
   return (concerned.length > 0 ? concerned : outside)
     .slice(-ruleMax.fault)

@@ -11,8 +11,9 @@ import { protocol, type Example } from './init-templates.ts';
 import { lock } from './lock-template.ts';
 import { payments } from './payments-template.ts';
 import { raft } from './raft-template.ts';
+import { sync } from './sync-template.ts';
 
-export const examples = { protocol: (): Example => protocol, services: payments, raft, lock } as const;
+export const examples = { protocol: (): Example => protocol, services: payments, raft, lock, sync } as const;
 
 interface PackageFile {
   readonly dependencies?: { readonly [name: string]: string };

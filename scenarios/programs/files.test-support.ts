@@ -1,7 +1,7 @@
 /** Programs for a test, written into a folder that is removed afterwards. */
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, onTestFinished } from 'vitest';
 
 /** The folder is inside the package, so that programs can import npm packages. */
@@ -17,7 +17,10 @@ export function folderWith(files: { readonly [name: string]: string }): string {
 /** The folder is outside the package, so that its files count as the user's own, and git ignores none. */
 export function projectWith(files: { readonly [name: string]: string }): string {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'project-')));
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
   onTestFinished(() => rmSync(folder, { recursive: true }));
   return folder;
 }

@@ -156,7 +156,7 @@ function withEvidence(record: RunRecord, entries: readonly Draft[], finding: Fin
       return { kind: 'check', ...line, isEvidence: true };
     });
   const last = conflict.at(-1);
-  const lastSeq = last?.evidence == null ? finding.seq : steps.seq[last.step]!;
+  const lastSeq = last?.evidence == null || finding.lastsToEnd === true ? finding.seq : steps.seq[last.step]!;
   // A program that ends with an error says the same as the finding.
   const isRepeated = ({ kind, seq, host, isUncaught }: Draft): boolean =>
     added.some((one) => one.seq === seq && one.host === host) && (kind === 'host' || isUncaught === true);

@@ -1,4 +1,5 @@
 /** Describes what programs have said of themselves, with `record()` and `sometimes()`. */
+import { syncNotes } from '../../../properties/data/sync-notes.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { formatObservation } from '../../words/observation-words.ts';
 import type { Entry } from './entry.ts';
@@ -12,6 +13,8 @@ export function recordedEntries(record: RunRecord): readonly Entry[] {
     ...(note.origin !== undefined && whyAndWhere(note.origin)),
     text: formatObservation(note, record),
     ...(note.kind === 'recorded' && {
+      // The steps of calls show the edits of a sync engine, and its own findings have another timeline.
+      ...(Object.values<string>(syncNotes).includes(note.name) && { isRoutine: true }),
       note: { name: note.name, values: valuesOf(note.fields), protocol: note.protocol },
     }),
   }));

@@ -27,6 +27,8 @@ const usualLimits = { lines: 30, messageLines: 3, steps: keyStepsMax, stepLines:
 const raftLimits = { lines: 50, messageLines: 7, steps: raftKeyStepsMax, stepLines: 5 };
 /** A mistake of a lock is told by all commands that touched it. */
 const cardLimits = { lines: 100, messageLines: 6, steps: 50, stepLines: 3 };
+/** The last step tells how far an edit has got. */
+const syncLimits = { lines: 70, messageLines: 5, steps: 25, stepLines: 6 };
 /** With the heading, the cause ends within the first ten lines. */
 const causeLinesMax = 6;
 const frameLinesMax = 4;
@@ -41,9 +43,10 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
     `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${scenario}, seed ${(shrunkFrom ?? run).seed}`,
     ...paragraph('  ', finding.message, limitsOf(run).messageLines),
     // These details say who voted and who acknowledged, or what the leases of two holders were.
-    ...(citesRaftMessages(finding) || isOfCard(finding) ? (finding.details ?? []) : []).flatMap((line) =>
-      paragraph('  ', line, 3),
-    ),
+    ...(citesRaftMessages(finding) || isOfCard(finding) || finding.stuck !== undefined
+      ? (finding.details ?? [])
+      : []
+    ).flatMap((line) => paragraph('  ', line, 3)),
     ...causeLines(run),
     ...(run.nearMiss === undefined ? [] : paragraph('  ', nearMissSentence(run.nearMiss), 4)),
   ];
@@ -61,6 +64,7 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
 
 function limitsOf({ finding }: ExplainedViolation): typeof usualLimits {
   if (isOfCard(finding)) return cardLimits;
+  if (finding.stuck !== undefined) return syncLimits;
   return citesRaftMessages(finding) ? raftLimits : usualLimits;
 }
 

@@ -90,7 +90,7 @@ export function recorderOf(scenario: Scenario, { world }: ScenarioPlan): RunReco
   return recorder;
 }
 
-/** When the finding happened. For a finding made after the run, that is its last evidence. */
+/** When the finding happened. For one that is made after the run, that is usually its last evidence. */
 export function happenedAtUs(finding: Finding): number {
-  return finding.evidence.at(-1)?.at ?? finding.at;
+  return finding.lastsToEnd === true ? finding.at : (finding.evidence.at(-1)?.at ?? finding.at);
 }

@@ -4,5 +4,10 @@
 export const standardEventsMax = 12_000_000;
 /** For `stormglass shrink`: about a minute on one core. */
 export const thoroughEventsMax = 60_000_000;
+/**
+ * A run that waits for something until its end has mostly idle timers, which cost this much less than other
+ * events.
+ */
+export const IDLE_DISCOUNT = 3;
 /** A reader can follow so many faults, so a run of Raft with no more than these is small enough. */
 export const FEW_FAULTS = 4;

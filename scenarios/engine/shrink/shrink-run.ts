@@ -25,7 +25,7 @@ import { isLong, needsStory } from './excerpts.ts';
 import { fewest } from './fewest.ts';
 import { frozen } from './frozen-messages.ts';
 import * as later from './later-calls.ts';
-import { standardEventsMax } from './limits.ts';
+import { IDLE_DISCOUNT, standardEventsMax } from './limits.ts';
 import { oneName, plainerNames } from './plainer-names.ts';
 import { runSize } from './run-size.ts';
 import * as smaller from './smaller-plans.ts';
@@ -129,7 +129,7 @@ class Shrinking {
     this.#hasWay = hasWay(scenario, shown);
     this.#needsStory = needsStory(scenario, shown);
     const work = workOf(scenario, shown.run.plan, shown.result.events);
-    const least = this.#hasWay ? wayFactor : 1;
+    const least = this.#hasWay ? wayFactor : shown.finding.lastsToEnd === true ? IDLE_DISCOUNT : 1;
     const factor = Math.max(least, this.#isLong ? (longRuns * work) / standardEventsMax : 1);
     this.#eventsLeft = factor * (options.eventsMax ?? standardEventsMax);
     this.#limit = this.#eventsLeft > 0 ? null : 'work';

@@ -12,6 +12,7 @@ import type { Scenario } from '../../engine/author/scenario.ts';
 import type { Pinned } from '../../engine/replay/repro-fit.ts';
 import { rerun, type Rerun, type RunInputs } from '../../engine/replay/rerun.ts';
 import { isSameViolation, soughtOf, type Sought } from '../../engine/run/same-violation.ts';
+import { IDLE_DISCOUNT } from '../../engine/shrink/limits.ts';
 import { needsFewStacks } from '../runtime/stack-windows.ts';
 import { recorderOf } from '../../engine/run/what-led-to.ts';
 import { standardRuns } from './budget.ts';
@@ -84,7 +85,8 @@ export class ExperimentRunner {
     this.#scenario = scenario;
     this.#options = options;
     const work = traitsOf(scenario.system).workOf(record.hosts, record.events);
-    this.#runsMax = options.runsMax ?? standardRuns(work);
+    this.#runsMax =
+      options.runsMax ?? standardRuns(finding.lastsToEnd === true ? work / IDLE_DISCOUNT : work);
     this.finding = finding;
     this.base = experimentOf('failed', record, logOf(record, finding));
     this.focus = focusOf(record, this.base.log, finding);

@@ -56,7 +56,11 @@ export function explainRun(
   try {
     onRun();
     const forWaits = Math.ceil(runner.runsLeft * waitsShare);
-    const waiting = findWaits(scenario, run, runner.finding, { runsMax: forWaits, onProgress });
+    // The replicas of a sync engine always wait for a timer or a message.
+    const waiting =
+      runner.finding.stuck?.edit === undefined
+        ? findWaits(scenario, run, runner.finding, { runsMax: forWaits, onProgress })
+        : { runs: 0, waits: [], steps: [], isComplete: true };
     runner.spend(waiting.runs);
     known.waits = waiting.waits;
     known.added = waiting.steps;

@@ -98,6 +98,17 @@ export const notes: Section = {
       needs: "The notes `record('accepted', { job })` and `record('done', { job })`.",
     },
     {
+      id: 'converges',
+      promise:
+        'The replicas of [a sync engine](docs/protocols/sync.md) have equal states after the faults and the edits are over. With `additions: true`, they also have each edit exactly once.',
+      history: [
+        'A client sends an edit, and a reset of its connection loses it.',
+        'The client reconnects, but does not send the edit again.',
+        'Three minutes after the faults, only that client has the edit.',
+      ],
+      needs: 'Clients that open their replicas with `syncReplica()`.',
+    },
+    {
       id: 'at-most-once',
       promise: 'No job is done twice, whether by the same program or by two different ones.',
       history: [

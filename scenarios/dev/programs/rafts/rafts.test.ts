@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { raftProject } from './rafts.test-support.ts';
@@ -98,13 +98,11 @@ test('an encrypted Raft behind a gateway is tested through its clients, and the 
 test('if a native addon keeps the replicas from starting, the scenario is written, and the advice works', async () => {
   const { folder, command } = raftProject({
     'replica.cjs': `require('leveldown'); ${silent}`,
+    'node_modules/leveldown/package.json': '{ "name": "leveldown" }',
+    'node_modules/leveldown/index.js': "module.exports = require('./leveldown.node');",
+    'node_modules/leveldown/leveldown.node': '',
     'memory.cjs': '',
   });
-  const addon = join(folder, 'node_modules/leveldown');
-  mkdirSync(addon);
-  writeFileSync(join(addon, 'package.json'), '{ "name": "leveldown" }');
-  writeFileSync(join(addon, 'index.js'), "module.exports = require('./leveldown.node');");
-  writeFileSync(join(addon, 'leveldown.node'), '');
   const init = (...more: string[]) =>
     command('init', 'raft', '--node', 'node replica.cjs 1', '--node', 'node replica.cjs 2', ...more);
   expect(await init()).toMatchObject({

@@ -1,0 +1,104 @@
+import { syncNotes } from '../data/sync-notes.ts';
+import type { Property } from '../property.ts';
+import { divergenceOf, type Edit, type Replica } from './divergence.ts';
+import { noteProperty } from './note-property.ts';
+import type { Note } from './note.ts';
+import { authorOf } from './note.ts';
+import { checkOptions, SETTLE_MS, type NoteOptions } from './options.ts';
+
+/** Options of `converges()`. */
+export interface ConvergesOptions extends NoteOptions {
+  /**
+   * Each edit adds its id and nothing removes it, and `state()` returns these ids. Then no edit may be lost
+   * or doubled. Default: false, so only the equality of the states is checked.
+   */
+  readonly additions?: boolean;
+  /**
+   * How long replicas may differ after the faults and the edits are over, in virtual ms (default 180,000).
+   */
+  readonly settleMs?: number;
+}
+
+/** The run goes on for this long after the last change, because a late retry may still double an edit. */
+const QUIET_US = 35_000_000;
+/**
+ * Programs that answer each other without a pause and without a change would take minutes of CPU time until
+ * `settleMs` is over. The run ends after so many events at such a rate.
+ */
+const STORM = { events: 5_000, perSecond: 400 };
+const stormWords = `The run was ended early, because the programs kept each other busy for ${STORM.events} events in which no state changed. replay --trace shows their messages.`;
+
+/**
+ * The replicas of a sync engine have equal states once the faults and the edits are over. Each client runs
+ * one replica, with `syncReplica()` of `stormglass/notes`. The check makes no last edit, because one more
+ * edit heals some bugs.
+ * @throws Error with code `BAD_SCENARIO` if an option is unknown or has the wrong type
+ */
+export function converges(options: ConvergesOptions = {}): Property {
+  checkOptions('converges', options, { id: 'text', additions: 'boolean', settleMs: 'ms' });
+  const { id = 'converges', additions = false, settleMs = SETTLE_MS } = options;
+  return noteProperty({
+    id,
+    sentence: `The replicas have equal states after the faults${additions ? ', with each addition once' : ''}.`,
+    judges: 'runs with an edit',
+    needs: [syncNotes.edited],
+    settleMs,
+    watch(run) {
+      /** By host. Only the newest process counts, because one that has crashed may take its edits with it. */
+      const replicas = new Map<string, Replica>();
+      const edits = new Map<string, Edit>();
+      let changedUs = 0;
+      let isDiverged: boolean | undefined;
+      /** The number of events when `waits` was first asked after that change. */
+      let since = { changedUs: -1, events: 0 };
+      let isStorm = false;
+      const on = (name: string, change: (replica: Replica, note: Note) => Partial<Replica> | void): void =>
+        run.on(name, (note) => {
+          const replica = replicas.get(authorOf(note)) ?? { started: note };
+          replicas.set(authorOf(note), {
+            ...(name === syncNotes.started ? { started: note } : replica),
+            ...change(replica, note),
+          });
+          isDiverged = undefined;
+        });
+      on(syncNotes.started, ({ started }, note) => {
+        if (started !== note && started.process === note.process)
+          run.cannotRead(note, 'a process of its own, so call syncReplica() only once in a module');
+      });
+      on(syncNotes.opened, () => ({ isOpen: true }));
+      on(syncNotes.notOpened, (_, note) => ({ refusal: note }));
+      on(syncNotes.state, (_, note) => {
+        changedUs = note.evidence.at;
+        return { state: note };
+      });
+      on(syncNotes.edits, (_, note) => {
+        const name = run.idOf(note, 'id')?.value ?? '';
+        if (edits.has(name)) run.cannotRead(note, 'an id that no other edit has');
+        edits.set(name, { id: name, note, isDone: false });
+      });
+      on(syncNotes.edited, (_, { fields }) => {
+        const edit = edits.get(String(fields['id']));
+        if (edit !== undefined) edits.set(edit.id, { ...edit, isDone: true });
+      });
+      const divergence = (): ReturnType<typeof divergenceOf> =>
+        divergenceOf([...replicas.values()], [...edits.values()], additions);
+      const changed = (_: unknown, { at }: { readonly at: number }): void => void (changedUs = at);
+      return {
+        on: { healed: changed, completed: changed },
+        waits(nowUs, _, events = 0) {
+          if (since.changedUs !== changedUs) since = { changedUs, events };
+          const [quietUs, busy] = [nowUs - changedUs, events - since.events];
+          isStorm = busy > STORM.events && busy * 1_000_000 > STORM.perSecond * quietUs;
+          return !isStorm && (quietUs < QUIET_US || (isDiverged ??= divergence() !== null));
+        },
+        end() {
+          const found = divergence();
+          if (typeof found === 'string') return run.context.undecided(found);
+          if (found !== null && isStorm) return run.context.undecided(`${stormWords} ${found.message}`);
+          if (replicas.size > 1 && [...edits.values()].some(({ isDone }) => isDone)) run.tried();
+          if (found !== null) run.fail({ ...found, lastsToEnd: true });
+        },
+      };
+    },
+  });
+}

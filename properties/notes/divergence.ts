@@ -1,0 +1,172 @@
+/**
+ * Decides whether the replicas of a sync engine have converged, and names the edit that shows it best if not.
+ */
+import { ellipsized } from '../../core/text/cut-apart.ts';
+import { hasId } from '../data/sync-notes.ts';
+import type { Violation } from '../finding.ts';
+import { listed } from '../listed.ts';
+import { seconds } from '../words.ts';
+import { authorOf, textOf, type Note } from './note.ts';
+
+/** The newest process of a host, with its latest notes. */
+export interface Replica {
+  readonly started: Note;
+  readonly isOpen?: boolean;
+  readonly refusal?: Note;
+  readonly state?: Note;
+}
+
+export interface Edit {
+  readonly id: string;
+  /** The note with which it began. */
+  readonly note: Note;
+  /** If not, it may or may not have taken effect. */
+  readonly isDone: boolean;
+}
+
+interface State {
+  readonly note: Note;
+  readonly json: string;
+  readonly value: unknown;
+}
+
+const VALUE_MAX = 80;
+
+/** @returns null if they have converged, or a sentence if that cannot be told */
+export function divergenceOf(
+  replicas: readonly Replica[],
+  edits: readonly Edit[],
+  additions: boolean,
+): Violation | string | null {
+  const closed = replicas.find(({ isOpen }) => isOpen !== true);
+  // If no replica opens, the user's function is the likelier reason.
+  if (closed !== undefined)
+    return replicas.some(({ isOpen }) => isOpen)
+      ? neverOpened(closed)
+      : `No replica opened: ${whyClosed(closed)}`;
+  const states: State[] = [];
+  for (const { started, state: note } of replicas) {
+    const { json, error = 'it never returned' } = note?.fields ?? {};
+    if (note === undefined || typeof json !== 'string')
+      return `state() failed on ${authorOf(started)}: ${textOf(error)}. Let it return the replica's data.`;
+    states.push({ note, json, value: JSON.parse(json) });
+  }
+  const wrong = additions ? states.find(({ value }) => !isListOfIds(value)) : undefined;
+  if (wrong !== undefined)
+    return `With additions: true, state() must return an array or a Set of ids, but it returned ${shown(wrong.value)}.`;
+  return (additions ? lostOrDoubled(states, edits) : null) ?? difference(states, edits);
+}
+
+function neverOpened(replica: Replica): Violation {
+  const { started, refusal } = replica;
+  return {
+    rule: 'never-opened',
+    message: `The replica of ${authorOf(started)} never opened, although others did: ${whyClosed(replica)}`,
+    evidence: [(refusal ?? started).evidence],
+    stuck: { replica: started.evidence.node },
+  };
+}
+
+function whyClosed({ refusal }: Replica): string {
+  return refusal === undefined
+    ? 'open() was still waiting at the end of the run.'
+    : `open() last rejected with ${textOf(refusal.fields['error'])}.`;
+}
+
+function isListOfIds(value: unknown): boolean {
+  return Array.isArray(value) && value.every((id) => typeof id === 'string' || typeof id === 'number');
+}
+
+function lostOrDoubled(states: readonly State[], edits: readonly Edit[]): Violation | null {
+  const lists = new Map(states.map((state) => [state, (state.value as unknown[]).map(String)]));
+  for (const edit of edits) {
+    const countIn = (state: State): number => lists.get(state)?.filter((id) => id === edit.id).length ?? 0;
+    const holders = states.filter((state) => countIn(state) > 0);
+    const lacking = states.filter((state) => countIn(state) === 0);
+    const isOwed = edit.isDone && states.some(({ note }) => note.process === edit.note.process);
+    if (lacking.length > 0 && (isOwed || holders.length > 0)) {
+      const has =
+        holders.length === 0
+          ? 'No replica has it.'
+          : `${namesOf(holders)} ${holders.length === 1 ? 'has' : 'have'} it.`;
+      const message = `${editWords(edit, states)} is missing on ${namesOf(lacking)} at the end of the run. ${has}`;
+      return { rule: 'lost-edit', message, ...following(edit, lacking) };
+    }
+    const doubling = states.filter((state) => countIn(state) > 1);
+    if (doubling.length > 0) {
+      const message = `${editWords(edit, states)} was applied more than once on ${namesOf(doubling)}.`;
+      return { rule: 'doubled-edit', message, ...following(edit, doubling) };
+    }
+  }
+  return null;
+}
+
+function difference(states: readonly State[], edits: readonly Edit[]): Violation | null {
+  const [first] = states;
+  const other = states.find(({ json }) => json !== first?.json);
+  if (first === undefined || other === undefined) return null;
+  const { path, values } = firstDifference(first.value, other.value, '');
+  const [a, b] = values;
+  const sides = [first, other].map((state, at) => `${namesOf([state])} has ${shown(values[at])}`);
+  const message = `The replicas differ at the end of the run${path === '' ? '' : `, at ${path}`}: ${sides.join(', but ')}.`;
+  const isOfOrder = Array.isArray(a) && Array.isArray(b) && sortedTexts(a) === sortedTexts(b);
+  // The newest edit that only one of the two shows has not reached the other. A deletion shows nowhere.
+  const ids = edits.map(({ id }) => id);
+  const shows = ({ json }: State, { id }: Edit): boolean => hasId(json, id, ids);
+  const uneven = edits.findLast((edit) => shows(first, edit) !== shows(other, edit));
+  const last = edits.at(-1);
+  const isDeleted = uneven !== undefined && last !== undefined && !shows(first, last) && !shows(other, last);
+  const edit = isDeleted ? last : (uneven ?? last);
+  const behind = edit === undefined ? [] : [first, other].filter((state) => !shows(state, edit));
+  return {
+    rule: isOfOrder ? 'different-order' : 'different-states',
+    message,
+    details: isOfOrder
+      ? ['Only the order differs. If it means nothing, as for the keys of a map, let state() return a Set.']
+      : [],
+    evidence: [first.note.evidence, other.note.evidence].sort((x, y) => x.at - y.at),
+    ...(edit !== undefined && following(edit, behind.length > 0 ? behind : [first, other])),
+  };
+}
+
+/** Goes into objects, and into arrays of one length unless only their order differs. */
+function firstDifference(a: unknown, b: unknown, path: string): { path: string; values: readonly unknown[] } {
+  const isAlike = Array.isArray(a)
+    ? Array.isArray(b) && a.length === b.length && sortedTexts(a) !== sortedTexts(b)
+    : !Array.isArray(b);
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null || !isAlike)
+    return { path, values: [a, b] };
+  const [ofA, ofB] = [new Map(Object.entries(a)), new Map(Object.entries(b))];
+  const differs = (key: string): boolean => JSON.stringify(ofA.get(key)) !== JSON.stringify(ofB.get(key));
+  const key = [...ofA.keys(), ...ofB.keys()].find(differs) ?? '';
+  const step = Array.isArray(a) ? `[${key}]` : `${path === '' ? '' : '.'}${key}`;
+  return firstDifference(ofA.get(key), ofB.get(key), path + step);
+}
+
+function sortedTexts(values: readonly unknown[]): string {
+  return JSON.stringify(values.map((one) => JSON.stringify(one)).sort());
+}
+
+/** The timeline follows the edit to one of the wrong replicas, if possible not to its author. */
+function following(
+  { id, note }: Edit,
+  wrong: readonly State[],
+): Pick<Violation, 'evidence' | 'stuck' | 'about'> {
+  const { node: author, at } = note.evidence;
+  const hosts = wrong.map((state) => state.note.evidence.node);
+  const replica = hosts.find((host) => host !== author) ?? author;
+  return { about: { edit: id }, evidence: [note.evidence], stuck: { replica, edit: { id, author, at } } };
+}
+
+function editWords({ id, note }: Edit, states: readonly State[]): string {
+  const hasRestarted = states.every((state) => state.note.process !== note.process);
+  return `The edit ${id}, which ${authorOf(note)} made at ${seconds(note.evidence.at)}${hasRestarted ? ' before a restart' : ''},`;
+}
+
+function namesOf(states: readonly State[]): string {
+  return listed(states.map(({ note }) => authorOf(note)));
+}
+
+function shown(value: unknown): string {
+  return value === undefined ? 'nothing' : ellipsized(JSON.stringify(value), VALUE_MAX);
+}
