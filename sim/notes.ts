@@ -198,6 +198,8 @@ export interface SyncReplica<Call extends { readonly id: string } = { readonly i
  */
 const [LOOK_MS, LOOK_MAX_MS] = [1_000, 8_000];
 
+/* eslint-disable no-restricted-syntax, no-restricted-globals -- this runs within a program, on its timers */
+
 /**
  * Opens a replica, and notes its edits and states for `converges()`. Call it once in the clients' module, and
  * export its result: `export const edit = syncReplica({ open, edit, state })`.
@@ -210,12 +212,14 @@ export function syncReplica<Call extends { readonly id: string }>(
       throw new TypeError(`syncReplica() needs a function "${name}".`);
   let isOpen = false;
   let last: string | undefined;
-  // The names of these notes are those of properties/data/sync-notes.ts.
+  // The names of these notes, and the longest pause, are those of properties/data/sync-notes.ts.
   const look = async (): Promise<void> => {
     try {
       const json = JSON.stringify(await replica.state(), withoutChanceOrder);
       if (json === undefined) throw new TypeError('it returned nothing');
-      if (json !== last) record('sync.state', { json: (last = json) });
+      if (json === last) record('sync.unchanged');
+      else record('sync.state', { json });
+      last = json;
     } catch (error) {
       last = undefined;
       record('sync.state', { error });
@@ -249,16 +253,21 @@ export function syncReplica<Call extends { readonly id: string }>(
   };
 }
 
-/** Correct replicas may have got the keys of a map in different orders. */
-function withoutChanceOrder(_name: string, value: unknown): unknown {
+/** Correct replicas may have got the keys of a map in different orders, and bytes as different classes. */
+function withoutChanceOrder(this: { [name: string]: unknown }, name: string, value: unknown): unknown {
+  // `value` is already the result of `toJSON()`, which a Buffer has and a Uint8Array lacks.
+  const given = this[name];
+  if (ArrayBuffer.isView(given)) return [...new Uint8Array(given.buffer, given.byteOffset, given.byteLength)];
   if (typeof value === 'bigint') return String(value);
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-  const textOf = (one: unknown): string => JSON.stringify(one, withoutChanceOrder) ?? '';
-  const sorted = <T>(all: Iterable<T>): T[] => [...all].sort((a, b) => (textOf(a) < textOf(b) ? -1 : 1));
-  if (value instanceof Set) return sorted(value);
-  if (ArrayBuffer.isView(value)) return [...new Uint8Array(value.buffer, value.byteOffset, value.byteLength)];
-  const entries = value instanceof Map ? [...value] : Object.entries(value);
-  return Object.fromEntries(
-    sorted(entries.map(([key, one]) => [typeof key === 'string' ? key : textOf(key), one])),
+  const jsonOf = (one: unknown): string => JSON.stringify(one, withoutChanceOrder) ?? 'null';
+  if (value instanceof Set)
+    return [...value]
+      .map(jsonOf)
+      .sort()
+      .map((json): unknown => JSON.parse(json));
+  const entries = (value instanceof Map ? [...value] : Object.entries(value)).map(
+    ([key, one]): [string, unknown] => [typeof key === 'string' ? key : jsonOf(key), one],
   );
+  return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
 }

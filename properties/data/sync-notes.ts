@@ -10,7 +10,12 @@ export const syncNotes = {
   edited: 'sync.edited',
   /** The state has changed. It has either `json`, with sorted keys, or the `error` of `state()`. */
   state: 'sync.state',
+  /** `state()` has returned the same again. */
+  unchanged: 'sync.unchanged',
 } as const;
+
+/** The longest pause between two looks at a state. */
+export const LOOK_MAX_MS = 8_000;
 
 /**
  * Whether a text has the id of an edit. The id `c1x1` does not count where it is only the beginning of

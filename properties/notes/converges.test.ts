@@ -106,6 +106,15 @@ describe('a replica that does not work', () => {
   });
 });
 
+test('a state that is old, or never changes, proves nothing', () => {
+  const hanging = edited().shows('a', ['e1']);
+  hanging.waitsAfter(60);
+  expect(hanging.note('a', 'unchanged').end()).toBe('? A call of state() on b never returned.');
+  const constant = new SyncRun({});
+  for (let id = 0; id < 20; id += 1) constant.edits('a', `e${id}`);
+  expect(constant.end()).toMatch(/^\? state\(\) returned the same before and after 20 edits/);
+});
+
 describe('the run goes on', () => {
   test('while the states differ, and for a while after their last change', () => {
     const run = edited().shows('a', ['e1']);

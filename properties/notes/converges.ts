@@ -1,4 +1,4 @@
-import { syncNotes } from '../data/sync-notes.ts';
+import { LOOK_MAX_MS, syncNotes } from '../data/sync-notes.ts';
 import type { Property } from '../property.ts';
 import { divergenceOf, type Edit, type Replica } from './divergence.ts';
 import { noteProperty } from './note-property.ts';
@@ -26,6 +26,8 @@ const QUIET_US = 35_000_000;
  * `settleMs` is over. The run ends after so many events at such a rate.
  */
 const STORM = { events: 5_000, perSecond: 400 };
+/** So many edits must change a state. Fewer may all have been deletions of nothing, or lost in a crash. */
+const EDITS_MIN = 20;
 const stormWords = `The run was ended early, because the programs kept each other busy for ${STORM.events} events in which no state changed. replay --trace shows their messages.`;
 
 /**
@@ -41,12 +43,15 @@ export function converges(options: ConvergesOptions = {}): Property {
     id,
     sentence: `The replicas have equal states after the faults${additions ? ', with each addition once' : ''}.`,
     judges: 'runs with an edit',
-    needs: [syncNotes.edited],
-    settleMs,
+    needs: [],
+    // The last look at each state must come after that time.
+    settleMs: settleMs + LOOK_MAX_MS,
     watch(run) {
       /** By host. Only the newest process counts, because one that has crashed may take its edits with it. */
       const replicas = new Map<string, Replica>();
       const edits = new Map<string, Edit>();
+      /** Each state that any replica has shown. */
+      const states = new Set<unknown>();
       let changedUs = 0;
       let isDiverged: boolean | undefined;
       /** The number of events when `waits` was first asked after that change. */
@@ -69,8 +74,10 @@ export function converges(options: ConvergesOptions = {}): Property {
       on(syncNotes.notOpened, (_, note) => ({ refusal: note }));
       on(syncNotes.state, (_, note) => {
         changedUs = note.evidence.at;
-        return { state: note };
+        states.add(note.fields['json']);
+        return { state: note, lookedMs: note.atMs };
       });
+      on(syncNotes.unchanged, (_, { atMs }) => ({ lookedMs: atMs }));
       on(syncNotes.edits, (_, note) => {
         const name = run.idOf(note, 'id')?.value ?? '';
         if (edits.has(name)) run.cannotRead(note, 'an id that no other edit has');
@@ -91,14 +98,26 @@ export function converges(options: ConvergesOptions = {}): Property {
           isStorm = busy > STORM.events && busy * 1_000_000 > STORM.perSecond * quietUs;
           return !isStorm && (quietUs < QUIET_US || (isDiverged ??= divergence() !== null));
         },
-        end() {
-          const found = divergence();
-          if (typeof found === 'string') return run.context.undecided(found);
-          if (found !== null && isStorm) return run.context.undecided(`${stormWords} ${found.message}`);
-          if (replicas.size > 1 && [...edits.values()].some(({ isDone }) => isDone)) run.tried();
-          if (found !== null) run.fail({ ...found, lastsToEnd: true });
+        end({ at }) {
+          const done = [...edits.values()].filter(({ isDone }) => isDone).length;
+          if (replicas.size > 1 && done > 0) run.tried();
+          const found = whyNoVerdict([...replicas.values()], at / 1_000) ?? divergence();
+          if (typeof found === 'string') run.context.undecided(found);
+          else if (found !== null && isStorm) run.context.undecided(`${stormWords} ${found.message}`);
+          else if (found !== null) run.fail({ ...found, lastsToEnd: true });
+          else if (done >= EDITS_MIN && states.size === 1)
+            run.context.undecided(
+              `state() returned the same before and after ${done} edits. Let it return the edited data as arrays, plain objects, Maps or Sets.`,
+            );
         },
       };
     },
   });
+}
+
+/** Null if the states are there, and recent enough to be judged. */
+function whyNoVerdict(replicas: readonly Replica[], nowMs: number): string | null {
+  if (replicas.length === 0) return 'No client has called syncReplica() of stormglass/notes.';
+  const hanging = replicas.find(({ lookedMs = nowMs }) => nowMs - lookedMs > 2 * LOOK_MAX_MS);
+  return hanging === undefined ? null : `A call of state() on ${authorOf(hanging.started)} never returned.`;
 }

@@ -14,6 +14,8 @@ export interface Replica {
   readonly isOpen?: boolean;
   readonly refusal?: Note;
   readonly state?: Note;
+  /** When `state()` last returned or threw. */
+  readonly lookedMs?: number;
 }
 
 export interface Edit {
@@ -110,13 +112,10 @@ function difference(states: readonly State[], edits: readonly Edit[]): Violation
   const sides = [first, other].map((state, at) => `${namesOf([state])} has ${shown(values[at])}`);
   const message = `The replicas differ at the end of the run${path === '' ? '' : `, at ${path}`}: ${sides.join(', but ')}.`;
   const isOfOrder = Array.isArray(a) && Array.isArray(b) && sortedTexts(a) === sortedTexts(b);
-  // The newest edit that only one of the two shows has not reached the other. A deletion shows nowhere.
+  // The newest edit that only one of the two shows tells most about the difference.
   const ids = edits.map(({ id }) => id);
   const shows = ({ json }: State, { id }: Edit): boolean => hasId(json, id, ids);
-  const uneven = edits.findLast((edit) => shows(first, edit) !== shows(other, edit));
-  const last = edits.at(-1);
-  const isDeleted = uneven !== undefined && last !== undefined && !shows(first, last) && !shows(other, last);
-  const edit = isDeleted ? last : (uneven ?? last);
+  const edit = edits.findLast((one) => shows(first, one) !== shows(other, one)) ?? edits.at(-1);
   const behind = edit === undefined ? [] : [first, other].filter((state) => !shows(state, edit));
   return {
     rule: isOfOrder ? 'different-order' : 'different-states',

@@ -7,6 +7,9 @@ import { connectionsOf, firstAt, type Connection } from '../../../properties/req
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { notedIn } from '../log/noted.ts';
 
+/** A record keeps so much of each message (`sim/wire/format.ts`). */
+const TEXT_BYTES_MAX = 2_000;
+
 /** A message of a WebSocket, a part of one of HTTP, or one write. */
 export interface Message {
   readonly from: number;
@@ -14,6 +17,8 @@ export interface Message {
   readonly connection: Connection;
   readonly bytes: number;
   readonly text: string;
+  /** The text has only the beginning of the message. */
+  readonly isCut: boolean;
   /** The step in which it was sent, and its place among the observations. */
   readonly step: number;
   readonly observed: number;
@@ -30,6 +35,8 @@ export interface EditTrail {
   readonly toReplica: readonly Message[];
   /** Whether the id of any edit shows in a message. If not, the encoding may hide all of them. */
   readonly showsIds: boolean;
+  /** If not, the author may use datagrams, which a record does not keep. */
+  readonly hasConnections: boolean;
   /** Whether the state of another replica than its author's has shown the id. */
   readonly hasSpread: boolean;
   /** When the newest process of the replica began. What an earlier one has read is gone. */
@@ -57,6 +64,9 @@ export function trailOf(record: RunRecord, { replica, edit }: Required<StuckEdit
     fromAuthor: later.filter(({ from }) => from === edit.author),
     toReplica: later.filter(({ to }) => to === replica),
     showsIds: all.some(({ text }) => ids.some((id) => text.includes(id))),
+    hasConnections: [...connectionsOf(record).values()].some(({ client, server }) =>
+      [client, server].includes(edit.author),
+    ),
     hasSpread: showing.some(({ step }) => steps.host[step] !== edit.author),
     startedUs: steps.at[started] ?? 0,
     shownUs: shown === undefined ? null : (steps.at[shown.step] ?? null),
@@ -79,7 +89,19 @@ function messagesOf(record: RunRecord): readonly Message[] {
       flow.sent.flatMap(({ form, text, step, observed, to: end }, i) => {
         const bytes = end - (flow.sent[i - 1]?.to ?? 0);
         const times = { sentUs: at[step] ?? 0, readUs: at[firstAt(flow.read, end)?.step ?? -1] ?? null };
-        return form === 'ping' ? [] : { from, to, connection, bytes, text, step, observed, ...times };
+        return form === 'ping'
+          ? []
+          : {
+              from,
+              to,
+              connection,
+              bytes,
+              text,
+              isCut: Math.max(bytes, text.length) > TEXT_BYTES_MAX,
+              step,
+              observed,
+              ...times,
+            };
       }),
     );
   });

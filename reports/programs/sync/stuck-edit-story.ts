@@ -14,7 +14,7 @@ import type { Row } from '../rows.ts';
 import { trailOf, type Message } from './edit-trail.ts';
 import { trailWords } from './trail-words.ts';
 
-/** Of each kind of step, so many are shown: those that are nearest to the edit. */
+/** Of each kind of step, so many are shown: those that are nearest to the edit, or to its loss. */
 const MOST = { faults: 5, crashes: 4, connections: 6, errors: 3, carriers: 5 };
 
 /** @param decides the id of the line that experiments have proved to be the cause */
@@ -27,9 +27,15 @@ export function stuckEditRows(
   const { replica = 0, edit } = finding.stuck ?? {};
   const cited = log.filter(({ isEvidence }) => isEvidence === true);
   const atUs = edit?.at ?? cited[0]?.at ?? 0;
-  const nearest = <T extends Line>(lines: readonly T[], most: number): readonly T[] =>
-    lines.toSorted((a, b) => Math.abs(a.at - atUs) - Math.abs(b.at - atUs)).slice(0, most);
   const trail = edit && trailOf(record, { replica, edit });
+  // A message is lost when its connection ends, which may be long after the edit.
+  const losses = (trail?.carriers ?? []).flatMap(({ readUs, connection, observed }) => {
+    const end = connection.changes.find((change) => change.observed > observed);
+    return readUs === null ? (record.steps.at[end?.step ?? -1] ?? []) : [];
+  });
+  const distanceOf = ({ at }: Line): number => Math.min(...[atUs, ...losses].map((us) => Math.abs(at - us)));
+  const nearest = <T extends Line>(lines: readonly T[], most: number): readonly T[] =>
+    lines.toSorted((a, b) => distanceOf(a) - distanceOf(b)).slice(0, most);
   const isEnd = (host: number | null | undefined): boolean =>
     host === replica || (host === edit?.author && trail?.hasSpread === false);
   const changes = log.filter(

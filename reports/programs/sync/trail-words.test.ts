@@ -8,7 +8,14 @@ const record = { servers: 1, hostNames: ['server', 'author', 'replica'] } as unk
 const message = (from: number, to: number, readUs: number | null = 2e6) =>
   ({ from, to, bytes: 10, sentUs: 1e6, readUs }) as Message;
 const toServer = message(author, server);
-const quiet = { carriers: [], fromAuthor: [], toReplica: [], showsIds: false, hasSpread: false };
+const quiet = {
+  carriers: [],
+  fromAuthor: [],
+  toReplica: [],
+  showsIds: false,
+  hasSpread: false,
+  hasConnections: true,
+};
 
 test.each<[Partial<EditTrail>, string]>([
   [{}, 'The edit was never sent'],
@@ -18,7 +25,12 @@ test.each<[Partial<EditTrail>, string]>([
     'reached server, but no message to replica shows its id. Since the edit, replica has read nothing',
   ],
   [{ carriers: [toServer, message(server, replica, null)] }, 'lost on the way from server'],
-  [{ carriers: [toServer, message(server, replica)] }, 'arrived and was ignored'],
+  [{ carriers: [toServer, message(server, replica)] }, 'arrived at 2.000 s, and was ignored'],
+  [{ hasConnections: false }, 'has never had a TCP connection'],
+  [
+    { carriers: [toServer], toReplica: [{ ...message(server, replica), isCut: true }] },
+    '1 too long to be searched',
+  ],
   [{ carriers: [toServer, message(server, replica)], startedUs: 3e6 }, 'shows its id since its restart'],
   [
     { fromAuthor: [toServer] },

@@ -5,7 +5,7 @@
 import type { StuckEdit } from '../../../properties/finding.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { counted, instant } from '../../words/figures.ts';
+import { counted, exact, instant } from '../../words/figures.ts';
 import type { EditTrail, Message } from './edit-trail.ts';
 
 const listed = new Intl.ListFormat('en-GB');
@@ -20,14 +20,15 @@ export function trailWords(record: RunRecord, stuck: Required<StuckEdit>, trail:
   const offered = carriers.filter(({ to, readUs }) => to === replica && (readUs ?? Infinity) >= startedUs);
   const read = offered.filter(isRead);
   const arrived = carriers.filter((one) => isRead(one) && one.to !== replica);
-  const got = `Since the edit, ${own} has read ${amountOf(toReplica.filter(isRead))}`;
+  const readAmount = amountOf(toReplica.filter(isRead));
+  const got = `Since the edit, ${own} has read ${readAmount}`;
   const sent = `Since the edit, ${author} has sent ${amountOf(fromAuthor)}`;
 
   if (shownUs !== null)
-    return `had shown ${edit.id} in its state by ${instant(shownUs)}. It read ${counted(read.length, 'message')} with that id`;
+    return `had first shown ${edit.id} in its state by ${instant(shownUs)}. It read ${counted(read.length, 'message')} with that id`;
   const lacks = `did not show ${edit.id}.`;
   if (read[0] !== undefined)
-    return `${lacks} The edit arrived and was ignored: ${own} read a message with its id at ${instant(read[0].readUs ?? 0)}`;
+    return `${lacks} A message with its id arrived at ${instant(read[0].readUs ?? 0)}, and was ignored`;
   if (offered[0] !== undefined)
     return `${lacks} The edit was lost on the way from ${name(offered[0].from)}, and no later message to ${own} shows its id. ${got}`;
   if (arrived.length > 0)
@@ -35,12 +36,15 @@ export function trailWords(record: RunRecord, stuck: Required<StuckEdit>, trail:
   if (trail.hasSpread) return `${lacks} The edit reached other replicas in messages that hide its id. ${got}`;
   if (carriers[0] !== undefined)
     return `${lacks} The edit was lost on the way from ${author} to ${name(carriers[0].to)}, and no later message shows its id. ${sent}`;
-  if (fromAuthor.length === 0) return `${lacks} The edit was never sent: ${author} has sent nothing since`;
+  if (!trail.hasConnections)
+    return `${lacks} ${author} has never had a TCP connection, and edits are followed only through those`;
+  if (fromAuthor.length === 0)
+    return `${lacks} The edit was never sent: ${author} has sent nothing on its connections since`;
   const why = trail.showsIds
     ? 'although the ids of some other edits can be read'
     : 'but the encoding may hide all ids';
-  const toAuthor = `${fromAuthor.filter(isRead).length} of them arrived`;
-  return `${lacks} No message shows its id, ${why}. ${sent}, and ${toAuthor}. ${got}`;
+  const arrivals = `${exact(fromAuthor.filter(isRead).length)} of them arrived`;
+  return `${lacks} No message shows its id, ${why}. ${sent}, and ${arrivals}. ${own} has read ${readAmount}`;
 }
 
 function isRead({ readUs }: Message): boolean {
@@ -50,6 +54,8 @@ function isRead({ readUs }: Message): boolean {
 function amountOf(messages: readonly Message[]): string {
   const last = messages.at(-1);
   if (last === undefined) return 'nothing, apart from pings';
+  const long = messages.filter(({ isCut }) => isCut).length;
+  const unsearched = long === 0 ? '' : `; ${exact(long)} too long to be searched for the id to their end`;
   const bytes = messages.reduce((sum, one) => sum + one.bytes, 0);
-  return `${counted(messages.length, 'message')} (${counted(bytes, 'byte')}, the last at ${instant(last.readUs ?? last.sentUs)})`;
+  return `${counted(messages.length, 'message')} (${counted(bytes, 'byte')}, the last at ${instant(last.readUs ?? last.sentUs)}${unsearched})`;
 }

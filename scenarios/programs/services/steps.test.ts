@@ -121,7 +121,7 @@ test('an error has one entry, with the line that caught it last', async () => {
     'threw Error: twice; user.mjs:5 caught it last (user.mjs:2)',
     'threw Error: swallowed; user.mjs:7 caught it last (user.mjs:2)',
     "threw RangeError: heard; the 'error' listener at user.mjs:8 got it last (user.mjs:9)",
-    'threw Error: lost; nobody caught it (user.mjs:2)',
+    'threw Error: lost; nobody caught it. The rejected promise was made at user.mjs:2 (user.mjs:2)',
     'threw Error: quiet; user.mjs:12 caught it last (user.mjs:12)',
   ]);
 });
