@@ -1,6 +1,6 @@
 /** Counts of a run by section and key. */
 import { madeAt } from './map-entries.ts';
-import type { Handlers, JudgedCount } from './property.ts';
+import type { Handlers, CheckedCount } from './property.ts';
 
 /** See `WatchContext.count`. */
 export type Count = (section: string, key: string, by?: number) => void;
@@ -14,7 +14,7 @@ export interface Counter {
 
 export class RunCounters {
   readonly #sections = new Map<string, Map<string, number>>();
-  readonly #judged: (JudgedCount & { readonly property: string; readonly things: string })[] = [];
+  readonly #judged: (CheckedCount & { readonly property: string; readonly things: string })[] = [];
 
   /** @throws RangeError if a result document could not store the number */
   readonly count: Count = (section, key, by = 1) => {
@@ -25,18 +25,18 @@ export class RunCounters {
   };
 
   /** A plain number, because some properties add to it for most observations. */
-  judges(property: string, things: string): JudgedCount {
-    const judged = { property, things, count: 0 };
-    this.#judged.push(judged);
-    return judged;
+  judges(property: string, things: string): CheckedCount {
+    const checked = { property, things, count: 0 };
+    this.#judged.push(checked);
+    return checked;
   }
 
   /** Undefined: nothing was counted. */
   taken(): { [section: string]: { [key: string]: number } } | undefined {
-    for (const judged of this.#judged) {
+    for (const checked of this.#judged) {
       // reports/result/unjudged.ts reads these keys. The first space ends the id.
-      this.count('judged', `${judged.property.replaceAll(' ', '\u00a0')} ${judged.things}`, judged.count);
-      judged.count = 0;
+      this.count('judged', `${checked.property.replaceAll(' ', '\u00a0')} ${checked.things}`, checked.count);
+      checked.count = 0;
     }
     if (this.#sections.size === 0) return undefined;
     return Object.fromEntries(

@@ -266,7 +266,7 @@ export function kindOfViolation({
 }
 
 /** Tells a user what to do about a warning, which the code calls a suspicion. */
-export interface SuspicionAdvice {
+export interface WarningAdvice {
   /** The line to put into the scenario so that this warning becomes a violation. */
   readonly toRule: string;
   /** The line to put into the scenario so that this warning is no longer shown. */
@@ -276,7 +276,7 @@ export interface SuspicionAdvice {
 }
 
 /** A warning: behaviour that looks wrong, but may be intended. It neither ends nor fails its run. */
-export interface Suspicion extends SuspicionAdvice {
+export interface Warning extends WarningAdvice {
   readonly finding: Finding;
 }
 
@@ -284,7 +284,7 @@ export interface Suspicion extends SuspicionAdvice {
 export type WarningLines = Pick<Finding, 'place' | 'earlierPlace' | 'passedLines'>;
 
 /** A key for grouping warnings. Those with the same key are reported as one. */
-export function kindOfSuspicion({ finding, subject = '' }: Suspicion): string {
+export function kindOfWarning({ finding, subject = '' }: Warning): string {
   return JSON.stringify([finding.property, finding.rule, subject]);
 }
 

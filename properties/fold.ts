@@ -2,7 +2,7 @@
 import { isError, isPromise } from '../core/text/realms.ts';
 import type { CustomObservation, KnownObservation, ObservationOf, Envelope } from '../core/observe.ts';
 import { evidence, violationOf, type Evidence, type Violation } from './finding.ts';
-import { judgedCount } from './judged.ts';
+import { checkedCount } from './judged.ts';
 import {
   badProperty,
   type Assumption,
@@ -171,7 +171,7 @@ function nameThrower(error: unknown, id: string, name: string): unknown {
 }
 
 function watchFold<S>(id: string, spec: FoldSpec<S>, context: WatchContext): Watch {
-  const judged = judgedCount(
+  const checked = checkedCount(
     context,
     spec.end === undefined
       ? `observations of ${Object.keys(spec.on).join(' or ')}`
@@ -188,7 +188,7 @@ function watchFold<S>(id: string, spec: FoldSpec<S>, context: WatchContext): Wat
     const step = spec.on[kind];
     if (step === undefined) continue;
     on[kind] = (observation, envelope) => {
-      judged.count += 1;
+      checked.count += 1;
       const slot = states.slotOf(envelope);
       const { at, node } = envelope;
       try {
@@ -231,7 +231,7 @@ function watchFold<S>(id: string, spec: FoldSpec<S>, context: WatchContext): Wat
     on,
     end: () => {
       states.last(context.servers).forEach((state) => {
-        judged.count += 1;
+        checked.count += 1;
         try {
           end(state, failFold);
         } catch (error) {

@@ -10,7 +10,7 @@ import {
 } from './index.ts';
 import { ObservedRun } from './observed-run.test-support.ts';
 
-const judgedIn = (run: ObservedRun): { [key: string]: number } =>
+const checkedIn = (run: ObservedRun): { [key: string]: number } =>
   run.end().watchers.counters.taken()!['judged']!;
 
 test('in an empty run, each property says that it judged nothing', () => {
@@ -22,13 +22,13 @@ test('in an empty run, each property says that it judged nothing', () => {
     progress,
     linearizable('register'),
   ];
-  expect(Object.values(judgedIn(new ObservedRun(all)))).toEqual(all.map(() => 0));
+  expect(Object.values(checkedIn(new ObservedRun(all)))).toEqual(all.map(() => 0));
 });
 
 test('properties count what they see', () => {
   const own = property('own', { start: () => 0, on: { voted: (state) => state } });
   const run = new ObservedRun([...raftSafety, own]).elect(0, 1, 0, 0, [0, 1]).store([0, 1, 2], 1, 1);
-  expect(judgedIn(run)).toMatchObject({
+  expect(checkedIn(run)).toMatchObject({
     'election-safety elections': 1,
     'log-matching entries': 3,
     'state-machine-safety applied entries': 0,

@@ -5,7 +5,7 @@
  */
 import type { ObservationOf } from '../core/observe.ts';
 import { evidence, side } from './finding.ts';
-import { judgedCount } from './judged.ts';
+import { checkedCount } from './judged.ts';
 import { namesOf } from './words.ts';
 import { journalFolder, topOf } from './per-group.ts';
 import type { Property, WatchContext } from './property.ts';
@@ -34,7 +34,7 @@ export const processAlive: Property = {
   // A process that throws affects all groups of its host.
   acrossGroups: true,
   watch(context) {
-    const judged = judgedCount(context, 'starts of processes');
+    const checked = checkedCount(context, 'starts of processes');
     const nameOf = namesOf(context);
     const { groups } = context;
     /**
@@ -52,7 +52,7 @@ export const processAlive: Property = {
     return {
       on: {
         started() {
-          judged.count += 1;
+          checked.count += 1;
         },
         diskRefused: (o, e) => {
           // All groups of a host depend on its journal.

@@ -12,7 +12,7 @@
  */
 import type { Envelope } from '../core/observe.ts';
 import type { Violation } from './finding.ts';
-import { judgedCount } from './judged.ts';
+import { checkedCount } from './judged.ts';
 import { commitsSpread } from './liveness/catching-up.ts';
 import { watchEachMember } from './liveness/each-member.ts';
 import { HealedGroup } from './liveness/healed-group.ts';
@@ -62,7 +62,7 @@ const neverAnswered =
   'No operation has ended since the run began: every client waits for its first response.';
 
 function watchProgress(context: WatchContext): Watch {
-  const judged = judgedCount(context, 'operations and logs after a healing');
+  const checked = checkedCount(context, 'operations and logs after a healing');
   const group = new HealedGroup(context);
   const reason = stallReason(context, group);
   let hasFailed = false;
@@ -72,8 +72,8 @@ function watchProgress(context: WatchContext): Watch {
     const message = `No progress after ${group.phase} healed: ${violation.message}. ${why}`.trimEnd();
     context.fail({ ...violation, message });
   };
-  const commits = commitsSpread({ context, group, judged, fail });
-  const operations = operationsEnd({ context, group, judged, fail });
+  const commits = commitsSpread({ context, group, judged: checked, fail });
+  const operations = operationsEnd({ context, group, judged: checked, fail });
   const members = watchEachMember(context, group);
 
   const look = (_o: unknown, { at }: Envelope): void => {

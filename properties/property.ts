@@ -4,7 +4,7 @@
  */
 import type { FaultExcuse } from '../core/fault-excuse.ts';
 import type { CustomObservation, Envelope, KnownObservation, ObservationOf } from '../core/observe.ts';
-import type { About, Evidence, SuspicionAdvice, Violation, WrongAnswer } from './finding.ts';
+import type { About, Evidence, WarningAdvice, Violation, WrongAnswer } from './finding.ts';
 import type { Baseline } from './baseline.ts';
 
 /** A condition of the property. If a plan breaks it, the property is switched off. */
@@ -64,7 +64,7 @@ export interface Rotation {
 }
 
 /** How many things a property has judged in one run. */
-export interface JudgedCount {
+export interface CheckedCount {
   count: number;
 }
 
@@ -131,7 +131,7 @@ export interface WatchContext {
     wrongAnswer?: WrongAnswer,
   ): void;
   /** Reports a warning. The run goes on. Later ones with the same rule and subject are ignored. */
-  suspect(violation: Violation, advice: SuspicionAdvice): void;
+  suspect(violation: Violation, advice: WarningAdvice): void;
   /**
    * Adds to a counter of the run. Campaigns add counters up, and their results store them.
    * @param by a whole number; default 1. With 0, the key is listed as one that has not happened yet
@@ -143,7 +143,7 @@ export interface WatchContext {
    * Starts a count of what the property judges. If it stays 0 in all runs, reports say "not judged".
    * @param things in the plural: `elections`
    */
-  judges?: ((things: string) => JudgedCount) | undefined;
+  judges?: ((things: string) => CheckedCount) | undefined;
   /** For properties that judge histories: how many operations they judged, and how many they received. */
   judged?: ((operations: number, shown: number) => void) | undefined;
 }

@@ -1,9 +1,9 @@
 /** Checks the properties of one run. */
 import type { CustomObservation, Envelope, Observation } from '../core/observe.ts';
 import { RunCounters } from './counters.ts';
-import { kindOfSuspicion, referenceTo, violationOf } from './finding.ts';
+import { kindOfWarning, referenceTo, violationOf } from './finding.ts';
 import { textsIn } from './former-messages.ts';
-import type { Evidence, Finding, Suspicion, Violation } from './finding.ts';
+import type { Evidence, Finding, Warning, Violation } from './finding.ts';
 import { madeAt } from './map-entries.ts';
 import {
   badProperty,
@@ -43,7 +43,7 @@ export class Watchers {
   /** The first violation of each property, in order of detection. */
   readonly findings: Finding[] = [];
   /** The first suspicion of each kind, in order of detection. @internal */
-  readonly suspicions = new Map<string, Suspicion>();
+  readonly suspicions = new Map<string, Warning>();
   /** @internal */
   readonly counters = new RunCounters();
   /** Verdicts that stayed open, with the reason. */
@@ -248,9 +248,9 @@ export class Watchers {
     return { ...violation, heardKinds: Object.keys(this.watches[owner]?.on ?? {}) };
   }
 
-  private suspect(suspicion: Suspicion): void {
-    const kind = kindOfSuspicion(suspicion);
-    if (!this.suspicions.has(kind) && !this.ignores(suspicion.finding)) this.suspicions.set(kind, suspicion);
+  private suspect(warning: Warning): void {
+    const kind = kindOfWarning(warning);
+    if (!this.suspicions.has(kind) && !this.ignores(warning.finding)) this.suspicions.set(kind, warning);
   }
 
   /** Also counts the texts that the finding has. */

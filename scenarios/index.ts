@@ -38,8 +38,11 @@ export { healthy } from './backend/production/healthy.ts';
 export type { HealthCheckOption, HealthyOptions } from './backend/production/healthy.ts';
 export type { AtEndProperty } from './engine/author/at-end.ts';
 export { scenario } from './programs/scenario.ts';
-export { suspicions } from './backend/production/suspicions.ts';
-export type { SuspicionOptions, SuspicionRules } from './backend/production/suspicions.ts';
+export { warnings as suspicions } from './backend/production/suspicions.ts';
+export type {
+  WarningOptions as SuspicionOptions,
+  WarningRules as SuspicionRules,
+} from './backend/production/suspicions.ts';
 export { production } from './backend/production/production.ts';
 export type { ProductionOptions } from './backend/production/production.ts';
 export { calls } from './programs/services/calls.ts';
@@ -128,13 +131,17 @@ export type { Histogram } from '../reports/result/histogram.ts';
 export type { Measure, Measures } from '../reports/result/measures.ts';
 export type { FaultData, FaultData as FaultInForce } from '../reports/result/tally.ts';
 export type { Beside, Explanation, Wait } from '../reports/story/explanation.ts';
-export type { Story, StoryRule, StoryStep } from '../reports/story/step.ts';
+export type {
+  Timeline as Story,
+  TimelineRule as StoryRule,
+  TimelineStep as StoryStep,
+} from '../reports/story/step.ts';
 export type { ToldDeviation } from '../sim/explore/witness.ts';
 export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/index.ts';
 export type { ConnectedPorts, ConnectedProcess, Connection } from '../sim/streams/connected-process.ts';
 export { exactly } from './engine/author/exactly.ts';
 export type { ExactFault, ExactMessage, ExactOperation, ExactRun } from './engine/author/exactly.ts';
-export type { Reach } from './engine/author/reach.ts';
+export type { CoverageGoal as Reach } from './engine/author/reach.ts';
 export type {
   Afterwards,
   Ask,
@@ -188,7 +195,10 @@ export type {
 export { RecordingError } from './engine/recording/recording-error.ts';
 export type { RecordingCode } from './engine/recording/recording-error.ts';
 export { expectLinearizable, LinearizabilityError } from './testing/expect-linearizable.ts';
-export type { ExpectLinearizableOptions, JudgedHistory } from './testing/expect-linearizable.ts';
+export type {
+  ExpectLinearizableOptions,
+  CheckedHistory as JudgedHistory,
+} from './testing/expect-linearizable.ts';
 
 /* The built-in Raft. */
 export { catalogue } from './raft/catalogue/index.ts';
@@ -200,7 +210,7 @@ export type { BarrierOptions, CardOptions, ElectionOptions, LockOptions } from '
 export { serveScenario } from './serve/scenario.ts';
 export type { CatalogueEntry } from './raft/catalogue/index.ts';
 export { standardChaosLasting } from './raft/catalogue/standard-chaos.ts';
-export { builtInReaches } from './raft/reaches/built-in.ts';
+export { builtInGoals as builtInReaches } from './raft/reaches/built-in.ts';
 export { memberChanges } from './raft/replica/member-changes.ts';
 export type { MemberChangesOptions } from './raft/replica/member-changes.ts';
 export { replicaGroups } from './raft/replica/replica-groups-system.ts';

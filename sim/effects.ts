@@ -9,7 +9,7 @@ import type { ProcessHit } from '../core/observe-card.ts';
 import type { CallToRepeat, Observation, Random } from '../core/ports.ts';
 import type { Damage, DamageKind } from './disk-damage.ts';
 import type { IoErrors } from './disk-io-faults.ts';
-import type { ConnectionFacts, FaultControl, LinkWeather, Trouble } from './faults.ts';
+import type { ConnectionFacts, FaultControl, LinkQuality, Trouble } from './faults.ts';
 import type { HiccupCause } from './hiccups.ts';
 import type { Host } from './host.ts';
 import type { Network } from './network.ts';
@@ -163,7 +163,7 @@ export class EpisodeControl implements FaultControl {
     this.effects.onLink(from, to, (network) => network.mend(from, to));
     this.effects.network.forgetTouch(from, to, this.besides);
   }
-  weather(from: number, to: number, change: LinkWeather): void {
+  weather(from: number, to: number, change: LinkQuality): void {
     this.hasActed = true;
     const { network } = this.effects;
     this.effects.onLink(from, to, () => network.addWeather(from, to, change));

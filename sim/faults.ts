@@ -84,7 +84,7 @@ export interface FaultControl {
    * Adds to the loss, duplication, reordering (ppm) and delay (µs) of a one-way link. Call it with negated
    * numbers to undo that.
    */
-  weather(from: number, to: number, change: LinkWeather): void;
+  weather(from: number, to: number, change: LinkQuality): void;
   /**
    * Takes a host down. `power` false: only the process dies, and the page cache survives. `power` true: a
    * power cut, which loses or tears unsynced data.
@@ -162,7 +162,7 @@ export interface FaultControl {
 }
 
 /** Changes to the behaviour of a one-way link. Missing fields stay unchanged. */
-export interface LinkWeather {
+export interface LinkQuality {
   readonly lossPpm?: number;
   readonly duplicationPpm?: number;
   readonly reorderPpm?: number;

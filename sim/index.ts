@@ -21,6 +21,7 @@ export type * from './plan.ts';
 export type { Deviation, Schedule } from './explore/schedule.ts';
 export type { DamageKind } from './disk-damage.ts';
 export type * from './faults.ts';
+export type { LinkQuality as LinkWeather } from './faults.ts';
 export { Stream, streamOf } from './random.ts';
 export type { StreamState } from './random.ts';
 export { drawDelay, drawExponential } from './distributions.ts';

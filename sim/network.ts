@@ -12,7 +12,7 @@
  * the fate of message n of a link does not depend on anything else, and a replay can freeze it by its name,
  * (link, n).
  */
-import type { LinkWeather } from './faults.ts';
+import type { LinkQuality } from './faults.ts';
 import type { Decision, NetworkPlan } from './plan.ts';
 import { amountBelow, delayOf, delayTable, drawFrom, thresholdOf } from './distributions.ts';
 import type { DelayTable } from './distributions.ts';
@@ -143,7 +143,7 @@ export class Network {
   }
 
   /** An episode waits for a message on this link that it cuts or disturbs. */
-  awaitTouch(from: number, to: number, touch: Touch, change: LinkWeather | null): void {
+  awaitTouch(from: number, to: number, touch: Touch, change: LinkQuality | null): void {
     const link = this.link(from, to);
     link.touches ??= new LinkTouches();
     link.touches.await(touch, change);
@@ -182,7 +182,7 @@ export class Network {
     return this.link(from, to).cuts > 0;
   }
 
-  addWeather(from: number, to: number, change: LinkWeather): void {
+  addWeather(from: number, to: number, change: LinkQuality): void {
     const link = this.link(from, to);
     link.lossPpm += change.lossPpm ?? 0;
     link.duplicationPpm += change.duplicationPpm ?? 0;

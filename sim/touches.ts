@@ -2,7 +2,7 @@
  * Records which episodes had an effect. A partition that cuts no message, a crash of an idle process, or a
  * full disk without writes shows no more than a run without faults.
  */
-import type { LinkWeather } from './faults.ts';
+import type { LinkQuality } from './faults.ts';
 
 /** One episode, until it has had an effect or has ended. */
 export class Touch {
@@ -52,10 +52,10 @@ export interface Fate {
 
 /** Episodes that wait for a message on a link. */
 export class LinkTouches {
-  private waiting: { readonly touch: Touch; readonly change: LinkWeather | null }[] = [];
+  private waiting: { readonly touch: Touch; readonly change: LinkQuality | null }[] = [];
 
   /** @param change null: the link is cut */
-  await(touch: Touch, change: LinkWeather | null): void {
+  await(touch: Touch, change: LinkQuality | null): void {
     if (touch.isOpen) this.waiting.push({ touch, change });
   }
 

@@ -43,13 +43,13 @@ function judge(): (table: Table) => string | null {
   };
 }
 
-/** @param weather `apart`: the hosts that hear only each other, as bits */
-function step(table: Table, draw: (below: number) => number, weather: { apart: number }): void {
+/** @param quality `apart`: the hosts that hear only each other, as bits */
+function step(table: Table, draw: (below: number) => number, quality: { apart: number }): void {
   const id = draw(hosts);
   const node = table.node(id);
   const kind = draw(100);
-  if (draw(80) === 0) weather.apart = draw(2) === 0 ? 0 : draw(1 << hosts);
-  const sideOf = (host: number): number => (weather.apart >> host) & 1;
+  if (draw(80) === 0) quality.apart = draw(2) === 0 ? 0 : draw(1 << hosts);
+  const sideOf = (host: number): number => (quality.apart >> host) & 1;
   if (kind < 55 && table.wires.length > 0) {
     const wire = table.wires[draw(Math.min(table.wires.length, 12))]!;
     if (draw(12) !== 0) table.wires.splice(table.wires.indexOf(wire), 1);
@@ -93,9 +93,9 @@ function play(seed: number, rules: Partial<RaftRules> = {}): string | number {
   const draw = drawn(seed);
   const table = new Table({ voters: 3, spare: hosts - 3, rules });
   const wrong = judge();
-  const weather = { apart: 0 };
+  const quality = { apart: 0 };
   for (let steps = 0; steps < 1_500; steps += 1) {
-    step(table, draw, weather);
+    step(table, draw, quality);
     const what = wrong(table);
     if (what !== null) return what;
   }

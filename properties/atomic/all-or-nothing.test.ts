@@ -161,21 +161,21 @@ describe('a job that a crash keeps from its queue', () => {
 
   test('is a violation if its worker writes nothing, unless a sweep queues it later', () => {
     const all = outcome([200], [taken], [take, push, pop]);
-    const judged = (left: Outcome) =>
+    const checked = (left: Outcome) =>
       judge(left, all, { ...learnt, queues: ['cache/q'] }, ['db/products', 'cache/q']);
-    expect(judged(broken([taken]))).toMatchObject({ differs: 'read', missing: push });
-    expect(judged(broken([taken], { ...push, owner: 'stray', takenUs: 900 }))).toBeNull();
-    expect(judged(broken([taken], push))).toBeNull();
+    expect(checked(broken([taken]))).toMatchObject({ differs: 'read', missing: push });
+    expect(checked(broken([taken], { ...push, owner: 'stray', takenUs: 900 }))).toBeNull();
+    expect(checked(broken([taken], push))).toBeNull();
   });
 
   test('is a violation after a mark with the value 1, which is no first number of a counter', () => {
     const mark = key('name', undefined, '1');
-    const judged = (text: string) => {
+    const checked = (text: string) => {
       const first = { ...command(text, 'cache/name', 10), reads: ['cache/name'] };
       const all = outcome([200], [mark, key('q', undefined, ['1'])], [first, push]);
       return judge({ ...outcome([503], [mark], [first]), hit: first }, all, learnt)?.differs;
     };
-    expect([judged('SET name 1 NX'), judged('INCR name')]).toEqual(['read', undefined]);
+    expect([checked('SET name 1 NX'), checked('INCR name')]).toEqual(['read', undefined]);
   });
 
   test('is not finished by a repeat that succeeds without it', () => {

@@ -1,6 +1,6 @@
 /** The properties of a report card: one for the mistakes of each column, and one for all limits. */
 import { CARD_LIMITS, cardProperties, type CardColumn } from '../data/card.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import type { Property, WatchContext } from '../property.ts';
 import { CardWatch } from './card-watch.ts';
 import type { CardRun } from './run-facts.ts';
@@ -34,10 +34,10 @@ export function propertiesOfCard(terms: Terms, columns: readonly CardColumn[], r
     sentence: sentences[column],
     watch(context) {
       const card = join(column, context);
-      const judged = judgedCount(context, column === 'fencing' ? 'runs with fencing tokens' : 'runs');
+      const checked = checkedCount(context, column === 'fencing' ? 'runs with fencing tokens' : 'runs');
       // The card itself says which cells were not checked, and why.
       context.count('may-judge-nothing', cardProperties[column]);
-      return { on: {}, end: () => void (judged.count = card.hasTried(column) ? 1 : 0) };
+      return { on: {}, end: () => void (checked.count = card.hasTried(column) ? 1 : 0) };
     },
   });
   const limits: Property = {

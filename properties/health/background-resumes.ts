@@ -1,9 +1,9 @@
 /** Warns of background work that is not as in the baseline run, long after the faults are over. */
 import { side } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import { firstOfEach } from '../map-entries.ts';
 import type { Property } from '../property.ts';
-import { reporter, type Found, type SuspicionRules } from './suspicion-rules.ts';
+import { reporter, type Found, type WarningRules } from './suspicion-rules.ts';
 import { seconds } from '../words.ts';
 import { Activity, type Difference } from '../services/activity.ts';
 import { healthCheck, wholeSeconds } from './check.ts';
@@ -12,7 +12,7 @@ import { healthCheck, wholeSeconds } from './check.ts';
 const RECONNECTS_LEAST = 10;
 
 /** The texts of the rules name services, requests or lines. */
-export function backgroundResumes(rules: SuspicionRules, withinUs: number): Property {
+export function backgroundResumes(rules: WarningRules, withinUs: number): Property {
   return {
     ...healthCheck,
     id: 'background-resumes',
@@ -20,14 +20,14 @@ export function backgroundResumes(rules: SuspicionRules, withinUs: number): Prop
       'Once the faults are over, polling loops, subscriptions and timers continue as in a run without faults.',
     settleMs: 0,
     watch(context) {
-      const judged = judgedCount(context, 'rests after the faults');
+      const checked = checkedCount(context, 'rests after the faults');
       const activity = context.shared('activity', () => new Activity(context.programs ?? { services: [] }));
       const suspect = reporter(context, 'background', rules);
       return {
         on: {
           restEnded({ restUs }, { at, node }) {
             if (restUs < withinUs) return;
-            judged.count += 1;
+            checked.count += 1;
             const all = activity.differences(at - restUs, at).filter(isTelling);
             // One mistake stops all that a loop does.
             for (const difference of firstOfEach(all, ({ work }) => work.service))

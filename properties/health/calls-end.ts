@@ -1,7 +1,7 @@
 /** Finds calls that still hang long after the faults are over. */
 import { shownCall } from '../../core/text/call-names.ts';
 import { side } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
 import { namesOf, seconds } from '../words.ts';
 import { Calls, type StartedCall } from '../services/calls.ts';
@@ -18,7 +18,7 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
     sentence: `Once the faults are over, every call ends within ${wholeSeconds(withinUs)}.`,
     settleMs: withinUs / 1_000,
     watch(context) {
-      const judged = judgedCount(context, 'calls');
+      const checked = checkedCount(context, 'calls');
       const calls = Calls.of(context);
       const hostName = namesOf(context);
       const hangs = new Hangs(context);
@@ -71,7 +71,7 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
       return {
         on: {
           invoked() {
-            judged.count += 1;
+            checked.count += 1;
           },
           faultStarted() {
             hasHadFaults = true;

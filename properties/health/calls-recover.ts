@@ -4,7 +4,7 @@ import { side, type Evidence } from '../finding.ts';
 import type { Property } from '../property.ts';
 import { namesOf, seconds } from '../words.ts';
 import { Calls, type EndedCall } from '../services/calls.ts';
-import { exceptedBy, healthCheck, howToAllow, judgedBy, wholeSeconds, type Exceptions } from './check.ts';
+import { exceptedBy, healthCheck, howToAllow, checkedBy, wholeSeconds, type Exceptions } from './check.ts';
 import { Streaks } from '../services/streaks.ts';
 import { Hangs, topicOfSilence } from './hangs.ts';
 
@@ -23,7 +23,7 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
       const hostName = namesOf(context);
       const streaks = new Streaks(withinUs);
       const hangs = new Hangs(context);
-      const judged = judgedBy(context, id, 'calls after the faults, of a function that works');
+      const checked = checkedBy(context, id, 'calls after the faults, of a function that works');
       let healedUs = Infinity;
       let hasHadFaults = false;
       /** Functions that fail after this one are taken for victims of the same mistake. */
@@ -71,7 +71,7 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
         if (call.fromUs < healedUs || isExcepted(call.name)) return;
         const streak = streaks.add(call);
         const proof = proofOfWork(call.name);
-        if (call.result !== 'broken' || proof !== null) judged(1);
+        if (call.result !== 'broken' || proof !== null) checked(1);
         if (streak !== null && proof !== null) report(streak, proof);
       };
       return {
@@ -88,7 +88,7 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
             hangs.on.completed!(o, e);
           },
         },
-        end: () => judged(0),
+        end: () => checked(0),
       };
     },
   };

@@ -4,7 +4,7 @@ import { entryOf } from '../process-alive.ts';
 import type { Handlers, WatchContext } from '../property.ts';
 import { namesOf, seconds } from '../words.ts';
 import { howToAllow, serviceOf } from './check.ts';
-import { Weather } from './weather.ts';
+import { FaultExcuses } from './weather.ts';
 
 /** @param sigterms the last signal that each host got */
 export function closesEarly(
@@ -12,13 +12,13 @@ export function closesEarly(
   sigterms: ReadonlyMap<number, Evidence>,
   isExcepted: (service: string) => boolean,
 ): Handlers {
-  const weather = Weather.of(context);
+  const excuses = FaultExcuses.of(context);
   return {
     closedEarly(o, e) {
       const sigterm = sigterms.get(o.replica);
       const service = serviceOf(context, o.replica);
       if (sigterm === undefined || isExcepted(service)) return;
-      if (weather.hasHeldUp(sigterm.at, o.replica, [])) return context.count('excused', service);
+      if (excuses.hasHeldUp(sigterm.at, o.replica, [])) return context.count('excused', service);
       const [replica, balancer] = [o.replica, e.node].map(namesOf(context));
       context.fail({
         rule: 'closes-early',

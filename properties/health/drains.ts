@@ -3,13 +3,13 @@ import type { Envelope } from '../../core/observe.ts';
 import { entryOf } from '../process-alive.ts';
 import { factsOfRequest } from '../requests/facts.ts';
 import { side } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
-import { reporter, type SuspicionRules } from './suspicion-rules.ts';
+import { reporter, type WarningRules } from './suspicion-rules.ts';
 import { namesOf } from '../words.ts';
 import { requestLine } from '../services/calls.ts';
 import { healthCheck, serviceOf } from './check.ts';
-import { Weather } from './weather.ts';
+import { FaultExcuses } from './weather.ts';
 
 /** A slower route may be a long poll, which a shutdown is right to end. */
 const QUICK_US = 1_000_000;
@@ -32,14 +32,14 @@ interface Open {
 }
 
 /** The texts of the rules name services, or routes such as `POST /orders/*`. */
-export function drains(rules: SuspicionRules): Property {
+export function drains(rules: WarningRules): Property {
   return {
     ...healthCheck,
     id: 'drains',
     sentence: 'After SIGTERM, a program finishes the requests that it has already accepted.',
     watch(context) {
-      const judged = judgedCount(context, 'requests under way at a SIGTERM');
-      const weather = Weather.of(context);
+      const checked = checkedCount(context, 'requests under way at a SIGTERM');
+      const excuses = FaultExcuses.of(context);
       const suspect = reporter(context, 'drops', rules);
       const open = new Map<string, Open>();
       /**
@@ -57,7 +57,7 @@ export function drains(rules: SuspicionRules): Property {
         if (
           !isUsual ||
           at - sigtermUs >= GIVES_UP_US ||
-          !weather.hasOnlyDeployed(hosts, fromUs - RECOVERS_US)
+          !excuses.hasOnlyDeployed(hosts, fromUs - RECOVERS_US)
         )
           return;
         suspect({
@@ -113,7 +113,7 @@ export function drains(rules: SuspicionRules): Property {
             for (const one of open.values()) {
               if (one.node !== node) continue;
               one.sigtermUs = at;
-              judged.count += 1;
+              checked.count += 1;
             }
           },
           exited(_, e) {

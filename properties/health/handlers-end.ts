@@ -9,7 +9,7 @@ import {
   exceptedBy,
   healthCheck,
   howToAllow,
-  judgedBy,
+  checkedBy,
   serviceOf,
   wholeSeconds,
   type Exceptions,
@@ -29,11 +29,11 @@ export function handlersEnd(options: Exceptions, withinUs: number): Property {
     watch(context) {
       const index = RequestIndex.of(context);
       const calls = Calls.of(context);
-      const judged = judgedBy(context, id, 'runs in which every function worked again');
+      const checked = checkedBy(context, id, 'runs in which every function worked again');
       const functions = new Map<number, string>();
       const silences: Silence[] = [];
       const waiting: IndexedRequest[] = [];
-      const isJudged = ({ root, server, facts }: IndexedRequest): boolean => {
+      const isChecked = ({ root, server, facts }: IndexedRequest): boolean => {
         const call = root.kind === 'call' ? root.id : -1;
         // `calls-end` reports these calls, even if the client gives up later.
         return (
@@ -64,14 +64,14 @@ export function handlersEnd(options: Exceptions, withinUs: number): Property {
           invoked: ({ id: call, op }) => functions.set(call, functionOf(op)),
           handlerWaits: ({ request }) => waiting.push(index.get(request)!),
           restEnded(_, { at, node }) {
-            judged(1);
-            for (const request of firstCauses(context, waiting).filter(isJudged)) {
+            checked(1);
+            for (const request of firstCauses(context, waiting).filter(isChecked)) {
               const silence = silenceOf(request);
               context.fail(violationOf(context, request, silence, { at, node }));
             }
           },
         },
-        end: () => judged(0),
+        end: () => checked(0),
       };
     },
   };

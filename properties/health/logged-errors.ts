@@ -1,24 +1,24 @@
 /** Warns of an error that a service prints again and again, without a fault or long after the faults. */
 import { side, type Violation } from '../finding.ts';
 import type { Property, WatchContext } from '../property.ts';
-import { reporter, type SuspicionRules } from './suspicion-rules.ts';
+import { reporter, type WarningRules } from './suspicion-rules.ts';
 import { seconds } from '../words.ts';
 import { Calls } from '../services/calls.ts';
 import { healthCheck, wholeSeconds } from './check.ts';
 import { ErrorLog, type PrintedError } from '../services/error-log.ts';
-import { isStarting, Weather } from './weather.ts';
+import { isStarting, FaultExcuses } from './weather.ts';
 
 const TIMES_LEAST = 5;
 
 /** The texts of the rules name services, errors (`Error: no route*`) or lines. */
-export function loggedErrors(rules: SuspicionRules, withinUs: number): Property {
+export function loggedErrors(rules: WarningRules, withinUs: number): Property {
   return {
     ...healthCheck,
     id: 'logged-errors',
     sentence: 'No service keeps printing the same error, either without any fault or long after the faults.',
     watch(context) {
       const calls = Calls.of(context);
-      const weather = Weather.of(context);
+      const excuses = FaultExcuses.of(context);
       const log = context.shared('errors', () => new ErrorLog(context.programs ?? { services: [] }));
       const suspect = reporter(context, 'logs', rules);
       /** The times at which errors were printed with at most short delays in force. */
@@ -32,7 +32,7 @@ export function loggedErrors(rules: SuspicionRules, withinUs: number): Property 
         on: {
           errorPrinted(_, { at }) {
             const [firstWorkedUs] = calls.firstWorkedUs.values();
-            if (!isStarting(at, firstWorkedUs) && weather.isMildSince(at)) mildUs.add(at);
+            if (!isStarting(at, firstWorkedUs) && excuses.isMildSince(at)) mildUs.add(at);
           },
         },
         end({ at: nowUs }) {

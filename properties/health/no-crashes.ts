@@ -1,10 +1,10 @@
 /** Finds crashes that a restart hides. Without a restart, `process-alive` reports them. */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { evidence, side, type Violation } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import { entryOf } from '../process-alive.ts';
 import type { Handlers, OwnHandler, Property, WatchContext } from '../property.ts';
-import { reporter, type Found, type SuspicionRules } from './suspicion-rules.ts';
+import { reporter, type Found, type WarningRules } from './suspicion-rules.ts';
 import { namesOf } from '../words.ts';
 import { exceptedBy, healthCheck, howToAllow, serviceOf, type Exceptions } from './check.ts';
 import { FailedStarts, type FailedStart } from './failed-starts.ts';
@@ -21,7 +21,7 @@ export interface CrashCheck extends Property {
  * Exceptions are services, errors (`Error: no route*`), or lines (`shop.ts:14`).
  * @param startRules for the warning of a server that dies before it listens; false: there is none
  */
-export function noCrashes(options: Exceptions, startRules: SuspicionRules | false = {}): CrashCheck {
+export function noCrashes(options: Exceptions, startRules: WarningRules | false = {}): CrashCheck {
   const isExcepted = exceptedBy(options);
   return {
     ...healthCheck,
@@ -29,7 +29,7 @@ export function noCrashes(options: Exceptions, startRules: SuspicionRules | fals
     sentence: 'No program dies of an uncaught error, even if it is restarted afterwards.',
     exceptsCrash: isExcepted,
     watch(context) {
-      const judged = judgedCount(context, 'starts of programs');
+      const checked = checkedCount(context, 'starts of programs');
       const exits = neverUp(context, isExcepted);
       const starts = new FailedStarts(context, {
         cameUp: (start) =>
@@ -56,7 +56,7 @@ export function noCrashes(options: Exceptions, startRules: SuspicionRules | fals
         else context.fail(violation);
       };
       const started = (): void => {
-        judged.count += 1;
+        checked.count += 1;
       };
       const died: Handlers = { exited: (o, e) => o.restarts === true && judge(o, e), workerDied: judge };
       return {

@@ -8,9 +8,9 @@ import type { Property, WatchContext } from '../property.ts';
 import { namesOf, seconds } from '../words.ts';
 import { RequestIndex } from '../services/request-index.ts';
 import { Calls, type EndedCall, type Trouble } from '../services/calls.ts';
-import { exceptedBy, healthCheck, howToAllow, judgedBy, type Exceptions } from './check.ts';
+import { exceptedBy, healthCheck, howToAllow, checkedBy, type Exceptions } from './check.ts';
 import { Symptoms } from './symptoms.ts';
-import { isStarting, Weather } from './weather.ts';
+import { isStarting, FaultExcuses } from './weather.ts';
 
 const id = 'no-errors';
 /** One lost packet can exceed a shorter time limit. */
@@ -35,9 +35,9 @@ export function noErrors(options: Exceptions): Property {
       'No call gets a 5xx status, a connection reset or a timeout, unless a fault other than a short delay explains it.',
     watch(context) {
       const calls = Calls.of(context);
-      const weather = Weather.of(context);
+      const excuses = FaultExcuses.of(context);
       const symptoms = new Symptoms(RequestIndex.of(context));
-      const judged = judgedBy(
+      const checked = checkedBy(
         context,
         id,
         'calls of a function that had worked before, with only short delays active',
@@ -51,7 +51,7 @@ export function noErrors(options: Exceptions): Property {
         const { fromUs, toUs } = call.serverError ?? call;
         if (kind === 'time-out' && toUs - fromUs < LIMIT_LEAST_US) return true;
         const requests = takenUs.length - takenUs.findLastIndex((us) => us < fromUs);
-        return toUs - fromUs >= SOON_US && 2 * weather.delayUsSince(fromUs, 2 * requests) >= toUs - fromUs;
+        return toUs - fromUs >= SOON_US && 2 * excuses.delayUsSince(fromUs, 2 * requests) >= toUs - fromUs;
       };
       return {
         on: {
@@ -61,7 +61,7 @@ export function noErrors(options: Exceptions): Property {
           },
           errorPrinted: (printed) => symptoms.printed(printed),
           requestAnswered({ status = 0 }, { node, at }) {
-            if (status >= 500 && stubs.includes(node)) weather.upset(at);
+            if (status >= 500 && stubs.includes(node)) excuses.upset(at);
           },
           completed() {
             const call = calls.ended;
@@ -72,18 +72,18 @@ export function noErrors(options: Exceptions): Property {
               answer === null || call.trouble?.kind === 'server-error'
                 ? call.trouble
                 : calls.troubleOf(answer);
-            const isMild = weather.isMildSince(call.fromUs);
-            if (isMild) judged(1);
+            const isMild = excuses.isMildSince(call.fromUs);
+            if (isMild) checked(1);
             if (trouble === null || trouble.kind === 'other') return;
             if (answer !== null && isExcepted(answer.shape, String(answer.status))) return;
-            if (!isMild || isByDelays(call, trouble)) return weather.upset(call.toUs);
+            if (!isMild || isByDelays(call, trouble)) return excuses.upset(call.toUs);
             context.fail({
-              ...violationOf(context, call, trouble, weather),
+              ...violationOf(context, call, trouble, excuses),
               ...(answer !== null && symptoms.of(answer)),
             });
           },
         },
-        end: () => judged(0),
+        end: () => checked(0),
       };
     },
   };
@@ -93,10 +93,10 @@ function violationOf(
   context: WatchContext,
   call: EndedCall,
   { kind, text }: Trouble,
-  weather: Weather,
+  excuses: FaultExcuses,
 ): Violation {
   const { id: operation, name, client: node, toUs: at } = call;
-  const faults = weather.delayUsSince(call.fromUs, 1) > 0 ? 'only short delays were' : 'no fault was';
+  const faults = excuses.delayUsSince(call.fromUs, 1) > 0 ? 'only short delays were' : 'no fault was';
   const shortMessage = `${shownCall(name)} of ${namesOf(context)(node)} ${text}`.replace(/\.?$/, '.');
   return {
     rule: kind,

@@ -10,7 +10,7 @@ import {
   exceptedBy,
   healthCheck,
   howToAllow,
-  judgedBy,
+  checkedBy,
   serviceOf,
   wholeSeconds,
   type Exceptions,
@@ -43,7 +43,7 @@ export function noLeaks(options: Exceptions): Property {
       'The numbers of connections, timers, event listeners and open transactions do not keep growing as calls are repeated.',
     settleMs: 0,
     watch(context) {
-      const judged = judgedBy(
+      const checked = checkedBy(
         context,
         id,
         'rounds of calls and rest with clients that disconnect; only some seeds have rounds, and --until-covered runs one',
@@ -61,7 +61,7 @@ export function noLeaks(options: Exceptions): Property {
           .sort((a, b) => order.indexOf(a.held.resource) - order.indexOf(b.held.resource));
         // Clients that stay connected, such as subscribers, need more and more of the services.
         if (leaks.some(({ held }) => isClient(held) && held.resource === 'connections')) return;
-        judged(1);
+        checked(1);
         const hasOpener = leaks.some(({ held }) => held.resource === 'connections');
         for (const leak of leaks) {
           const { host, resource, place, within } = leak.held;
@@ -88,7 +88,7 @@ export function noLeaks(options: Exceptions): Property {
             if (o.isLast) judge(rests.at(-1)!);
           },
         },
-        end: () => judged(0),
+        end: () => checked(0),
       };
     },
   };

@@ -1,8 +1,8 @@
 /** Suspects a sender that never takes a replica back after the faults are over. */
 import { side } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
-import { reporter, type SuspicionRules } from './suspicion-rules.ts';
+import { reporter, type WarningRules } from './suspicion-rules.ts';
 import { namesOf } from '../words.ts';
 import { healthCheck, wholeSeconds } from './check.ts';
 import { Rotations, type Spread } from '../services/rotations.ts';
@@ -10,7 +10,7 @@ import { Rotations, type Spread } from '../services/rotations.ts';
 const REQUESTS_LEAST = 20;
 
 /** The texts of the rules name services with replicas. */
-export function replicasUsed(rules: SuspicionRules, withinUs: number): Property {
+export function replicasUsed(rules: WarningRules, withinUs: number): Property {
   return {
     ...healthCheck,
     id: 'replicas-used',
@@ -18,7 +18,7 @@ export function replicasUsed(rules: SuspicionRules, withinUs: number): Property 
       'Once the faults are over, a program that normally spreads its requests over several replicas uses all of them again.',
     settleMs: 0,
     watch(context) {
-      const judged = judgedCount(context, 'senders that use replicas in turn');
+      const checked = checkedCount(context, 'senders that use replicas in turn');
       const rotations = new Rotations(context.programs ?? { services: [], rotations: [] });
       const hostName = namesOf(context);
       const suspect = reporter(context, 'replicas', rules);
@@ -37,7 +37,7 @@ export function replicasUsed(rules: SuspicionRules, withinUs: number): Property 
       return {
         on: rotations.on,
         end() {
-          judged.count += rotations.count;
+          checked.count += rotations.count;
           for (const spread of rotations.uneven) {
             const isLong = spread.requests >= REQUESTS_LEAST && spread.lastUs - spread.sinceUs >= withinUs;
             if (isLong) report(spread);

@@ -1,13 +1,13 @@
 /** Finds programs that outlast their grace time after SIGTERM. */
 import type { ObservationOf } from '../../core/observe.ts';
 import { evidence, side, type Evidence } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import { entryOf } from '../process-alive.ts';
 import type { Property, WatchContext } from '../property.ts';
 import { namesOf } from '../words.ts';
 import { exceptedBy, healthCheck, howToAllow, serviceOf, wholeSeconds, type Exceptions } from './check.ts';
 import { closesEarly } from './closes-early.ts';
-import { Weather } from './weather.ts';
+import { FaultExcuses } from './weather.ts';
 
 /** Exceptions are services. */
 export function stopsInTime(options: Exceptions): Property {
@@ -18,8 +18,8 @@ export function stopsInTime(options: Exceptions): Property {
     sentence: 'After SIGTERM, every program exits within its grace period.',
     settleMs: 0,
     watch(context) {
-      const judged = judgedCount(context, 'signals to stop');
-      const weather = Weather.of(context);
+      const checked = checkedCount(context, 'signals to stop');
+      const excuses = FaultExcuses.of(context);
       /** The SIGTERM that each host got. */
       const sigterms = new Map<number, Evidence>();
       const signals = new Map<number, ObservationOf<'sigterm'>>();
@@ -29,7 +29,7 @@ export function stopsInTime(options: Exceptions): Property {
           keptAlive: (o) => (alive = o),
           ...closesEarly(context, sigterms, isExcepted),
           sigterm(o, e) {
-            judged.count += 1;
+            checked.count += 1;
             signals.set(e.node, o);
             sigterms.set(e.node, evidence(o, e, `got ${o.signal ?? 'SIGTERM'}`));
           },
@@ -37,7 +37,7 @@ export function stopsInTime(options: Exceptions): Property {
             const sigterm = sigterms.get(e.node);
             const service = serviceOf(context, e.node);
             if (sigterm === undefined || isExcepted(service)) return;
-            if (weather.hasHeldUp(sigterm.at, e.node, o.peers)) return context.count('excused', service);
+            if (excuses.hasHeldUp(sigterm.at, e.node, o.peers)) return context.count('excused', service);
             const grace = wholeSeconds(o.graceUs);
             const { signal = 'SIGTERM', isIgnored = false } = signals.get(e.node)!;
             const holders = whatKeepsAlive(o, alive, context);

@@ -15,7 +15,7 @@ export interface Found {
  * The rules decide what becomes of one kind of warning. A text names a function of the clients, a table, a
  * key, an outside service, or the subject that a report gives. `*` stands for any text.
  */
-export interface SuspicionRules {
+export interface WarningRules {
   /** These warnings are not reported. */
   readonly except?: readonly string[];
   /** These warnings are violations; true: all. */
@@ -26,7 +26,7 @@ export interface SuspicionRules {
 export function reporter(
   context: WatchContext,
   option: string,
-  { except = [], rule = false }: SuspicionRules,
+  { except = [], rule = false }: WarningRules,
 ): (found: Found) => void {
   return (found) => {
     const { subject, violation } = found;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { FaultExcuse } from '../../core/fault-excuse.ts';
-import { Weather } from './weather.ts';
+import { FaultExcuses } from './weather.ts';
 
 /** Whether a call must work that begins this many seconds after a fault of this length has ended. */
 function mustWork(excuse: FaultExcuse | undefined, durationUs: number, seconds: number): boolean {
-  const weather = new Weather({
+  const excuses = new FaultExcuses({
     services: [],
     episodes: [{ id: 1, durationUs, args: { amount: durationUs } }],
     network: { lossPpm: 0, delay: { maxUs: 1_000 } },
@@ -13,9 +13,9 @@ function mustWork(excuse: FaultExcuse | undefined, durationUs: number, seconds: 
     excuses: new Map(excuse === undefined ? [] : [['own', excuse]]),
   });
   const at = (us: number) => ({ at: us, node: 0, group: 0, boot: 1, seq: 0 });
-  weather.on.faultStarted!({ kind: 'faultStarted', episode: 1, fault: 'own', targets: [0] }, at(0));
-  weather.on.faultEnded!({ kind: 'faultEnded', episode: 1, fault: 'own' }, at(durationUs));
-  return weather.isMildSince(durationUs + seconds * 1_000_000);
+  excuses.on.faultStarted!({ kind: 'faultStarted', episode: 1, fault: 'own', targets: [0] }, at(0));
+  excuses.on.faultEnded!({ kind: 'faultEnded', episode: 1, fault: 'own' }, at(durationUs));
+  return excuses.isMildSince(durationUs + seconds * 1_000_000);
 }
 
 test.each([

@@ -30,7 +30,7 @@ interface Spell {
   toUs: number;
 }
 
-export class Weather implements Watch {
+export class FaultExcuses implements Watch {
   readonly #plan: ProgramsPlan | undefined;
   /** The spells, by the ids of their episodes. */
   readonly #spells = new Map<number, Spell>();
@@ -45,8 +45,8 @@ export class Weather implements Watch {
       plan === undefined || plan.network.lossPpm > USUAL_LOSS_PPM || plan.network.delay.maxUs > SHORT_US;
   }
 
-  static of(context: WatchContext): Weather {
-    return context.shared('weather', () => new Weather(context.programs));
+  static of(context: WatchContext): FaultExcuses {
+    return context.shared('weather', () => new FaultExcuses(context.programs));
   }
 
   readonly on: Handlers = {

@@ -1,7 +1,7 @@
 /** The rules of `progress` for each single member of a group of the built-in replica. */
 import type { Envelope } from '../../core/observe.ts';
 import type { Violation } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import type { Watch, WatchContext } from '../property.ts';
 import { membersApply } from './catching-up.ts';
 import type { HealedGroup } from './healed-group.ts';
@@ -19,14 +19,14 @@ const LOOK_EVERY_US = 100_000;
 export function watchEachMember(context: WatchContext, group: HealedGroup): Watch {
   const { timings } = context;
   if (timings === undefined) return { on: {} };
-  const judged = judgedCount(context, 'responses of members after a healing');
+  const checked = checkedCount(context, 'responses of members after a healing');
   /** The first violation of each rule, because the user may ignore some. */
   const found = new Map<string, Violation>();
   const fail = (_at: number, violation: Violation): void => {
     const message = `No progress after ${group.phase} healed: ${violation.message}.`;
     if (!found.has(violation.rule)) found.set(violation.rule, { ...violation, message });
   };
-  const ruleContext = { context, group, judged, fail };
+  const ruleContext = { context, group, judged: checked, fail };
   const refusals = new Refusals(ruleContext, timings);
   const rules = [membersApply(ruleContext), membersRespond(ruleContext, refusals)];
   let nextLookAt = 0;

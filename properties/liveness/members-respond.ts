@@ -22,7 +22,10 @@ const requestNames: Readonly<Record<AttemptType, string>> = {
   change: 'request to change the members',
 };
 
-export function membersRespond({ context, group, judged, fail }: RuleContext, refusals: Refusals): Rule {
+export function membersRespond(
+  { context, group, judged: checked, fail }: RuleContext,
+  refusals: Refusals,
+): Rule {
   const nameOf = namesOf(context);
   /** By server; null until a request reaches it. */
   const attempts = new Array<OpenAttempts | null>(context.hosts).fill(null);
@@ -72,7 +75,7 @@ export function membersRespond({ context, group, judged, fail }: RuleContext, re
       attemptAnswered(o, e) {
         const open = attempts[e.node]?.answered(o);
         if (open === undefined) return;
-        if (group.isHealed(e.node)) judged.count += 1;
+        if (group.isHealed(e.node)) checked.count += 1;
         refusals.check(open, o, e);
       },
       entryAppended: (o, e) => attempts[e.node]?.appended(o, e),

@@ -70,7 +70,7 @@ interface OperationsRule extends Rule {
   hasAnswered(): boolean;
 }
 
-export function operationsEnd({ context, group, judged, fail }: RuleContext): OperationsRule {
+export function operationsEnd({ context, group, judged: checked, fail }: RuleContext): OperationsRule {
   const { servers, hosts, firstClient = servers.length, progressBoundUs: boundUs } = context;
   const nameOf = namesOf(context);
   const broken = context.programs === undefined ? null : new BrokenConnections(boundUs);
@@ -190,7 +190,7 @@ export function operationsEnd({ context, group, judged, fail }: RuleContext): Op
         waiting.delete(o.id);
         const { f, invokedAt, excused } = operation;
         const since = group.healedSince(e.node);
-        if (since !== Infinity) judged.count += 1;
+        if (since !== Infinity) checked.count += 1;
         // The operation's client could ask nothing else meanwhile, and the answer shows that the system
         // works.
         if (o.outcome === 'ok' && operation.patienceUs > 0 && since !== Infinity) askedSince += 1;

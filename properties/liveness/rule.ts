@@ -1,13 +1,13 @@
 /** The parts of `progress` have this form. */
 import type { Violation } from '../finding.ts';
-import type { Handlers, JudgedCount, OwnHandler, WatchContext } from '../property.ts';
+import type { Handlers, CheckedCount, OwnHandler, WatchContext } from '../property.ts';
 import { deadlineStretchOf } from '../raft/timings.ts';
 import type { HealedGroup } from './healed-group.ts';
 
 export interface RuleContext {
   readonly context: WatchContext;
   readonly group: HealedGroup;
-  readonly judged: JudgedCount;
+  readonly judged: CheckedCount;
   /** @param violation its message is the clause that follows "No progress after all hosts were healed:" */
   readonly fail: (at: number, violation: Violation) => void;
 }

@@ -6,7 +6,7 @@
  */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { evidence, side, type Evidence } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
 import { namesOf } from '../words.ts';
 
@@ -19,7 +19,7 @@ export const caughtUpFirst: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'promotions and transfers');
+    const checked = checkedCount(context, 'promotions and transfers');
     const nameOf = namesOf(context);
     /** By server: the highest entry that its log has ever had. A leader cannot know of later losses. */
     const reached = new Map<number, number>();
@@ -34,7 +34,7 @@ export const caughtUpFirst: Property = {
     };
 
     const mustHave = (server: number, entry: number, rule: string, did: string, proof: Evidence): void => {
-      judged.count += 1;
+      checked.count += 1;
       const end = reached.get(server) ?? 0;
       if (end >= entry) return;
       const name = nameOf(server);

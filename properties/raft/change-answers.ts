@@ -12,8 +12,8 @@
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { evidence, side } from '../finding.ts';
 import type { Evidence, Violation } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
-import type { JudgedCount, Property, Watch, WatchContext } from '../property.ts';
+import { checkedCount } from '../judged.ts';
+import type { CheckedCount, Property, Watch, WatchContext } from '../property.ts';
 import { namesOf } from '../words.ts';
 import { isRuledOut, isSameRoles, leadsTowards, mayContinue, membersIn } from './change-history.ts';
 import type { Configuration, Request, Roles, Step } from './change-history.ts';
@@ -61,7 +61,7 @@ class ChangeWatch implements Watch {
   readonly on: Watch['on'];
   readonly #context: WatchContext;
   readonly #book: LogBook;
-  readonly #judged: JudgedCount;
+  readonly #judged: CheckedCount;
   readonly #nameOf: (host: number) => string;
   readonly #requests = new Map<number, Request>();
   /** Open questions for the members, by their ids. */
@@ -76,7 +76,7 @@ class ChangeWatch implements Watch {
   constructor(context: WatchContext) {
     this.#context = context;
     this.#book = LogBook.of(context);
-    this.#judged = judgedCount(context, 'changes and responses');
+    this.#judged = checkedCount(context, 'changes and responses');
     this.#nameOf = namesOf(context);
     this.on = {
       invoked: (o, e) => this.#invoked(o, e),

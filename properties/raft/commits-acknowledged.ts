@@ -4,7 +4,7 @@
  * because the entry is on its way, so this property checks the rule itself.
  */
 import { side } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
 import { namesOf } from '../words.ts';
 import { Members } from './members.ts';
@@ -26,7 +26,7 @@ export const commitsAcknowledged: Property = {
   needs: 'virtual-time',
   hearsProtocol: true,
   watch(context) {
-    const judged = judgedCount(context, 'commits of a leader');
+    const checked = checkedCount(context, 'commits of a leader');
     const nameOf = namesOf(context);
     const members = Members.of(context);
     const leaders: Leader[] = [];
@@ -42,7 +42,7 @@ export const commitsAcknowledged: Property = {
       committed({ index, leading }, { node, at }) {
         const leader = leaders[node];
         if (!leading || leader === undefined) return;
-        judged.count += 1;
+        checked.count += 1;
         const counts = (server: number): boolean =>
           server === node || (leader.acknowledged[server] ?? 0) >= index;
         if (members.isQuorum(node, counts)) return;

@@ -18,7 +18,7 @@
  */
 import { side, type Evidence } from '../finding.ts';
 import type { Envelope } from '../../core/observe.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import { journalFolder } from '../per-group.ts';
 import { namesOf } from '../words.ts';
 import { LogBook, type NodeLog } from './log-book.ts';
@@ -186,7 +186,7 @@ export const committedDurable: Property = {
 };
 
 function watchDurability(context: WatchContext): Watch {
-  const judged = judgedCount(context, 'commits');
+  const checked = checkedCount(context, 'commits');
   const { servers } = context;
   const nameOf = namesOf(context);
   const book = LogBook.of(context);
@@ -395,7 +395,7 @@ function watchDurability(context: WatchContext): Watch {
         if (!(leading || first) || !reportsWrites) return;
         const log = book.log(e.node);
         if (index > log.last || !log.anchored) return;
-        judged.count += 1;
+        checked.count += 1;
         const chain = log.chainAt(index);
         if (!members.isQuorum(e.node, (one) => holds(one, index, chain))) failCommit(index, log, e);
       },

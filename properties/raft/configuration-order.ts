@@ -6,7 +6,7 @@
  */
 import { evidence, side, type Violation } from '../finding.ts';
 import type { EntryKind, Envelope, ObservationOf } from '../../core/observe.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import { namesOf } from '../words.ts';
 import type { Property } from '../property.ts';
 
@@ -21,7 +21,7 @@ export const configurationOrder: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'configurations');
+    const checked = checkedCount(context, 'configurations');
     const nameOf = namesOf(context);
     /** By server: what its log holds, oldest first. */
     const logs: Configuration[][] = Array.from({ length: context.hosts }, () => []);
@@ -94,7 +94,7 @@ export const configurationOrder: Property = {
     };
 
     const judge = (one: Configuration, o: ObservationOf<'committed'>, e: Envelope): void => {
-      judged.count += 1;
+      checked.count += 1;
       judgeEntry(one, o, e);
       const at = committed.findIndex(({ since }) => since >= one.since);
       const known = committed[at];

@@ -5,7 +5,7 @@
  */
 import { evidence, side, type Evidence, type Violation } from '../finding.ts';
 import { reworded } from '../former-messages.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import { madeAt } from '../map-entries.ts';
 import { namesOf } from '../words.ts';
 import { followRaft, type Fail } from './heard/follow-raft.ts';
@@ -52,7 +52,7 @@ export const electionSafety: Property = {
   needs: 'nothing',
   hearsMessages: true,
   watch(context) {
-    const judged = judgedCount(context, 'elections');
+    const checked = checkedCount(context, 'elections');
     const nameOf = namesOf(context);
     const leaders = new Map<string, Evidence>();
     /** By voter: the candidate that it voted for in each term. */
@@ -65,7 +65,7 @@ export const electionSafety: Property = {
     const elect = (term: number, group: string | null, election: Evidence, fail: Fail): boolean => {
       const first = madeAt(leaders, inGroup(group, term), () => election);
       // A note and a message may show the same election.
-      if (first === election || first.node !== election.node) judged.count += 1;
+      if (first === election || first.node !== election.node) checked.count += 1;
       if (first.node !== election.node) fail(twoLeaders(term, first, election, nameOf));
       return first.node === election.node;
     };

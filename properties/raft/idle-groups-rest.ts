@@ -14,7 +14,7 @@
 import type { Envelope } from '../../core/observe.ts';
 import { evidence, side } from '../finding.ts';
 import type { Evidence } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import type { Property, ReplicaTimings, Watch, WatchContext } from '../property.ts';
 import { namesOf, seconds } from '../words.ts';
 import { defaultTimings, timingsOf } from './timings.ts';
@@ -46,7 +46,7 @@ function stillAt(at: number, node: number, text: string): Evidence {
 }
 
 function watchRest(context: WatchContext): Watch {
-  const judged = judgedCount(context, 'idle periods');
+  const checked = checkedCount(context, 'idle periods');
   const { servers } = context;
   const settleUs = settleUsOf(timingsOf(context));
   const nameOf = namesOf(context);
@@ -70,7 +70,7 @@ function watchRest(context: WatchContext): Watch {
   const judge = (at: number): void => {
     const whole = servers.filter((server) => healed.includes(server));
     if (open.size > 0 || at - busyAt < settleUs || whole.length <= servers.length / 2) return;
-    judged.count += 1;
+    checked.count += 1;
     const fail = (rule: string, expected: string, observed: string, proof: Evidence): void =>
       context.fail({
         rule,

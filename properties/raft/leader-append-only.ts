@@ -4,7 +4,7 @@
  */
 import type { Envelope } from '../../core/observe.ts';
 import { side } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import { namesOf } from '../words.ts';
 import { LogBook } from './log-book.ts';
 import type { Property } from '../property.ts';
@@ -17,7 +17,7 @@ export const leaderAppendOnly: Property = {
   assumes: [],
   needs: 'nothing',
   watch(context) {
-    const judged = judgedCount(context, 'entries of leaders');
+    const checked = checkedCount(context, 'entries of leaders');
     const nameOf = namesOf(context);
     const book = LogBook.of(context);
     /** The term that each node leads; 0: none. */
@@ -63,7 +63,7 @@ export const leaderAppendOnly: Property = {
           since[e.node] = e.at;
         },
         entryAppended: (_o, e) => {
-          if ((leads[e.node] as number) > 0) judged.count += 1;
+          if ((leads[e.node] as number) > 0) checked.count += 1;
         },
         steppedDown: ended,
         termChanged: (o, e) => {

@@ -8,7 +8,7 @@
  */
 import { contentWords } from '../../core/text/protocol-words.ts';
 import { evidence, side, type Violation } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import { namesOf } from '../words.ts';
 import { followRaft } from './heard/follow-raft.ts';
 import { LogBook } from './log-book.ts';
@@ -45,11 +45,11 @@ export const leaderCompleteness: Property = {
   needs: 'nothing',
   hearsMessages: true,
   watch(context) {
-    const judged = judgedCount(context, 'elections after a commit');
+    const checked = checkedCount(context, 'elections after a commit');
     const nameOf = namesOf(context);
     const book = LogBook.of(context);
     const programs = followRaft(context, ['raft.leads', 'raft.appended', 'raft.applied'], (fail) =>
-      followCommits(judged, (lost) => fail(lostCommit(lost, nameOf))),
+      followCommits(checked, (lost) => fail(lostCommit(lost, nameOf))),
     );
     return {
       end: programs.end,
@@ -62,7 +62,7 @@ export const leaderCompleteness: Property = {
           // this one.
           while (index > 0 && committed.inTermAt(index) >= o.term) index -= 1;
           if (index === 0) return;
-          judged.count += 1;
+          checked.count += 1;
           const log = book.log(e.node);
           if (book.holdsCommitted(log, index)) return;
           const missing = book.agreedUpTo(log, index) + 1;

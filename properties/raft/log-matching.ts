@@ -6,7 +6,7 @@
 import type { Envelope } from '../../core/observe.ts';
 import { contentWords } from '../../core/text/protocol-words.ts';
 import { evidence, side, type Evidence, type Violation } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import { firstOfEach } from '../map-entries.ts';
 import { namesOf } from '../words.ts';
 import { FirstEntries, type SeenEntry } from './first-entries.ts';
@@ -93,7 +93,7 @@ export const logMatching: Property = {
   needs: 'nothing',
   hearsMessages: true,
   watch(context) {
-    const judged = judgedCount(context, 'entries');
+    const checked = checkedCount(context, 'entries');
     const nameOf = namesOf(context);
     const book = LogBook.of(context);
     const entries = new FirstEntries();
@@ -102,7 +102,7 @@ export const logMatching: Property = {
     const matches = (index: number, sum: number, content: string | null, { at, node }: Envelope): boolean => {
       const log = book.log(node);
       if (!log.anchored) return true;
-      judged.count += 1;
+      checked.count += 1;
       const term = log.termAt(index);
       const chain = log.chainAt(index);
       const known = entries.chainOf(index, term);
@@ -117,7 +117,7 @@ export const logMatching: Property = {
     };
 
     const programs = followRaft(context, ['raft.appended'], (fail) =>
-      followLogs(judged, (shared, mayBeSnapshot) => {
+      followLogs(checked, (shared, mayBeSnapshot) => {
         const violation = differentLogs(showNoted(shared), showNoted(firstDifference(shared)), nameOf);
         const hint = 'If a snapshot has replaced that entry, note it with raft.recovered().';
         fail(withHint(violation, mayBeSnapshot && hint));

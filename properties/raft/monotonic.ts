@@ -8,7 +8,7 @@
  */
 import type { Envelope } from '../../core/observe.ts';
 import { side, type About } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import { namesOf } from '../words.ts';
 import type { Property } from '../property.ts';
 
@@ -23,7 +23,7 @@ export const monotonic: Property = {
   assumes: ['damage<=f'],
   needs: 'nothing',
   watch(context) {
-    const judged = judgedCount(context, 'terms and indexes');
+    const checked = checkedCount(context, 'terms and indexes');
     const nameOf = namesOf(context);
     const boots = new Int32Array(context.hosts);
     const terms = new Int32Array(context.hosts);
@@ -53,7 +53,7 @@ export const monotonic: Property = {
     /** Notes the value of a node, which must not fall within a boot. */
     const note = (values: Int32Array, rule: Rule, what: string, to: number, e: Envelope): void => {
       boot(e.node, e.boot);
-      judged.count += 1;
+      checked.count += 1;
       const from = values[e.node]!;
       if (to < from) back(rule, what, from, to, e);
       values[e.node] = to;
@@ -79,7 +79,7 @@ export const monotonic: Property = {
         committed: (o, e) => note(commits, 'commit-back', 'commit index', o.index, e),
         applied: (o, e) => {
           boot(e.node, e.boot);
-          judged.count += 1;
+          checked.count += 1;
           const applied = applieds[e.node] as number;
           if (o.index <= applied) back('applied-back', 'applied index', applied, o.index, e);
           applieds[e.node] = o.index;

@@ -4,7 +4,7 @@
  */
 import type { Envelope } from '../../core/observe.ts';
 import { side, type Violation } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
 import { namesOf, seconds } from '../words.ts';
 import { Leaderships } from './leaderships.ts';
@@ -37,7 +37,7 @@ export const readsConfirmed: Property = {
   needs: 'virtual-time',
   hearsProtocol: true,
   watch(context) {
-    const judged = judgedCount(context, 'reads at a leader');
+    const checked = checkedCount(context, 'reads at a leader');
     const nameOf = namesOf(context);
     const members = Members.of(context);
     const leaderships = Leaderships.of(context);
@@ -91,7 +91,7 @@ export const readsConfirmed: Property = {
         const leader = leaders[e.node];
         const read = leader?.reads[reader];
         if (leadership === undefined || leader === undefined || read === undefined) return;
-        judged.count += 1;
+        checked.count += 1;
         const confirms = (server: number): boolean =>
           server === e.node ||
           (leadership.sentAt[leader.answered[server] ?? 0] ?? -Infinity) >= read.at - read.leaseUs;

@@ -8,7 +8,7 @@
  */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { evidence, side, type Evidence } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import { madeAt } from '../map-entries.ts';
 import type { Property, ReplicaTimings } from '../property.ts';
 import { namesOf } from '../words.ts';
@@ -52,7 +52,7 @@ export const removedRetires: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'campaigns and removals');
+    const checked = checkedCount(context, 'campaigns and removals');
     const nameOf = namesOf(context);
     const roundsMax = roundsMaxOf(timingsOf(context));
     const fresh = (): Server => ({ members: null, committed: 0, told: null, rounds: 0 });
@@ -88,7 +88,7 @@ export const removedRetires: Property = {
     };
 
     const campaigned = (o: ObservationOf<'campaigned'>, e: Envelope): void => {
-      judged.count += 1;
+      checked.count += 1;
       const server = serverAt(e.node);
       const name = nameOf(e.node);
       if (server.told !== null) {
@@ -135,7 +135,7 @@ export const removedRetires: Property = {
         committed: ({ index }, { node }) => noteCommit(index, node),
         snapshotRestored: ({ index }, { node }) => noteCommit(index, node),
         removed(o, e) {
-          judged.count += 1;
+          checked.count += 1;
           serverAt(e.node).told = evidence(o, e, 'was told that the group has removed it');
         },
         campaigned,

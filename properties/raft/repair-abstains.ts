@@ -5,7 +5,7 @@
  */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { evidence, side, type Evidence } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
 import { namesOf } from '../words.ts';
 
@@ -24,7 +24,7 @@ export const repairAbstains: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'repairs');
+    const checked = checkedCount(context, 'repairs');
     const nameOf = namesOf(context);
     const repairs = new Map<number, Repair>();
     let committed = 0;
@@ -51,7 +51,7 @@ export const repairAbstains: Property = {
         recovered(o, e) {
           repairs.delete(e.node);
           if (!o.repairing) return;
-          judged.count += 1;
+          checked.count += 1;
           repairs.set(e.node, { began: evidence(o, e, 'started with a damaged log'), committed });
         },
         voted: tookPart,

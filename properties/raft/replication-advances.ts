@@ -4,7 +4,7 @@
  */
 import type { Envelope } from '../../core/observe.ts';
 import { side } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
 import { namesOf } from '../words.ts';
 import { Leaderships } from './leaderships.ts';
@@ -29,7 +29,7 @@ export const replicationAdvances: Property = {
   hearsProtocol: true,
   watch: (context) =>
     reportedAtEnd(context, (fail) => {
-      const judged = judgedCount(context, 'followers of a leader');
+      const checked = checkedCount(context, 'followers of a leader');
       const nameOf = namesOf(context);
       const leaderships = Leaderships.of(context);
       const timings = timingsOf(context);
@@ -41,7 +41,7 @@ export const replicationAdvances: Property = {
       const commits: number[] = [];
 
       const newLink = (node: number, follower: number, term: number): ReplicationLink => {
-        judged.count += 1;
+        checked.count += 1;
         return new ReplicationLink({
           followerName: nameOf(follower),
           heartbeatUs: atSlowest(timings.heartbeatUs),

@@ -11,7 +11,7 @@ import type { EntryKind, Envelope } from '../../core/observe.ts';
 import { contentWords } from '../../core/text/protocol-words.ts';
 import { evidence, side, type Evidence, type Violation } from '../finding.ts';
 import { float64Table, float64With, int32Table, int32With } from '../growing-table.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import { madeAt } from '../map-entries.ts';
 import { namesOf } from '../words.ts';
 import { followRaft } from './heard/follow-raft.ts';
@@ -77,7 +77,7 @@ export const stateMachineSafety: Property = {
   needs: 'nothing',
   hearsMessages: true,
   watch(context) {
-    const judged = judgedCount(context, 'applied entries');
+    const checked = checkedCount(context, 'applied entries');
     const nameOf = namesOf(context);
     const book = LogBook.of(context);
     let highest = 0;
@@ -136,7 +136,7 @@ export const stateMachineSafety: Property = {
       const firstNotes = new Map<string, Applied>();
       return {
         'raft.applied'(note) {
-          if (note.command !== null || note.term !== null) judged.count += 1;
+          if (note.command !== null || note.term !== null) checked.count += 1;
           const first = madeAt(firstNotes, inGroup(note.group, note.index), () => note);
           if (isSameEntry(first, note)) return;
           // Messages show what a leader commits, and not when a replica applies it.
@@ -193,7 +193,7 @@ export const stateMachineSafety: Property = {
           });
         },
         applied: (o, e) => {
-          judged.count += 1;
+          checked.count += 1;
           const index = o.index;
           if (index > book.committed.last && beyondCommitted(index, e, 'applied')) return;
           if (index >= terms.length) {

@@ -4,7 +4,7 @@
  * that it had sent could vote a second time: that is a violation already.
  */
 import { evidence, side, type Evidence, type Violation } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import { namesOf } from '../words.ts';
 import { followRaft } from './heard/follow-raft.ts';
 import { noteEvidence, type Noted } from './noted/notes.ts';
@@ -54,7 +54,7 @@ export const voteOnce: Property = {
   needs: 'nothing',
   hearsMessages: true,
   watch(context) {
-    const judged = judgedCount(context, 'votes');
+    const checked = checkedCount(context, 'votes');
     const nameOf = namesOf(context);
     const votes: Map<number, Vote>[] = Array.from({ length: context.hosts }, () => new Map());
     const highest: number[] = Array.from({ length: context.hosts }, () => 0);
@@ -65,7 +65,7 @@ export const voteOnce: Property = {
       observation: { kind: 'voted', term, candidate },
     });
     const programs = followRaft(context, ['raft.voted'], (fail) =>
-      followVotes(judged, nameOf, (first, second, doubt) => {
+      followVotes(checked, nameOf, (first, second, doubt) => {
         fail(twoVotes(nameOf(second.node), second.term, namedVote(first), namedVote(second)), doubt);
       }),
     );
@@ -77,7 +77,7 @@ export const voteOnce: Property = {
         voted: (o, e) => {
           const own = votes[e.node];
           if (own === undefined) return;
-          judged.count += 1;
+          checked.count += 1;
           const earlier = own.get(o.term);
           if (earlier === undefined) {
             own.set(o.term, { candidate: o.candidate, at: e.at, boot: e.boot });

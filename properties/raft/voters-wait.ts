@@ -4,7 +4,7 @@
  */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { side } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
 import { namesOf, seconds } from '../words.ts';
 import { reportedAtEnd } from './reported-at-end.ts';
@@ -32,7 +32,7 @@ export const votersWait: Property = {
   hearsProtocol: true,
   watch: (context) =>
     reportedAtEnd(context, (fail) => {
-      const judged = judgedCount(context, 'votes after a heartbeat');
+      const checked = checkedCount(context, 'votes after a heartbeat');
       const nameOf = namesOf(context);
       const waitUs = timingsOf(context).electionMinUs / (1 + context.rhoPpm / 1_000_000);
       /** By server. */
@@ -47,7 +47,7 @@ export const votersWait: Property = {
         const last = waits[node];
         // While a vote waits for the disk, the winner of that election may already send heartbeats.
         if (last === undefined || last.term >= o.term) return;
-        judged.count += 1;
+        checked.count += 1;
         if (at - last.at >= waitUs - ROUNDING_US) return;
         const grant = `granted ${nameOf(o.candidate)} a ${what} for term ${o.term}`;
         const cause =

@@ -5,7 +5,7 @@
 import type { RequestFacts } from '../../core/observe-requests.ts';
 import { idOfCall } from '../../core/text/causes.ts';
 import type { Violation } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import { badProperty } from '../property.ts';
 import type { Property, WatchContext } from '../property.ts';
 import { KeyUpdates } from './key-updates.ts';
@@ -60,7 +60,7 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
     acrossGroups: true,
     hearsNotes: true,
     watch(context) {
-      const judged = judgedCount(context, 'requests to databases');
+      const checked = checkedCount(context, 'requests to databases');
       const tasks = new Tasks(context);
       const keys = new KeyUpdates();
       const rows = new RowUpdates();
@@ -71,7 +71,7 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
         return facts === undefined || facts.kind === 'http' ? null : facts;
       };
       const judge = (all: readonly LostUpdate[]): void => {
-        judged.count += 1;
+        checked.count += 1;
         const lost = all.filter((one) => !mayBeLost(one) && !isAssignment(one));
         const first = lost.find(
           (one) => isRule(one) || !isOfClocks(one, context.programs?.wallOffsetUs ?? 0),

@@ -4,7 +4,7 @@
  * counts from when even such a wait must be over.
  */
 import { evidence, type Evidence } from '../finding.ts';
-import { judgedCount } from '../judged.ts';
+import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
 
 /** A client emits this when its write after the faults has been acknowledged. */
@@ -42,7 +42,7 @@ export function raftProgress({
     calls: WRITE_AGAIN,
     settleMs: durationMs + withinMs,
     watch(context) {
-      const judged = judgedCount(context, 'recoveries');
+      const checked = checkedCount(context, 'recoveries');
       const links = new Links(replicas ?? context.servers.length);
       let askingSince: Evidence | null = null;
       /** The client prints why each attempt has failed. These are the last ones, one for each replica. */
@@ -62,7 +62,7 @@ export function raftProgress({
             attempts = [...attempts, attempt].slice(-(replicas ?? context.servers.length));
           },
           [WROTE_AGAIN]() {
-            judged.count += 1;
+            checked.count += 1;
             askingSince = null;
           },
           // Without an earlier write that worked, the function ends at once.

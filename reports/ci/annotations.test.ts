@@ -65,7 +65,7 @@ describe('annotations', () => {
       'at equal (/ci/shop/node_modules/chai/index.js:3)',
       'at onePayment (/ci/shop/(sim)/customer.ts:14)',
     ];
-    const story = [
+    const timeline = [
       {
         number: 1,
         seq: 9,
@@ -77,7 +77,7 @@ describe('annotations', () => {
       },
     ] as const;
     const failing = scenario({ file: 'shop.scenario.ts', line: 4 }, [
-      { ...outcome(1, [{ ...lostEntry, details }]), story },
+      { ...outcome(1, [{ ...lostEntry, details }]), story: timeline },
     ]);
     const [reported] = formatAnnotations(campaignOf([failing]), (file) => file.replace('/ci/shop/', '')).map(
       parse,

@@ -3,7 +3,7 @@
  * deciding step, or else at the check that failed, or else where the scenario is defined
  * (https://docs.github.com/actions/reference/workflow-commands-for-github-actions).
  */
-import { unjudgedIn } from '../result/unjudged.ts';
+import { uncheckedIn } from '../result/unjudged.ts';
 import { notesToAdd } from '../terminal/unjudged-lines.ts';
 import { replayCommand } from '../words/commands.ts';
 import { counted, exact } from '../words/figures.ts';
@@ -130,12 +130,12 @@ function ofScenario(tally: ScenarioTally, eventLimitMs: number | undefined): Ann
       [`In ${counted(tally.seeds, 'seed')}: ${named}${rest}.`, ...notesToAdd(tally)].join('\n'),
     );
   }
-  const unjudged = unjudgedIn(tally).map(({ property, why }) => `${name(property)}: ${why}`);
-  if (unjudged.length > 0 && tally.kinds.length === 0)
+  const unchecked = uncheckedIn(tally).map(({ property, why }) => `${name(property)}: ${why}`);
+  if (unchecked.length > 0 && tally.kinds.length === 0)
     add(
       'notice',
-      `${counted(unjudged.length, 'property', 'properties')} not checked in ${own}`,
-      unjudged.join('\n'),
+      `${counted(unchecked.length, 'property', 'properties')} not checked in ${own}`,
+      unchecked.join('\n'),
     );
   return annotations;
 }

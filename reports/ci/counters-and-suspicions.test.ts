@@ -1,6 +1,6 @@
 /** Counters and suspicions, from the outcomes of seeds to all reports. */
 import { expect, test } from 'vitest';
-import type { Suspicion } from '../../properties/finding.ts';
+import type { Warning } from '../../properties/finding.ts';
 import { formatAnnotations } from './annotations.ts';
 import { formatJunit } from './junit.ts';
 import { formatMarkdown } from './markdown.ts';
@@ -59,7 +59,7 @@ function campaignOf(seeds: readonly Seed[]): CampaignTally {
 const textOf = (campaign: CampaignTally): string =>
   formatCampaign(campaign, style(false)).join(' ').replaceAll(/ +/g, ' ');
 
-function suspicion(subject: string, message: string): Suspicion {
+function suspicion(subject: string, message: string): Warning {
   const finding = { property: 'done-twice', rule: 'row', message, at: 1, seq: 1, nodes: [0], evidence: [] };
   return {
     finding,

@@ -9,7 +9,7 @@ import type { CampaignTally, ExplainedViolation } from '../result/tally.ts';
 import { formatCampaign, formatScenario } from '../terminal/terminal.ts';
 import { style } from '../words/style.ts';
 import { formatAnnotations } from './annotations.ts';
-import { explanation, hostNames, soldTwice, story } from './explained.test-support.ts';
+import { explanation, hostNames, soldTwice, timeline } from './explained.test-support.ts';
 import { formatJunit } from './junit.ts';
 import { formatMarkdown, maxBytes } from './markdown.ts';
 
@@ -21,7 +21,14 @@ function explained(more: Partial<ExplainedViolation> = {}): CampaignTally {
   kind.told = { ...kind.told, scenario: 'seats', servers: 2, hostNames };
   const size = { faults: 0, operations: 2, servers: 2 };
   const shrunkFrom = { seed: 1, repro: null, isSmallest: true, before: size, after: size };
-  kind.smallest = { ...kind.told, repro: 'seats.shrunk.json', story, explanation, shrunkFrom, ...more };
+  kind.smallest = {
+    ...kind.told,
+    repro: 'seats.shrunk.json',
+    story: timeline,
+    explanation,
+    shrunkFrom,
+    ...more,
+  };
   return tally;
 }
 
@@ -59,7 +66,7 @@ test('the page of a campaign of programs has no plots of leaders, locks and barr
 
 test('an annotation stands at the deciding step, or else at the check', () => {
   expect(annotations(explained())).toContain('::error file=src/shop.ts,line=12,');
-  expect(annotations(explained({ story: story.slice(2) }))).toContain('::error file=client.ts,line=6,');
+  expect(annotations(explained({ story: timeline.slice(2) }))).toContain('::error file=client.ts,line=6,');
 });
 
 test.each(ofCi)('%o goes on with the experiments by a command that needs no repro', (format) => {
@@ -74,7 +81,7 @@ test.each(ofCi)('%o goes on with the experiments by a command that needs no repr
 
 test.each([formatJunit, formatMarkdown])('%o cuts the longest story, and keeps what follows it', (format) => {
   const long = Array.from({ length: 25 }, (_, i) => ({
-    ...story[0]!,
+    ...timeline[0]!,
     number: i + 1,
     text: 'word '.repeat(96),
   }));
@@ -86,6 +93,6 @@ test.each([formatJunit, formatMarkdown])('%o cuts the longest story, and keeps w
 });
 
 test('a sequence diagram keeps an early deciding step', () => {
-  const later = Array.from({ length: 20 }, (_, i) => ({ ...story[0]!, number: i + 3 }));
-  expect(formatMarkdown(explained({ story: [story[1]!, ...later] }))).toContain('2. 0.002 s (trigger)');
+  const later = Array.from({ length: 20 }, (_, i) => ({ ...timeline[0]!, number: i + 3 }));
+  expect(formatMarkdown(explained({ story: [timeline[1]!, ...later] }))).toContain('2. 0.002 s (trigger)');
 });

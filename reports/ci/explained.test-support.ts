@@ -1,7 +1,7 @@
 /** A failed assertion in a run of programs, with hand-made results of experiments. */
 import type { Finding } from '../../properties/finding.ts';
 import type { Explanation } from '../story/explanation.ts';
-import type { Story } from '../story/step.ts';
+import type { Timeline } from '../story/step.ts';
 
 export const hostNames = ['redis', 'shop', 'client-1'];
 
@@ -18,7 +18,7 @@ export const soldTwice: Finding = {
   observed: { answer: 'seat 3 was sold twice', reason: 'The program of client-1 went no further.' },
 };
 
-export const story: Story = [
+export const timeline: Timeline = [
   {
     number: 1,
     seq: 1,
@@ -50,7 +50,7 @@ export const explanation: Explanation = {
   also: ['The window is 2 ms long.'],
   beside: {
     change: 'call B began 5 ms later',
-    failing: [{ ...story[1]!, differs: true }, story[2]!],
+    failing: [{ ...timeline[1]!, differs: true }, timeline[2]!],
     holding: [
       {
         number: 0,

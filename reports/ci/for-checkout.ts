@@ -6,7 +6,7 @@ import { stackFrame, thrownAt } from '../result/places.ts';
 import { goOnCommand, rerunCommand } from '../words/commands.ts';
 import { instant, label } from '../words/figures.ts';
 import type { CampaignTally, ExplainedViolation, ViolationKind } from '../result/tally.ts';
-import { storySentence } from '../story/step.ts';
+import { timelineSentence } from '../story/step.ts';
 import { whatMatters } from '../story/what-matters.ts';
 import { style } from '../words/style.ts';
 import { formatKind } from '../terminal/why.ts';
@@ -23,9 +23,9 @@ interface Place {
 }
 
 /** The line of the deciding step, or else of the failed check; null if neither is known. */
-export function placeOfViolation({ story = [], finding }: ExplainedViolation): Place | null {
+export function placeOfViolation({ story: timeline = [], finding }: ExplainedViolation): Place | null {
   // A path with a leading slash is outside the project, and only programs know it.
-  const named = [finding.place, whatMatters(story)?.place].find((one) => /^[^/].*:\d+$/.test(one ?? ''));
+  const named = [finding.place, whatMatters(timeline)?.place].find((one) => /^[^/].*:\d+$/.test(one ?? ''));
   const [, file, line] = /^(.*):(\d+)$/.exec(named ?? thrownAt(finding)[0] ?? '') ?? [];
   return file === undefined ? null : { file, line: Number(line) };
 }
@@ -33,7 +33,7 @@ export function placeOfViolation({ story = [], finding }: ExplainedViolation): P
 /** `Triggered at 5.377 s: catalog got from shop: PUT /soap`; null if no single step is the trigger. */
 export function decidingStep(violation: ExplainedViolation): string | null {
   const step = whatMatters(violation.story ?? []);
-  return step === undefined ? null : `Triggered at ${instant(step.at)}: ${storySentence(step, violation)}`;
+  return step === undefined ? null : `Triggered at ${instant(step.at)}: ${timelineSentence(step, violation)}`;
 }
 
 /** Commands that need no repro file, with their labels. */

@@ -15,7 +15,7 @@ import { isPartial } from '../result/selection.ts';
 import { campaignHash, shownRun } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble } from '../result/tally.ts';
 import { formatSelection } from '../terminal/selection-lines.ts';
-import { formatSuspicionKind } from '../terminal/suspicions.ts';
+import { formatWarningKind } from '../terminal/suspicions.ts';
 import { style } from '../words/style.ts';
 import { cut } from '../words/visible-text.ts';
 import { element } from './xml.ts';
@@ -67,7 +67,7 @@ function casesOf(campaign: CampaignTally, tally: ScenarioTally, inRepository: In
     ...properties,
     ...unselectedCase(tally),
     ...knownCases(tally),
-    ...suspicionCases(tally),
+    ...warningCases(tally),
     ...coverageCase(tally),
     ...determinismCase(tally, mine(campaign.nondeterminism)),
     ...troubleCase('run', 'internal-error', mine(campaign.failures)),
@@ -133,8 +133,8 @@ function propertyOutcome(
     case 'known':
       return { as: 'skipped', why: 'It has only known findings.' };
     case 'held': {
-      const { offIn, assumes, judged } = cell;
-      const amount = judged === undefined ? '' : `Checked ${judged.things}: ${exact(judged.count)}. `;
+      const { offIn, assumes, judged: checked } = cell;
+      const amount = checked === undefined ? '' : `Checked ${checked.things}: ${exact(checked.count)}. `;
       const note =
         offIn === 0
           ? ''
@@ -153,10 +153,10 @@ const first = (all: readonly string[]): string[] =>
     : [...all.slice(0, listedMax), `… and ${exact(all.length - listedMax)} more`];
 
 /** A suspicion fails nothing, so it is the output of a case that passed. */
-function suspicionCases(tally: ScenarioTally): Case[] {
+function warningCases(tally: ScenarioTally): Case[] {
   return (tally.suspicions ?? []).map((kind) => ({
     name: ['suspicion', kind.finding.property, kind.finding.rule, kind.subject].filter(Boolean).join(': '),
-    outcome: { as: 'passed', note: lines(formatSuspicionKind(kind, tally, style(false))) },
+    outcome: { as: 'passed', note: lines(formatWarningKind(kind, tally, style(false))) },
   }));
 }
 

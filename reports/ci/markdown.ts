@@ -14,7 +14,7 @@ import { headingOf } from '../words/heading.ts';
 import { style } from '../words/style.ts';
 import { campaignHash, shownRun } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../result/tally.ts';
-import { formatSuspicions } from '../terminal/suspicions.ts';
+import { formatWarnings } from '../terminal/suspicions.ts';
 import { formatFigures, formatHeader, formatTroubles, verdictSentence } from '../terminal/terminal.ts';
 import { verdictOf, type Verdict } from '../result/verdict.ts';
 import { cut } from '../words/visible-text.ts';
@@ -58,7 +58,7 @@ interface Section {
 export function formatMarkdown(campaign: CampaignTally, inRepository: InRepository = asItIs): string {
   const { commit, scenarios } = campaign;
   const troubles = formatTroubles(campaign, plain);
-  const suspicions = scenarios.flatMap((tally) => formatSuspicions(tally, plain));
+  const warnings = scenarios.flatMap((tally) => formatWarnings(tally, plain));
   const parts = [
     `## ${titleOf(campaign)}`,
     verdictSentence(campaign),
@@ -68,7 +68,7 @@ export function formatMarkdown(campaign: CampaignTally, inRepository: InReposito
     ...(scenarios.every(({ about }) => about.card !== undefined) ? [] : matrix(scenarios)),
     block(formatFigures(campaign)),
     ...(troubles.length === 0 ? [] : [block(troubles)]),
-    ...(suspicions.length === 0 ? [] : ['### ? Warnings', block(suspicions.slice(0, -1))]),
+    ...(warnings.length === 0 ? [] : ['### ? Warnings', block(warnings.slice(0, -1))]),
   ];
   const kinds: Section[] = scenarios
     .flatMap((tally) => tally.kinds.map((kind) => ({ kind, runs: tally.seeds })))

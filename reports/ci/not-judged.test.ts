@@ -17,7 +17,7 @@ import { formatMarkdown } from './markdown.ts';
 
 /** Ordinary programs with properties of the family `raft`. @param seeds what each seed has judged */
 function judging(seeds: readonly Counts[], more: Partial<ScenarioAbout> = {}): CampaignTally {
-  const all = campaign(seeds.map((judged, i) => ({ ...outcome(i + 1), counters: { judged } })));
+  const all = campaign(seeds.map((checked, i) => ({ ...outcome(i + 1), counters: { judged: checked } })));
   const tally = all.scenarios[0]!;
   const properties = more.properties ?? Object.keys(seeds[0]!).map((key) => key.split(' ')[0]!);
   const families = properties.map((property) => ({ property, family: 'raft' }));

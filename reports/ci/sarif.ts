@@ -5,7 +5,7 @@
 import { causeOf, commandOf, findingsOf, fingerprintsOf, type ListedFinding } from '../result/findings.ts';
 import { formatPlace, type CodePlace } from '../result/places.ts';
 import { shownRun, type CampaignTally, type ScenarioTally } from '../result/tally.ts';
-import { unjudgedIn } from '../result/unjudged.ts';
+import { uncheckedIn } from '../result/unjudged.ts';
 import { rerunCommand } from '../words/commands.ts';
 import { cut, plainJson, visible } from '../words/visible-text.ts';
 import type { InRepository } from './for-checkout.ts';
@@ -45,7 +45,7 @@ export function formatSarif(campaign: CampaignTally, checkout: Checkout): string
 }
 
 function noticesOf(tally: ScenarioTally): object[] {
-  return unjudgedIn(tally).map(({ property, why }) => {
+  return uncheckedIn(tally).map(({ property, why }) => {
     const text = `${property} was not checked in ${tally.about.name}. ${why}`;
     return { level: 'note', message: { text: literal(cut(visible(text), messageMax)) } };
   });

@@ -75,7 +75,7 @@ describe('a sequence diagram', () => {
   });
 
   test('shows a story with its numbers: received messages as arrows, the last step as the violation', async () => {
-    const story = [
+    const timeline = [
       { number: 1, at: 3_000_000, node: null, text: 'partition of n0, from 3.000 s on' },
       {
         number: 2,
@@ -86,14 +86,14 @@ describe('a sequence diagram', () => {
       },
       { number: 3, at: 4_182_000, node: 2, text: "applied c1's write under token 41" },
     ];
-    const diagram = sequenceDiagram({ ...told, story });
+    const diagram = sequenceDiagram({ ...told, story: timeline });
     expect(diagram.split('\n').slice(4)).toEqual([
       '  Note over n1,c0: 1. 3.000 s partition of n0, from 3.000 s on',
       '  c0->>n1: 2. 3.700 s request → granted lock L to c0',
       "  Note over n2: 3. 4.182 s ✗ applied c1's write under token 41",
     ]);
     await parses(diagram);
-    await parses(sequenceDiagram({ ...told, story: story.slice(0, 1) }));
+    await parses(sequenceDiagram({ ...told, story: timeline.slice(0, 1) }));
   });
 
   test('draws requests, responses and lost messages, and names no host twice', async () => {

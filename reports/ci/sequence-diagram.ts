@@ -8,7 +8,7 @@ import { instant } from '../words/figures.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { ExplainedViolation } from '../result/tally.ts';
 import { oneLine } from '../words/visible-text.ts';
-import type { StepArrow, StoryStep } from '../story/step.ts';
+import type { StepArrow, TimelineStep } from '../story/step.ts';
 
 export const maxMessages = 12;
 export const maxCharacters = 1_900;
@@ -18,7 +18,7 @@ const textLengths = [90, 70, 50, 35, 20, 10];
 const mermaidArrows = { request: '->>', response: '-->>', lost: '-x' } as const;
 
 /** What a diagram uses of a timeline's step. */
-type DiagramStep = Pick<StoryStep, 'number' | 'at' | 'node' | 'text' | 'decides' | 'isMistake' | 'arrow'>;
+type DiagramStep = Pick<TimelineStep, 'number' | 'at' | 'node' | 'text' | 'decides' | 'isMistake' | 'arrow'>;
 
 /** An arrow between two hosts, or a note. */
 interface Line {
@@ -40,8 +40,8 @@ interface Line {
 export function sequenceDiagram(
   reported: Omit<ExplainedViolation, 'story'> & { readonly story?: readonly DiagramStep[] | undefined },
 ): string {
-  const { story = [], ...events } = reported;
-  const lines = story.length > 0 ? storyLines(lastSteps(story)) : eventLines(events);
+  const { story: timeline = [], ...events } = reported;
+  const lines = timeline.length > 0 ? timelineLines(lastSteps(timeline)) : eventLines(events);
   for (const length of textLengths) {
     const diagram = draw(lines, reported, length);
     if (diagram.length <= maxCharacters) return diagram;
@@ -50,9 +50,9 @@ export function sequenceDiagram(
 }
 
 /** A long timeline keeps its deciding step, however early it is. */
-function lastSteps(story: readonly DiagramStep[]): readonly DiagramStep[] {
-  const early = story.slice(0, -maxMessages).filter(({ decides }) => decides === true);
-  return [...early, ...story.slice(early.length - maxMessages)];
+function lastSteps(timeline: readonly DiagramStep[]): readonly DiagramStep[] {
+  const early = timeline.slice(0, -maxMessages).filter(({ decides }) => decides === true);
+  return [...early, ...timeline.slice(early.length - maxMessages)];
 }
 
 function draw(lines: readonly Line[], run: RunHosts, length: number): string {
@@ -80,10 +80,10 @@ function draw(lines: readonly Line[], run: RunHosts, length: number): string {
 }
 
 /** The last step is the violation. */
-function storyLines(story: readonly DiagramStep[]): Line[] {
-  return story.map((step, i) => ({
+function timelineLines(timeline: readonly DiagramStep[]): Line[] {
+  return timeline.map((step, i) => ({
     ...(step.arrow ?? { from: null, to: step.node, text: step.text }),
-    head: `${step.number}. ${instant(step.at)} ${i === story.length - 1 ? '✗ ' : step.isMistake === true ? '(mistake) ' : step.decides === true ? '(trigger) ' : ''}`,
+    head: `${step.number}. ${instant(step.at)} ${i === timeline.length - 1 ? '✗ ' : step.isMistake === true ? '(mistake) ' : step.decides === true ? '(trigger) ' : ''}`,
   }));
 }
 

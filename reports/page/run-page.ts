@@ -12,9 +12,9 @@ import type { BarrierHistory } from '../../properties/run/barrier-history.ts';
 import type { HostSpan } from '../../properties/run/host-states.ts';
 import type { LockHistory } from '../../properties/run/lock-history.ts';
 import type { RoleSpan } from '../../properties/run/roles.ts';
-import type { Judged } from '../result/unjudged.ts';
+import type { CheckedProperty } from '../result/unjudged.ts';
 import type { Explanation } from '../story/explanation.ts';
-import type { Story } from '../story/step.ts';
+import type { Timeline } from '../story/step.ts';
 
 /** Rises when an older page could not be drawn from newer data, or the other way round. */
 export const runPageSchemaVersion = 1;
@@ -26,7 +26,7 @@ export interface RunPage {
   readonly verdict: PageVerdict;
   /** The two observations that do not fit; null where nothing was violated, or they say nothing new. */
   readonly pair: ConflictPair | null;
-  readonly story: Story;
+  readonly story: Timeline;
   /** The results of runs with one change each. Only runs of programs have them. */
   readonly explanation?: Explanation;
   /** The command that goes on with these experiments, if their budget ended. */
@@ -38,7 +38,7 @@ export interface RunPage {
    * host).
    */
   readonly storyEvents: readonly number[];
-  readonly timeline: Timeline;
+  readonly timeline: Lanes;
   readonly linearizability: PlacedHistory | null;
   /** The work of programs around the violation; absent if the run had none. */
   readonly services?: ServiceWork;
@@ -125,7 +125,7 @@ export interface RunAbout extends RunHosts {
 
 export interface PageVerdict {
   /** Only a run without a violation has these counts. */
-  readonly judged?: readonly Judged[];
+  readonly judged?: readonly CheckedProperty[];
   /** The checkers of Raft, of locks or of barriers have judged nothing. */
   readonly isUnchecked?: boolean;
   readonly state: 'violated' | 'undecided' | 'held';
@@ -180,7 +180,7 @@ export interface ConflictSide {
   readonly entry: number | null;
 }
 
-export interface Timeline {
+export interface Lanes {
   /**
    * Within it every event and message is there; outside, those of the causal past and of the story, and
    * `density`.

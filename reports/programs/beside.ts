@@ -1,10 +1,10 @@
 /** A failing run beside one that holds, from where they part. */
 import type { Beside } from '../story/explanation.ts';
-import type { Story } from '../story/step.ts';
+import type { Timeline } from '../story/step.ts';
 import { foldRepeats } from './fold.ts';
 import { joinAnswers, joinToFaults, withoutEchoes } from './join.ts';
 import { timeless, type Line } from './log/line.ts';
-import { saysNothing, type ProgramStory } from './program-story.ts';
+import { saysNothing, type ProgramTimeline } from './program-story.ts';
 import type { IsPinned, Row } from './rows.ts';
 import { stepOf } from './steps.ts';
 
@@ -16,7 +16,7 @@ export function besideOf(
   change: string,
   logs: { readonly failing: readonly Line[]; readonly holding: readonly Line[] },
   named: readonly string[],
-  { letters, numbers }: ProgramStory,
+  { letters, numbers }: ProgramTimeline,
 ): Beside {
   const isNamed = ({ id }: Line): boolean => named.includes(id);
   const [allFailing, allHolding] = [rowsOf(logs.failing, isNamed), rowsOf(logs.holding, isNamed)];
@@ -26,7 +26,7 @@ export function besideOf(
   const rest = (rows: readonly Row[]): readonly Row[] =>
     foldRepeats(joinAnswers(rows.slice(from), isNamed, true), isNamed, true);
   const [failing, holding] = [rest(allFailing), rest(allHolding)];
-  const side = (rows: readonly Row[], others: readonly Row[], numberOf: (row: Row) => number): Story =>
+  const side = (rows: readonly Row[], others: readonly Row[], numberOf: (row: Row) => number): Timeline =>
     mostDifferent(rows, others, isNamed).map((row) => {
       const differs = isNamed(row) || !others.some((other) => wordsOf(other) === wordsOf(row));
       return { ...stepOf(row, numberOf(row), letters), ...(differs && { differs }) };

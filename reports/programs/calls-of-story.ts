@@ -1,11 +1,11 @@
 /** Finds the calls and crashes that the timeline of a run of programs is about. */
 import type { Finding } from '../../properties/finding.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
-import type { StoryCalls } from '../story/step.ts';
+import type { TimelineCalls } from '../story/step.ts';
 import { focusOf } from './focus.ts';
 import type { Line } from './log/line.ts';
 
-export function callsOfStory(record: RunRecord, log: readonly Line[], finding: Finding): StoryCalls {
+export function callsOfTimeline(record: RunRecord, log: readonly Line[], finding: Finding): TimelineCalls {
   const { calls, beside } = focusOf(record, log, finding);
   const kills = log.toReversed().flatMap(({ fault, host, at }) => {
     if (fault?.kills !== true || host === null) return [];

@@ -5,13 +5,13 @@ import type { Request } from '../../properties/requests/requests.ts';
 import { requestsOf } from '../../properties/requests/requests.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import { transactionsOf, type Transaction } from '../../properties/requests/transactions.ts';
-import type { Story } from '../story/step.ts';
+import type { Timeline } from '../story/step.ts';
 import { requestWords } from './request-words.ts';
 
 /** Transactions that begin like one of the story, and run at the same time as another one of them. */
-export function overlappingIn(record: RunRecord, story: Story): readonly Transaction[] {
+export function overlappingIn(record: RunRecord, timeline: Timeline): readonly Transaction[] {
   const { steps, observations } = record;
-  const told = new Set(story.map(({ seq, node }) => `${seq} ${node}`));
+  const told = new Set(timeline.map(({ seq, node }) => `${seq} ${node}`));
   const requests = new Set<string>();
   for (const { step, observation } of observations)
     if (/^(requestTaken|statement(Ran|Paused|Waited))$/.test(observation.kind))

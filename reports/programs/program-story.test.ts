@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
 import type { RecordedFault } from '../../properties/run/run-record.ts';
-import { storySentence } from '../story/step.ts';
-import { callsOfStory } from './calls-of-story.ts';
+import { timelineSentence } from '../story/step.ts';
+import { callsOfTimeline } from './calls-of-story.ts';
 import { faultEntries } from './log/faults.ts';
 import { logOf } from './log/log.ts';
-import { programStory } from './program-story.ts';
+import { programTimeline } from './program-story.ts';
 import { RecordedServices } from './recorded-services.test-support.ts';
 
-function storyOf(run: RecordedServices, about?: { order: number }) {
+function timelineOf(run: RecordedServices, about?: { order: number }) {
   const finding = run.fails('wrong', about);
   const record = run.record();
   const log = logOf(record, finding);
-  const { story } = programStory(record, log, finding);
+  const { story: timeline } = programTimeline(record, log, finding);
   return {
-    story,
-    sentences: story.map((step) => storySentence(step, record)),
-    calls: callsOfStory(record, log, finding),
+    story: timeline,
+    sentences: timeline.map((step) => timelineSentence(step, record)),
+    calls: callsOfTimeline(record, log, finding),
   };
 }
 
@@ -30,7 +30,7 @@ function pay(run: RecordedServices, order: number, work: (cause: string) => void
 test('a request has an arrow, which also carries its response once the two are joined', () => {
   const run = new RecordedServices('shop', 'client');
   pay(run, 7, () => {});
-  const arrows = storyOf(run).story.flatMap(({ arrow }) => arrow ?? []);
+  const arrows = timelineOf(run).story.flatMap(({ arrow }) => arrow ?? []);
   expect(arrows).toEqual([{ from: 1, to: 0, kind: 'request', text: 'POST /pay/7 → 200 OK' }]);
 });
 
@@ -50,8 +50,8 @@ test('of many notes of Raft, a timeline keeps those of the entry, its leaders, a
   const evidence = [lead('a', 1), lead('b', 2)];
   const finding = { ...run.fails('wrong', { entry: 50 }), evidence };
   const record = run.record();
-  const { story } = programStory(record, logOf(record, finding), finding);
-  expect(story.map((step) => storySentence(step, record))).toEqual(
+  const { story: timeline } = programTimeline(record, logOf(record, finding), finding);
+  expect(timeline.map((step) => timelineSentence(step, record))).toEqual(
     [
       /^a .*term 1$/,
       /^a appended entry 50/,
@@ -72,7 +72,7 @@ test('a small run is shown whole: polling is folded with its count, and twice is
       run.ask('shop', 'redis', 'RPUSH paid 7', { cause, answer, used: { paid: [null, answer] } });
     run.print('shop', 'paid');
   });
-  const { sentences, story } = storyOf(run);
+  const { sentences, story: timeline } = timelineOf(run);
   expect(sentences).toEqual([
     'client called pay(order: 7)',
     'shop got from client: POST /pay/7',
@@ -84,7 +84,7 @@ test('a small run is shown whole: polling is folded with its count, and twice is
     'client returned from pay()',
     'client found: wrong',
   ]);
-  expect(story.filter(({ decides, skipped }) => decides ?? skipped)).toEqual([]);
+  expect(timeline.filter(({ decides, skipped }) => decides ?? skipped)).toEqual([]);
 });
 
 test('polls are not folded across hosts, nor across a restart', () => {
@@ -96,7 +96,7 @@ test('polls are not folded across hosts, nor across a restart', () => {
   poll('b', 4);
   run.happens('a', 'started');
   poll('a', 5);
-  expect(storyOf(run).sentences.map((one) => one.replace(/, until .*/, ''))).toEqual([
+  expect(timelineOf(run).sentences.map((one) => one.replace(/, until .*/, ''))).toEqual([
     'redis answered a: GET lock → taken. Again 2 times',
     'redis answered b: GET lock → taken. Again 3 times',
     'redis answered a: GET lock → taken. Again 4 times',
@@ -108,12 +108,12 @@ test('a long run shows the calls about the value, and counts what it leaves out'
   const run = new RecordedServices('redis', 'shop', 'client');
   for (let order = 100; order < 130; order += 1)
     pay(run, order, (cause) => run.ask('shop', 'redis', `GET paid:${order}`, { cause, answer: 'nil' }));
-  const { sentences, story, calls } = storyOf(run, { order: 110 });
+  const { sentences, story: timeline, calls } = timelineOf(run, { order: 110 });
   expect(
     sentences.slice(0, -1).every((one) => /110|returned/.test(one)),
     sentences.join('\n'),
   ).toBe(true);
-  expect(story.map(({ skipped }) => skipped ?? 0)).toEqual([50, 0, 0, 0, 0, 95]);
+  expect(timeline.map(({ skipped }) => skipped ?? 0)).toEqual([50, 0, 0, 0, 0, 95]);
   expect(calls.ids).toEqual([11]);
 });
 
@@ -122,9 +122,9 @@ test('a call with more different steps than fit keeps 25, and the count of the o
   pay(run, 7, () => {
     for (let i = 0; i < 40; i += 1) run.print('shop', 'x'.repeat(i + 1));
   });
-  const { story } = storyOf(run);
-  expect(story).toHaveLength(25);
-  expect(story.reduce((sum, { skipped = 0 }) => sum + skipped, 0)).toBeGreaterThanOrEqual(17);
+  const { story: timeline } = timelineOf(run);
+  expect(timeline).toHaveLength(25);
+  expect(timeline.reduce((sum, { skipped = 0 }) => sum + skipped, 0)).toBeGreaterThanOrEqual(17);
 });
 
 test('a write that replaces what its sender has not seen says so', () => {
@@ -133,7 +133,7 @@ test('a write that replaces what its sender has not seen says so', () => {
     run.ask('shop', 'redis', 'GET n', { cause, answer: '3', used: { n: ['3', '3'] } });
     run.ask('shop', 'redis', 'SET n 4', { cause, answer: 'OK', used: { n: ['9', '4'] } });
   });
-  expect(storyOf(run).sentences).toContain(
+  expect(timelineOf(run).sentences).toContain(
     'redis answered shop: SET n 4 → OK. It replaced 9, though the sender had last seen 3',
   );
 });

@@ -11,8 +11,8 @@ import {
   lockStepsMax,
   programStepsMax,
   raftKeyStepsMax,
-  storyStepsMax,
-  type Story,
+  timelineStepsMax,
+  type Timeline,
 } from '../story/step.ts';
 import { untilEnd } from './aftermath.ts';
 import { cardRows } from './card-story.ts';
@@ -51,22 +51,22 @@ export interface Findings {
   readonly pending?: readonly string[];
 }
 
-export interface ProgramStory {
-  readonly story: Story;
+export interface ProgramTimeline {
+  readonly story: Timeline;
   readonly letters: Letters;
   /** The number of each step, by the id of its line. */
   readonly numbers: ReadonlyMap<string, number>;
 }
 
-export function programStory(
+export function programTimeline(
   record: RunRecord,
   all: readonly Line[],
   finding: Finding,
   findings: Findings | null = null,
-): ProgramStory {
-  if (isOfCard(finding)) return wholeStory(cardRows(record, all, finding));
+): ProgramTimeline {
+  if (isOfCard(finding)) return wholeTimeline(cardRows(record, all, finding));
   if (finding.stuck !== undefined)
-    return wholeStory(stuckEditRows(record, all, finding, findings?.decides), findings?.decides);
+    return wholeTimeline(stuckEditRows(record, all, finding, findings?.decides), findings?.decides);
   const { log, aftermath } = untilEnd(
     finding.subject === undefined ? all : ofTrial(all, finding),
     finding,
@@ -84,7 +84,7 @@ export function programStory(
   const landmarks = landmarksOf(log, finding);
   const isLandmark: IsPinned = ({ id }) => landmarks.crashes.has(id) || landmarks.near.has(id);
   const needed = log.filter((line) => isCited(line) || isLandmark(line)).length + faultsMax;
-  const room = log.some(isLandmark) ? Math.max(storyStepsMax, needed) : storyStepsMax;
+  const room = log.some(isLandmark) ? Math.max(timelineStepsMax, needed) : timelineStepsMax;
   const usual = isSmall || findings !== null ? programStepsMax : Math.min(programStepsMax, room);
   // The writes to the key of a lock do not take the room of other steps.
   const count = Math.min(usual + lockRows.size, lockStepsMax);
@@ -116,7 +116,7 @@ export function programStory(
   const [isWanted, isCut] = [new Set(wanted), rows.filter((row) => !chosen.has(row))];
   const leftOut = [...telling.filter((line) => !isWanted.has(line)), ...isCut];
   const mistake = mistakeIn(record, finding);
-  const story = shown.map((row, i) => {
+  const timeline = shown.map((row, i) => {
     const skipped = leftOut.filter(
       (line) => isBefore(line, row) && (i === 0 || isBefore(shown[i - 1]!, line)),
     );
@@ -128,11 +128,11 @@ export function programStory(
       ...(skipped.length > 0 && { skipped: skipped.length }),
     };
   });
-  return { story, letters, numbers: new Map(shown.map(({ id }, i) => [id, i + 1])) };
+  return { story: timeline, letters, numbers: new Map(shown.map(({ id }, i) => [id, i + 1])) };
 }
 
 /** Shows each row, also in the short form. */
-function wholeStory(rows: readonly Row[], decides?: string | null): ProgramStory {
+function wholeTimeline(rows: readonly Row[], decides?: string | null): ProgramTimeline {
   const letters: Letters = new Map();
   return {
     story: rows.map((row, i) => ({

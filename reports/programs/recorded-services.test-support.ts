@@ -151,11 +151,11 @@ export class RecordedServices {
   /** The final check fails. */
   fails(message: string, about?: Finding['about']): Finding {
     const node = this.#names.length - 1;
-    const judged = { kind: 'judged', name: 'check', problem: { message, details: [] } };
-    const step = this.#run.step(node, { observed: [{ kind: 'judging', name: 'check' }, judged] });
+    const checked = { kind: 'judged', name: 'check', problem: { message, details: [] } };
+    const step = this.#run.step(node, { observed: [{ kind: 'judging', name: 'check' }, checked] });
     const { at, seq } = this.record().steps;
     const where = { at: at[step]!, seq: seq[step]! };
-    const cited = evidence(judged, { ...where, node });
+    const cited = evidence(checked, { ...where, node });
     return {
       property: 'check',
       message,

@@ -1,7 +1,7 @@
 /** Turns rows of a log into the steps of a story. */
 import { bySubprocess } from '../../core/text/subprocess.ts';
 import { oneLine } from '../words/observation-words.ts';
-import { programSentenceMax, type StoryRule, type StoryStep } from '../story/step.ts';
+import { programSentenceMax, type TimelineRule, type TimelineStep } from '../story/step.ts';
 import { ellipsized } from '../../core/text/cut-apart.ts';
 import type { EntryKind } from './log/entry.ts';
 import type { Line } from './log/line.ts';
@@ -12,7 +12,7 @@ const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 /** Letters for strands, by their keys. Empty if there is nothing to tell apart. */
 export type Letters = ReadonlyMap<string, string>;
 
-const ruleOf: { readonly [K in EntryKind]: StoryRule } = {
+const ruleOf: { readonly [K in EntryKind]: TimelineRule } = {
   fault: 'fault',
   host: 'host',
   call: 'operation',
@@ -39,7 +39,7 @@ export function lettersFor(lines: readonly Line[]): Letters {
   );
 }
 
-export function stepOf(row: Row, number: number, letters: Letters): StoryStep {
+export function stepOf(row: Row, number: number, letters: Letters): TimelineStep {
   const {
     seq,
     at,

@@ -2,7 +2,7 @@
 import type { Request } from '../../properties/requests/requests.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import type { Task } from '../../properties/requests/tasks.ts';
-import type { Story } from '../story/step.ts';
+import type { Timeline } from '../story/step.ts';
 import { requestWords } from './request-words.ts';
 
 /**
@@ -12,15 +12,15 @@ import { requestWords } from './request-words.ts';
 export function toldRequests(
   record: RunRecord,
   tasks: readonly Task[],
-  story: Story,
+  timeline: Timeline,
 ): ReadonlyMap<string, number> {
   const { seq } = record.steps;
-  const bySeq = new Map<number, Request[]>(story.map((step) => [step.seq, []]));
+  const bySeq = new Map<number, Request[]>(timeline.map((step) => [step.seq, []]));
   for (const { requests } of tasks)
     for (const one of requests)
       for (const step of new Set([one.taken, one.answered])) bySeq.get(seq[step] ?? -1)?.push(one);
   const told = new Map<string, number>();
-  for (const { seq: at, number, text } of story) {
+  for (const { seq: at, number, text } of timeline) {
     const there = bySeq.get(at)!.sort((a, b) => a.order - b.order);
     const named = there.filter((one) => text.includes(requestWords(one)));
     const isNew = ({ id }: Request): boolean => !told.has(id);

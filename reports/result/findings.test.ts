@@ -57,8 +57,8 @@ test('a half-done request that a trial has found is no warning, whichever functi
     place: 'shop.ts:7',
     about: { function: 'buy' },
   };
-  const suspicions = [warning('buyAgain', 'shop.ts:7'), warning('refund', 'shop.ts:20')];
-  const tally = campaign([outcome(1, [ofTrial]), { ...outcome(2), suspicions }]);
+  const warnings = [warning('buyAgain', 'shop.ts:7'), warning('refund', 'shop.ts:20')];
+  const tally = campaign([outcome(1, [ofTrial]), { ...outcome(2), suspicions: warnings }]);
   dropRepeatedWarnings(tally.scenarios[0]!);
   expect(findingsOf(tally)).toMatchObject([{ status: 'new' }, { suspicion: { subject: 'refund' } }]);
 });

@@ -4,7 +4,7 @@ import { kindOfViolation, type Finding } from '../../properties/finding.ts';
 import { replayCommand, replayCommands } from '../words/commands.ts';
 import { harmOf, harms, type Harm } from './harm.ts';
 import { mistakeOf, type CodePlace } from './places.ts';
-import { ignoredFor, type SuspicionKind } from './suspicions.ts';
+import { ignoredFor, type WarningKind } from './suspicions.ts';
 import { shownRun, type CampaignTally, type ScenarioTally, type ViolationKind } from './tally.ts';
 
 interface Listed {
@@ -27,7 +27,7 @@ export interface ListedFailure extends Listed {
 
 export interface ListedWarning extends Listed {
   readonly status: 'warning';
-  readonly suspicion: SuspicionKind;
+  readonly suspicion: WarningKind;
 }
 
 export type ListedFinding = ListedFailure | ListedWarning;
@@ -37,9 +37,17 @@ type Unnumbered<T> = Omit<T, 'number'>;
 /** New findings, then warnings, then known findings. Shrinking does not change the numbers. */
 export function findingsOf({ scenarios }: Pick<CampaignTally, 'scenarios'>): readonly ListedFinding[] {
   const warnings = scenarios.flatMap((scenario) =>
-    (scenario.suspicions ?? []).map((suspicion): Unnumbered<ListedWarning> => {
-      const { finding, seed, places = [] } = suspicion;
-      return { status: 'warning', harm: harmOf(finding), scenario, finding, seed, places, suspicion };
+    (scenario.suspicions ?? []).map((warning): Unnumbered<ListedWarning> => {
+      const { finding, seed, places = [] } = warning;
+      return {
+        status: 'warning',
+        harm: harmOf(finding),
+        scenario,
+        finding,
+        seed,
+        places,
+        suspicion: warning,
+      };
     }),
   );
   return [...failures(scenarios, 'new'), ...warnings.sort(worstFirst), ...failures(scenarios, 'known')].map(
@@ -82,9 +90,9 @@ export function causeOf(listed: ListedFinding): string | null {
 /** Replays the smallest run that is known of it. */
 export function commandOf(listed: ListedFinding): string {
   if (listed.status !== 'warning') return replayCommands(shownRun(listed.kind))[0]![1];
-  const { suspicion, scenario, seed } = listed;
+  const { suspicion: warning, scenario, seed } = listed;
   const { name, file, test } = scenario.about;
-  const ignore = ignoredFor(suspicion, scenario.counters);
+  const ignore = ignoredFor(warning, scenario.counters);
   return replayCommand({ scenario: name, file, test, seed, repro: null, ignore });
 }
 

@@ -1,6 +1,6 @@
 /** The sentences in this file are those of releases 0.1 to 0.7. Do not change them to today's wording. */
 import { expect, test } from 'vitest';
-import type { StoryStep } from '../story/step.ts';
+import type { TimelineStep } from '../story/step.ts';
 import { campaign, lostEntry, outcome } from './campaign.test-support.ts';
 import { untriedLines } from '../terminal/trial-lines.ts';
 import { runWithFacts, timelinesWithFacts } from './former-sentences.ts';
@@ -10,7 +10,7 @@ import { readResult } from './result.ts';
 const replicas = { servers: 3 };
 const programs = { servers: 2, hostNames: ['db', 'shop', 'client-1'] };
 
-function step(node: number | null, text: string, from?: number, label = 'request'): StoryStep {
+function step(node: number | null, text: string, from?: number, label = 'request'): TimelineStep {
   const message = from !== undefined && { message: { from, label, seq: 0 } };
   return { number: 1, seq: 1, at: 0, node, text, rule: 'message', ...message };
 }
@@ -62,8 +62,8 @@ test.each([
   ['0.10.0', false],
   ['1.0.0', false],
 ])('the sentences in a result of %s are parsed: %s', (version, isParsed) => {
-  const story = [step(1, 'answered n0: ok')];
-  const document = { ...toRunDocument(campaign([{ ...outcome(1, [lostEntry]), story }])), version };
+  const timeline = [step(1, 'answered n0: ok')];
+  const document = { ...toRunDocument(campaign([{ ...outcome(1, [lostEntry]), story: timeline }])), version };
   const reading = readResult(Buffer.from(JSON.stringify(document)));
   if (!('document' in reading)) throw new Error(reading.problem);
   expect(reading.document.scenarios[0]?.told[0]?.story?.[0]?.arrow !== undefined).toBe(isParsed);

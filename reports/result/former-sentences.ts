@@ -7,7 +7,7 @@
  * you reword a sentence.
  */
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
-import type { DispensableParts, StepArrow, Story, StoryStep } from '../story/step.ts';
+import type { DispensableParts, StepArrow, Timeline, TimelineStep } from '../story/step.ts';
 
 /**
  * `answered shop: GET price → 100`, `got from client-1, sent at 3.148 s: POST /pay`,
@@ -20,9 +20,9 @@ const causedByMessage = /^(.*), on (\S+) from (\S+)$/;
 const carriedOut = /^(ran|read .+|changed .+|committed) for \S+/;
 
 interface Timelines {
-  readonly story?: Story | undefined;
+  readonly story?: Timeline | undefined;
   readonly explanation?:
-    | { readonly beside?: { readonly failing: Story; readonly holding: Story } | undefined }
+    | { readonly beside?: { readonly failing: Timeline; readonly holding: Timeline } | undefined }
     | undefined;
 }
 
@@ -45,12 +45,12 @@ export function runWithFacts<Run extends Timelines & RunHosts & { readonly findi
 
 /** Adds the facts to the steps of a timeline, and to those of the passing run that is shown beside it. */
 export function timelinesWithFacts<Stored extends Timelines>(stored: Stored, hosts: RunHosts): Stored {
-  const { story, explanation } = stored;
+  const { story: timeline, explanation } = stored;
   const beside = explanation?.beside;
-  const withFacts = (steps: Story): Story => steps.map((step) => stepWithFacts(step, hosts));
+  const withFacts = (steps: Timeline): Timeline => steps.map((step) => stepWithFacts(step, hosts));
   return {
     ...stored,
-    ...(story !== undefined && { story: withFacts(story) }),
+    ...(timeline !== undefined && { story: withFacts(timeline) }),
     ...(beside !== undefined && {
       explanation: {
         ...explanation,
@@ -70,7 +70,7 @@ function findingWithFacts(finding: StoredFinding): StoredFinding {
   };
 }
 
-function stepWithFacts(step: StoryStep, hosts: RunHosts): StoryStep {
+function stepWithFacts(step: TimelineStep, hosts: RunHosts): TimelineStep {
   const arrow = arrowIn(step, hosts);
   const dispensable = dispensableIn(step.text);
   return {
@@ -91,7 +91,7 @@ function dispensableIn(text: string): DispensableParts {
   };
 }
 
-function arrowIn({ node, text, message }: StoryStep, hosts: RunHosts): StepArrow | null {
+function arrowIn({ node, text, message }: TimelineStep, hosts: RunHosts): StepArrow | null {
   if (node === null) return null;
   const [, verb, name = '', how = '', content = ''] = oneMessage.exec(text) ?? [];
   const other = hostNamed(name, hosts);

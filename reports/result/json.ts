@@ -9,7 +9,7 @@ import type { RunDocument, Unwritten } from './result.ts';
 import { resultSchemaVersion } from './schema-versions.ts';
 import type { CampaignTally, ExplainedViolation, ScenarioTally, Trouble, ViolationKind } from './tally.ts';
 import { campaignHash, shownRun } from './tally.ts';
-import { unjudgedIn } from './unjudged.ts';
+import { uncheckedIn } from './unjudged.ts';
 import { verdictOf } from './verdict.ts';
 import { causeOf, commandOf, findingsOf, fingerprintsOf, type ListedFinding } from './findings.ts';
 import { isCovered } from './left-to-try.ts';
@@ -85,7 +85,7 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
   const { name, file, line, digest, minSeeds, properties, assumptions, families, test } = tally.about;
   const { firstSeed, planned, seeds, verified, troubled, events, hash, counts, unserved, measures } = tally;
   const { slowest, faults, touched, reach } = tally;
-  const notJudged = unjudgedIn(tally);
+  const notJudged = uncheckedIn(tally);
   return {
     name,
     file,
@@ -147,7 +147,17 @@ function toKindDocument({ told, smallest, identity }: ViolationKind): Unwritten<
 }
 
 function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<ViolationRunDocument, 'smallest'>> {
-  const { seed, servers, hostNames, finding, story, explanation, isolation, nearMiss, repro } = violation;
+  const {
+    seed,
+    servers,
+    hostNames,
+    finding,
+    story: timeline,
+    explanation,
+    isolation,
+    nearMiss,
+    repro,
+  } = violation;
   return {
     seed,
     servers,
@@ -160,7 +170,7 @@ function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<Violation
     })),
     // Events may carry more than is told.
     lastEvents: violation.lastEvents.map(({ seq, at, host, kind, text }) => ({ seq, at, host, kind, text })),
-    story,
+    story: timeline,
     explanation,
     isolation,
     nearMiss,

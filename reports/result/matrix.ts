@@ -3,8 +3,8 @@
  * and of Markdown's table.
  */
 import { isSkipped } from './selection.ts';
-import { coverageJudged, missedIn, untriedIn, type ScenarioTally, type ViolationKind } from './tally.ts';
-import { judgedIn, unjudgedIn, type Judged } from './unjudged.ts';
+import { coverageChecked, missedIn, untriedIn, type ScenarioTally, type ViolationKind } from './tally.ts';
+import { checkedIn, uncheckedIn, type CheckedProperty } from './unjudged.ts';
 
 interface Violated {
   readonly state: 'violated';
@@ -31,7 +31,7 @@ export type Cell = { readonly property: string } & (
       readonly state: 'held';
       readonly offIn: number;
       readonly assumes: readonly string[];
-      readonly judged?: Judged;
+      readonly judged?: CheckedProperty;
     }
 );
 
@@ -62,14 +62,14 @@ function cellOf(tally: ScenarioTally, property: string): Cell {
   if (searches.length > 0 || tally.seeds === 0) return { property, state: 'undecided', searches };
   const knownIn = new Set(tally.known?.flatMap((one) => (one.property === property ? one.seeds : [])));
   if (knownIn.size > 0) return { property, state: 'known', seeds: knownIn.size };
-  const unjudged = unjudgedIn(tally).find((one) => one.property === property);
-  if (unjudged !== undefined) return { property, state: 'not-judged', why: unjudged.why };
+  const unchecked = uncheckedIn(tally).find((one) => one.property === property);
+  if (unchecked !== undefined) return { property, state: 'not-judged', why: unchecked.why };
   const offIn = tally.switchedOff.find((off) => off.property === property)?.seeds ?? 0;
   const assumes = tally.about.assumptions.find((one) => one.property === property)?.assumes ?? [];
-  const judged = judgedIn(tally).find((one) => one.property === property);
+  const checked = checkedIn(tally).find((one) => one.property === property);
   return offIn === tally.seeds
     ? { property, state: 'switched-off', assumes }
-    : { property, state: 'held', offIn, assumes, ...(judged && { judged }) };
+    : { property, state: 'held', offIn, assumes, ...(checked && { judged: checked }) };
 }
 
 /**
@@ -84,5 +84,5 @@ export function coverageOf(tally: ScenarioTally): Coverage | null {
   const missed = missedIn(tally);
   if (missed.length > 0) return { state: 'missed', untried: missed };
   if (Object.keys(tally.faults).length + Object.keys(tally.reach).length === 0) return null;
-  return coverageJudged(tally) ? { state: 'met' } : { state: 'not-judged', untried: untriedIn(tally) };
+  return coverageChecked(tally) ? { state: 'met' } : { state: 'not-judged', untried: untriedIn(tally) };
 }

@@ -1,7 +1,7 @@
 /** Decides which lines of the user's code a finding points at. */
 import type { Mistake } from '../../properties/data/mistake.ts';
 import type { Finding } from '../../properties/finding.ts';
-import type { StoryStep } from '../story/step.ts';
+import type { TimelineStep } from '../story/step.ts';
 
 /** A line in a file of the user. */
 export interface CodePlace {
@@ -15,7 +15,7 @@ export interface Told {
   readonly finding: Finding;
   /** Hosts from this one on are clients. */
   readonly servers: number;
-  readonly story?: readonly StoryStep[] | undefined;
+  readonly story?: readonly TimelineStep[] | undefined;
 }
 
 /** A frame of a stack: `at read (/home/me/shop.ts:3)`, or `at read (C:/me/shop.ts:3)`. */
@@ -43,8 +43,11 @@ export function placesOf(run: Told): readonly string[] {
   return places.length > 0 ? places : placesInTimeline(inPackages(run));
 }
 
-export function mistakeOf({ finding, story }: Pick<Told, 'finding' | 'story'>): Mistake | undefined {
-  return finding.mistake ?? story?.at(-1)?.mistake;
+export function mistakeOf({
+  finding,
+  story: timeline,
+}: Pick<Told, 'finding' | 'story'>): Mistake | undefined {
+  return finding.mistake ?? timeline?.at(-1)?.mistake;
 }
 
 /** An application that is a package has no lines of the user, so those of packages count. */
@@ -65,23 +68,23 @@ export function placesWithoutMistake(run: Told): readonly string[] {
 }
 
 /** Whether the step has a line of a service, and not of a client. */
-export function isOfService(step: StoryStep, servers: number): boolean {
+export function isOfService(step: TimelineStep, servers: number): boolean {
   return step.place !== undefined && (hostOfPlace(step) ?? servers) < servers;
 }
 
 /** The line of a request is its sender's. */
-function hostOfPlace({ node, message }: StoryStep): number | null {
+function hostOfPlace({ node, message }: TimelineStep): number | null {
   return message?.from ?? node;
 }
 
 /** The steps that prove the finding, the last one first. Without such, the last step of the failing call. */
-function placesInTimeline({ story = [], servers, finding }: Told): readonly string[] {
-  const isOwn = (step: StoryStep): boolean => isOfService(step, servers);
-  const proof = story.filter(({ rule }) => rule === 'conflict');
+function placesInTimeline({ story: timeline = [], servers, finding }: Told): readonly string[] {
+  const isOwn = (step: TimelineStep): boolean => isOfService(step, servers);
+  const proof = timeline.filter(({ rule }) => rule === 'conflict');
   const strand = proof.findLast((step) => step.strand !== undefined)?.strand;
-  const ofCall = story.filter((step) => isOwn(step) && step.strand === strand && !proof.includes(step));
+  const ofCall = timeline.filter((step) => isOwn(step) && step.strand === strand && !proof.includes(step));
   const proving = proof.filter(isOwn).reverse();
-  const placesIn = (steps: readonly StoryStep[]): string[] => steps.map(({ place }) => place!);
+  const placesIn = (steps: readonly TimelineStep[]): string[] => steps.map(({ place }) => place!);
   if (proving.length === 0)
     return finding.evidence.some(({ operation }) => operation !== undefined)
       ? placesIn(ofCall.slice(-1))

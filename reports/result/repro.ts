@@ -6,7 +6,7 @@
 import { z } from 'zod';
 import { isOfFormerRelease, timelinesWithFacts } from './former-sentences.ts';
 import { reproSchemaVersion } from './schema-versions.ts';
-import { explanation, story } from './story.ts';
+import { explanation, timeline } from './story.ts';
 import { readVersioned } from './versioned-json.ts';
 
 const whole = z.int();
@@ -246,7 +246,7 @@ export const repro = z.looseObject({
    */
   otherSeeds: z.looseObject({ runs: count, violated: count }).optional(),
   /** The results of experiments on a run of programs. A replay of the same code prints them again. */
-  explained: z.looseObject({ story, explanation }).optional(),
+  explained: z.looseObject({ story: timeline, explanation }).optional(),
 });
 
 export type Repro = z.infer<typeof repro>;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { campaign, lostEntry, outcome } from './campaign.test-support.ts';
-import type { StoryStep } from '../story/step.ts';
+import type { TimelineStep } from '../story/step.ts';
 import { fromRunDocument, toRunDocument } from './json.ts';
 import { readResult, runDocument } from './result.ts';
 import { verdictOf } from './verdict.ts';
@@ -13,7 +13,7 @@ test('a campaign survives JSON and the schema of its document', () => {
 });
 
 test('so does a story, with advice and all that its steps can have', () => {
-  const step: Required<StoryStep> = {
+  const step: Required<TimelineStep> = {
     number: 1,
     seq: 9,
     at: 12,

@@ -10,7 +10,7 @@ import { isOfFormerRelease, runWithFacts } from './former-sentences.ts';
 import { binCount } from './histogram.ts';
 import { byMeasure } from './measures.ts';
 import { resultSchemaVersion } from './schema-versions.ts';
-import { explanation, story } from './story.ts';
+import { explanation, timeline } from './story.ts';
 import { maxSlowest, noCounts, type CountData } from './tally.ts';
 import { exitCodes } from './exit-codes.ts';
 import type { Verdict } from './verdict.ts';
@@ -125,7 +125,7 @@ const violationRun = z.strictObject({
   lastEvents: z.array(
     z.strictObject({ seq: count, at: us, host: count, kind: z.string(), text: z.string() }),
   ),
-  story: story.optional(),
+  story: timeline.optional(),
   explanation: explanation.optional(),
   isolation: z.string().optional(),
   nearMiss: z.string().optional(),
@@ -175,7 +175,7 @@ const named = <T>(value: z.ZodType<T>) =>
 const byName = named(count);
 
 /** A kind of suspicion, as its lowest seed shows it. `seeds`: how many show it. */
-const suspicion = violationRun.pick({ seed: true, servers: true, hostNames: true, finding: true }).extend({
+const warning = violationRun.pick({ seed: true, servers: true, hostNames: true, finding: true }).extend({
   seeds: count,
   subject: z.string().optional(),
   /** Lines for the scenario. */
@@ -303,7 +303,7 @@ const scenario = z.strictObject({
   /** The passing run that reports show. */
   sample: z.strictObject({ seed, hash, rank: count }).optional(),
   /** Suspicions change no verdict. */
-  suspicions: z.array(suspicion).optional(),
+  suspicions: z.array(warning).optional(),
   /** Why no operation succeeded, in the lowest seed that knows. */
   unserved: z.strictObject({ seed, why: z.string() }).optional(),
   /** In virtual time; what is measured says `measures.ts`. */

@@ -1,6 +1,6 @@
 /** Chooses the passing run that the report of a scenario shows, in any order of seeds and shards. */
 import type { ScenarioTally, SeedOutcome } from './tally.ts';
-import { judgedIn } from './unjudged.ts';
+import { checkedIn } from './unjudged.ts';
 
 export interface SampleRun {
   readonly seed: number;
@@ -14,7 +14,7 @@ export function sampleOf(outcome: SeedOutcome): SampleRun | undefined {
   const { seed, hash, findings, undecided, counts, touched } = outcome;
   if (hash === null || findings.length + undecided.length > 0) return undefined;
   const faults = Object.values(touched).filter((times) => times > 0).length;
-  const properties = judgedIn(outcome).filter(({ count }) => count > 0).length;
+  const properties = checkedIn(outcome).filter(({ count }) => count > 0).length;
   const merits = [Math.sign(counts.operationsOk), Math.sign(faults), properties, faults];
   return { seed, hash, rank: merits.reduce((rank, merit) => rank * 1_000 + merit) };
 }

@@ -1,7 +1,7 @@
 /** The schemas of a story and of its explanation, which result documents and repros store. */
 import { z } from 'zod';
 import { ruleMax } from '../story/rules.ts';
-import { lockStepsMax, type StoryRule } from '../story/step.ts';
+import { lockStepsMax, type TimelineRule } from '../story/step.ts';
 
 const count = z.int().nonnegative();
 /** Virtual time in microseconds. */
@@ -16,7 +16,7 @@ const step = z.strictObject({
   at: us,
   node: count.nullable(),
   text: z.string(),
-  rule: z.enum(Object.keys(ruleMax) as [StoryRule, ...StoryRule[]]),
+  rule: z.enum(Object.keys(ruleMax) as [TimelineRule, ...TimelineRule[]]),
   decides: z.literal(true).exactOptional(),
   isMistake: z.literal(true).exactOptional(),
   place: z.string().exactOptional(),
@@ -42,7 +42,7 @@ const step = z.strictObject({
     .exactOptional(),
 });
 
-export const story = z.array(step).max(lockStepsMax);
+export const timeline = z.array(step).max(lockStepsMax);
 
 /** Steps that the story does not have are numbered 0. */
 const stepsBeside = z.array(step.extend({ number: count })).readonly();

@@ -1,11 +1,11 @@
 /** The suspicions of a scenario, by kind. */
-import { kindOfSuspicion, type Suspicion } from '../../properties/finding.ts';
+import { kindOfWarning, type Warning } from '../../properties/finding.ts';
 import type { RunHosts } from '../../properties/run/hosts.ts';
 import { ignoredIn, type Counters } from './counters.ts';
 import type { CodePlace } from './places.ts';
 
 /** A suspicion as its lowest seed shows it. */
-export interface SuspicionKind extends Suspicion, RunHosts {
+export interface WarningKind extends Warning, RunHosts {
   readonly seed: number;
   /** The number of seeds that show it. */
   readonly seeds: number;
@@ -16,20 +16,20 @@ export interface SuspicionKind extends Suspicion, RunHosts {
 }
 
 /** The texts of findings that a replay of its seed must ignore. */
-export function ignoredFor({ past = [] }: SuspicionKind, counters: Counters | undefined): readonly string[] {
+export function ignoredFor({ past = [] }: WarningKind, counters: Counters | undefined): readonly string[] {
   return [...(ignoredIn(counters).ignore ?? []), ...past.map((property) => `${property}:`)];
 }
 
 /** The sum, lowest seed first. */
-export function addSuspicions(
-  a: readonly SuspicionKind[] | undefined,
-  b: readonly SuspicionKind[] | undefined,
-): readonly SuspicionKind[] | undefined {
+export function addWarnings(
+  a: readonly WarningKind[] | undefined,
+  b: readonly WarningKind[] | undefined,
+): readonly WarningKind[] | undefined {
   if (b === undefined) return a;
-  const kinds = new Map<string, SuspicionKind>();
+  const kinds = new Map<string, WarningKind>();
   for (const one of [...(a ?? []), ...b].sort((x, y) => x.seed - y.seed)) {
-    const known = kinds.get(kindOfSuspicion(one));
-    kinds.set(kindOfSuspicion(one), known === undefined ? one : { ...known, seeds: known.seeds + one.seeds });
+    const known = kinds.get(kindOfWarning(one));
+    kinds.set(kindOfWarning(one), known === undefined ? one : { ...known, seeds: known.seeds + one.seeds });
   }
   return [...kinds.values()];
 }

@@ -3,10 +3,10 @@
  * not matter. For each kind of violation, the details are those of the lowest seed.
  */
 import type { CardLayout, SeenLimit } from '../../properties/data/card.ts';
-import { kindOfViolation, type Finding, type Suspicion } from '../../properties/finding.ts';
+import { kindOfViolation, type Finding, type Warning } from '../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
 import type { Explanation } from '../story/explanation.ts';
-import type { Story, StoryCalls } from '../story/step.ts';
+import type { Timeline, TimelineCalls } from '../story/step.ts';
 import type { FailingRun, ScenarioTest } from '../words/commands.ts';
 import { counted } from '../words/figures.ts';
 import type { ShrunkFrom } from '../words/shrunk-words.ts';
@@ -18,10 +18,10 @@ import { addCounters, ignoredIn, type Counters } from './counters.ts';
 import { addMeasures, emptyMeasures, type Measures } from './measures.ts';
 import { betterSample, sampleOf, type SampleRun } from './sample-run.ts';
 import { isPartial, type Selection } from './selection.ts';
-import { addSuspicions, type SuspicionKind } from './suspicions.ts';
+import { addWarnings, type WarningKind } from './suspicions.ts';
 import type { CodePlace } from './places.ts';
 import { mayLackMessages, undecodedIn, whyTooFewWrites } from './raft-messages.ts';
-import { unjudgedGroups, unnotedRoles } from './unjudged.ts';
+import { uncheckedGroups, unnotedRoles } from './unjudged.ts';
 import { whyNothingWritten } from './writes.ts';
 
 /** A fault in force around a violation; `toUs` is Infinity while it lasts. */
@@ -75,7 +75,7 @@ export interface SeedOutcome extends Readonly<
   /** First finding of each property, in order of detection; empty: all held. */
   readonly findings: readonly Finding[];
   /** The first of each kind, in order of detection. */
-  readonly suspicions?: readonly Suspicion[] | undefined;
+  readonly suspicions?: readonly Warning[] | undefined;
   /** The counts of the run and of its properties. */
   readonly counters?: Counters | undefined;
   /** As in `ScenarioTally`. */
@@ -91,7 +91,7 @@ export interface SeedOutcome extends Readonly<
   readonly inForce: readonly FaultData[];
   readonly lastEvents: readonly EventData[];
   /** The story of the first finding, if its run could be recorded. */
-  readonly story?: Story | undefined;
+  readonly story?: Timeline | undefined;
   /** The results of experiments, if a repro has kept them. */
   readonly explanation?: Explanation | undefined;
   /** Advice for the user, if transactions that overlap are the cause. */
@@ -100,7 +100,7 @@ export interface SeedOutcome extends Readonly<
    * The story of a run of programs is about these operations of clients.
    * @internal
    */
-  readonly calls?: StoryCalls | undefined;
+  readonly calls?: TimelineCalls | undefined;
   /** Set if the finding comes from a second run, which has finished this near miss of the first. */
   readonly secondRun?: { readonly nearMiss: string; readonly plan: { readonly world: object } } | undefined;
 }
@@ -111,9 +111,9 @@ export interface ExplainedViolation extends RunHosts, FailingRun {
   readonly inForce: readonly FaultData[];
   readonly lastEvents: readonly EventData[];
   /** The story. If a run has several findings, only the first one has it. */
-  readonly story?: Story | undefined;
+  readonly story?: Timeline | undefined;
   /** The story of a run of programs is about these operations of clients. */
-  readonly calls?: StoryCalls | undefined;
+  readonly calls?: TimelineCalls | undefined;
   /** Advice for the user, if transactions that overlap are the cause. */
   readonly isolation?: string | undefined;
   /** The results of runs with one change each. Only runs of programs have them. */
@@ -289,7 +289,7 @@ export interface ScenarioTally {
   switchedOff: { readonly property: string; seeds: number }[];
   counts: typeof noCounts;
   counters?: Counters | undefined;
-  suspicions?: readonly SuspicionKind[] | undefined;
+  suspicions?: readonly WarningKind[] | undefined;
   /** The limits of a report card, each with its lowest seed. @internal */
   limits?: readonly SeenLimit[] | undefined;
   unserved?: Unserved | undefined;
@@ -490,7 +490,7 @@ export function addTally(
   if (from.envFiles !== undefined) into.envFiles = from.envFiles;
   if (from.folders !== undefined) into.folders = from.folders;
   if (from.isBaselineIdle) into.isBaselineIdle = true;
-  into.suspicions = addSuspicions(into.suspicions, from.suspicions);
+  into.suspicions = addWarnings(into.suspicions, from.suspicions);
   if (from.limits !== undefined) into.limits = addLimits(into.limits, from.limits);
   into.unserved = lowest(into.unserved, from.unserved);
   into.slowest = slowestOf(into.slowest, from.slowest);
@@ -509,11 +509,11 @@ export function addTally(
 
 /** A suspicion says nothing new if a violation has its rule, and its subject or its function. */
 function withoutViolated(
-  suspicions: ScenarioTally['suspicions'],
+  warnings: ScenarioTally['suspicions'],
   kinds: readonly ViolationKind[],
 ): ScenarioTally['suspicions'] {
   const violations = kinds.map(({ told }) => told.finding).filter(({ subject }) => subject !== undefined);
-  const left = suspicions?.filter(
+  const left = warnings?.filter(
     ({ finding: { rule }, subject }) =>
       !violations.some(
         (one) => one.rule === rule && (one.subject === subject || one.about?.['function'] === subject),
@@ -612,7 +612,7 @@ export function whyIdle(counts: CountData, unserved?: string): string | null {
 }
 
 /** Whether it is judged what fired and was reached: from a scenario's `minSeeds` on. */
-export function coverageJudged(tally: ScenarioTally): boolean {
+export function coverageChecked(tally: ScenarioTally): boolean {
   return tally.seeds >= tally.about.minSeeds && !isPartial(tally);
 }
 
@@ -650,7 +650,7 @@ export function whyNotBegun(tally: ScenarioTally): string | null {
  * (`exactly()`), may well be short and have few operations. Users run one seed of programs to see whether
  * they work.
  */
-export function idlenessJudged(tally: ScenarioTally): boolean {
+export function idlenessChecked(tally: ScenarioTally): boolean {
   const { seeds, about } = tally;
   const ofPrograms = about.ofPrograms === true || whyNotBegun(tally) !== null;
   return (seeds > 1 || ofPrograms) && about.minSeeds < Number.MAX_SAFE_INTEGER;
@@ -660,7 +660,7 @@ export function idlenessJudged(tally: ScenarioTally): boolean {
 export function missedNotes(tally: ScenarioTally): readonly string[] {
   if (tally.about.ofPrograms !== true || tally.kinds.length > 0 || isPartial(tally)) return [];
   if (mayLackMessages(tally.counters)) return [];
-  const groups = unjudgedGroups(tally).map(({ name }) => name);
+  const groups = uncheckedGroups(tally).map(({ name }) => name);
   const lack =
     undecodedIn(tally.counters) > 0
       ? 'no note and no message that could be decoded showed one'
@@ -675,10 +675,10 @@ export function missedNotes(tally: ScenarioTally): readonly string[] {
 
 /** Untried faults and reaches, and runs that judged nothing, if there were enough seeds to say so. */
 export function missedIn(tally: ScenarioTally): readonly string[] {
-  const idle = idlenessJudged(tally) ? idleIn(tally) : null;
+  const idle = idlenessChecked(tally) ? idleIn(tally) : null;
   return [
     ...missedNotes(tally),
-    ...(coverageJudged(tally) ? untriedIn(tally) : []),
+    ...(coverageChecked(tally) ? untriedIn(tally) : []),
     ...(idle === null ? [] : [idle]),
   ];
 }

@@ -13,22 +13,22 @@ export interface CountedRuns extends Partial<Pick<ScenarioTally, 'counters' | 'k
   readonly undecided?: readonly { readonly property: string }[];
 }
 
-export interface Judged {
+export interface CheckedProperty {
   readonly property: string;
   readonly count: number;
   /** In the plural: `elections`. */
   readonly things: string;
 }
 
-export interface Unjudged {
+export interface Unchecked {
   readonly property: string;
   /** One or more sentences. */
   readonly why: string;
 }
 
 /** A property may count several things. Its greatest count stands for it. */
-export function judgedIn({ counters }: CountedRuns): readonly Judged[] {
-  const byProperty = new Map<string, Judged>();
+export function checkedIn({ counters }: CountedRuns): readonly CheckedProperty[] {
+  const byProperty = new Map<string, CheckedProperty>();
   for (const [key, count] of Object.entries(counters?.['judged'] ?? {})) {
     const [property, things] = propertyAndRest(key);
     if (count > (byProperty.get(property)?.count ?? -1))
@@ -37,14 +37,14 @@ export function judgedIn({ counters }: CountedRuns): readonly Judged[] {
   return [...byProperty.values()];
 }
 
-export function unjudgedIn(runs: CountedRuns): readonly Unjudged[] {
+export function uncheckedIn(runs: CountedRuns): readonly Unchecked[] {
   const violated = violatedIn(runs);
-  return judgedIn(runs)
+  return checkedIn(runs)
     .filter(({ property, count }) => count === 0 && !violated.includes(property))
     .map((one) => ({ property: one.property, why: whyNothing(one, runs) }));
 }
 
-function whyNothing({ property, things }: Judged, runs: CountedRuns): string {
+function whyNothing({ property, things }: CheckedProperty, runs: CountedRuns): string {
   const { counters = {}, about } = runs;
   const heard = Object.keys(counters['notes'] ?? {});
   const missing = Object.keys(counters['needed-notes'] ?? {})
@@ -80,12 +80,12 @@ export function whyNotedTooLate(property: string, { counters }: CountedRuns): st
 }
 
 /** The groups of which the scenario lists checkers, and none of them has judged anything. */
-export function unjudgedGroups(runs: CountedRuns): readonly CheckerGroup[] {
-  const unjudged = new Set(unjudgedIn(runs).map(({ property }) => property));
-  const all = judgedIn(runs).map(({ property }) => property);
+export function uncheckedGroups(runs: CountedRuns): readonly CheckerGroup[] {
+  const unchecked = new Set(uncheckedIn(runs).map(({ property }) => property));
+  const all = checkedIn(runs).map(({ property }) => property);
   return checkerGroups.filter((group) => {
     const own = all.filter((property) => groupOf(property, runs) === group);
-    return own.length > 0 && own.every((property) => unjudged.has(property));
+    return own.length > 0 && own.every((property) => unchecked.has(property));
   });
 }
 
@@ -131,11 +131,11 @@ const listedChecks = [
 ];
 
 /** Those that point to a mistake in the scenario. They get a warning, and reports only list the others. */
-export function unexpectedlyUnjudged(runs: CountedRuns): readonly Unjudged[] {
-  const hasHistory = judgedIn(runs).some(
+export function unexpectedlyUnchecked(runs: CountedRuns): readonly Unchecked[] {
+  const hasHistory = checkedIn(runs).some(
     ({ property, count }) => count > 0 && familyOf(property, runs) === 'histories',
   );
-  return unjudgedIn(runs).filter(({ property }) => {
+  return uncheckedIn(runs).filter(({ property }) => {
     if (runs.counters?.['may-judge-nothing']?.[property] !== undefined) return false;
     const family = familyOf(property, runs);
     if (family === 'histories') return !hasHistory;

@@ -42,7 +42,7 @@ export interface Subject extends Readonly<Gathered> {
 }
 
 /** The rules of a story read these sources. */
-export interface StorySources {
+export interface TimelineSources {
   readonly record: RunRecord;
   readonly causes: Causes;
   /** 1 by step: it is of the conflict, or happened before it. */

@@ -1,5 +1,5 @@
 /** An explanation holds what experiments have shown about a violation in a run of programs, as plain data. */
-import type { Story } from './step.ts';
+import type { Timeline } from './step.ts';
 
 /** Something that had not ended when the violation was found. */
 export interface Wait {
@@ -22,8 +22,8 @@ export interface Beside {
    * The steps of both runs, each in its own order of time. A failing step has its number in the timeline, or
    * 0.
    */
-  readonly failing: Story;
-  readonly holding: Story;
+  readonly failing: Timeline;
+  readonly holding: Timeline;
   /** How many later steps of each run are not listed. */
   readonly more: { readonly failing: number; readonly holding: number };
 }
@@ -51,6 +51,6 @@ export interface Explanation {
 
 /** A story whose deciding step comes from these experiments. */
 export interface Explained {
-  readonly story: Story;
+  readonly story: Timeline;
   readonly explanation: Explanation;
 }

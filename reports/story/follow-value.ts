@@ -8,12 +8,12 @@ import { hostName } from '../../properties/run/hosts.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import { formatObservation } from '../words/observation-words.ts';
 import { messageText } from '../words/step-words.ts';
-import type { StorySources } from './conflict.ts';
+import type { TimelineSources } from './conflict.ts';
 import { heardBefore, type HeardBefore, type SharedField } from './heard-before.ts';
 import { eventWords, senderOf } from './messages.ts';
 import type { Candidate } from './rules.ts';
 
-export function followValue(sources: StorySources, finding: Finding): Candidate[] {
+export function followValue(sources: TimelineSources, finding: Finding): Candidate[] {
   const { record, conflict } = sources;
   const heard = heardBefore(record, finding);
   const [first] = heard;
@@ -33,7 +33,7 @@ export function followValue(sources: StorySources, finding: Finding): Candidate[
 }
 
 /** If the receiver reacted with a message that led to the conflict, its step has both messages. */
-function withAnswer(delivery: Candidate, { record, causes, conflict }: StorySources): Candidate {
+function withAnswer(delivery: Candidate, { record, causes, conflict }: TimelineSources): Candidate {
   const answered = conflict.find(({ step }) => causes.sender[step] === delivery.step)?.step;
   if (answered === undefined) return delivery;
   const sent = `sent ${hostName(record.steps.host[answered]!, record)}: ${messageText(record, answered)}`;

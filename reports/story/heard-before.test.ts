@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Finding } from '../../properties/finding.ts';
 import { RecordBuilder } from '../../properties/run/run-record.test-support.ts';
-import { storySentence } from './step.ts';
-import { buildStory } from './story.ts';
+import { timelineSentence } from './step.ts';
+import { buildTimeline } from './story.ts';
 
 /** Each observation is a step of its host. The property fails at the last one. */
 function timelineOf(
@@ -16,7 +16,7 @@ function timelineOf(
   const [at, seq, node] = [record.steps.at[last]!, record.steps.seq[last]!, record.steps.host[last]!];
   const evidence = [{ at, node, text: 'failed', ...(failing && { observation: failing }) }];
   const finding = { property: 'own', message: '', at, seq, nodes: [node], evidence, heardKinds };
-  return buildStory(record, finding).map((step) => storySentence(step, record));
+  return buildTimeline(record, finding).map((step) => timelineSentence(step, record));
 }
 
 const decides = (run: RecordBuilder, host: number, tx: string, outcome: string) =>

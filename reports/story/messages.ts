@@ -8,7 +8,7 @@ import { hostName } from '../../properties/run/hosts.ts';
 import { formatObservation } from '../words/observation-words.ts';
 import { observationsOf, type RunRecord } from '../../properties/run/run-record.ts';
 import { messageText, stepText } from '../words/step-words.ts';
-import type { ConflictStep, StorySources, Subject } from './conflict.ts';
+import type { ConflictStep, TimelineSources, Subject } from './conflict.ts';
 import { weigh, weightMin, type Candidate, type StepWords } from './rules.ts';
 
 /** Messages that change nothing. */
@@ -34,7 +34,7 @@ export function senderOf({ steps, messages }: RunRecord, step: number): number |
   return sent === undefined ? undefined : steps.host[sent];
 }
 
-export function heard(sources: StorySources): Candidate[] {
+export function heard(sources: TimelineSources): Candidate[] {
   const { record, causes, conflict, subject } = sources;
   const { steps, messages } = record;
   const found: Candidate[] = [];
@@ -100,7 +100,7 @@ function questionBefore({ steps, messages }: RunRecord, causes: Causes, answered
  * The last messages between the hosts of the conflict, each before the receiver's last step in it. If a host
  * received none of them, the last message from any other server counts.
  */
-function lastHeard({ record, causes, conflict, subject }: StorySources): Candidate[] {
+function lastHeard({ record, causes, conflict, subject }: TimelineSources): Candidate[] {
   const { steps, messages } = record;
   const found: Candidate[] = [];
   const done = new Set<number>();
@@ -175,7 +175,7 @@ interface Silence {
  * Lost messages of the hosts of the conflict, if a silence followed. If a host lost its links to several
  * others until the end, that is one step: the loss on the last of these links.
  */
-export function sentInVain(sources: StorySources): Candidate[] {
+export function sentInVain(sources: TimelineSources): Candidate[] {
   const { record, conflict } = sources;
   const { steps, messages } = record;
   const stepOf = ({ place }: Silence): number => messages.step[place]!;
@@ -207,7 +207,7 @@ export function sentInVain(sources: StorySources): Candidate[] {
  * For each link between hosts of the conflict and servers: the silence that lasted until the end, otherwise
  * the longest one.
  */
-function silences({ record, conflict, subject }: StorySources): Iterable<Silence> {
+function silences({ record, conflict, subject }: TimelineSources): Iterable<Silence> {
   const { steps, messages, servers } = record;
   const untilUs = steps.at[conflict.at(-1)!.step]!;
   const fromUs = steps.at[conflict[0]!.step]! - lossLingersUs;

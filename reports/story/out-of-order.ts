@@ -4,14 +4,14 @@
  */
 import { hostName } from '../../properties/run/hosts.ts';
 import { messageText } from '../words/step-words.ts';
-import type { StorySources } from './conflict.ts';
+import type { TimelineSources } from './conflict.ts';
 import { eventWords, senderOf } from './messages.ts';
 import type { Candidate } from './rules.ts';
 
 /** A run that has more of them was not shrunk, and they tell nothing. */
 const FEW = 3;
 
-export function outOfOrder({ record, past, conflict }: StorySources): Candidate[] {
+export function outOfOrder({ record, past, conflict }: TimelineSources): Candidate[] {
   const { steps, messages } = record;
   const hosts = new Set(conflict.map(({ step }) => steps.host[step]));
   const heard = new Set<number>();

@@ -23,11 +23,11 @@
  */
 import type { KnownObservation, Observation, ObservationOf } from '../../core/observe.ts';
 import type { Subject } from './conflict.ts';
-import type { StepArrow, StoryRule } from './step.ts';
+import type { StepArrow, TimelineRule } from './step.ts';
 
 /** How much a step matters. The story prefers greater weights. */
 export interface Weighed {
-  readonly rule: StoryRule;
+  readonly rule: TimelineRule;
   readonly weight: number;
 }
 
@@ -52,7 +52,7 @@ type Weigh = {
   ) => Weighed | null;
 };
 
-const as = (rule: StoryRule, weight: number): Weighed => ({ rule, weight });
+const as = (rule: TimelineRule, weight: number): Weighed => ({ rule, weight });
 
 /** Whether an index from `from` to `to` is one of the conflict's. */
 function covers(s: Subject, from: number, to: number): boolean {
@@ -221,7 +221,7 @@ export function faded({ kind }: Observation, beforeUs: number): number {
 /** Steps with less weight are used only if a story has fewer than five others. */
 export const weightMin = 46;
 
-export const ruleMax: { readonly [R in StoryRule]: number } = {
+export const ruleMax: { readonly [R in TimelineRule]: number } = {
   conflict: 4,
   operation: 4,
   entry: 5,

@@ -3,7 +3,7 @@ import type { Observation } from '../../core/observe.ts';
 import type { Causes } from '../../properties/run/causality.ts';
 import { formatObservation } from '../words/observation-words.ts';
 import { observationsOf, type RunRecord } from '../../properties/run/run-record.ts';
-import type { StorySources } from './conflict.ts';
+import type { TimelineSources } from './conflict.ts';
 import { eventWords, isRoutine } from './messages.ts';
 import type { Candidate } from './rules.ts';
 
@@ -12,7 +12,7 @@ const pauseMax = 5;
 const lookBackMax = 20_000;
 
 /** For each observation of the conflict that its host made several times in a row: the first time. */
-export function since({ record, causes, conflict }: StorySources): Candidate[] {
+export function since({ record, causes, conflict }: TimelineSources): Candidate[] {
   return conflict.flatMap(({ step, observation }) =>
     observation === null ? [] : beginning(record, causes, step, observation),
   );

@@ -3,8 +3,8 @@ import type { Mistake } from '../../properties/data/mistake.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 
 /** The number of steps of a story. It has fewer if the causal past has fewer. */
-export const storyStepsMin = 5;
-export const storyStepsMax = 12;
+export const timelineStepsMin = 5;
+export const timelineStepsMax = 12;
 /** The same for a property without evidence, whose timeline also follows a value through the messages. */
 export const ownStepsMax = 16;
 /** The same for a small run of programs, which is shown whole. */
@@ -25,7 +25,7 @@ export const ownSentenceMax = 200;
 /** The same for programs, whose requests are longer. */
 export const programSentenceMax = 480;
 /** The reason why the timeline contains a step: see `rules.ts`. */
-export type StoryRule =
+export type TimelineRule =
   | 'conflict'
   | 'operation'
   | 'entry'
@@ -37,7 +37,7 @@ export type StoryRule =
   | 'near';
 
 /** One step of the timeline that leads to a violation. */
-export interface StoryStep {
+export interface TimelineStep {
   /** From 1. */
   readonly number: number;
   /** Number of the event. */
@@ -48,7 +48,7 @@ export interface StoryStep {
   readonly node: number | null;
   /** The host's action, as the rest of a sentence that begins with its name. */
   readonly text: string;
-  readonly rule: StoryRule;
+  readonly rule: TimelineRule;
   /** Experiments have shown that the violation goes if this step is moved or removed. At most one has it. */
   readonly decides?: true;
   /** The message that broke a rule of Raft, with which the finding opens. At most one step has it. */
@@ -107,10 +107,10 @@ export interface PlacedMistake extends Mistake {
  * The steps that led to a violation: at most twelve, or 16 if its property gave no evidence, or 25 in a small
  * run of programs. If a lock was granted twice, the writes to its key are added to these.
  */
-export type Story = readonly StoryStep[];
+export type Timeline = readonly TimelineStep[];
 
 /** A step as a sentence: `n2 voted for n1 in term 3`. */
-export function storySentence({ node, text, strand }: StoryStep, run: RunHosts): string {
+export function timelineSentence({ node, text, strand }: TimelineStep, run: RunHosts): string {
   const sentence = node === null ? text : `${hostName(node, run)} ${text}`;
   return strand === undefined ? sentence : `[${strand}] ${sentence}`;
 }
@@ -121,7 +121,7 @@ export function fileAndLine(place: string): string {
 }
 
 /** The lines of code of a step: the program's own, then those of packages. */
-export function placesOf({ place, within, wrapper }: StoryStep): readonly string[] {
+export function placesOf({ place, within, wrapper }: TimelineStep): readonly string[] {
   return [
     ...(place === undefined ? [] : [fileAndLine(place)]),
     ...(within === undefined ? [] : [within]),
@@ -138,7 +138,7 @@ export interface Kill {
 }
 
 /** The calls and crashes that a timeline is about. A smaller run needs these, and perhaps no others. */
-export interface StoryCalls {
+export interface TimelineCalls {
   /** The ids of operations, as in `invoked`. */
   readonly ids: readonly number[];
   /** When the last of them began. */

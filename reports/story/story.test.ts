@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Observation } from '../../core/observe.ts';
 import { RecordBuilder } from '../../properties/run/run-record.test-support.ts';
-import { buildStory } from './story.ts';
-import { story as schema } from '../result/story.ts';
-import { sentenceMax, storySentence } from './step.ts';
+import { buildTimeline } from './story.ts';
+import { timeline as schema } from '../result/story.ts';
+import { sentenceMax, timelineSentence } from './step.ts';
 import type { Finding } from '../../properties/finding.ts';
 
 /**
@@ -82,30 +82,32 @@ function lostEntry() {
 describe('a story', () => {
   test('has the steps that led to the conflict, in order, and ends with it', () => {
     const { run, finding } = lostEntry();
-    const story = buildStory(run.record(), finding);
-    expect(story.map((step) => `${step.number} ${step.seq} ${storySentence(step, run.record())}`)).toEqual([
+    const timeline = buildTimeline(run.record(), finding);
+    expect(
+      timeline.map((step) => `${step.number} ${step.seq} ${timelineSentence(step, run.record())}`),
+    ).toEqual([
       '1 2 n0 appended entry 8 (term 3) as leader',
       '2 3 n1 appended entry 8 (term 3), on append from n0',
       '3 6 n0 committed 8',
       '4 7 n1 lost power',
       '5 8 n1 recovered up to 7',
     ]);
-    expect(story.map((step) => step.rule)).toEqual(['entry', 'entry', 'conflict', 'host', 'conflict']);
-    expect(story[1]!.message).toEqual({ from: 0, label: 'append', seq: 2 });
-    expect(story.map(({ arrow }) => arrow && `${arrow.from}>${arrow.to} ${arrow.text}`)).toEqual([
+    expect(timeline.map((step) => step.rule)).toEqual(['entry', 'entry', 'conflict', 'host', 'conflict']);
+    expect(timeline[1]!.message).toEqual({ from: 0, label: 'append', seq: 2 });
+    expect(timeline.map(({ arrow }) => arrow && `${arrow.from}>${arrow.to} ${arrow.text}`)).toEqual([
       '3>0 request → appended entry 8 (term 3) as leader',
       '0>1 append → appended entry 8 (term 3)',
       '1>0 appendReply → committed 8',
       undefined,
       undefined,
     ]);
-    expect(schema.parse(story)).toEqual(story);
+    expect(schema.parse(timeline)).toEqual(timeline);
   });
 
   test('has no steps that did not happen before the conflict', () => {
     const { run, finding, apart, elsewhere } = lostEntry();
     const record = run.record();
-    const seqs = buildStory(record, finding).map((step) => step.seq);
+    const seqs = buildTimeline(record, finding).map((step) => step.seq);
     expect(seqs).not.toContain(record.steps.seq[apart]);
     expect(seqs).not.toContain(record.steps.seq[elsewhere]);
   });
@@ -123,7 +125,7 @@ describe('a story', () => {
       toUs: 8_000,
       cut: null,
     });
-    const faults = buildStory(run.record(), { ...finding, at: 4e6 }).filter((step) => step.node === null);
+    const faults = buildTimeline(run.record(), { ...finding, at: 4e6 }).filter((step) => step.node === null);
     // The short fault counts, too: it ended less than two seconds before.
     expect(faults.map((step) => step.text)).toEqual([
       'A fault began: slow (n1)',
@@ -133,13 +135,13 @@ describe('a story', () => {
 
   test('of a finding without evidence ends with the last step of a host that it names', () => {
     const { run, finding } = lostEntry();
-    const story = buildStory(run.record(), {
+    const timeline = buildTimeline(run.record(), {
       ...finding,
       evidence: [],
       nodes: [2],
       message: 'Something is wrong.',
     });
-    expect(story.map((step) => [step.node, step.rule])).toEqual([
+    expect(timeline.map((step) => [step.node, step.rule])).toEqual([
       [2, 'near'],
       [2, 'conflict'],
     ]);
@@ -148,21 +150,21 @@ describe('a story', () => {
   test('uses the text of evidence without a reference, at its host and time', () => {
     const { run, finding } = lostEntry();
     const own = { at: 3_000, node: 1, text: 'lost what it had promised' };
-    const story = buildStory(run.record(), { ...finding, evidence: [own] });
-    expect(story.at(-1)).toMatchObject({ seq: 3, node: 1, rule: 'conflict', text: own.text });
+    const timeline = buildTimeline(run.record(), { ...finding, evidence: [own] });
+    expect(timeline.at(-1)).toMatchObject({ seq: 3, node: 1, rule: 'conflict', text: own.text });
   });
 
   test('does not use the text of evidence for a step at another time', () => {
     const { run, finding } = lostEntry();
     run.step(0);
     const late = { at: 9_000_000, node: 1, text: 'had not heard of entry 8' };
-    const story = buildStory(run.record(), { ...finding, seq: 99, evidence: [late] });
-    expect(story.at(-1)).toMatchObject({ seq: 8, node: 1, rule: 'conflict' });
-    expect(story.at(-1)!.text).not.toBe(late.text);
+    const timeline = buildTimeline(run.record(), { ...finding, seq: 99, evidence: [late] });
+    expect(timeline.at(-1)).toMatchObject({ seq: 8, node: 1, rule: 'conflict' });
+    expect(timeline.at(-1)!.text).not.toBe(late.text);
   });
 
   test('is empty if nothing was recorded', () => {
-    expect(buildStory(new RecordBuilder(3).record(), lostEntry().finding)).toEqual([]);
+    expect(buildTimeline(new RecordBuilder(3).record(), lostEntry().finding)).toEqual([]);
   });
 });
 
@@ -222,11 +224,11 @@ describe('a story stays within twelve sentences of 90 characters', () => {
         cut: null,
       });
     }
-    const story = buildStory(run.record(), finding);
-    expect(story).toHaveLength(12);
-    expect(story.map((step) => step.number)).toEqual(story.map((_, i) => i + 1));
-    expect(story.every((step) => storySentence(step, run.record()).length <= sentenceMax)).toBe(true);
-    expect(story.filter((step) => step.node === null)).toHaveLength(2);
+    const timeline = buildTimeline(run.record(), finding);
+    expect(timeline).toHaveLength(12);
+    expect(timeline.map((step) => step.number)).toEqual(timeline.map((_, i) => i + 1));
+    expect(timeline.every((step) => timelineSentence(step, run.record()).length <= sentenceMax)).toBe(true);
+    expect(timeline.filter((step) => step.node === null)).toHaveLength(2);
   });
 
   test('with too much evidence: it has the first and the last', () => {
@@ -235,19 +237,19 @@ describe('a story stays within twelve sentences of 90 characters', () => {
       run.step(i % 3, { at: i * 1_000, observed: [{ kind: 'termChanged', term: i }] });
       return { at: i * 1_000, node: i % 3, text: `moved to term ${i}` };
     });
-    const story = buildStory(run.record(), { ...finding, evidence });
-    const conflict = story.filter((step) => step.rule === 'conflict');
+    const timeline = buildTimeline(run.record(), { ...finding, evidence });
+    const conflict = timeline.filter((step) => step.rule === 'conflict');
     expect(conflict.map((step) => step.at)).toEqual([0, 37_000, 38_000, 39_000]);
-    expect(story.length).toBeLessThanOrEqual(12);
+    expect(timeline.length).toBeLessThanOrEqual(12);
   });
 
   test('without observations: it has the last steps', () => {
     const run = new RecordBuilder(2);
     let message = -1;
     for (let i = 0; i < 10; i += 1) message = run.send(run.step(i % 2, { message }), (i + 1) % 2, 'ask');
-    const story = buildStory(run.record(), { ...finding, evidence: [], nodes: [1] });
-    expect(story.map((step) => step.rule)).toEqual(['near', 'near', 'near', 'message', 'conflict']);
-    expect(story[0]!.text).toBe('heard from n0: ask');
+    const timeline = buildTimeline(run.record(), { ...finding, evidence: [], nodes: [1] });
+    expect(timeline.map((step) => step.rule)).toEqual(['near', 'near', 'near', 'message', 'conflict']);
+    expect(timeline[0]!.text).toBe('heard from n0: ask');
   });
 });
 
@@ -267,8 +269,8 @@ test('if two hosts never exchanged messages, the story has their last message fr
     nodes: [2],
     evidence,
   };
-  const story = buildStory(run.record(), finding);
-  expect(story.filter((step) => step.rule === 'message').map(({ node, text }) => [node, text])).toEqual([
+  const timeline = buildTimeline(run.record(), finding);
+  expect(timeline.filter((step) => step.rule === 'message').map(({ node, text }) => [node, text])).toEqual([
     [1, 'heard from n0: n1 is first'],
     [2, 'heard from n0: n2 is first'],
   ]);

@@ -14,7 +14,7 @@ import { oneLine, formatObservation, shortValue } from '../words/observation-wor
 import { observationText } from '../words/step-words.ts';
 import { countWhile, observationsOf, type RunRecord } from '../../properties/run/run-record.ts';
 import { deciders } from './deciders.ts';
-import { conflictOf, subjectOf, type ConflictStep, type StorySources } from './conflict.ts';
+import { conflictOf, subjectOf, type ConflictStep, type TimelineSources } from './conflict.ts';
 import { followValue } from './follow-value.ts';
 import { eventWords, heard, isRoutine, senderOf, sentInVain } from './messages.ts';
 import { outOfOrder } from './out-of-order.ts';
@@ -26,11 +26,11 @@ import {
   ownSentenceMax,
   ownStepsMax,
   sentenceMax,
-  storyStepsMax,
-  storyStepsMin,
+  timelineStepsMax,
+  timelineStepsMin,
   type StepArrow,
-  type Story,
-  type StoryRule,
+  type Timeline,
+  type TimelineRule,
 } from './step.ts';
 import { timersBetween } from './timers.ts';
 import { describe, type Evidence, type Finding } from '../../properties/finding.ts';
@@ -43,7 +43,7 @@ const faultLingersUs = 2_000_000;
  * Tells the story of a finding of synchronous processes. It is empty only if nothing was recorded.
  * @param record the run up to the violation, or beyond it
  */
-export function buildStory(record: RunRecord, finding: Finding): Story {
+export function buildTimeline(record: RunRecord, finding: Finding): Timeline {
   const conflict = conflictOf(record, finding);
   if (conflict.length === 0) return [];
   const causes = causesOf(record);
@@ -71,7 +71,7 @@ export function buildStory(record: RunRecord, finding: Finding): Story {
   ].filter(({ step }) => !reported.some((one) => one.step === step));
   const faults = faultsInForce(sources, finding);
   const before = reported.length + faults.length;
-  const room = (isOwn ? ownStepsMax : storyStepsMax) - before;
+  const room = (isOwn ? ownStepsMax : timelineStepsMax) - before;
   const chosen = [...reported, ...choose(record, strongest(found), before, room)];
   const filled = [...chosen, ...near(sources, chosen)];
   return inOrder(record, filled, faults, isOwn ? ownSentenceMax : sentenceMax);
@@ -103,7 +103,7 @@ function isWaiting(conflict: readonly ConflictStep[]): boolean {
  * Earlier transitions of the object in the last step of the conflict, for example the arrival that tripped
  * the barrier.
  */
-function didBefore({ record, conflict, subject }: StorySources): Candidate[] {
+function didBefore({ record, conflict, subject }: TimelineSources): Candidate[] {
   const { step, observation: reported } = conflict.at(-1)!;
   const observed = observationsOf(record, step).map(({ observation }) => observation);
   return observed
@@ -195,7 +195,7 @@ function operationWords(
  * Applies the rules about observations. Every replica reports a transition when it applies the entry, and
  * only the first report counts.
  */
-function observed({ record, causes, past, conflict, subject }: StorySources): Candidate[] {
+function observed({ record, causes, past, conflict, subject }: TimelineSources): Candidate[] {
   const { steps, observations } = record;
   const from = steps.at[conflict[0]!.step]!;
   const last = steps.host[conflict.at(-1)!.step]!;
@@ -253,7 +253,7 @@ function raised(candidate: Candidate, weight: number): Candidate {
 }
 
 /** An observation in words, with the message that caused it. */
-function sentence(record: RunRecord, step: number, observation: Observation, rule: StoryRule): StepWords {
+function sentence(record: RunRecord, step: number, observation: Observation, rule: TimelineRule): StepWords {
   const { steps, messages } = record;
   const text = observationText(record, step, observation);
   const message = steps.message[step]!;
@@ -285,11 +285,11 @@ function choose(
   room: number,
 ): Candidate[] {
   const chosen: Candidate[] = [];
-  const used = new Map<StoryRule, number>();
+  const used = new Map<TimelineRule, number>();
   const said = new Set<string>();
   for (const one of [...candidates].sort((a, b) => b.weight - a.weight || b.step - a.step)) {
     if (chosen.length >= room) break;
-    if (one.weight < weightMin && reported + chosen.length >= storyStepsMin) break;
+    if (one.weight < weightMin && reported + chosen.length >= timelineStepsMin) break;
     const before = used.get(one.rule) ?? 0;
     // A repeated text says nothing new, for example a write that was refused twenty times.
     const words = `${record.steps.host[one.step]!} ${one.text}`;
@@ -302,9 +302,9 @@ function choose(
 }
 
 /** The rule `near`: fills a story up to five steps. */
-function near({ record, past, conflict }: StorySources, chosen: readonly Candidate[]): Candidate[] {
+function near({ record, past, conflict }: TimelineSources, chosen: readonly Candidate[]): Candidate[] {
   const { steps, messages } = record;
-  const missing = storyStepsMin - chosen.length;
+  const missing = timelineStepsMin - chosen.length;
   if (missing <= 0) return [];
   const taken = new Set(chosen.map((one) => one.step));
   const found: Candidate[] = [];
@@ -325,9 +325,9 @@ function near({ record, past, conflict }: StorySources, chosen: readonly Candida
  * their hosts already.
  */
 function faultsInForce(
-  { record, conflict, subject }: StorySources,
+  { record, conflict, subject }: TimelineSources,
   { lastsToEnd, at }: Finding,
-): StoryFault[] {
+): TimelineFault[] {
   const { steps, faults } = record;
   const from = steps.at[conflict[0]!.step]!;
   const until = lastsToEnd === true ? at : steps.at[conflict.at(-1)!.step]!;
@@ -348,7 +348,7 @@ function faultsInForce(
     }));
 }
 
-interface StoryFault {
+interface TimelineFault {
   readonly seq: number;
   readonly at: number;
   readonly text: string;
@@ -357,9 +357,9 @@ interface StoryFault {
 function inOrder(
   record: RunRecord,
   chosen: readonly Candidate[],
-  faults: readonly StoryFault[],
+  faults: readonly TimelineFault[],
   lengthMax: number,
-): Story {
+): Timeline {
   const { steps, messages } = record;
   const reported = chosen.map((candidate) => {
     const { step, text, rule } = candidate;

@@ -2,7 +2,7 @@
  * Timers of programs that ran between two observations that conflict. Such a timer is the most likely reason
  * for the conflict, and its line is the place to look at.
  */
-import type { StorySources } from './conflict.ts';
+import type { TimelineSources } from './conflict.ts';
 import type { Candidate } from './rules.ts';
 import { formatObservation } from '../words/observation-words.ts';
 
@@ -14,7 +14,7 @@ const weight = 63;
  * The last run of each timer between the first and the last step of the conflict. Timeouts come before
  * intervals, which are mostly routine, and rare timers before frequent ones.
  */
-export function timersBetween(sources: Omit<StorySources, 'causes' | 'subject'>): Candidate[] {
+export function timersBetween(sources: Omit<TimelineSources, 'causes' | 'subject'>): Candidate[] {
   const { record, past, conflict } = sources;
   const first = conflict[0]!.step;
   const last = conflict.at(-1)!.step;

@@ -5,7 +5,7 @@ import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
 import { hanging, label } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
 import { computedLines } from './computed-lines.ts';
-import { noteLines, sometimesLines, unjudgedLines } from './note-lines.ts';
+import { noteLines, sometimesLines, nothingToCheckLines } from './note-lines.ts';
 import { addonLines, inVainLines } from './program-lines.ts';
 import { groupLines, raftMessageLines, raftRuleLines, undecodedLines } from './raft-lines.ts';
 import { refusalLines } from './refusal-lines.ts';
@@ -54,7 +54,7 @@ const formats: { readonly [section: string]: Format } = {
   'raft-undecoded': undecodedLines,
   notes: noteLines,
   sometimes: sometimesLines,
-  judged: unjudgedLines,
+  judged: nothingToCheckLines,
   excused: excusedLines,
   unchecked: uncheckedLines,
   ignored: ignoredLines,

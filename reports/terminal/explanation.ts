@@ -1,7 +1,7 @@
 /** Prints the results of experiments: both runs side by side, what still waits, and the condition. */
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { Beside, Explanation, Wait } from '../story/explanation.ts';
-import { placesOf, storySentence, type Story, type StoryStep } from '../story/step.ts';
+import { placesOf, timelineSentence, type Timeline, type TimelineStep } from '../story/step.ts';
 import { columns, counted, exact, hanging, instant, label, wrap } from '../words/figures.ts';
 import { ellipsized } from '../../core/text/cut-apart.ts';
 
@@ -43,11 +43,11 @@ function formatBeside({ change, failing, holding, more }: Beside, run: RunHosts)
   ];
 }
 
-function cellsOf(steps: Story, more: number, width: number, linesMax: number, run: RunHosts): string[][] {
+function cellsOf(steps: Timeline, more: number, width: number, linesMax: number, run: RunHosts): string[][] {
   const cells = steps.map((step) => {
-    const isInStory = step.number > 0;
-    const head = isInStory ? `step ${exact(step.number)}:` : instant(step.at);
-    const [place] = isInStory ? [] : placesOf(step);
+    const isInTimeline = step.number > 0;
+    const head = isInTimeline ? `step ${exact(step.number)}:` : instant(step.at);
+    const [place] = isInTimeline ? [] : placesOf(step);
     const sentence = shortened(step, run, (width - 6) * linesMax - head.length);
     const text = `${head} ${sentence}${place === undefined ? '' : ` (${place})`}`;
     const lines = wrap(text.replaceAll(new RegExp(`\\S{${width - 2}}(?=\\S)`, 'g'), '$& '), width - 2);
@@ -57,9 +57,9 @@ function cellsOf(steps: Story, more: number, width: number, linesMax: number, ru
 }
 
 /** Runs often differ in an answer, so a long request is cut before its answer is. */
-function shortened(step: StoryStep, run: RunHosts, max: number): string {
+function shortened(step: TimelineStep, run: RunHosts, max: number): string {
   const { connection = '', sentAt = '' } = step.dispensable ?? {};
-  const short = storySentence(step, run).replace(connection, '').replace(sentAt, '');
+  const short = timelineSentence(step, run).replace(connection, '').replace(sentAt, '');
   const at = short.indexOf(' → ');
   if (at < 0 || short.length <= max) return ellipsized(short, max);
   const answer = ellipsized(short.slice(at), Math.max(max - at, Math.floor(max / 3)));

@@ -6,7 +6,7 @@ import { findingsOf } from '../result/findings.ts';
 import { isSelectionCovered, leftToTry } from '../result/left-to-try.ts';
 import { isPartial, isSkipped } from '../result/selection.ts';
 import { idleIn, type CampaignTally } from '../result/tally.ts';
-import { unexpectedlyUnjudged, unjudgedGroups } from '../result/unjudged.ts';
+import { unexpectedlyUnchecked, uncheckedGroups } from '../result/unjudged.ts';
 import { uncalledChecks } from '../result/verdict.ts';
 import { counted, exact } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
@@ -16,8 +16,8 @@ import { BOUNDS } from './trial-lines.ts';
 export function noFailureTitle(campaign: CampaignTally): string {
   const { scenarios } = campaign;
   const hasKnown = findingsOf(campaign).some(({ status }) => status === 'known');
-  const isUnjudged = scenarios.some(
-    (one) => unexpectedlyUnjudged(one).length + unjudgedGroups(one).length > 0 || idleIn(one) !== null,
+  const isUnchecked = scenarios.some(
+    (one) => unexpectedlyUnchecked(one).length + uncheckedGroups(one).length > 0 || idleIn(one) !== null,
   );
   if (scenarios.length > 0 && scenarios.every(isSkipped)) return 'Nothing was tried';
   // A selection that was cut short may have no counters yet.
@@ -26,7 +26,7 @@ export function noFailureTitle(campaign: CampaignTally): string {
   if (scenarios.some(isPartial)) return `No ${hasKnown ? 'new ' : ''}failure in what was selected`;
   if (hasKnown) return 'No new failure';
   if (scenarios.some((one) => cellsLeft(one) > 0)) return 'Not all was checked';
-  if (isUnjudged || uncalledChecks(campaign).length > 0) return 'Not all was checked';
+  if (isUnchecked || uncalledChecks(campaign).length > 0) return 'Not all was checked';
   const ignored = sum(scenarios, ({ counters }) => sum(Object.values(counters?.['ignored'] ?? {})));
   if (ignored > 0) return 'All but the ignored findings passed';
   // A card may have limits, and cells that no run can check.

@@ -1,7 +1,7 @@
 /** The lines of the summary about `record()` and `sometimes()`. */
 import type { Counts } from '../result/counters.ts';
 import type { ScenarioTally } from '../result/tally.ts';
-import { unexpectedlyUnjudged } from '../result/unjudged.ts';
+import { unexpectedlyUnchecked } from '../result/unjudged.ts';
 import { exact } from '../words/figures.ts';
 import { oneLine } from '../words/observation-words.ts';
 
@@ -15,10 +15,10 @@ export function noteLines(counts: Counts): Lines {
   return [['notes', [...all.slice(0, NAMES_MAX), ...more].join(', ')]];
 }
 
-export function unjudgedLines(_: Counts, tally: ScenarioTally): Lines {
+export function nothingToCheckLines(_: Counts, tally: ScenarioTally): Lines {
   // A violation ends its run before other properties have had their turn.
   if (tally.kinds.length > 0) return [];
-  return unexpectedlyUnjudged(tally).map(({ property, why }) => [
+  return unexpectedlyUnchecked(tally).map(({ property, why }) => [
     'warning',
     `${property} had nothing to check. ${oneLine(why)}`,
   ]);

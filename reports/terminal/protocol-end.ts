@@ -6,7 +6,7 @@ import { columns, label, wrap } from '../words/figures.ts';
 import type { Style } from '../words/style.ts';
 import { oneLine } from '../words/visible-text.ts';
 import { formatProtocolFailure, screenLines } from './protocol-failure.ts';
-import { formatSuspicions } from './suspicions.ts';
+import { formatWarnings } from './suspicions.ts';
 import { formatLostRepros, formatOpen, formatScenario, formatTroubles } from './terminal.ts';
 import { hashLine, paint, verdictSentence } from './terminal.ts';
 
@@ -65,7 +65,7 @@ export function formatProtocolEnd(
   const room = screenLines - otherLines - summary.length;
   return [
     ...scenarios.flatMap((tally) => formatFailures(tally, room, style)),
-    ...scenarios.flatMap((tally) => formatSuspicions(tally, style)),
+    ...scenarios.flatMap((tally) => formatWarnings(tally, style)),
     ...formatTroubles(campaign, style, traces),
     ...formatLostRepros(campaign),
     ...summary,

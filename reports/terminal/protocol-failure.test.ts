@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { campaign, lostEntry, outcome } from '../result/campaign.test-support.ts';
-import type { StoryStep } from '../story/step.ts';
+import type { TimelineStep } from '../story/step.ts';
 import { style } from '../words/style.ts';
 import { formatProtocolEnd } from './protocol-end.ts';
 import { formatProtocolFailure } from './protocol-failure.ts';
 
 const { told } = campaign([outcome(31, [lostEntry])]).scenarios[0]!.kinds[0]!;
-const story = Array.from({ length: 12 }, (_, i): StoryStep => ({
+const timeline = Array.from({ length: 12 }, (_, i): TimelineStep => ({
   number: i + 1,
   seq: i,
   at: i,
@@ -16,7 +16,7 @@ const story = Array.from({ length: 12 }, (_, i): StoryStep => ({
 }));
 const details = ['• put 1', ...Array<string>(20).fill('  put 2'), '✗ get 0', '  put 3', '(the marks)'];
 const format = (room: number): string[] =>
-  formatProtocolFailure({ ...told, story, finding: { ...lostEntry, details } }, room, style(false));
+  formatProtocolFailure({ ...told, story: timeline, finding: { ...lostEntry, details } }, room, style(false));
 
 test('a failure that fits is whole', () => {
   expect(format(100).join('\n')).not.toMatch(/not shown|of 12 steps/);

@@ -4,7 +4,7 @@
  * proof and steps of the timeline are left out. `why.ts` has the long form, which `--verbose` prints.
  */
 import type { ExplainedViolation } from '../result/tally.ts';
-import { storySentence, type StoryStep } from '../story/step.ts';
+import { timelineSentence, type TimelineStep } from '../story/step.ts';
 import { sidesOf } from '../words/about-words.ts';
 import { faultOnHosts } from '../words/fault-words.ts';
 import { columns, counted, hanging, instant, label, wrap } from '../words/figures.ts';
@@ -27,7 +27,7 @@ export function formatProtocolFailure(violation: ExplainedViolation, room: numbe
   // A timeline has one step for an event, and cuts long sentences.
   const untold = finding.evidence.filter(({ text }) => !story.some((step) => step.text.includes(text)));
   const proof = details.length > 0 ? details : evidenceLines(untold, violation).map((line) => line.slice(4));
-  const format = (proofMax: number, steps: readonly StoryStep[]): string[] => [
+  const format = (proofMax: number, steps: readonly TimelineStep[]): string[] => [
     headLine(violation, style),
     '',
     ...wrap(finding.message, columns - 2).map((line) => `  ${line}`),
@@ -58,7 +58,7 @@ function someDetails(details: readonly string[], max: number): readonly string[]
 }
 
 /** The steps keep the numbers that they have on the page. */
-function timeline(steps: readonly StoryStep[], violation: ExplainedViolation): string[] {
+function timeline(steps: readonly TimelineStep[], violation: ExplainedViolation): string[] {
   const widest = Math.max(...steps.map(({ at }) => instant(at).length));
   const all = violation.story?.length ?? 0;
   return [
@@ -66,7 +66,7 @@ function timeline(steps: readonly StoryStep[], violation: ExplainedViolation): s
     ...steps.flatMap((step) =>
       hanging(
         `${String(step.number).padStart(4)}  ${instant(step.at).padStart(widest)}  `,
-        storySentence(step, violation),
+        timelineSentence(step, violation),
       ),
     ),
   ];
@@ -75,7 +75,7 @@ function timeline(steps: readonly StoryStep[], violation: ExplainedViolation): s
 /**
  * Steps that only fill the timeline go first, then the earliest. The conflict and the faults stay longest.
  */
-function withoutOne(steps: readonly StoryStep[]): readonly StoryStep[] {
+function withoutOne(steps: readonly TimelineStep[]): readonly TimelineStep[] {
   const spare =
     steps.find(({ rule }) => rule === 'near') ??
     steps.find(({ rule }) => rule !== 'conflict' && rule !== 'fault' && rule !== 'host') ??

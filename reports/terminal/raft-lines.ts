@@ -12,7 +12,7 @@ import {
   WITHIN_ONE_HOST,
 } from '../result/raft-messages.ts';
 import type { ScenarioTally } from '../result/tally.ts';
-import { judgedIn, unjudgedIn } from '../result/unjudged.ts';
+import { checkedIn, uncheckedIn } from '../result/unjudged.ts';
 import { counted, exact } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
 
@@ -74,9 +74,9 @@ export function undecodedLines(counts: Counts, { counters = {} }: ScenarioTally)
 export function raftRuleLines(tally: ScenarioTally): Lines {
   const { counters } = tally;
   if (!types.some((type) => wasHeard(type, counters)) && !mayLackMessages(counters)) return [];
-  const checked = judgedIn(tally).filter(({ count }) => count > 0);
+  const checked = checkedIn(tally).filter(({ count }) => count > 0);
   const unchecked =
-    tally.kinds.length > 0 ? [] : unjudgedIn(tally).filter(({ property }) => notesOfRules.has(property));
+    tally.kinds.length > 0 ? [] : uncheckedIn(tally).filter(({ property }) => notesOfRules.has(property));
   const gaps = unchecked.length === 0 ? [] : gapsIn(counters).slice(0, GAPS_MAX);
   const isOutdated = mayLackMessages(counters) && unchecked.length === 0 && tally.kinds.length === 0;
   return [

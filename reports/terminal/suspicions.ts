@@ -1,6 +1,6 @@
 /** Suspicions as text. They stand apart from violations, and say how to make them a rule or silence them. */
-import type { Suspicion } from '../../properties/finding.ts';
-import { ignoredFor, type SuspicionKind } from '../result/suspicions.ts';
+import type { Warning } from '../../properties/finding.ts';
+import { ignoredFor, type WarningKind } from '../result/suspicions.ts';
 import type { ExplainedViolation, ScenarioTally } from '../result/tally.ts';
 import { replayCommand } from '../words/commands.ts';
 import { counted, exact, label } from '../words/figures.ts';
@@ -8,13 +8,13 @@ import type { Style } from '../words/style.ts';
 import { formatBody } from './why.ts';
 
 /** Each kind of suspicion of a scenario, with an empty line after it. */
-export function formatSuspicions(tally: ScenarioTally, style: Style): string[] {
-  return (tally.suspicions ?? []).flatMap((kind) => [...formatSuspicionKind(kind, tally, style), '']);
+export function formatWarnings(tally: ScenarioTally, style: Style): string[] {
+  return (tally.suspicions ?? []).flatMap((kind) => [...formatWarningKind(kind, tally, style), '']);
 }
 
 /** @param code as in `formatBody` */
-export function formatSuspicionKind(
-  kind: SuspicionKind,
+export function formatWarningKind(
+  kind: WarningKind,
   tally: ScenarioTally,
   style: Style,
   code: readonly string[] = [],
@@ -31,8 +31,8 @@ export function formatSuspicionKind(
     lastEvents: [],
   };
   // A warning of `atomicCalls()` comes from a run of its own. As a rule, it gets a repro.
-  if (kind.finding.subject !== undefined) return formatSuspicion(kind, run, style, [], code);
-  return formatSuspicion(
+  if (kind.finding.subject !== undefined) return formatWarning(kind, run, style, [], code);
+  return formatWarning(
     kind,
     run,
     style,
@@ -45,8 +45,8 @@ export function formatSuspicionKind(
 }
 
 /** @param run the run that shows it, with its story if there is one */
-export function formatSuspicion(
-  { finding, toRule, toSilence }: Suspicion,
+export function formatWarning(
+  { finding, toRule, toSilence }: Warning,
   run: ExplainedViolation,
   style: Style,
   more: readonly string[] = [],

@@ -11,10 +11,10 @@ import { isFailedAssertion } from '../words/heading.ts';
 import type { Style } from '../words/style.ts';
 import {
   campaignHash,
-  coverageJudged,
+  coverageChecked,
   coverageMissed,
   idleIn,
-  idlenessJudged,
+  idlenessChecked,
   whyNotBegun,
   missedNotes,
   missedIn,
@@ -23,22 +23,22 @@ import {
 } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble, ViolationKind } from '../result/tally.ts';
 import { isPartial } from '../result/selection.ts';
-import { unexpectedlyUnjudged, unjudgedGroups } from '../result/unjudged.ts';
+import { unexpectedlyUnchecked, uncheckedGroups } from '../result/unjudged.ts';
 import { lacksRuns, uncalledChecks, verdictOf } from '../result/verdict.ts';
 import { whyNothingWritten } from '../result/writes.ts';
 import { formatUncalled } from '../words/uncalled-checks.ts';
 import { busiestSentences } from './computed-lines.ts';
 import { counterLines, warningsOf } from './counter-lines.ts';
 import { formatSelections } from './selection-lines.ts';
-import { formatSuspicions } from './suspicions.ts';
+import { formatWarnings } from './suspicions.ts';
 import { hasTrials } from './trial-lines.ts';
-import { formatAllUnjudged } from './unjudged-lines.ts';
+import { formatAllUnchecked } from './unjudged-lines.ts';
 import { someSeeds, formatKind } from './why.ts';
 import { injectedFaults } from './injected-faults.ts';
 import { noFailureTitle, whatIsLeft } from './no-failure.ts';
 import { isCovered } from '../result/left-to-try.ts';
 
-const maxReachesNamed = 8;
+const maxGoalsNamed = 8;
 const troublesListedMax = 3;
 const maxSilentNamed = 6;
 const maxOpenNamed = 3;
@@ -195,7 +195,7 @@ export function formatViolations(campaign: CampaignTally, style: Style, known?: 
 /** Suspicions, what could not be trusted, then the summary. */
 export function formatEnd(campaign: CampaignTally, style: Style, traces = false): string[] {
   const rest = [...formatTroubles(campaign, style, traces), ...formatLostRepros(campaign)];
-  const suspicions = campaign.scenarios.flatMap((tally) => formatSuspicions(tally, style));
+  const suspicions = campaign.scenarios.flatMap((tally) => formatWarnings(tally, style));
   return [...suspicions, ...rest, ...formatSummary(campaign, style)];
 }
 
@@ -347,11 +347,11 @@ export function verdictMentionsWarnings(campaign: CampaignTally): boolean {
 
 /** Sentences, each after a space. Null if everything was checked. */
 function whatIsUnchecked(campaign: CampaignTally): string | null {
-  const unjudged = [
-    ...new Set(campaign.scenarios.flatMap(unexpectedlyUnjudged).map(({ property }) => property)),
+  const unchecked = [
+    ...new Set(campaign.scenarios.flatMap(unexpectedlyUnchecked).map(({ property }) => property)),
   ];
-  if (unjudged.length > 0) return ` ${unjudged.join(', ')} had nothing to check.`;
-  if (campaign.scenarios.some((s) => idleIn(s) !== null || unjudgedGroups(s).length > 0))
+  if (unchecked.length > 0) return ` ${unchecked.join(', ')} had nothing to check.`;
+  if (campaign.scenarios.some((s) => idleIn(s) !== null || uncheckedGroups(s).length > 0))
     return ' See the line "not checked".';
   const uncalled = uncalledChecks(campaign);
   return uncalled.length > 0 ? ` ${formatUncalled(uncalled)}` : null;
@@ -381,13 +381,13 @@ function propertiesSentence(campaign: CampaignTally): string {
   const watched = new Set(campaign.scenarios.flatMap((s) => s.about.properties));
   const switchedOff = new Set(campaign.scenarios.flatMap((s) => s.switchedOff.map((off) => off.property)));
   const broken = campaign.scenarios.some(
-    (s) => s.kinds.length + s.undecided.length + unexpectedlyUnjudged(s).length > 0 || idleIn(s) !== null,
+    (s) => s.kinds.length + s.undecided.length + unexpectedlyUnchecked(s).length > 0 || idleIn(s) !== null,
   );
   // Models judge ends of sessions besides, and one operation may be known to several.
-  const judged = sum(campaign, (s) => Math.min(s.counts.operationsJudged, endedOperations(s)));
+  const checked = sum(campaign, (s) => Math.min(s.counts.operationsJudged, endedOperations(s)));
   const operations =
-    judged > 0 && !broken
-      ? `${counted(judged, 'operation')} linearizable`
+    checked > 0 && !broken
+      ? `${counted(checked, 'operation')} linearizable`
       : counted(sum(campaign, endedOperations), 'operation');
   const off =
     switchedOff.size === 0
@@ -427,10 +427,10 @@ function reachedLines(campaign: CampaignTally): string[] {
   if (all.length === 0) return [];
   const reached = all.filter(([, hits]) => hits > 0);
   const named = reached
-    .slice(0, maxReachesNamed)
+    .slice(0, maxGoalsNamed)
     .map(([name, hits]) => `${name} ×${exact(hits)}`)
     .join(', ');
-  const rest = reached.length > maxReachesNamed ? ', …' : '';
+  const rest = reached.length > maxGoalsNamed ? ', …' : '';
   const sentence = `${exact(reached.length)} of ${counted(all.length, 'coverage goal')} (states that some run should reach)${named === '' ? '' : `: ${named}${rest}`}`;
   return hanging(label('reached'), sentence);
 }
@@ -465,18 +465,18 @@ function totals(
  */
 export function formatOpen(campaign: CampaignTally, countsUntried: boolean): string[] {
   const missed = campaign.scenarios.filter(coverageMissed);
-  const unjudged = campaign.scenarios.filter(
-    (tally) => !coverageJudged(tally) && !isPartial(tally) && untriedIn(tally).length > 0,
+  const unchecked = campaign.scenarios.filter(
+    (tally) => !coverageChecked(tally) && !isPartial(tally) && untriedIn(tally).length > 0,
   );
-  const few = sumOf(unjudged, (tally) => untriedIn(tally).length);
+  const few = sumOf(unchecked, (tally) => untriedIn(tally).length);
   return [
     ...missed.flatMap((tally) =>
       hanging(label('not covered'), `${tally.about.name}: ${missedIn(tally).join(', ')}`),
     ),
-    ...formatAllUnjudged(campaign.scenarios),
-    ...(few === 0 || !countsUntried ? [] : hanging(label('not checked'), fewSeedsSentence(few, unjudged))),
+    ...formatAllUnchecked(campaign.scenarios),
+    ...(few === 0 || !countsUntried ? [] : hanging(label('not checked'), fewSeedsSentence(few, unchecked))),
     ...campaign.scenarios.flatMap((tally) => {
-      const idle = idlenessJudged(tally) ? null : idleIn(tally);
+      const idle = idlenessChecked(tally) ? null : idleIn(tally);
       return idle === null ? [] : hanging(label('not checked'), `${tally.about.name}: ${idle}`);
     }),
     ...campaign.scenarios.flatMap((tally) =>

@@ -6,8 +6,8 @@ import type { ScenarioTally } from '../result/tally.ts';
 import {
   groupOf,
   isForCoreOnly,
-  unjudgedGroups,
-  unjudgedIn,
+  uncheckedGroups,
+  uncheckedIn,
   unnotedRoles,
   whyNotedTooLate,
   type CountedRuns,
@@ -18,25 +18,25 @@ import { oneLine } from '../words/visible-text.ts';
 const scenariosNamedMax = 4;
 
 /** Beside a violation, it does not matter what was not judged. */
-export function formatAllUnjudged(scenarios: readonly ScenarioTally[]): string[] {
+export function formatAllUnchecked(scenarios: readonly ScenarioTally[]): string[] {
   const passing = scenarios.filter(({ kinds }) => kinds.length === 0);
   const minor = passing.filter(
-    (one) => unjudgedIn(one).length > 0 && unjudgedGroups(one).length + unnotedRoles(one).length === 0,
+    (one) => uncheckedIn(one).length > 0 && uncheckedGroups(one).length + unnotedRoles(one).length === 0,
   );
   const joined = minor.length > scenariosNamedMax ? minor : [];
   const lines = passing
     .filter((one) => !joined.includes(one))
-    .flatMap((one) => formatUnjudged(one, scenarios.length === 1 ? '' : `${one.about.name}: `));
+    .flatMap((one) => formatUnchecked(one, scenarios.length === 1 ? '' : `${one.about.name}: `));
   if (joined.length === 0) return lines;
-  const names = new Set(joined.flatMap(unjudgedIn).map(({ property }) => oneLine(property, 60)));
+  const names = new Set(joined.flatMap(uncheckedIn).map(({ property }) => oneLine(property, 60)));
   const text = `in each of ${counted(joined.length, 'scenario')}, some of these properties had nothing to check: ${[...names].sort().join(', ')}`;
   return [...lines, ...hanging(label('not checked'), text)];
 }
 
 /** @param whose the scenario and a colon, if there are several */
-export function formatUnjudged(runs: CountedRuns, whose = ''): string[] {
-  const groups = unjudgedGroups(runs);
-  const single = unjudgedIn(runs)
+export function formatUnchecked(runs: CountedRuns, whose = ''): string[] {
+  const groups = uncheckedGroups(runs);
+  const single = uncheckedIn(runs)
     .map(({ property }) => property)
     .filter((property) => !groups.some((group) => group === groupOf(property, runs)));
   const ofCore = single.filter((property) => isForCoreOnly(property, runs));
@@ -58,7 +58,7 @@ export function formatUnjudged(runs: CountedRuns, whose = ''): string[] {
 
 /** Sentences, and lines of code. Empty unless a whole group of checkers, or a fault, lacks usable notes. */
 export function notesToAdd(runs: CountedRuns): string[] {
-  const groups = unjudgedGroups(runs);
+  const groups = uncheckedGroups(runs);
   const whyLate = ({ lines }: CheckerGroup): string[] =>
     [...lines.keys()].flatMap((property) => whyNotedTooLate(property, runs) ?? []);
   return [
@@ -70,11 +70,11 @@ export function notesToAdd(runs: CountedRuns): string[] {
   ];
 }
 
-function missingNotes(runs: CountedRuns, unjudged: readonly CheckerGroup[]): string[] {
+function missingNotes(runs: CountedRuns, unchecked: readonly CheckerGroup[]): string[] {
   // A checker that is undecided has got notes, and says itself what is wrong with them.
   const isUndecided = ({ lines }: CheckerGroup): boolean =>
     runs.undecided?.some(({ property }) => lines.has(property)) === true;
-  const blind = runs.about?.ofPrograms === true ? unjudged.filter((one) => !isUndecided(one)) : [];
+  const blind = runs.about?.ofPrograms === true ? unchecked.filter((one) => !isUndecided(one)) : [];
   const aimedAt = checkerGroups.filter(({ roles }) => unnotedRoles(runs).some((role) => roles.has(role)));
   const groups = [...new Set([...blind, ...aimedAt])];
   if (groups.length === 0) return [];
@@ -84,7 +84,7 @@ function missingNotes(runs: CountedRuns, unjudged: readonly CheckerGroup[]): str
       'raftScenario() can translate them to the names of the Raft paper.',
       'See docs/protocols/raft.md in the package.',
     ];
-  const listed = unjudgedIn(runs).map(({ property }) => property);
+  const listed = uncheckedIn(runs).map(({ property }) => property);
   const lines = new Set([
     ...blind.flatMap((group) => linesFor(group, listed)),
     ...aimedAt.flatMap((group) => [...group.lines.values()][0]!.map(formatCodeLine)),
@@ -106,7 +106,7 @@ function linesFor({ lines }: CheckerGroup, listed: readonly string[]): readonly 
 }
 
 /** For a replay. `isUnchecked`: a whole group has judged nothing, so the run has not passed. */
-export function unjudgedInRun(run: {
+export function uncheckedInRun(run: {
   readonly result: { readonly counters?: Counters | undefined };
   readonly hostNames?: readonly string[] | undefined;
 }): { readonly isUnchecked: boolean; readonly lines: readonly string[] } {
@@ -114,5 +114,5 @@ export function unjudgedInRun(run: {
     counters: run.result.counters,
     about: { ofPrograms: run.hostNames !== undefined || undefined },
   };
-  return { isUnchecked: unjudgedGroups(runs).length > 0, lines: formatUnjudged(runs) };
+  return { isUnchecked: uncheckedGroups(runs).length > 0, lines: formatUnchecked(runs) };
 }

@@ -8,7 +8,7 @@ import type { Evidence, Finding } from '../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { EventData, ExplainedViolation, FaultData, ViolationKind } from '../result/tally.ts';
 import { shownRun } from '../result/tally.ts';
-import { placesOf, storySentence } from '../story/step.ts';
+import { placesOf, timelineSentence } from '../story/step.ts';
 import { sidesOf } from '../words/about-words.ts';
 import { goOnCommand, replayCommands } from '../words/commands.ts';
 import { eventText } from '../words/event-text.ts';
@@ -116,8 +116,8 @@ export function nearMissLines({ nearMiss }: ExplainedViolation): readonly string
 }
 
 /** A trial has these lines in its details. */
-function placeLines({ story }: ExplainedViolation): readonly string[] {
-  const { places = [], way = [] } = story?.at(-1)?.mistake ?? {};
+function placeLines({ story: timeline }: ExplainedViolation): readonly string[] {
+  const { places = [], way = [] } = timeline?.at(-1)?.mistake ?? {};
   if (places.length === 0) return [];
   return [
     ...hanging(label('place'), places.join(', ')),
@@ -144,8 +144,8 @@ export function replayHere(violation: ExplainedViolation): string[] {
 }
 
 /** The run of a finding with a subject gets its story only in a replay. */
-function isUntold({ finding, story }: ExplainedViolation): boolean {
-  return finding.subject !== undefined && story === undefined;
+function isUntold({ finding, story: timeline }: ExplainedViolation): boolean {
+  return finding.subject !== undefined && timeline === undefined;
 }
 
 function goOn(violation: ExplainedViolation): string[] {
@@ -169,9 +169,9 @@ function debugLines(violation: ExplainedViolation): string[] {
  * failing run parts from the one that holds.
  */
 function debugTarget(violation: ExplainedViolation): { until: number; names: readonly string[] } {
-  const { finding, lastEvents, story = [], explanation } = violation;
+  const { finding, lastEvents, story: timeline = [], explanation } = violation;
   const parting = explanation?.beside?.failing.find(({ node }) => node !== null);
-  const deciding = parting ?? story.find(({ decides }) => decides === true);
+  const deciding = parting ?? timeline.find(({ decides }) => decides === true);
   if (deciding?.node != null) {
     const { node, seq, message } = deciding;
     const names = [...new Set([message?.from ?? node, node])].map((host) => hostName(host, violation));
@@ -218,11 +218,11 @@ function faultWords({ fault, hosts, fromUs, toUs }: FaultData, run: RunHosts): s
 
 /** The story; where there is none, the last events of the hosts involved. */
 function whatLed(violation: ExplainedViolation): string[] {
-  const { story = [], lastEvents } = violation;
-  if (story.length === 0) return before(lastEvents, violation);
-  const digits = String(story.length).length;
-  const widest = Math.max(...story.map((step) => instant(step.at).length));
-  const steps = story.flatMap((step, i) => {
+  const { story: timeline = [], lastEvents } = violation;
+  if (timeline.length === 0) return before(lastEvents, violation);
+  const digits = String(timeline.length).length;
+  const widest = Math.max(...timeline.map((step) => instant(step.at).length));
+  const steps = timeline.flatMap((step, i) => {
     const { number, at, seq, decides, skipped } = step;
     const gap =
       skipped === undefined
@@ -233,9 +233,9 @@ function whatLed(violation: ExplainedViolation): string[] {
     const word = decides === true ? 'trigger' : i === 0 && gap.length === 0 ? 'timeline' : '';
     const head = `${label(word)}${String(number).padStart(digits)}  ${instant(at).padStart(widest)}  `;
     const where = [...placesOf(step), `event ${exact(seq)}`].join(', ');
-    return [...gap, ...hanging(head, `${storySentence(step, violation)} (${where})`)];
+    return [...gap, ...hanging(head, `${timelineSentence(step, violation)} (${where})`)];
   });
-  const trigger = story.find(({ decides }) => decides === true);
+  const trigger = timeline.find(({ decides }) => decides === true);
   if (trigger === undefined) return steps;
   const legend = `("trigger" marks step ${trigger.number}: the failure went away when Stormglass moved or removed that step)`;
   return [...steps, ...hanging(label(''), legend)];

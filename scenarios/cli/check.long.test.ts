@@ -29,8 +29,8 @@ describe('the built package', () => {
     expect(out).toMatch(/^Passed: [^]*Written: run\.jsonl, [\d,]+ operations as JSON Lines/);
     expect(out).toContain('npx stormglass check run.jsonl');
     expect(code).toBe(0);
-    const judged = await built('check', 'run.jsonl');
-    expect(judged.out).toMatch(/^✓ Linearizable — run\.jsonl, [\d,]+ operations \(register\)/);
+    const checked = await built('check', 'run.jsonl');
+    expect(checked.out).toMatch(/^✓ Linearizable — run\.jsonl, [\d,]+ operations \(register\)/);
   });
 
   test('judges a history of locks in EDN, which keeps sessions and their ends', async () => {

@@ -25,7 +25,7 @@ import type { FileOutcome } from './check/check-words.ts';
 import { historySources, type HistorySource } from './check/etcd/find-reports.ts';
 import { isRegularFile, namedFiles, shownName, standardInput } from './check/history-input.ts';
 import { judgeFile } from './check/judge-file.ts';
-import type { JudgedHistory, JudgeOptions } from './check/judge-operations.ts';
+import type { CheckedHistory, JudgeOptions } from './check/judge-operations.ts';
 import { loadModel } from './check/load-model.ts';
 import { Outlet } from '../engine/output/outlet.ts';
 import { stopOnSignal } from '../engine/input/stop-on-signal.ts';
@@ -51,8 +51,8 @@ export async function check(args: ArgumentsOf<'check'>): Promise<number> {
     const { file } = source;
     const onProgress = signsOfLife(file, outlet);
     try {
-      const judged = await judge(source, { ...options, howFar: true, verdictOnly }, onProgress);
-      outcomes.push(concluded(judged, isOne, isOne && !args.json ? outlet : null));
+      const checked = await judge(source, { ...options, howFar: true, verdictOnly }, onProgress);
+      outcomes.push(concluded(checked, isOne, isOne && !args.json ? outlet : null));
     } catch (error) {
       if (!(error instanceof InputError) || (isOne && !args.json)) throw error;
       outcomes.push({ file, problem: error.problem });
@@ -83,14 +83,14 @@ export async function check(args: ArgumentsOf<'check'>): Promise<number> {
  * Checks the weaker levels: for a single history, and for an undecided one, which they may still refute. A
  * verdict that they cannot change is printed before.
  */
-function concluded(first: JudgedHistory, isOne: boolean, outlet: Outlet | null): JudgedHistory {
+function concluded(first: CheckedHistory, isOne: boolean, outlet: Outlet | null): CheckedHistory {
   // Without this function, the operations can be freed before the next history is read.
   const { withWeakerLevels, ...verdict } = first;
   const isUndecided = verdict.result.verdict === 'undecided';
-  const judged = isUndecided ? (withWeakerLevels?.(verdict) ?? verdict) : verdict;
+  const checked = isUndecided ? (withWeakerLevels?.(verdict) ?? verdict) : verdict;
   outlet?.redraw('');
-  outlet?.say(formatVerdict(judged, outlet.style));
-  return isOne && !isUndecided ? (withWeakerLevels?.(judged) ?? judged) : judged;
+  outlet?.say(formatVerdict(checked, outlet.style));
+  return isOne && !isUndecided ? (withWeakerLevels?.(checked) ?? checked) : checked;
 }
 
 /** Judges a report of etcd or a regular file as a whole, and a pipe while it arrives. */
@@ -98,7 +98,7 @@ async function judge(
   { file, etcdReport }: HistorySource,
   options: Omit<JudgeOptions, 'onProgress'>,
   onProgress: (operations?: number) => void,
-): Promise<JudgedHistory> {
+): Promise<CheckedHistory> {
   const judging = { ...options, onProgress: () => onProgress() };
   if (etcdReport !== undefined) {
     const { judgeEtcdReport } = await import('./check/etcd/judge-report.ts');

@@ -34,12 +34,12 @@ export function hintSentence(
  * Operations unknown to the model are skipped, although they may have changed the object.
  * @param names of these operations
  */
-export function unjudgedSentence(model: AnyModel, names: readonly string[]): string {
+export function uncheckedSentence(model: AnyModel, names: readonly string[]): string {
   return ` The model ${model.name} ignores ${names.join(', ')}. If these operations change the object, the verdict may be wrong.`;
 }
 
 /** For a history that has passed without some of its operations. @param names of these operations */
-export function unjudgedWarning(model: AnyModel, names: readonly string[]): string {
+export function uncheckedWarning(model: AnyModel, names: readonly string[]): string {
   return `The responses to ${names.join(', ')} were not checked, because the model ${model.name} has no such operation.`;
 }
 

@@ -85,15 +85,18 @@ export function writeHistoryFile(
  * is a variant of a built-in model (`semaphoreOf(5)`), because `check` would guess the plain one. `null`
  * where `check` does not guess: for locks and barriers it asks for the model, and `howToJudge` prints it.
  */
-function modelToName({ judgedBy }: RecordedHistory, operations: readonly Operation[]): string | null {
-  const [only] = judgedBy;
-  if (judgedBy.length === 1 && only!.builtIn) return only!.name;
+function modelToName(
+  { judgedBy: checkedBy }: RecordedHistory,
+  operations: readonly Operation[],
+): string | null {
+  const [only] = checkedBy;
+  if (checkedBy.length === 1 && only!.builtIn) return only!.name;
   const fitting = fittingModels(operations);
   const fits = (name: string): boolean => fitting.models.some((one) => one === name);
-  if (judgedBy.length === 0) return onlyModel(fitting);
-  const judge = judgedBy.find(({ name, builtIn }) => builtIn && fits(name));
+  if (checkedBy.length === 0) return onlyModel(fitting);
+  const judge = checkedBy.find(({ name, builtIn }) => builtIn && fits(name));
   if (judge !== undefined) return judge.name;
-  const own = judgedBy.find(
+  const own = checkedBy.find(
     ({ name, builtIn }) => !builtIn && (fitting.models.length > 0 || !isModelName(name)),
   );
   if (own === undefined) return null;

@@ -8,7 +8,7 @@ import { builtInFaults } from '../../sim/nemesis/built-in.ts';
 import { restCutOff } from '../../sim/nemesis/partitions.ts';
 import { bugs } from '../raft/bugs/all.ts';
 import { catalogue } from '../raft/catalogue/index.ts';
-import { builtInReaches } from '../raft/reaches/built-in.ts';
+import { builtInGoals } from '../raft/reaches/built-in.ts';
 import { coordinationSelectors } from '../raft/replica/coordination-selectors.ts';
 import { raftSelectors } from '../raft/replica/raft-selectors.ts';
 
@@ -37,7 +37,7 @@ export function nameTables(): NameTables {
   return {
     properties: [...properties.values()].map(({ id, sentence }) => ({ name: id, sentence })),
     faults: [...drawn, { name: restCutOff.id, sentence: restCutOff.sentence ?? '', constructor: null }],
-    reaches: builtInReaches.map(({ name, sentence }) => ({ name, sentence })),
+    reaches: builtInGoals.map(({ name, sentence }) => ({ name, sentence })),
     selectors: Object.entries({ ...raftSelectors, ...coordinationSelectors }).map(([name, sentence]) => ({
       name,
       sentence,
@@ -56,7 +56,7 @@ const bugsIntroduction =
 export function formatTables({
   properties,
   faults,
-  reaches,
+  reaches: goals,
   selectors,
   bugs: planted,
 }: NameTables): string[] {
@@ -70,7 +70,7 @@ export function formatTables({
       ),
     ),
     ...table('Selectors: the roles at which a fault can be aimed', selectors),
-    ...table('Coverage goals', reaches, goalsIntroduction),
+    ...table('Coverage goals', goals, goalsIntroduction),
     ...table(
       'Planted bugs',
       planted.map(({ name, sentence, breaks }) => ({ name, sentence: `${sentence} (${breaks.join(', ')})` })),

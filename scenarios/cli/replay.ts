@@ -8,8 +8,8 @@ import { whyCallsFailed } from '../../reports/result/call-errors.ts';
 import { whyIdle } from '../../reports/result/tally.ts';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
 import { formatProtocolFailure, screenLines } from '../../reports/terminal/protocol-failure.ts';
-import { formatSuspicion } from '../../reports/terminal/suspicions.ts';
-import { unjudgedInRun } from '../../reports/terminal/unjudged-lines.ts';
+import { formatWarning } from '../../reports/terminal/suspicions.ts';
+import { uncheckedInRun } from '../../reports/terminal/unjudged-lines.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
 import { formatUncalled } from '../../reports/words/uncalled-checks.ts';
 import { loadConfig } from '../engine/project/config.ts';
@@ -200,7 +200,7 @@ function printSeed(
   verbose: boolean,
 ): number {
   const { result } = replayed;
-  printSuspicions(replayed, ref, outlet);
+  printWarnings(replayed, ref, outlet);
   if (result.findings.length > 0) {
     outlet.say(formatFindings(replayed, ref, { repro, isOtherSeed: repro !== null }, outlet, verbose));
     return exitCodes.violated;
@@ -215,24 +215,24 @@ function printSeed(
   // This is not a verdict: other seeds of the scenario may have answers, and `run` judges that.
   const idle = whyIdle(result.counts, result.unserved ?? whyCallsFailed(result.counters));
   const uncalled = replayed.uncalled ?? [];
-  const unjudged = unjudgedInRun(replayed);
+  const unchecked = uncheckedInRun(replayed);
   const notCalled = uncalled.length === 0 ? '' : ` ${formatUncalled(uncalled)}`;
   outlet.say([
-    uncalled.length === 0 && !unjudged.isUnchecked
+    uncalled.length === 0 && !unchecked.isUnchecked
       ? `${outlet.style.good('Passed:')} ${summary}`
       : `${outlet.style.warn('Not all was checked:')} nothing was violated in ${summary}${notCalled}`,
     ...(idle === null ? [] : [`This run does not test the responses of the system: ${idle}.`]),
     ...(result.switchedOff.includes('progress') ? ['This seed does not check progress.'] : []),
-    ...unjudged.lines,
+    ...unchecked.lines,
   ]);
   return exitCodes.held;
 }
 
-function printSuspicions(replayed: Replayed, ref: ScenarioRef, outlet: Outlet): void {
+function printWarnings(replayed: Replayed, ref: ScenarioRef, outlet: Outlet): void {
   const { result, suspected = [] } = replayed;
-  for (const [i, suspicion] of (result.suspicions ?? []).entries()) {
-    const { story, lastEvents = [] } = suspected[i] ?? {};
-    const { finding } = suspicion;
+  for (const [i, warning] of (result.suspicions ?? []).entries()) {
+    const { story: timeline, lastEvents = [] } = suspected[i] ?? {};
+    const { finding } = warning;
     const run = {
       ...hostsOf(replayed),
       scenario: ref.name,
@@ -240,8 +240,8 @@ function printSuspicions(replayed: Replayed, ref: ScenarioRef, outlet: Outlet): 
       file: fileOf(ref),
       repro: null,
     };
-    const told = { ...run, finding, story, lastEvents, inForce: [] };
-    outlet.say([...formatSuspicion(suspicion, told, outlet.style), '']);
+    const told = { ...run, finding, story: timeline, lastEvents, inForce: [] };
+    outlet.say([...formatWarning(warning, told, outlet.style), '']);
   }
 }
 
@@ -260,7 +260,7 @@ function printRepro(
     outlet.say(wrap(`${outlet.style.warn('Undecided:')} ${open.message}.`, columns));
     return exitCodes.undecided;
   }
-  if (repro.plan.trials !== undefined) printSuspicions(replayed, ref, outlet);
+  if (repro.plan.trials !== undefined) printWarnings(replayed, ref, outlet);
   const facts = replayFacts(repro, ref, replayed);
   const answer = replayAnswer(facts);
   if (answer === 'nondeterministic') {
@@ -282,7 +282,7 @@ function printRepro(
         ? wrap(others, columns)
         : [];
   outlet.say([...wrap(formatReplay(facts), columns), ...lines]);
-  if (findings.length === 0) outlet.say(unjudgedInRun(replayed).lines);
+  if (findings.length === 0) outlet.say(uncheckedInRun(replayed).lines);
   return findings.length === 0 ? exitCodes.held : exitCodes.violated;
 }
 

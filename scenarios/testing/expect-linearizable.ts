@@ -32,7 +32,7 @@ export interface ExpectLinearizableOptions extends CheckOptions {
 }
 
 /** A history, or a recorder of one. */
-export type JudgedHistory<Op = unknown, Value = unknown> =
+export type CheckedHistory<Op = unknown, Value = unknown> =
   | readonly Operation<Op, Value>[]
   | { operations(): readonly Operation<Op, Value>[] };
 
@@ -73,17 +73,17 @@ const raise = 10;
  * @throws Error as `checkLinearizable` does, for an invalid history
  */
 export function expectLinearizable(
-  history: JudgedHistory,
+  history: CheckedHistory,
   model: ModelName,
   options?: ExpectLinearizableOptions,
 ): void;
 export function expectLinearizable<State, Op, Value>(
-  history: JudgedHistory<Op, Value>,
+  history: CheckedHistory<Op, Value>,
   model: Model<State, Op, Value>,
   options?: ExpectLinearizableOptions,
 ): void;
 export function expectLinearizable(
-  history: JudgedHistory,
+  history: CheckedHistory,
   named: ModelName | AnyModel,
   options: ExpectLinearizableOptions = {},
 ): void {
@@ -93,23 +93,23 @@ export function expectLinearizable(
     throw badOption(`minAnswered must be a whole number of at least 0; got ${String(minAnswered)}.`);
   }
   const all = 'operations' in history ? history.operations() : history;
-  const judged = all.filter((o) => model.handles?.(o.op) ?? true);
+  const checked = all.filter((o) => model.handles?.(o.op) ?? true);
   const result = checkLinearizable(model, all, checking);
   const fail = (code: LinearizabilityError['code'], message: string): never => {
-    handOverHistory({ model, operations: all, judged, result, message });
+    handOverHistory({ model, operations: all, judged: checked, result, message });
     throw new LinearizabilityError(code, message, result);
   };
   if (result.verdict === 'violation') {
     const doubted = failuresInDoubt(model, all, checking);
-    fail('NOT_LINEARIZABLE', formatViolation(model, judged, result, doubted, verbose));
+    fail('NOT_LINEARIZABLE', formatViolation(model, checked, result, doubted, verbose));
   }
   if (result.verdict === 'undecided') {
     const spent = Math.max(result.states, options.maxStates ?? 0);
-    fail('UNDECIDED', formatUndecided(model, judged, result, spent));
+    fail('UNDECIDED', formatUndecided(model, checked, result, spent));
   }
-  const answered = judged.filter((o) => o.outcome === 'ok').length;
+  const answered = checked.filter((o) => o.outcome === 'ok').length;
   if (answered < minAnswered) {
-    fail('TOO_FEW_ANSWERS', formatTooFew(model, judged, answered, minAnswered));
+    fail('TOO_FEW_ANSWERS', formatTooFew(model, checked, answered, minAnswered));
   }
 }
 
@@ -134,28 +134,28 @@ function failuresInDoubt(
 }
 
 /**
- * @param judged the operations of the model
+ * @param checked the operations of the model
  * @param doubted failed operations among them that would explain the history
  */
 function formatViolation(
   model: AnyModel,
-  judged: readonly Operation[],
+  checked: readonly Operation[],
   result: NotLinearizable,
   doubted: readonly Operation[],
   verbose: boolean,
 ): string {
   const { operation, key, history } = result;
-  const before = judged.filter((o) => o.outcome !== 'fail' && o.invokedAt <= operation.completedAt).length;
+  const before = checked.filter((o) => o.outcome !== 'fail' && o.invokedAt <= operation.completedAt).length;
   const where = key === null ? '' : `key: ${JSON.stringify(key)}, `;
   return [
     `Property failed after ${counted(before, 'operation')}: linearizable-${model.name}`,
-    `{ ${where}operation: ${operation.id}, process: ${operation.process}, ${summary(judged)} }`,
+    `{ ${where}operation: ${operation.id}, process: ${operation.process}, ${summary(checked)} }`,
     `Counterexample: ${counted(history.length, 'operation')}`,
     ...result.details.map((line) => `  ${line}`),
     `Got error: ${result.message}`,
     '',
     ...(doubted.length === 0 ? [] : [formatDoubt(model, doubted)]),
-    ...(verbose ? listing(model, judged, result) : [verboseHint]),
+    ...(verbose ? listing(model, checked, result) : [verboseHint]),
   ].join('\n');
 }
 
@@ -176,13 +176,13 @@ const verboseHint =
 
 function formatUndecided(
   model: AnyModel,
-  judged: readonly Operation[],
+  checked: readonly Operation[],
   result: Undecided,
   spent: number,
 ): string {
   return [
     `Property undecided after ${counted(spent, 'state')}: linearizable-${model.name}`,
-    `{ ${summary(judged)} }`,
+    `{ ${summary(checked)} }`,
     result.message,
     '',
     `Hint: raise the budget, expectLinearizable(history, model, { maxStates: ${spent * raise} }), or make the history easier: ` +
@@ -192,31 +192,31 @@ function formatUndecided(
 
 function formatTooFew(
   model: AnyModel,
-  judged: readonly Operation[],
+  checked: readonly Operation[],
   answered: number,
   least: number,
 ): string {
   return [
     `Too little was checked: ${counted(answered, 'answered operation')} of ${model.name}, at least ${exact(least)} expected`,
-    `{ ${summary(judged)} }`,
+    `{ ${summary(checked)} }`,
     '',
     'Hint: a history without responses is always linearizable. Let the test run longer, find out why ' +
       'operations get no response, or set minAnswered to a lower number.',
   ].join('\n');
 }
 
-function summary(judged: readonly Operation[]): string {
-  const ended = (outcome: string): number => judged.filter((o) => o.outcome === outcome).length;
-  return `operations: ${judged.length}, ok: ${ended('ok')}, failed: ${ended('fail')}, unknown: ${ended('info')}`;
+function summary(checked: readonly Operation[]): string {
+  const ended = (outcome: string): number => checked.filter((o) => o.outcome === outcome).length;
+  return `operations: ${checked.length}, ok: ${ended('ok')}, failed: ${ended('fail')}, unknown: ${ended('info')}`;
 }
 
 /**
  * Every operation on the key of the violation: `✗ #12  process 3  24–31  get x → 1`, in order of invocation.
  */
-function listing(model: AnyModel, judged: readonly Operation[], result: NotLinearizable): string[] {
+function listing(model: AnyModel, checked: readonly Operation[], result: NotLinearizable): string[] {
   const { key, operation, history } = result;
   const matter = new Set(history.map((o) => o.id));
-  const onKey = judged
+  const onKey = checked
     .filter((o) => key === null || model.key?.(o.op) === key || matter.has(o.id))
     .sort((a, b) => a.invokedAt - b.invokedAt || a.id - b.id);
   const listed = onKey.slice(-listedMax);

@@ -62,12 +62,12 @@ export function handedHistories(folder: string): readonly HandedHistory[] {
 function pageOf({
   model,
   operations,
-  judged,
+  judged: checked,
   result,
   message,
 }: FailedHistory): Omit<HistoryPage, 'name' | 'command'> {
-  const ended = (outcome: string): string => exact(judged.filter((o) => o.outcome === outcome).length);
-  const processes = new Set(judged.map((o) => o.process)).size;
+  const ended = (outcome: string): string => exact(checked.filter((o) => o.outcome === outcome).length);
+  const processes = new Set(checked.map((o) => o.process)).size;
   const counts = `${ended('ok')} ok, ${ended('fail')} failed, ${ended('info')} with an unknown outcome, by ${counted(processes, 'process', 'processes')}`;
   const page = {
     model: model.name,

@@ -32,8 +32,11 @@ export function testPage(
   const pinned = shrunk?.smallest.run ?? second ?? null;
   const plan = pinned?.plan ?? shownPlan(scenario, seed);
   const recorder = recorderOf(scenario, plan);
-  const judged = shrunk === undefined ? scenario : watching(scenario, shrunk.result.findings[0]!.property);
-  const result = { ...runSeed(judged, plan.world.seed, { ...pinned, plan, recorder }), ...shrunk?.explained };
+  const checked = shrunk === undefined ? scenario : watching(scenario, shrunk.result.findings[0]!.property);
+  const result = {
+    ...runSeed(checked, plan.world.seed, { ...pinned, plan, recorder }),
+    ...shrunk?.explained,
+  };
   const property = result.findings[0]?.property ?? result.undecided[0]?.property;
   if (property === undefined) return null;
   const record = recorder.record(scenario.name, plan.world.seed, plan.world);

@@ -7,8 +7,8 @@ import { cellsLeft } from '../../reports/result/card/cells.ts';
 import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
 import { addSeed, coverageMissed, emptyTally, missedIn } from '../../reports/result/tally.ts';
 import { warningLines } from '../../reports/terminal/counter-lines.ts';
-import { formatSuspicions } from '../../reports/terminal/suspicions.ts';
-import { formatUnjudged, notesToAdd } from '../../reports/terminal/unjudged-lines.ts';
+import { formatWarnings } from '../../reports/terminal/suspicions.ts';
+import { formatUnchecked, notesToAdd } from '../../reports/terminal/unjudged-lines.ts';
 import type { ScenarioTest } from '../../reports/words/commands.ts';
 import { counted, hanging, label } from '../../reports/words/figures.ts';
 import { style } from '../../reports/words/style.ts';
@@ -99,9 +99,9 @@ async function runSeeds(given: Scenario, options: ExpectHoldsOptions): Promise<v
     if (process.connected === false) throw new Error('the test runner has gone');
   }
   const warnings = [
-    ...formatSuspicions(tally, style(false)),
+    ...formatWarnings(tally, style(false)),
     ...warningLines(tally),
-    ...formatUnjudged(tally, `${scenario.name}: `),
+    ...formatUnchecked(tally, `${scenario.name}: `),
     ...(await cardWarning(scenario, tally)),
   ];
   if (warnings.length > 0) process.stderr.write(`${warnings.join('\n')}\n`);

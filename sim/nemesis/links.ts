@@ -5,7 +5,7 @@
  * and takes the same away when it ends.
  */
 import type { FaultExcuse } from '../../core/fault-excuse.ts';
-import type { DrawContext, Fault, FaultControl, LinkWeather, Nemesis } from '../faults.ts';
+import type { DrawContext, Fault, FaultControl, LinkQuality, Nemesis } from '../faults.ts';
 import type { Episode } from '../plan.ts';
 import { hosts } from '../targets.ts';
 import { microseconds, orRange, rate } from './number-rules.ts';
@@ -46,7 +46,7 @@ function weathered(
   id: string,
   sentence: string,
   excuses: FaultExcuse,
-  change: (amount: number) => LinkWeather,
+  change: (amount: number) => LinkQuality,
   links = touching,
 ): Fault {
   return {

@@ -183,9 +183,9 @@ const weathers = fc.record({
 
 test('under all network faults data arrives in order and complete, or both ends are told', () => {
   fc.assert(
-    fc.property(scripts, scripts, weathers, (client, server, weather) => {
+    fc.property(scripts, scripts, weathers, (client, server, quality) => {
       const { ends, segments, timersLeft, openLeft } = talk([client, server], {
-        ...weather,
+        ...quality,
         faults: [kill, slow],
       });
       const all = ends.flat();
@@ -198,7 +198,7 @@ test('under all network faults data arrives in order and complete, or both ends 
       expect(mostOnItsWay(segments)).toBeLessThanOrEqual(WINDOW + PIECE_MAX);
       expect(timersLeft).toBe(0);
       // An end that only reads never notices that its peer lost power, as on Linux.
-      if (weather.episodes.some(({ fault }) => fault === 'crash' || fault === 'kill')) return;
+      if (quality.episodes.some(({ fault }) => fault === 'crash' || fault === 'kill')) return;
       expect(openLeft).toBe(0);
       // All attempts to connect may get lost.
       if (asked.connected > 0) expect(all.map(({ closed }) => closed)).toEqual([null, null]);

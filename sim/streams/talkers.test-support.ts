@@ -158,7 +158,7 @@ class Talker implements Process {
   }
 }
 
-export interface Weather {
+export interface LinkConditions {
   readonly seed?: number;
   readonly network?: Partial<NetworkPlan>;
   readonly episodes?: readonly Episode[];
@@ -178,11 +178,11 @@ export interface Talk {
 
 const LENGTH_US = 3_000_000_000;
 
-export function talk(scripts: readonly [Script, Script], weather: Weather = {}): Talk {
+export function talk(scripts: readonly [Script, Script], quality: LinkConditions = {}): Talk {
   const ends: End[][] = [[], []];
   const talkers: Talker[] = [];
   const segments: Segment[] = [];
-  const { seed = 1, network = {}, episodes = [], lastsUs = LENGTH_US } = weather;
+  const { seed = 1, network = {}, episodes = [], lastsUs = LENGTH_US } = quality;
   const calm = { lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 };
   const plan = planOf({ seed, servers: 2, episodes });
   const world = new World({
@@ -193,7 +193,7 @@ export function talk(scripts: readonly [Script, Script], weather: Weather = {}):
     },
     factory: (ports) => (talkers[ports.node] = new Talker(ports, scripts, ends[ports.node]!)),
     codec: plainCodec,
-    faults: [crash, mute, pause, ...(weather.faults ?? [])],
+    faults: [crash, mute, pause, ...(quality.faults ?? [])],
     observe(observation) {
       if (observation.kind === 'threw') throw world.thrown;
     },

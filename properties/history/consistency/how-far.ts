@@ -110,14 +110,16 @@ function summaryOf(
   if (named('not-applicable').length === guarantees.length) {
     return `${top}; ${next}. The session guarantees cannot be checked: no response shows which write it read.`;
   }
-  const unjudged = Math.max(
+  const unchecked = Math.max(
     ...guarantees.map((g) => {
       const result = sessions[g];
       return result.verdict === 'holds' ? result.unjudged : 0;
     }),
   );
   const asFar =
-    unjudged === 0 ? '' : ` (${unjudged} ${unjudged === 1 ? 'response was' : 'responses were'} not checked)`;
+    unchecked === 0
+      ? ''
+      : ` (${unchecked} ${unchecked === 1 ? 'response was' : 'responses were'} not checked)`;
   const parts = [
     said(named('holds'), `passes${asFar}`, `pass${asFar}`),
     said(named('violated'), 'is violated', 'are violated'),

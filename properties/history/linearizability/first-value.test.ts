@@ -5,7 +5,7 @@ import { counter } from './models/counter.ts';
 import { kv } from './models/kv.ts';
 import { queue } from './models/queue.ts';
 import type { Step } from './models/sequence.test-support.ts';
-import { judged, oneByOne, verdict } from './models/sequence.test-support.ts';
+import { verdictOf, oneByOne, verdict } from './models/sequence.test-support.ts';
 import { transactions } from './models/transactions.ts';
 import { versionedRegister } from './models/versioned-register.ts';
 
@@ -69,14 +69,14 @@ describe('a history of an object that already had a value', () => {
     'is accepted by a %s that starts with the value, and the result says so',
     (_name, model, steps, value) => {
       const any = model as typeof casRegister;
-      const result = judged(any, oneByOne(...steps));
+      const result = verdictOf(any, oneByOne(...steps));
       expect(result).toMatchObject({ verdict: 'violation', firstValue: value });
       expect(verdict(startingWith(any, value), ...steps)).toBe('ok');
     },
   );
 
   test('gets the value that would explain everything in its result', () => {
-    expect(judged(casRegister, oneByOne([read, 88]))).toMatchObject({
+    expect(verdictOf(casRegister, oneByOne([read, 88]))).toMatchObject({
       message: expect.stringMatching(
         /The history would be linearizable if the object had started with 88\.$/,
       ) as string,
@@ -88,12 +88,12 @@ describe('a history of an object that already had a value', () => {
       [{ f: 'write', value: 1 }, null],
       [read, 88],
     ];
-    expect(judged(casRegister, oneByOne(...steps))).not.toHaveProperty('firstValue');
+    expect(verdictOf(casRegister, oneByOne(...steps))).not.toHaveProperty('firstValue');
     const twice: readonly Step[] = [
       [read, 88],
       [read, 89],
     ];
-    expect(judged(casRegister, oneByOne(...twice))).not.toHaveProperty('firstValue');
+    expect(verdictOf(casRegister, oneByOne(...twice))).not.toHaveProperty('firstValue');
     expect(verdict(startingWith(casRegister, 88), ...steps)).toBe('violation');
   });
 

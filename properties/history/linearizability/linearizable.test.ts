@@ -58,8 +58,8 @@ function judge(
     details,
     wrongAnswer,
   }));
-  const { judgedOperations: judged, shownOperations: shown } = watchers;
-  return { told: reported, open: watchers.undecided.map(({ message }) => message), judged, shown };
+  const { judgedOperations: checked, shownOperations: shown } = watchers;
+  return { told: reported, open: watchers.undecided.map(({ message }) => message), judged: checked, shown };
 }
 
 const put = { f: 'put', key: 'k7', value: 41 };

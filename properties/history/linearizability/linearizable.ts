@@ -3,7 +3,7 @@
  * only a recorded history, so it also judges real processes.
  */
 import { side, type Evidence, type Violation } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import { HistoryRecorder, isEndOfSession, type Operation, type RecordedOperation } from '../history.ts';
 import { recordInto } from '../history-handlers.ts';
 import type { Property, Watch, WatchContext } from '../../property.ts';
@@ -52,7 +52,7 @@ export function linearizable(model: ModelName | AnyModel): LinearizabilityProper
     needs: 'nothing',
     model: judge,
     watch(context) {
-      const judged = judgedCount(context, 'operations');
+      const checked = checkedCount(context, 'operations');
       const run = context.shared('history', () => new RecordedRun());
       return {
         on: {},
@@ -65,7 +65,7 @@ export function linearizable(model: ModelName | AnyModel): LinearizabilityProper
             clientOf: (operation) => clientOf(operation, context),
             ...(context.onProgress === undefined ? {} : { onProgress: context.onProgress }),
           });
-          judged.count += result.verdict === 'ok' ? result.operations : knownTo(judge, run.history);
+          checked.count += result.verdict === 'ok' ? result.operations : knownTo(judge, run.history);
           // If no operation could be judged, count those that belong to the model.
           const decided = result.verdict === 'ok' ? result.operations : 1;
           context.judged?.(decided > 0 ? decided : knownTo(judge, run.history), run.history.length);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judged, oneByOne, verdict } from './models/sequence.test-support.ts';
+import { verdictOf, oneByOne, verdict } from './models/sequence.test-support.ts';
 import { nondeterministic } from './nondeterministic.ts';
 
 type CacheOp = { readonly f: 'get' } | { readonly f: 'put'; readonly value: string };
@@ -26,7 +26,7 @@ describe('a nondeterministic model', () => {
   });
 
   test('lists all possible answers', () => {
-    expect(judged(cache, oneByOne([put('a'), null], [get, 'b']))).toMatchObject({
+    expect(verdictOf(cache, oneByOne([put('a'), null], [get, 'b']))).toMatchObject({
       possible: ['a or nothing'],
     });
   });

@@ -4,7 +4,7 @@
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { LogOrder } from '../coordination/log-order.ts';
 import { seen, type SeenKind } from '../coordination/seen.ts';
@@ -20,7 +20,7 @@ export const ephemeralKeys: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'writes and ends of sessions');
+    const checked = checkedCount(context, 'writes and ends of sessions');
     const order = new LogOrder();
     const clients = SessionClients.of(context);
     const lastWrites = new Map<string, KeyEntry>();
@@ -47,7 +47,7 @@ export const ephemeralKeys: Property = {
     }
 
     function judgeEnded(end: SeenKind<'sessionEnded'>): void {
-      judged.count += 1;
+      checked.count += 1;
       const { session, index, reason } = end.o;
       const left = [...lastWrites.values()].find(({ o }) => o.session === session);
       if (left === undefined) return;
@@ -62,7 +62,7 @@ export const ephemeralKeys: Property = {
     }
 
     function judgeAcknowledged(o: ObservationOf<'completed'>, e: Envelope): void {
-      judged.count += 1;
+      checked.count += 1;
       const { done = true, error } = (o.value ?? {}) as { done?: boolean; error?: string };
       if (o.outcome !== 'ok' || !done || error !== undefined || owners.get(o.place) === o.session) return;
       context.fail({

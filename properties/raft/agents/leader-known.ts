@@ -4,7 +4,7 @@
  */
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { namesOf } from '../../words.ts';
 import { ChangeBook, entryEvidence, type LockEntry } from './change-book.ts';
@@ -53,7 +53,7 @@ export const leaderKnown: Property = {
   assumes: ['damage<=f'],
   needs: 'virtual-time',
   watch(context) {
-    const judged = judgedCount(context, 'responses');
+    const checked = checkedCount(context, 'responses');
     const book = ChangeBook.of(context);
     const nameOf = namesOf(context);
     const open = new Map<number, LeaderQuery>();
@@ -84,7 +84,7 @@ export const leaderKnown: Property = {
       o: Observation & { id: number },
       e: Envelope,
     ): void {
-      judged.count += 1;
+      checked.count += 1;
       const states = statesOf(book, asked.lock);
       const later = states.filter((state) => state.o.index > asked.index);
       const present = asked.hasHeard ? [] : [states[states.length - later.length - 1]];

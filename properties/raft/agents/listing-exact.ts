@@ -1,6 +1,6 @@
 /** A listing is a linearizable read of many keys: it shows them all as they were at one index of the log. */
 import { evidence, side } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { namesOf } from '../../words.ts';
 import { ChangeBook, entryEvidence, type KeyEntry } from './change-book.ts';
@@ -29,7 +29,7 @@ export const listingExact: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'listings');
+    const checked = checkedCount(context, 'listings');
     const book = ChangeBook.of(context);
     const nameOf = namesOf(context);
     const asked = new Map<number, { readonly prefix: string; readonly notBefore: number }>();
@@ -43,7 +43,7 @@ export const listingExact: Property = {
           const listing = asked.get(o.id);
           asked.delete(o.id);
           if (listing === undefined || o.outcome !== 'ok') return;
-          judged.count += 1;
+          checked.count += 1;
           const { prefix, notBefore } = listing;
           // A stale listing is judged against the state that it had to include.
           const index = Math.max(o.place, notBefore);

@@ -4,7 +4,7 @@
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
 import { ChangeBook, entryEvidence, textOf, type Entry } from './change-book.ts';
@@ -48,7 +48,7 @@ export const watchGapless: Property = {
   assumes: ['damage<=f'],
   needs: 'virtual-time',
   watch(context) {
-    const judged = judgedCount(context, 'reported changes');
+    const checked = checkedCount(context, 'reported changes');
     const book = ChangeBook.of(context);
     const nameOf = namesOf(context);
     const watches = new Map<number, Watched>();
@@ -58,7 +58,7 @@ export const watchGapless: Property = {
       book.entries.findIndex((entry, at) => at >= next && concerns(subject, entry));
 
     function judgeHeard(watch: Watched, o: WatchHeard, e: Envelope): void {
-      judged.count += 1;
+      checked.count += 1;
       const at = dueOf(watch);
       const due = book.entries[at];
       const [expected, heard] = [due === undefined ? 'nothing' : textOf(due), heardText(o.change)];

@@ -4,7 +4,7 @@
  */
 import { actorName } from '../../../core/text/protocol-words.ts';
 import { evidence, side, type Violation } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import { namesOf, seconds } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { Arrivals, type EarlyRelease } from '../noted/arrivals.ts';
@@ -45,10 +45,10 @@ export const barrierNotEarly: Property = {
   assumes: ['drift<=rho', 'damage<=f'],
   needs: 'virtual-time',
   watch(context) {
-    const judged = judgedCount(context, 'generations');
+    const checked = checkedCount(context, 'generations');
     const nameOf = namesOf(context);
     if (context.programs !== undefined)
-      return new Arrivals(context, judged, (early, doubt) => {
+      return new Arrivals(context, checked, (early, doubt) => {
         report(context, withHint(releasedEarly(early, nameOf), hintFor(early)), doubt);
       });
     const states = new BarrierStates();
@@ -57,7 +57,7 @@ export const barrierNotEarly: Property = {
         beforeTripped(o, e) {
           const barrier = states.of(o);
           if (barrier === undefined) return;
-          judged.count += 1;
+          checked.count += 1;
           const { participants, arrived, minParticipants, generation } = barrier;
           const which = generationOf(o);
           const tripped = `${nameOf(e.node)} tripped ${which}`;
@@ -107,7 +107,7 @@ export const barrierNotEarly: Property = {
         beforeBroken(o, e) {
           const barrier = states.of(o);
           if (o.reason !== 'timeout' || barrier === undefined || o.generation !== barrier.generation) return;
-          judged.count += 1;
+          checked.count += 1;
           const { arrivedSince, timeoutUs } = barrier;
           if (e.at >= arrivedSince + timeoutUs) return;
           const which = generationOf(o);

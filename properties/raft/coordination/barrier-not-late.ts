@@ -3,7 +3,7 @@
  * trips it.
  */
 import { evidence, side } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { BarrierStates, mayTrip } from './barrier-states.ts';
 import { aboutBarrier, generationOf } from './barrier-words.ts';
@@ -17,7 +17,7 @@ export const barrierNotLate: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'changes of barriers');
+    const checked = checkedCount(context, 'changes of barriers');
     const states = new BarrierStates();
     const { order } = states;
     let changed = false;
@@ -32,7 +32,7 @@ export const barrierNotLate: Property = {
         applied(o, e) {
           if (!changed || o.index !== order.top || !order.isFirst(o.index, e)) return;
           changed = false;
-          judged.count += 1;
+          checked.count += 1;
           for (const barrier of states.byCreation.values()) {
             if (barrier.broken || !mayTrip(barrier)) continue;
             const { name, generation, arrived, participants } = barrier;

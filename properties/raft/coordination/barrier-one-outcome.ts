@@ -1,7 +1,7 @@
 /** A generation ends once: it trips or it breaks, and every participant that arrived is told the same. */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import { namesOf } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { aboutBarrier, generationOf } from './barrier-words.ts';
@@ -32,13 +32,13 @@ export const barrierOneOutcome: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'generations');
+    const checked = checkedCount(context, 'generations');
     const order = new LogOrder();
     const clients = SessionClients.of(context);
     const nameOf = namesOf(context);
     const endings = new Map<string, Seen<Ending>>();
     const end = (o: Ending, e: Envelope): void => {
-      judged.count += 1;
+      checked.count += 1;
       const key = `${o.creation} ${o.generation}`;
       const before = endings.get(key);
       const now = seen(o, e);

@@ -1,6 +1,6 @@
 /** A barrier can have a parent. Participants of the child pass only after those of the parent. */
 import { evidence, side } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import { namesOf } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { BarrierStates } from './barrier-states.ts';
@@ -15,7 +15,7 @@ export const cascadeOrder: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'trips of child barriers');
+    const checked = checkedCount(context, 'trips of child barriers');
     const states = new BarrierStates();
     const nameOf = namesOf(context);
     return {
@@ -23,7 +23,7 @@ export const cascadeOrder: Property = {
         beforeTripped(o, e) {
           const parent = states.of(o)?.parent;
           if (parent === undefined || parent === null) return;
-          judged.count += 1;
+          checked.count += 1;
           const outcome = parent.outcomes.get(o.generation);
           if (outcome === 'tripped') return;
           const which = generationOf(o);

@@ -6,7 +6,7 @@
  */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Side, type Violation } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { LogOrder } from './log-order.ts';
 
@@ -206,14 +206,14 @@ export const causality: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'writes with a context');
+    const checked = checkedCount(context, 'writes with a context');
     const order = new LogOrder();
     const keys = new Map<string, Known>();
     return {
       on: {
         siblingsWritten(o, e) {
           if (!order.isFirst(o.index, e)) return;
-          judged.count += 1;
+          checked.count += 1;
           let known = keys.get(o.key);
           if (known === undefined) {
             known = { numbers: new Map(), byActor: new Map(), full: [], shown: new Map(), deletes: [] };

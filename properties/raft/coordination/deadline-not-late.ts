@@ -5,7 +5,7 @@
  */
 import { evidence, side } from '../../finding.ts';
 import type { About, Evidence } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
 import { appendEvidence, LateDeadlines } from './late-deadlines.ts';
@@ -63,12 +63,12 @@ export const deadlineNotLate: Property = {
   assumes: ['drift<=rho', 'damage<=f'],
   needs: 'virtual-time',
   watch(context) {
-    const judged = judgedCount(context, 'deadlines');
+    const checked = checkedCount(context, 'deadlines');
     const nameOf = namesOf(context);
     const clients = SessionClients.of(context);
     const deadlines = LateDeadlines.of(context);
     const report = <K extends DeadlineKind>(kind: K, print: Format<K>): void =>
-      deadlines.report(kind, judged, (late: LateDeadline<K>) => {
+      deadlines.report(kind, checked, (late: LateDeadline<K>) => {
         const { start, lengthUs, entry, leader, at } = late;
         const { about, still, time, ends, began } = print(start.o, clients);
         const length = seconds(lengthUs);

@@ -11,7 +11,7 @@
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
 import { int32Table, int32With } from '../../growing-table.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { namesOf } from '../../words.ts';
 import { seen, type SeenKind } from './seen.ts';
@@ -81,7 +81,7 @@ export const exactlyOnce: Property = {
   assumes: ['damage<=f'],
   needs: 'nothing',
   watch(context) {
-    const judged = judgedCount(context, 'requests of sessions');
+    const checked = checkedCount(context, 'requests of sessions');
     const clients = SessionClients.of(context);
     const nameOf = namesOf(context);
     const sessions = new Map<number, Executions>();
@@ -215,7 +215,7 @@ export const exactlyOnce: Property = {
           }
           const place = executions.placeOf(o.number);
           if (place === 0) {
-            judged.count += 1;
+            checked.count += 1;
             executions.record(o.number, o.index, e.node, e.at);
           } else if (place !== o.index) executedTwice(o, e);
         },

@@ -3,7 +3,7 @@
  * 2016; Burrows 2006, section 2.4). That works only if the tokens of a lock rise with every grant.
  */
 import { side, type Evidence, type Violation } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
 import { holderOf } from '../noted/holder-findings.ts';
@@ -50,7 +50,7 @@ export const fencingMonotonic: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'tokens');
+    const checked = checkedCount(context, 'tokens');
     const order = new LogOrder();
     const clients = SessionClients.of(context);
     const last = new Map<string, SeenKind<'lockGranted'>>();
@@ -64,14 +64,14 @@ export const fencingMonotonic: Property = {
       holder: holderOf(grant, namesOf(context)),
       proof: noteEvidence(grant),
     });
-    const notes = followGrants(context, judged, (before, grant, doubt) =>
+    const notes = followGrants(context, checked, (before, grant, doubt) =>
       report(context, tokenDidNotRise(grant.lock, showNoted(before), showNoted(grant)), doubt),
     );
     return {
       on: {
         recorded: onNotes(context, notes),
         lockGranted: order.first((o, e) => {
-          judged.count += 1;
+          checked.count += 1;
           const { lock, token, index, session } = o;
           const before = last.get(lock);
           const grant = seen(o, e);

@@ -3,7 +3,7 @@
  * entry that frees a lock also grants it where requests wait. A waiter that is dropped silently shows when a
  * later one is granted.
  */
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import { madeAt } from '../../map-entries.ts';
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
@@ -27,7 +27,7 @@ export const fifoGrants: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'grants');
+    const checked = checkedCount(context, 'grants');
     const order = new LogOrder();
     const clients = SessionClients.of(context);
     const lines = new Map<string, Line>();
@@ -103,7 +103,7 @@ export const fifoGrants: Property = {
           lineOf(o.lock).held = false;
         }),
         lockGranted: order.first((o, e) => {
-          judged.count += 1;
+          checked.count += 1;
           const line = lineOf(o.lock);
           const first = line.waiters[0];
           line.held = true;

@@ -13,7 +13,7 @@
  */
 import type { Envelope, ObservationOf, OfBarrier } from '../../../core/observe.ts';
 import type { Evidence } from '../../finding.ts';
-import type { Handlers, JudgedCount, Watch, WatchContext } from '../../property.ts';
+import type { Handlers, CheckedCount, Watch, WatchContext } from '../../property.ts';
 import { PossibleOutages } from './possible-outages.ts';
 import { deadlineStretchOf, timingsOf } from '../timings.ts';
 import { Proposers } from './proposers.ts';
@@ -92,7 +92,7 @@ export interface LateDeadline<K extends DeadlineKind = DeadlineKind> {
 }
 
 interface Listener {
-  readonly judged: JudgedCount;
+  readonly judged: CheckedCount;
   readonly late: (late: LateDeadline) => void;
 }
 
@@ -144,8 +144,12 @@ export class LateDeadlines implements Watch {
   }
 
   /** Calls `late` for deadlines of this kind. Kinds that nobody asked for are not followed. */
-  report<K extends DeadlineKind>(kind: K, judged: JudgedCount, late: (late: LateDeadline<K>) => void): void {
-    this.#listeners.set(kind, { judged, late: late as Listener['late'] });
+  report<K extends DeadlineKind>(
+    kind: K,
+    checked: CheckedCount,
+    late: (late: LateDeadline<K>) => void,
+  ): void {
+    this.#listeners.set(kind, { judged: checked, late: late as Listener['late'] });
   }
 
   #ofReplicas(): Handlers {

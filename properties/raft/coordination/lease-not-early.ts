@@ -5,7 +5,7 @@
  * from when it sent its request.
  */
 import { evidence, side } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { seconds } from '../../words.ts';
 import { leaseEvidence, type Lease } from './lock-words.ts';
@@ -21,7 +21,7 @@ export const leaseNotEarly: Property = {
   assumes: ['drift<=rho', 'damage<=f'],
   needs: 'virtual-time',
   watch(context) {
-    const judged = judgedCount(context, 'expired leases');
+    const checked = checkedCount(context, 'expired leases');
     const order = new LogOrder();
     const leases = new Map<string, Lease>();
     return {
@@ -33,7 +33,7 @@ export const leaseNotEarly: Property = {
           const lease = leases.get(lock);
           leases.delete(lock);
           if (o.reason !== 'expired' || lease === undefined) return;
-          judged.count += 1;
+          checked.count += 1;
           if (e.at >= lease.at + lease.o.ttlUs) return;
           const { token, ttlUs, index: since, session } = lease.o;
           const length = seconds(ttlUs);

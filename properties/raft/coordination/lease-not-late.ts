@@ -3,7 +3,7 @@
  * says when that is late.
  */
 import { side } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
 import { appendEvidence, LateDeadlines } from './late-deadlines.ts';
@@ -18,9 +18,9 @@ export const leaseNotLate: Property = {
   assumes: ['drift<=rho', 'damage<=f'],
   needs: 'virtual-time',
   watch(context) {
-    const judged = judgedCount(context, 'leases');
+    const checked = checkedCount(context, 'leases');
     const nameOf = namesOf(context);
-    LateDeadlines.of(context).report('lease', judged, (late) => {
+    LateDeadlines.of(context).report('lease', checked, (late) => {
       const { start, lengthUs, entry, leader, at } = late;
       const { lock, token, session, index: since } = start.o;
       const length = seconds(lengthUs);

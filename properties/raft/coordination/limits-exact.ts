@@ -5,7 +5,7 @@
  */
 import type { MachineLimit } from '../../../core/observe.ts';
 import { evidence } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import type { Answer, Fields, Limit } from './limits-answers.ts';
 import { AskedLimit, longest, time } from './limits-asked.ts';
@@ -126,7 +126,7 @@ export const limitsExact: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'requests');
+    const checked = checkedCount(context, 'requests');
     const inForce = new LimitsInForce(context);
     const known: Known = { inForce, ttlOfSession: new Map(), firstGeneration: new Map() };
     const limits = limitsOf(context, known);
@@ -164,7 +164,7 @@ export const limitsExact: Property = {
         },
         applied: (o, e) => {
           if (o.number === 0 || o.repeated || !order.isFirst(o.index, e)) return;
-          judged.count += 1;
+          checked.count += 1;
           limits.sessionWindow.executed(o, e);
         },
         limitsSet: order.first((o) => inForce.changed(o)),

@@ -4,7 +4,7 @@
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { Holders } from '../noted/holders.ts';
 import { grantEvidence } from './lock-words.ts';
@@ -26,8 +26,8 @@ export const lockExclusion: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'grants');
-    if (context.programs !== undefined) return new Holders(context, judged);
+    const checked = checkedCount(context, 'grants');
+    if (context.programs !== undefined) return new Holders(context, checked);
     const order = new LogOrder();
     const clients = SessionClients.of(context);
     const grants = new Map<string, SeenKind<'lockGranted'>>();
@@ -69,7 +69,7 @@ export const lockExclusion: Property = {
         sessionOpened: order.first((o) => open.add(o.session)),
         sessionEnded: order.first((o) => open.delete(o.session)),
         lockGranted: order.first((o, e) => {
-          judged.count += 1;
+          checked.count += 1;
           const { lock, session, token, index } = o;
           const before = grants.get(lock);
           const grant = seen(o, e);

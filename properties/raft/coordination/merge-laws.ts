@@ -4,7 +4,7 @@
  * for replicas.
  */
 import { evidence, side } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { LogOrder } from './log-order.ts';
 
@@ -47,14 +47,14 @@ export function mergeLaws(merges: Merges): Property {
     assumes: [],
     needs: 'nothing',
     watch(context) {
-      const judged = judgedCount(context, 'merges');
+      const checked = checkedCount(context, 'merges');
       const order = new LogOrder();
       return {
         on: {
           siblingsWritten(o, e) {
             const merge = merges[o.merge];
             if (o.merged.length === 0 || merge === undefined || !order.isFirst(o.index, e)) return;
-            judged.count += 1;
+            checked.count += 1;
             for (const values of ordersOf(o.merged)) {
               const ways: [rule: string, way: string, MergeValue][] = [
                 ['depends-on-order', 'in another order', values.reduce((a, b) => merge(a, b))],

@@ -7,7 +7,7 @@
  */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import { madeAt } from '../../map-entries.ts';
 import type { Property } from '../../property.ts';
 import { grantEvidence } from './lock-words.ts';
@@ -51,7 +51,7 @@ export const noLateGrant: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'grants');
+    const checked = checkedCount(context, 'grants');
     const order = new LogOrder();
     const clients = SessionClients.of(context);
     /** Requests for locks, by operation. */
@@ -156,7 +156,7 @@ export const noLateGrant: Property = {
         lockQueued: order.first((o, e) => waits.set(keyOf(o), { queued: seen(o, e), endedAt: 0 })),
         lockWaitEnded: order.first(left),
         lockGranted: order.first((o, e) => {
-          judged.count += 1;
+          checked.count += 1;
           left(o);
           const grant = seen(o, e);
           grants.set(keyOf(o), grant);

@@ -4,7 +4,7 @@
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
 import { namesOf } from '../../words.ts';
 import { LogOrder } from './log-order.ts';
@@ -36,7 +36,7 @@ export const noLockAfterAbort: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'aborted waits');
+    const checked = checkedCount(context, 'aborted waits');
     const order = new LogOrder();
     const nameOf = namesOf(context);
     /** Requests that have not ended, by their ids: the client, lock and holder. */
@@ -89,7 +89,7 @@ export const noLockAfterAbort: Property = {
           asked.delete(o.id);
           const aborted = aborts.get(name);
           aborts.delete(name);
-          if (aborted !== undefined) judged.count += 1;
+          if (aborted !== undefined) checked.count += 1;
           const token = (o.value as Fields | null)?.token;
           if (aborted === undefined || o.outcome !== 'ok' || token === undefined) return;
           owed.set(`${aborted.o.lock} ${String(token)}`, { aborted, granted: seen(o, e) });

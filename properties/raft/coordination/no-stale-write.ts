@@ -5,7 +5,7 @@
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence, type Violation } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import { namesOf, seconds } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { noteEvidence, onNotes, report, withHint } from '../noted/notes.ts';
@@ -64,7 +64,7 @@ export const noStaleWrite: Property = {
   assumes: ['damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'writes with a token');
+    const checked = checkedCount(context, 'writes with a token');
     const nameOf = namesOf(context);
     const order = new LogOrder();
     const clients = SessionClients.of(context);
@@ -155,7 +155,7 @@ export const noStaleWrite: Property = {
       });
     };
 
-    const notes = followWrites(context, judged, (before, write, doubt) => {
+    const notes = followWrites(context, checked, (before, write, doubt) => {
       const show = (one: Write): ShownWrite => ({ token: one.token, proof: noteEvidence(one) });
       const resource = write.resource ?? (write.waitedUs === null ? nameOf(write.node) : 'The resource');
       const violation = oldTokenAccepted(resource, write.lock, show(before), show(write));
@@ -197,12 +197,12 @@ export const noStaleWrite: Property = {
           if (holding !== undefined) holding.end ??= end;
         }),
         fenceChecked: order.first((o, e) => {
-          judged.count += 1;
+          checked.count += 1;
           const isValid = !ended.has(o.lock) && grants.get(o.lock)?.o.token === o.token;
           if (o.passed !== isValid) wrongCheck(o, e);
         }),
         resourceWrote(o: ResourceWrote, e) {
-          judged.count += 1;
+          checked.count += 1;
           const { lock, token } = o;
           const before = outside.get(lock);
           const now = seen(o, e);

@@ -3,7 +3,7 @@
  * renewal from the leader, so an expiry is a violation only if the run shows another cause.
  */
 import { evidence, side, type Evidence } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import { inOrder } from '../../liveness/rule.ts';
 import type { Handlers, Property } from '../../property.ts';
 import { namesOf, seconds } from '../../words.ts';
@@ -70,7 +70,7 @@ export const sessionKept: Property = {
   needs: 'virtual-time',
   watch(context) {
     const { servers, firstClient = servers.length, timings, progressBoundUs } = context;
-    const judged = judgedCount(context, 'sessions');
+    const checked = checkedCount(context, 'sessions');
     const clients = SessionClients.of(context);
     // A client may wait at each server in turn for the response to a `hello` that it had sent long before.
     const silenceMaxUs = (firstClient + 2) * (timings?.clientRetryUs ?? USUAL_RETRY_US);
@@ -105,7 +105,7 @@ export const sessionKept: Property = {
         for (const host of hosts) run.healedAt[host] ??= at;
       },
     };
-    const sessions = followSessions(() => (judged.count += 1), check);
+    const sessions = followSessions(() => (checked.count += 1), check);
     return { on: inOrder([healings, sessions, leasesRenewed(context)]) };
   },
 };

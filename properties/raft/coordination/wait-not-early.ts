@@ -5,7 +5,7 @@
  */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import { namesOf, seconds } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { seen, type Seen } from './seen.ts';
@@ -22,7 +22,7 @@ export const waitNotEarly: Property = {
   assumes: ['drift<=rho'],
   needs: 'virtual-time',
   watch(context) {
-    const judged = judgedCount(context, 'waits that timed out');
+    const checked = checkedCount(context, 'waits that timed out');
     const nameOf = namesOf(context);
     const waiting = new Map<number, Waiting>();
     return {
@@ -38,7 +38,7 @@ export const waitNotEarly: Property = {
           if (asked === undefined) return;
           waiting.delete(operation);
           if (typeof value !== 'object' || value === null || !('timeout' in value)) return;
-          judged.count += 1;
+          checked.count += 1;
           if (e.at - asked.at >= asked.waitUs) return;
           const client = nameOf(e.node);
           const { lock } = asked.o.op as { readonly lock?: unknown };

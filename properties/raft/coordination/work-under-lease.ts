@@ -1,6 +1,6 @@
 /** A client that renews its lock knows its own deadline: it starts no work after it. */
 import { evidence, side, type Evidence } from '../../finding.ts';
-import { judgedCount } from '../../judged.ts';
+import { checkedCount } from '../../judged.ts';
 import { namesOf, seconds } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { howItEnded } from './lock-words.ts';
@@ -25,7 +25,7 @@ export const workUnderLease: Property = {
   assumes: ['drift<=rho', 'damage<=f'],
   needs: 'global-order',
   watch(context) {
-    const judged = judgedCount(context, 'starts of work');
+    const checked = checkedCount(context, 'starts of work');
     const order = new LogOrder();
     const nameOf = namesOf(context);
     /** By lock: the token of the current holding. */
@@ -39,7 +39,7 @@ export const workUnderLease: Property = {
           ended.set(o.lock, seen(o, e));
         }),
         workStarted(o: WorkStarted, e) {
-          judged.count += 1;
+          checked.count += 1;
           const { lock, token } = o;
           if (tokens.get(lock) === token) return;
           const last = ended.get(lock);

@@ -4,7 +4,7 @@
  */
 import type { Envelope } from '../../../core/observe.ts';
 import { madeAt } from '../../map-entries.ts';
-import type { Handlers, JudgedCount, Watch, WatchContext } from '../../property.ts';
+import type { Handlers, CheckedCount, Watch, WatchContext } from '../../property.ts';
 import { Lateness } from './lateness.ts';
 import { noteEvidence, onNotes, type Doubt, type Noted } from './notes.ts';
 
@@ -30,7 +30,7 @@ const arrivalDoubt: Doubt = {
 export class Arrivals implements Watch {
   readonly on: Handlers;
   readonly #context: WatchContext;
-  readonly #judged: JudgedCount;
+  readonly #judged: CheckedCount;
   readonly #lateness: Lateness;
   readonly #onEarly: OnEarly;
   /** By generation and barrier, then by participant. */
@@ -44,9 +44,9 @@ export class Arrivals implements Watch {
   /** A process that ends may have arrived without a note. */
   #firstExitUs = Infinity;
 
-  constructor(context: WatchContext, judged: JudgedCount, onEarly: OnEarly) {
+  constructor(context: WatchContext, checked: CheckedCount, onEarly: OnEarly) {
     this.#context = context;
-    this.#judged = judged;
+    this.#judged = checked;
     this.#lateness = Lateness.of(context);
     this.#onEarly = onEarly;
     const passes = new Set<string>();

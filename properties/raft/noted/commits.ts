@@ -3,7 +3,7 @@
  * missing. The proof is an entry of its own term at an index that was applied before that term began.
  */
 import { madeAt } from '../../map-entries.ts';
-import type { JudgedCount } from '../../property.ts';
+import type { CheckedCount } from '../../property.ts';
 import type { Noted, NoteHandlers } from './notes.ts';
 
 export interface LostCommit {
@@ -20,7 +20,7 @@ interface Group {
   readonly elections: Map<number, Noted<'raft.leads'>>;
 }
 
-export function followCommits(judged: JudgedCount, onLost: (lost: LostCommit) => void): NoteHandlers {
+export function followCommits(checked: CheckedCount, onLost: (lost: LostCommit) => void): NoteHandlers {
   const groups = new Map<string | null, Group>();
   const counted = new Set<Noted>();
   const seeTerm = (name: string | null, term: number | null): Group => {
@@ -42,7 +42,7 @@ export function followCommits(judged: JudgedCount, onLost: (lost: LostCommit) =>
         const { commits, elections } = seeTerm(append.group, term);
         const election = elections.get(term);
         if (election?.node !== append.node) continue;
-        if (!counted.has(election)) judged.count += 1;
+        if (!counted.has(election)) checked.count += 1;
         counted.add(election);
         const commit = commits.get(index);
         if (commit === undefined || commit.byTerm >= term) continue;

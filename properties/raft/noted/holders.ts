@@ -5,7 +5,7 @@
 import type { Envelope } from '../../../core/observe.ts';
 import { Entries, isSameUser, releasedBy } from '../../data/lock-releases.ts';
 import { madeAt } from '../../map-entries.ts';
-import type { Handlers, JudgedCount, Watch, WatchContext } from '../../property.ts';
+import type { Handlers, CheckedCount, Watch, WatchContext } from '../../property.ts';
 import { doubts, reportExcess } from './holder-findings.ts';
 import { InnerReleases } from './inner-releases.ts';
 import { Lateness } from './lateness.ts';
@@ -48,7 +48,7 @@ export class Holders implements Watch {
   readonly on: Handlers;
   readonly #lateness: Lateness;
   readonly #driftPpm: number;
-  readonly #judged: JudgedCount;
+  readonly #judged: CheckedCount;
   readonly #context: WatchContext;
   /** By lock. */
   readonly #holdings = new Map<string, Set<Holding>>();
@@ -62,11 +62,11 @@ export class Holders implements Watch {
   /** The notes with which holders have ended so far. */
   readonly #releasedAs = new Set<Release['name']>();
 
-  constructor(context: WatchContext, judged: JudgedCount) {
+  constructor(context: WatchContext, checked: CheckedCount) {
     this.#lateness = Lateness.of(context);
     // The clocks of the holder and of the server may drift apart.
     this.#driftPpm = 2 * context.rhoPpm;
-    this.#judged = judged;
+    this.#judged = checked;
     this.#context = context;
     this.on = {
       recorded: onNotes(context, {

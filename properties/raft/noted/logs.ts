@@ -6,7 +6,7 @@
  */
 import type { EntryFacts } from '../../../core/observe-notes.ts';
 import { madeAt } from '../../map-entries.ts';
-import type { JudgedCount } from '../../property.ts';
+import type { CheckedCount } from '../../property.ts';
 import type { Noted, NoteHandlers } from './notes.ts';
 
 type Append = Noted<'raft.appended' | 'raft.recovered'>;
@@ -99,11 +99,11 @@ function keyOf({ index, term }: EntryFacts): string {
   return `${index} ${term}`;
 }
 
-export function followLogs(judged: JudgedCount, onMismatch: OnMismatch): NoteHandlers {
+export function followLogs(checked: CheckedCount, onMismatch: OnMismatch): NoteHandlers {
   const groups = new Map<string | null, Logs>();
   const logsOf = (group: string | null): Logs => madeAt(groups, group, () => new Logs(onMismatch));
   const append = (note: Append): void => {
-    judged.count += note.entries.filter(
+    checked.count += note.entries.filter(
       ({ command }) => command !== null || note.shownBy !== undefined,
     ).length;
     logsOf(note.group).append(note);

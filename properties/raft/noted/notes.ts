@@ -5,7 +5,7 @@ import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { protocolWords } from '../../../core/text/protocol-words.ts';
 import { bySubprocess, withoutSubprocesses, type OfSubprocess } from '../../../core/text/subprocess.ts';
 import { processOf } from '../../data/process-of.ts';
-import type { Evidence, SuspicionAdvice, Violation } from '../../finding.ts';
+import type { Evidence, WarningAdvice, Violation } from '../../finding.ts';
 import { reworded } from '../../former-messages.ts';
 import type { Handler, WatchContext } from '../../property.ts';
 import { namesOf } from '../../words.ts';
@@ -77,7 +77,7 @@ export interface Doubt {
   readonly reason: string;
   readonly line: string;
   /** Replaces the usual advice, which is to add `line`. */
-  readonly advice?: Partial<SuspicionAdvice>;
+  readonly advice?: Partial<WarningAdvice>;
 }
 
 /**
@@ -107,6 +107,6 @@ export function report(
 }
 
 /** Reports what the notes prove, but what a correct program may do, too. */
-export function warn(context: WatchContext, found: Violation, advice: SuspicionAdvice): void {
+export function warn(context: WatchContext, found: Violation, advice: WarningAdvice): void {
   if (!undecided.has(context)) context.suspect(found, advice);
 }

@@ -3,7 +3,7 @@
  * as earlier only if its note came before the other event can have happened.
  */
 import { madeAt } from '../../map-entries.ts';
-import type { JudgedCount, WatchContext } from '../../property.ts';
+import type { CheckedCount, WatchContext } from '../../property.ts';
 import { Lateness } from './lateness.ts';
 import type { Doubt, Noted, NoteHandlers } from './notes.ts';
 import type { Grant } from './renewals.ts';
@@ -50,7 +50,7 @@ const nameDoubt: Doubt = {
 
 export function followGrants(
   context: WatchContext,
-  judged: JudgedCount,
+  checked: CheckedCount,
   onOlder: OnOlder<FencedGrant>,
 ): NoteHandlers {
   const lateness = Lateness.of(context);
@@ -65,7 +65,7 @@ export function followGrants(
       const first = madeAt(firstGrants, `${token} ${grant.lock}`, () => grant);
       // A renewal keeps its token, and so may a holder that has restarted.
       const isRenewal = first.holder === grant.holder && (grant.holder !== null || first.node === grant.node);
-      if (first === grant) judged.count += 1;
+      if (first === grant) checked.count += 1;
       else if (!isRenewal) return onOlder(first, grant, null);
       else if (first.node !== grant.node) onOlder(first, grant, nameDoubt);
       // The holder of one permit renews its token while later holders have higher ones.
@@ -83,7 +83,7 @@ const resourceDoubt: Doubt = {
 
 export function followWrites(
   context: WatchContext,
-  judged: JudgedCount,
+  checked: CheckedCount,
   onOlder: OnOlder<Write>,
 ): NoteHandlers {
   const lateness = Lateness.of(context);
@@ -96,7 +96,7 @@ export function followWrites(
     'raft.applied': ({ node }) => replicas.add(node),
     'lock.written'(write) {
       const { node, boot, at, waitedUs, resource } = write;
-      judged.count += 1;
+      checked.count += 1;
       if (waitedUs !== null) return tokensOf(write).compare(write, lateness.earliestUs(write), onOlder);
       if (replicas.has(node)) return tokensOf(write, node, boot).compare(write, at, onOlder);
       tokensOf(write, node).compare(write, at, onOlder);

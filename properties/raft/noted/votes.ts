@@ -4,7 +4,7 @@
  */
 import type { MessageDoubt } from '../../../core/observe-messages.ts';
 import { madeAt } from '../../map-entries.ts';
-import type { JudgedCount } from '../../property.ts';
+import type { CheckedCount } from '../../property.ts';
 import { inGroup, type Doubt, type Noted, type NoteHandlers } from './notes.ts';
 
 type Vote = Noted<'raft.voted'>;
@@ -16,7 +16,7 @@ const gaveUp: Doubt = {
 };
 
 export function followVotes(
-  judged: JudgedCount,
+  checked: CheckedCount,
   nameOf: (host: number) => string,
   onTwoVotes: OnTwoVotes,
 ): NoteHandlers {
@@ -34,7 +34,7 @@ export function followVotes(
   return {
     'raft.voted'(vote) {
       const { votes, hasLed } = termOf(vote);
-      judged.count += 1;
+      checked.count += 1;
       for (const earlier of votes) compare(earlier, vote, hasLed);
       if (votes.every(({ candidate }) => candidate !== vote.candidate)) votes.push(vote);
     },

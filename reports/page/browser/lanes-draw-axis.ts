@@ -7,7 +7,7 @@ import { exact, instant } from '../../words/figures.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import { gapLabel } from '../lanes/causal-columns.ts';
 import { standingApart } from '../lanes/label-room.ts';
-import { gapRow, laneOfHost, storyRow, type Lane } from '../lanes/lane-layout.ts';
+import { gapRow, laneOfHost, timelineRow, type Lane } from '../lanes/lane-layout.ts';
 import { drawDensity } from './lanes-draw-messages.ts';
 import type { Pen } from './lanes-pen.ts';
 import { dimmed, laneStrength, type Scene } from './lanes-scene.ts';
@@ -113,8 +113,8 @@ export function drawHeader(pen: Pen, scene: Scene): void {
 function drawNumber(pen: Pen, { number, x, violation }: StepMark): void {
   const { palette } = pen;
   const colour = violation ? palette.violation : palette.ink;
-  pen.ring(x, storyRow.middle, 9, palette.bg, violation ? palette.violation : palette.line2);
-  pen.text(String(number), x, storyRow.middle, { colour, weight: 600, size: 10.5 }, 'center');
+  pen.ring(x, timelineRow.middle, 9, palette.bg, violation ? palette.violation : palette.line2);
+  pen.text(String(number), x, timelineRow.middle, { colour, weight: 600, size: 10.5 }, 'center');
 }
 
 function drawGaps(pen: Pen, scene: Scene): void {
@@ -165,7 +165,7 @@ export function drawCursor(pen: Pen, scene: Scene): void {
   const red = view.event === conflict && conflict >= 0;
   const colour = red ? palette.violation : palette.ink;
   const inView = cursorX >= -1 && cursorX <= scale.width + 1;
-  if (inView) pen.line(cursorX, storyRow.height, cursorX, layout.height, colour, 1.6);
+  if (inView) pen.line(cursorX, timelineRow.height, cursorX, layout.height, colour, 1.6);
   for (const { event, x, violation } of stepMarks(scene)) {
     const lane = event < 0 ? null : laneOfHost(layout, page.timeline.events.host[event]!, page.about.servers);
     if (lane === null || x < -12 || x > scale.width + 12) continue;
@@ -208,9 +208,9 @@ function pillOf(pen: Pen, { view, cursorX, cursorUs, scale }: Scene) {
 function drawPill(pen: Pen, scene: Scene, colour: string, red: boolean): void {
   const { x, width, left, number, time, bold, plain } = pillOf(pen, scene);
   const on = red ? pen.palette.onViolation : pen.palette.bg;
-  pen.band(x, x + width, storyRow.middle, 20, { fill: colour, radius: 10 });
-  if (number !== '') pen.text(number, x + 9, storyRow.middle, { ...bold, colour: on });
-  pen.text(time, x + 9 + left, storyRow.middle, { ...plain, colour: on });
+  pen.band(x, x + width, timelineRow.middle, 20, { fill: colour, radius: 10 });
+  if (number !== '') pen.text(number, x + 9, timelineRow.middle, { ...bold, colour: on });
+  pen.text(time, x + 9 + left, timelineRow.middle, { ...plain, colour: on });
 }
 
 /** The red diamond with its cross: everywhere the same. */
@@ -231,7 +231,7 @@ export function drawLabels(pen: Pen, scene: Scene): void {
   const room = labels - 10;
   const fit = (text: string, y: number, style: Parameters<Pen['label']>[4]) =>
     pen.label(text, -labels, -labels + room, y, style) > -labels;
-  fit('timeline', storyRow.middle, quiet);
+  fit('timeline', timelineRow.middle, quiet);
   fit(scale.kind === 'causal' ? (narrow ? 'ms' : 'gap, ms') : 'time', gapRow.middle, quiet);
   for (const lane of layout.lanes) {
     if (lane.label === '') continue;

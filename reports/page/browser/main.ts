@@ -16,7 +16,7 @@ import { mountKeys } from './keys.ts';
 import { mountLanes } from './lanes.ts';
 import { mountLinearizability, mountObject, mountState } from './panels.ts';
 import { mountSliceHead } from './slice-head.ts';
-import { mountStory } from './story.ts';
+import { mountTimeline } from './story.ts';
 import { mountUrl } from './url.ts';
 import { mountWhatIf } from './what-if.ts';
 import { hasSlice, ViewStore } from './view.ts';
@@ -27,7 +27,7 @@ import './print.css';
 /** Parts by the id of their place; a part whose place is not in the file stays away. */
 const parts: readonly (readonly [string, (root: HTMLElement, store: ViewStore) => void])[] = [
   ['top', mountCopy],
-  ['story', mountStory],
+  ['story', mountTimeline],
   ['slice-head', mountSliceHead],
   ['lanes', mountLanes],
   ['state', mountState],

@@ -5,7 +5,7 @@
 import type { View, ViewStore } from './view.ts';
 
 /** Takes over the story that the file already holds. */
-export function mountStory(root: HTMLElement, store: ViewStore): void {
+export function mountTimeline(root: HTMLElement, store: ViewStore): void {
   const { length } = store.page.story;
   // Rings of the pair and of the failing run lead to steps as well.
   document.addEventListener('click', (event) => {

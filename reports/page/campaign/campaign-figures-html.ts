@@ -8,7 +8,7 @@ import type {
   Distribution,
   DistributionPlot,
   FaultTotal,
-  ReachTotal,
+  GoalTotal,
   SlowRun,
 } from './campaign-page.ts';
 import { nameText } from '../html/name-text.ts';
@@ -103,12 +103,12 @@ const px = (value: number): string => String(Math.round(value * 100) / 100);
 
 /** Faults, where they do not stand beside the matrix, reaches, slowest seeds. */
 export function campaignFiguresHtml(
-  { faults, reaches, slowest }: CampaignPage,
+  { faults, reaches: goals, slowest }: CampaignPage,
   withFaults: boolean,
 ): Html | null {
   const sections = [
     withFaults && faults.length > 0 ? faultsHtml(faults) : null,
-    reaches.length === 0 ? null : reachesHtml(reaches),
+    goals.length === 0 ? null : goalsHtml(goals),
     slowest.length === 0 ? null : slowestHtml(slowest),
   ].filter((one) => one !== null);
   if (sections.length === 0) return null;
@@ -137,18 +137,18 @@ function faultHtml({ name, fired, missed, length }: FaultTotal): Html {
   </li>`;
 }
 
-function reachesHtml(reaches: readonly ReachTotal[]): Html {
+function goalsHtml(goals: readonly GoalTotal[]): Html {
   return html`<section class="reaches" aria-labelledby="reaches-title">
     <h2 id="reaches-title">
       Coverage goals <span class="note">how often each was reached, unmet first</span>
     </h2>
-    <ul class="${reaches.length > longList ? 'long' : ''}">
-      ${reaches.map(reachHtml)}
+    <ul class="${goals.length > longList ? 'long' : ''}">
+      ${goals.map(goalHtml)}
     </ul>
   </section>`;
 }
 
-function reachHtml({ name, sentence, hits, missedIn }: ReachTotal): Html {
+function goalHtml({ name, sentence, hits, missedIn }: GoalTotal): Html {
   const shown = oneLine((sentence ?? name).replace(/\.$/, ''), sentenceMax);
   const unmet = missedIn.length > 0;
   const where = hits === 0 ? 'unmet' : `unmet in ${nameText(missedIn.join(', '))}`;

@@ -72,7 +72,7 @@ function tablesHtml(page: CampaignPage, kinds: boolean): Html {
             ${kinds || beside ? html`<div class="aside">${kinds ? kindsHtml(page) : null}${beside ? faultsHtml(page.faults) : null}</div>` : null}
           </div>`
     }
-    ${judgedHtml(page)}
+    ${checkedHtml(page)}
     ${page.distributions.every(({ count }) => count === 0) ? null : distributionsHtml(page.distributions)}
     ${campaignFiguresHtml(page, !beside)}
     <p class="campaign-foot note">
@@ -81,13 +81,13 @@ function tablesHtml(page: CampaignPage, kinds: boolean): Html {
     </p>`;
 }
 
-function judgedHtml({ judged }: CampaignPage): Html | null {
-  if (judged.length === 0) return null;
-  const items = judged.map(
-    ({ property, isJudged, text }) =>
+function checkedHtml({ judged: checked }: CampaignPage): Html | null {
+  if (checked.length === 0) return null;
+  const items = checked.map(
+    ({ property, isJudged: isChecked, text }) =>
       html`<li>
         <span>${nameText(property)}</span>
-        <span class="${isJudged ? 'note' : 'not-judged'}">${cut(text, 400)}</span>
+        <span class="${isChecked ? 'note' : 'not-judged'}">${cut(text, 400)}</span>
       </li>`,
   );
   return html`<section class="judged" aria-labelledby="judged-title">

@@ -58,8 +58,8 @@ function legendHtml({ rows }: CampaignMatrix): Html {
   const held = rows.flatMap(({ cells }) => cells.filter(({ state }) => state === 'held'));
   const entry = (state: MatrixCell['state'], item: Html): Html | null => (there.has(state) ? item : null);
   return html`<ul class="matrix-legend" aria-label="Legend">
-    ${held.some(({ judged }) => judged !== undefined) ? html`<li><span class="amount" aria-hidden="true">12k</span> passed, with the number of things checked</li>` : null}
-    ${held.some(({ judged }) => judged === undefined) ? html`<li><span class="dot" aria-hidden="true"></span> passed</li>` : null}
+    ${held.some(({ judged: checked }) => checked !== undefined) ? html`<li><span class="amount" aria-hidden="true">12k</span> passed, with the number of things checked</li>` : null}
+    ${held.some(({ judged: checked }) => checked === undefined) ? html`<li><span class="dot" aria-hidden="true"></span> passed</li>` : null}
     ${entry('not-judged', html`<li><span class="box not-judged" aria-hidden="true">0</span> not checked</li>`)}
     ${entry('violated', html`<li><span class="box violated" aria-hidden="true">14</span> violated, runs</li>`)}
     ${entry('undecided', html`<li><span class="box undecided" aria-hidden="true">4?</span> undecided</li>`)}
@@ -107,11 +107,11 @@ const stateWords = new Map<MatrixCell['state'], string>([
 
 /** A cell as a mark, and in words for screen readers. A violation links to its description. */
 function markHtml(cell: MatrixCell): Html {
-  const { state, count, kind, judged } = cell;
-  if (judged !== undefined && state === 'switched-off')
+  const { state, count, kind, judged: checked } = cell;
+  if (checked !== undefined && state === 'switched-off')
     return html`${markHtml({ ...cell, state: 'held' })}${markHtml({ ...cell, judged: undefined })}`;
-  if (judged !== undefined) {
-    const amount = shortCount(judged);
+  if (checked !== undefined) {
+    const amount = shortCount(checked);
     return html`<span class="amount">${amount}</span><span class="unseen"> checked, passed</span>`;
   }
   if (state === 'held') return html`<span class="dot"></span><span class="unseen">passed</span>`;

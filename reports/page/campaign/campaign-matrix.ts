@@ -141,13 +141,15 @@ function shownCell(cell: Cell, tally: ScenarioTally, kinds: CampaignKinds): Matr
     case 'switched-off':
       return shown('switched-off', tally.seeds, offTip(`all ${runs}`, cell.assumes));
     case 'held': {
-      const { offIn, assumes, judged } = cell;
+      const { offIn, assumes, judged: checked } = cell;
       const amount =
-        judged === undefined ? '' : `. Checked ${oneLine(judged.things, messageMax)}: ${exact(judged.count)}`;
+        checked === undefined
+          ? ''
+          : `. Checked ${oneLine(checked.things, messageMax)}: ${exact(checked.count)}`;
       if (offIn === 0)
-        return { ...shown('held', tally.seeds, `passed in ${runs}${amount}`), judged: judged?.count };
+        return { ...shown('held', tally.seeds, `passed in ${runs}${amount}`), judged: checked?.count };
       const tip = `${offTip(`${exact(offIn)} of ${runs}`, assumes)}; passed in the others${amount}`;
-      return { ...shown('switched-off', offIn, tip), judged: judged?.count };
+      return { ...shown('switched-off', offIn, tip), judged: checked?.count };
     }
   }
 }
@@ -164,7 +166,7 @@ function columnCell({ properties }: MatrixColumn, cells: ReadonlyMap<string, Mat
   const shown = properties
     .map((one) => cells.get(one) ?? blank)
     .reduce((worst, cell) => (rank[cell.state] > rank[worst.state] ? cell : worst), blank);
-  const unjudged = properties.filter((one) => cells.get(one)?.state === 'not-judged');
-  if (properties.length === 1 || unjudged.length === 0) return shown;
-  return { ...shown, tip: `${shown.tip} (not checked: ${oneLine(unjudged.join(', '), messageMax)})` };
+  const unchecked = properties.filter((one) => cells.get(one)?.state === 'not-judged');
+  if (properties.length === 1 || unchecked.length === 0) return shown;
+  return { ...shown, tip: `${shown.tip} (not checked: ${oneLine(unchecked.join(', '), messageMax)})` };
 }

@@ -5,18 +5,18 @@ import { comparisonsOf } from '../../result/card/comparison.ts';
 import { shownCard } from '../../result/card/shown-card.ts';
 import { seedCommand, shellWord } from '../../words/commands.ts';
 import { counted, duration, exact, short } from '../../words/figures.ts';
-import { campaignHash, coverageJudged, missedNotes, slowestOf } from '../../result/tally.ts';
+import { campaignHash, coverageChecked, missedNotes, slowestOf } from '../../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble } from '../../result/tally.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import { distributionsOf } from './campaign-distributions.ts';
-import { judgedTotals } from './campaign-judged.ts';
+import { checkedTotals } from './campaign-judged.ts';
 import { kindsOf, type RunPages } from './campaign-kinds.ts';
 import { matrixOf } from './campaign-matrix.ts';
 import type {
   CampaignCount,
   CampaignPage,
   FaultTotal,
-  ReachTotal,
+  GoalTotal,
   RunLink,
   ShownTrouble,
   SlowRun,
@@ -45,7 +45,7 @@ export function campaignPageOf(
   const kinds = kindsOf(tally, pages);
   const matrix = matrixOf(tally, kinds, links);
   const verdict = campaignVerdict(tally, matrix);
-  const [faults, reaches] = [areCards(scenarios) ? [] : faultsOf(scenarios), reachesOf(scenarios)];
+  const [faults, goals] = [areCards(scenarios) ? [] : faultsOf(scenarios), goalsOf(scenarios)];
   const troubles = [
     ...tally.nondeterminism.map((one) => shownTrouble(one, 'is not deterministic', '--verify 1/1')),
     ...tally.failures.map((one) => shownTrouble(one, 'could not be run', '--debug')),
@@ -54,14 +54,14 @@ export function campaignPageOf(
     about: { hash: campaignHash(tally), commit, version, node },
     verdict: { ...verdict, notes: [...verdict.notes, ...notes] },
     command: command ?? commandOf(tally),
-    counts: countsOf(tally, matrix.violatingRuns, faults, reaches),
+    counts: countsOf(tally, matrix.violatingRuns, faults, goals),
     troubles: troubles.slice(0, maxTroubles),
     troublesLeft: Math.max(0, troubles.length - maxTroubles),
     cards: scenarios.flatMap((one) => shownCard(one) ?? []),
     comparisons: comparisonsOf(scenarios),
     hasOnlyCards: areCards(scenarios),
     matrix,
-    judged: judgedTotals(
+    judged: checkedTotals(
       scenarios,
       matrix.families.flatMap(({ columns }) => columns).flatMap(({ properties }) => properties),
     ),
@@ -73,7 +73,7 @@ export function campaignPageOf(
     kindsLeft: kinds.left,
     distributions: distributionsOf(tally),
     faults,
-    reaches,
+    reaches: goals,
     slowest: slowestRuns(scenarios),
   };
 }
@@ -117,13 +117,13 @@ function countsOf(
   tally: CampaignTally,
   violating: number,
   faults: readonly FaultTotal[],
-  reaches: readonly ReachTotal[],
+  goals: readonly GoalTotal[],
 ): readonly CampaignCount[] {
   const { scenarios, complete, wallMs } = tally;
   const runs = sum(scenarios, (one) => one.seeds);
   const troubled = tally.nondeterminism.length + tally.failures.length;
   const searches = sum(scenarios, (one) => one.undecided.length);
-  const unmet = reaches.filter(({ missedIn }) => missedIn.length > 0).length;
+  const unmet = goals.filter(({ missedIn }) => missedIn.length > 0).length;
   const silent = faults.filter(({ missed }) => missed).length;
   const off = sum(scenarios, (one) => sum(one.switchedOff, ({ seeds }) => seeds));
   const noun = (count: number, one: string): string => (count === 1 ? one : `${one}s`);
@@ -141,7 +141,7 @@ function countsOf(
     ...ifAny(troubled, 'not to be trusted', 'violation'),
     ...ifAny(violating, 'violating', 'violation'),
     ...ifAny(searches, 'undecided', 'undecided'),
-    ...ifAny(unmet, `of ${counted(reaches.length, 'coverage goal')} unmet`, 'undecided'),
+    ...ifAny(unmet, `of ${counted(goals.length, 'coverage goal')} unmet`, 'undecided'),
     ...ifAny(
       silent,
       `of ${counted(faults.length, 'kind of fault', 'kinds of fault')} never occurred`,
@@ -161,7 +161,7 @@ function faultsOf(scenarios: readonly ScenarioTally[]): readonly FaultTotal[] {
       const total = totals.get(name) ?? { fired: 0, missed: false };
       totals.set(name, {
         fired: total.fired + fired,
-        missed: total.missed || (fired === 0 && coverageJudged(tally)),
+        missed: total.missed || (fired === 0 && coverageChecked(tally)),
       });
     }
   }
@@ -172,7 +172,7 @@ function faultsOf(scenarios: readonly ScenarioTally[]): readonly FaultTotal[] {
 }
 
 /** Unmet ones first, then those that came most often. */
-function reachesOf(scenarios: readonly ScenarioTally[]): readonly ReachTotal[] {
+function goalsOf(scenarios: readonly ScenarioTally[]): readonly GoalTotal[] {
   const sentences = new Map(
     scenarios.flatMap(({ about }) =>
       (about.reachSentences ?? []).map((one) => [one.name, one.sentence] as const),
@@ -182,7 +182,7 @@ function reachesOf(scenarios: readonly ScenarioTally[]): readonly ReachTotal[] {
   for (const tally of scenarios) {
     for (const [name, hits] of Object.entries(tally.reach)) {
       const total = totals.get(name) ?? { hits: 0, missedIn: [] };
-      if (hits === 0 && coverageJudged(tally)) total.missedIn.push(tally.about.name);
+      if (hits === 0 && coverageChecked(tally)) total.missedIn.push(tally.about.name);
       totals.set(name, { ...total, hits: total.hits + hits });
     }
   }

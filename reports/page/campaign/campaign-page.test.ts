@@ -314,13 +314,13 @@ describe('coverage', () => {
       words: 'of 1 kind of fault never occurred',
       tone: 'undecided',
     });
-    const { reaches } = campaignPageOf(pictureCampaign());
-    expect(reaches[0]).toMatchObject({
+    const { reaches: goals } = campaignPageOf(pictureCampaign());
+    expect(goals[0]).toMatchObject({
       sentence: 'A snapshot arrived during a change of voters.',
       hits: 0,
       missedIn: ['calm'],
     });
-    expect(reaches.slice(1).every(({ missedIn }) => missedIn.length === 0)).toBe(true);
+    expect(goals.slice(1).every(({ missedIn }) => missedIn.length === 0)).toBe(true);
   });
 
   test('has no unmet items if there were too few seeds', () => {

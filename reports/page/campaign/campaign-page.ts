@@ -23,13 +23,13 @@ export interface CampaignPage {
   /** The cards say what was checked and with which faults, so the page leaves out its other tables. */
   readonly hasOnlyCards: boolean;
   readonly matrix: CampaignMatrix;
-  readonly judged: readonly JudgedTotal[];
+  readonly judged: readonly CheckedTotal[];
   readonly violations: readonly ShownKind[];
   readonly undecided: readonly ShownKind[];
   readonly kindsLeft: number;
   readonly distributions: readonly Distribution[];
   readonly faults: readonly FaultTotal[];
-  readonly reaches: readonly ReachTotal[];
+  readonly reaches: readonly GoalTotal[];
   readonly slowest: readonly SlowRun[];
 }
 
@@ -56,7 +56,7 @@ export interface ShownTrouble extends Pick<Trouble, 'scenario' | 'seed' | 'messa
   readonly command: string;
 }
 
-export interface JudgedTotal {
+export interface CheckedTotal {
   readonly property: string;
   readonly isJudged: boolean;
   readonly text: string;
@@ -181,7 +181,7 @@ export interface FaultTotal {
 }
 
 /** How often something was reached. `missedIn`: scenarios that name it, ran enough seeds, and never did. */
-export interface ReachTotal {
+export interface GoalTotal {
   readonly name: string;
   readonly sentence: string | null;
   readonly hits: number;

@@ -99,7 +99,7 @@ function properties({ scenarios }: CampaignTally): Omit<Counts, 'all'> {
 
 /** `3 of 26 properties were violated, in 20 of 12,000 runs; 22 held, 1 is undecided` */
 function propertiesSentence(counts: Counts, { runs, violatingRuns }: CampaignMatrix): string {
-  const { violated, undecided, known, unjudged, off, held, all } = counts;
+  const { violated, undecided, known, unjudged: unchecked, off, held, all } = counts;
   const were = (count: number): string => (count === 1 ? 'was' : 'were');
   const are = (count: number): string => (count === 1 ? 'is' : 'are');
   const of = (count: number): string => `${exact(count)} of ${counted(all, 'property', 'properties')}`;
@@ -107,7 +107,7 @@ function propertiesSentence(counts: Counts, { runs, violatingRuns }: CampaignMat
     ...(held > 0 && violated + undecided > 0 ? [`${exact(held)} passed`] : []),
     ...(undecided > 0 && violated > 0 ? [`${exact(undecided)} ${are(undecided)} undecided`] : []),
     ...(known > 0 ? [`${exact(known)} ${known === 1 ? 'has' : 'have'} known findings`] : []),
-    ...(unjudged > 0 ? [`${exact(unjudged)} ${were(unjudged)} not checked`] : []),
+    ...(unchecked > 0 ? [`${exact(unchecked)} ${were(unchecked)} not checked`] : []),
     ...(off > 0 ? [`${exact(off)} ${were(off)} skipped`] : []),
   ].join(', ');
   const more = rest === '' ? '' : `; ${rest}`;

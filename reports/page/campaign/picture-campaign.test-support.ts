@@ -46,7 +46,7 @@ const faults = [
   ['clock-drift-over-rho', 4_012],
   ['fsync-failed', 911],
 ] as const;
-const reaches = [
+const goals = [
   ['snapshot-in-change', 'A snapshot arrived during a change of voters.', 0],
   ['deposed-uncommitted', 'A leader was deposed with uncommitted entries.', 8_411],
   ['lease-expired-paused', 'A lease expired while its holder was paused.', 2_204],
@@ -172,7 +172,7 @@ export function pictureCampaign(): CampaignTally {
   const scenarios = drawn.map(toTally);
   Object.assign(scenarios[0]!, {
     faults: Object.fromEntries(faults),
-    reach: Object.fromEntries(reaches.map(([name, , hits]) => [name, hits])),
+    reach: Object.fromEntries(goals.map(([name, , hits]) => [name, hits])),
     measures: {
       leader: bells(31_204, 2_910_000, [214_000, 14, 1], [600_000, 10, 0.12]),
       unavailable: bells(18_770, 4_660_000, [388_000, 11, 1], [1_400_000, 12, 0.3]),
@@ -207,7 +207,7 @@ function toTally({
     reach: [],
     progressBoundUs: 5_000_000,
     assumptions: off.map(([property]) => ({ property, assumes: ['drift<=rho'] })),
-    reachSentences: reaches.map(([reach, sentence]) => ({ name: reach, sentence })),
+    reachSentences: goals.map(([reach, sentence]) => ({ name: reach, sentence })),
   };
   const tally = emptyTally(about, 1, 1_000);
   const findings = violated.flatMap(([property, runs, from, message]) =>

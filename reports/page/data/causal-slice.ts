@@ -21,13 +21,13 @@ const lookBack = 12;
 
 /** Steps of the record, rising. */
 export function causalSlice(sources: PageSources): number[] {
-  const { conflict, storySteps } = sources;
+  const { conflict, storySteps: timelineSteps } = sources;
   const chosen = new Set<number>();
   const add = (step: number, upTo: number): void => {
     if (step >= 0 && chosen.size < upTo) chosen.add(step);
   };
   for (const { step } of conflict.slice(-sliceMax / 2)) add(step, sliceMax);
-  for (const step of storySteps) add(step, sliceMax);
+  for (const step of timelineSteps) add(step, sliceMax);
   for (const step of effectsOf(sources)) add(step, sliceMax);
   let ends = [...chosen];
   for (let hop = 0; hop < hopsMax; hop += 1) {

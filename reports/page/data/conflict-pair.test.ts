@@ -38,11 +38,19 @@ function pageOf(finding: Partial<Finding>): RunPage {
     ],
     ...finding,
   };
-  const story = [
+  const timeline = [
     { number: 1, seq: 1, at: 1_000, node: 0, text: 'sent 5', rule: 'conflict' as const },
     { number: 2, seq: 2, at: 2_000, node: 1, text: 'got 7', rule: 'conflict' as const },
   ];
-  return runPageOf({ record, finding: whole, story, about, rule: null, linearizability: null, whatIf: null });
+  return runPageOf({
+    record,
+    finding: whole,
+    story: timeline,
+    about,
+    rule: null,
+    linearizability: null,
+    whatIf: null,
+  });
 }
 
 test('the page shows the expected and observed values of a property in its own words', () => {

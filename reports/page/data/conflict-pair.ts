@@ -193,11 +193,11 @@ function named(known: PairSources, host: number, atUs?: number): string {
 }
 
 function sideOf(
-  { sources: { story } }: PairSources,
+  { sources: { story: timeline } }: PairSources,
   answer: string,
   reason: string,
   { atUs, node, entry }: Pick<ConflictSide, 'atUs' | 'node' | 'entry'>,
 ): ConflictSide {
-  const step = story.findLast((one) => one.at === atUs && one.node === node)?.number ?? null;
+  const step = timeline.findLast((one) => one.at === atUs && one.node === node)?.number ?? null;
   return { answer: oneLine(answer, keptMax), reason: oneLine(reason, keptMax), atUs, node, step, entry };
 }

@@ -3,19 +3,19 @@
  */
 import { causalPast, causesOf } from '../../../properties/run/causality.ts';
 import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';
-import { conflictOf, subjectOf, type StorySources, type Subject } from '../../story/conflict.ts';
-import type { Story } from '../../story/step.ts';
+import { conflictOf, subjectOf, type TimelineSources, type Subject } from '../../story/conflict.ts';
+import type { Timeline } from '../../story/step.ts';
 import type { Finding } from '../../../properties/finding.ts';
 
-export interface PageSources extends Omit<StorySources, 'subject'> {
+export interface PageSources extends Omit<TimelineSources, 'subject'> {
   readonly finding: Finding | null;
-  readonly story: Story;
+  readonly story: Timeline;
   readonly subject: Subject | null;
   /** The steps of the story, in its order; -1 where a step is none of a host, or is not recorded. */
   readonly storySteps: readonly number[];
 }
 
-export function sourcesOf(record: RunRecord, finding: Finding | null, story: Story): PageSources {
+export function sourcesOf(record: RunRecord, finding: Finding | null, timeline: Timeline): PageSources {
   const conflict = finding === null ? [] : conflictOf(record, finding);
   const causes = causesOf(record);
   const past = causalPast(
@@ -23,11 +23,20 @@ export function sourcesOf(record: RunRecord, finding: Finding | null, story: Sto
     conflict.map((one) => one.step),
   );
   const subject = finding === null ? null : subjectOf(record, conflict, finding);
-  return { record, finding, story, causes, past, conflict, subject, storySteps: stepsOf(record, story) };
+  return {
+    record,
+    finding,
+    story: timeline,
+    causes,
+    past,
+    conflict,
+    subject,
+    storySteps: stepsOf(record, timeline),
+  };
 }
 
-function stepsOf({ steps }: RunRecord, story: Story): number[] {
-  return story.map(({ seq, node }) => {
+function stepsOf({ steps }: RunRecord, timeline: Timeline): number[] {
+  return timeline.map(({ seq, node }) => {
     let step = countWhile(steps.seq.length, (i) => steps.seq[i]! < seq);
     while (steps.seq[step] === seq && steps.host[step] !== node) step += 1;
     return steps.seq[step] === seq ? step : -1;

@@ -7,9 +7,9 @@ import { askedOperations } from '../../../properties/run/operations.ts';
 import { roleSpans } from '../../../properties/run/roles.ts';
 import { observationsOf, type RunRecord } from '../../../properties/run/run-record.ts';
 import { transitionsOf } from '../../../properties/run/transitions.ts';
-import { judgedIn, unjudgedGroups, unjudgedIn, type CountedRuns } from '../../result/unjudged.ts';
+import { checkedIn, uncheckedGroups, uncheckedIn, type CountedRuns } from '../../result/unjudged.ts';
 import type { Explanation } from '../../story/explanation.ts';
-import type { Story } from '../../story/step.ts';
+import type { Timeline } from '../../story/step.ts';
 import { counted, exact } from '../../words/figures.ts';
 import { assertionOf } from '../../words/heading.ts';
 import type {
@@ -18,7 +18,7 @@ import type {
   PlacedHistory,
   RunAbout,
   RunPage,
-  Timeline,
+  Lanes,
   WhatIf,
 } from '../run-page.ts';
 import { runPageSchemaVersion } from '../run-page.ts';
@@ -43,7 +43,7 @@ export interface RunPageInput {
   readonly undecided?: { readonly property: string; readonly message: string } | null;
   /** How many properties the scenario has, and which of them its plan switched off; absent: not known. */
   readonly judged?: CountedRuns & { readonly properties: number; readonly switchedOff: readonly string[] };
-  readonly story: Story;
+  readonly story: Timeline;
   /** The code at the places of the finding. */
   readonly code?: readonly CodeExcerpt[];
   readonly explanation?: Explanation | undefined;
@@ -87,7 +87,7 @@ function lastStep({ record }: PageSources): number {
 }
 
 function verdictOf(
-  { finding, undecided, rule, judged, code = [] }: RunPageInput,
+  { finding, undecided, rule, judged: checked, code = [] }: RunPageInput,
   known: PairSources,
 ): PageVerdict {
   if (finding !== null) {
@@ -112,29 +112,32 @@ function verdictOf(
   if (undecided != null)
     return { ...none, state: 'undecided', property: undecided.property, sentence: undecided.message };
   const details =
-    judged === undefined || judged.switchedOff.length === 0 ? [] : [formatOff(judged.switchedOff)];
+    checked === undefined || checked.switchedOff.length === 0 ? [] : [formatOff(checked.switchedOff)];
   return {
     ...none,
     state: 'held',
     property: null,
-    sentence: heldSentence(judged),
+    sentence: heldSentence(checked),
     details,
-    ...(judged?.counters && { judged: judgedIn(judged), isUnchecked: unjudgedGroups(judged).length > 0 }),
+    ...(checked?.counters && {
+      judged: checkedIn(checked),
+      isUnchecked: uncheckedGroups(checked).length > 0,
+    }),
   };
 }
 
 /** A property that was switched off, or judged nothing, never counts as held. */
-function heldSentence(judged: RunPageInput['judged']): string {
-  if (judged === undefined) return 'All properties passed.';
-  const { properties, switchedOff } = judged;
+function heldSentence(checked: RunPageInput['judged']): string {
+  if (checked === undefined) return 'All properties passed.';
+  const { properties, switchedOff } = checked;
   if (properties === 0) return 'No property was checked.';
   const off = switchedOff.length;
   const all = counted(properties, 'property', 'properties');
-  const unjudged = unjudgedIn(judged).filter(({ property }) => !switchedOff.includes(property)).length;
-  if (off + unjudged === 0) return properties === 1 ? 'The one property passed.' : `All ${all} passed.`;
+  const unchecked = uncheckedIn(checked).filter(({ property }) => !switchedOff.includes(property)).length;
+  if (off + unchecked === 0) return properties === 1 ? 'The one property passed.' : `All ${all} passed.`;
   const were = (count: number, what: string): string =>
     count === 0 ? '' : `; ${exact(count)} ${count === 1 ? 'was' : 'were'} ${what}`;
-  return `${exact(properties - off - unjudged)} of ${all} passed${were(unjudged, 'not checked')}${were(off, 'skipped')}.`;
+  return `${exact(properties - off - unchecked)} of ${all} passed${were(unchecked, 'not checked')}${were(off, 'skipped')}.`;
 }
 
 function formatOff(properties: readonly string[]): string {
@@ -146,7 +149,7 @@ function timelineOf(
   drawn: Drawn,
   slice: readonly number[],
   storyEvents: readonly number[],
-): { readonly timeline: Timeline; readonly known: PairSources } {
+): { readonly timeline: Lanes; readonly known: PairSources } {
   const { record, subject } = sources;
   const places = slice.map((step) => drawn.placeOf[step]!);
   const times = new EntryTimes(record);

@@ -1,7 +1,7 @@
 /** Renders the results of experiments: the condition, both runs side by side, and what still waits. */
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { Explanation, Wait } from '../../story/explanation.ts';
-import { placesOf, type Story, type StoryStep } from '../../story/step.ts';
+import { placesOf, type Timeline, type TimelineStep } from '../../story/step.ts';
 import { counted, exact } from '../../words/figures.ts';
 import { cut } from '../../words/visible-text.ts';
 import type { RunPage } from '../run-page.ts';
@@ -61,18 +61,18 @@ export function besideHtml(page: RunPage): Html | null {
   </section>`;
 }
 
-function stepsHtml(page: RunPage, steps: Story, others: Story, more: number): Html {
+function stepsHtml(page: RunPage, steps: Timeline, others: Timeline, more: number): Html {
   return html`<ol>
       ${steps.map((step) => stepHtml(page, step, others))}
     </ol>
     ${more === 0 ? null : html`<p class="note">${counted(more, 'other step')} not shown</p>`}`;
 }
 
-function stepHtml(page: RunPage, step: StoryStep, others: Story): Html {
+function stepHtml(page: RunPage, step: TimelineStep, others: Timeline): Html {
   const { number, at, strand, differs } = step;
-  const inStory = page.story[number - 1];
+  const inTimeline = page.story[number - 1];
   const link =
-    inStory === undefined
+    inTimeline === undefined
       ? html`<span></span>`
       : html`<a
           href="${linkOf(page, number)}"
@@ -85,12 +85,12 @@ function stepHtml(page: RunPage, step: StoryStep, others: Story): Html {
     <time>${(at / 1e6).toFixed(3)}</time>${link}
     <span>
       ${differs === true ? html`<span class="unseen">Differs: </span>` : null}
-      ${stepTextHtml(text, strand, placesOf(step).slice(0, 1), markOf(inStory ?? {}))}
+      ${stepTextHtml(text, strand, placesOf(step).slice(0, 1), markOf(inTimeline ?? {}))}
     </span>
   </li>`;
 }
 
-function markedHtml({ about }: RunPage, step: StoryStep, others: Story): Html {
+function markedHtml({ about }: RunPage, step: TimelineStep, others: Timeline): Html {
   const parts = otherAnswer(step, others);
   if (parts === null) return sentence(step, about, noTokens);
   const [text, differing, rest] = parts;

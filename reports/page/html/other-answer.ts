@@ -1,5 +1,5 @@
 /** Finds the words in which two runs answer the same request differently. */
-import type { Story, StoryStep } from '../../story/step.ts';
+import type { Timeline, TimelineStep } from '../../story/step.ts';
 
 const arrow = ' → ';
 
@@ -7,7 +7,7 @@ const arrow = ' → ';
  * The text of a step in three parts, of which the middle one differs; null if the other run shows no other
  * answer to its request.
  */
-export function otherAnswer(step: StoryStep, others: Story): readonly [string, string, string] | null {
+export function otherAnswer(step: TimelineStep, others: Timeline): readonly [string, string, string] | null {
   const asked = step.text.slice(0, step.text.indexOf(arrow) + arrow.length);
   if (step.differs !== true || !asked.endsWith(arrow)) return null;
   const other = others.find(

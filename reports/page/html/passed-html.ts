@@ -1,6 +1,6 @@
 /** The page of a passing run has no timeline of a violation. It lists the faults, and what was judged. */
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
-import type { Judged } from '../../result/unjudged.ts';
+import type { CheckedProperty } from '../../result/unjudged.ts';
 import { exact, instant } from '../../words/figures.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import type { FaultSpan, RunPage } from '../run-page.ts';
@@ -19,11 +19,11 @@ export function passedHtml({ verdict, timeline, about }: RunPage): Html | null {
   ]);
   return html`<div class="passed-row">
     ${listHtml('Faults', ['from', 'to', 'fault', 'where'], faults)}
-    ${verdict.judged === undefined ? null : listHtml('Properties', ['property', 'checked'], verdict.judged.map(judgedRow))}
+    ${verdict.judged === undefined ? null : listHtml('Properties', ['property', 'checked'], verdict.judged.map(checkedRow))}
   </div>`;
 }
 
-function judgedRow({ property, count, things }: Judged): readonly string[] {
+function checkedRow({ property, count, things }: CheckedProperty): readonly string[] {
   return [property, count === 0 ? 'not checked' : `${things}: ${exact(count)}`];
 }
 

@@ -2,9 +2,9 @@
  * The run of the picture `run-light.png`, in the parts that the top and the story are made of: one event a
  * step, and what led to what.
  */
-import type { Story } from '../../story/step.ts';
+import type { Timeline } from '../../story/step.ts';
 import { runPageSchemaVersion } from '../run-page.ts';
-import type { ConflictPair, RunPage, Timeline } from '../run-page.ts';
+import type { ConflictPair, RunPage, Lanes } from '../run-page.ts';
 
 /** Servers are n0 to n4, clients c0 to c3: the picture numbers clients from 1. */
 const servers = 5;
@@ -30,7 +30,7 @@ const messageFrom = new Map([
   [9, 8],
 ]);
 
-function story(): Story {
+function story(): Timeline {
   return events.map(([at, node, text], i) => ({
     number: i + 1,
     seq: 1000 + Math.round(at * 860),
@@ -64,7 +64,7 @@ function pair(): ConflictPair {
   };
 }
 
-function timeline(steps: Story): Timeline {
+function timeline(steps: Timeline): Lanes {
   const done = steps.filter((step) => step.node !== null);
   const place = (step: number): number => done.indexOf(steps[step]!);
   const links = [...messageFrom];

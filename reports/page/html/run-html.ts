@@ -15,7 +15,7 @@ import { isOfPrograms, type RunPage } from '../run-page.ts';
 import { stateAt, stopBefore } from '../state/state-at.ts';
 import { serviceHtml } from './service-html.ts';
 import { stateHtml } from './state-html.ts';
-import { storyHtml } from './story-html.ts';
+import { timelineHtml } from './story-html.ts';
 import { runBarHtml, topHtml } from './top-html.ts';
 import { inevitableHtml, whatIfHtml } from './what-if-html.ts';
 
@@ -51,7 +51,7 @@ export function runHtml(page: RunPage, { assets, data, repro, campaign }: RunFil
 function bodyHtml(page: RunPage, campaign: string | null): Html {
   const { event, step } = openingMoment(page);
   const state = stateAt(page, event, stopBefore(page, event, step));
-  const story = page.story.length > 0;
+  const timeline = page.story.length > 0;
   const services = html`<div id="services">${serviceHtml(page.services)}</div>`;
   const stateRow = html`<div class="state-row">
     <section id="state">${stateHtml(page, state, step)}</section>
@@ -62,11 +62,11 @@ function bodyHtml(page: RunPage, campaign: string | null): Html {
   return html`${runBarHtml(page, campaign)}
     <main>
       <section id="top" aria-label="Verdict">${topHtml(page)}</section>
-      <div class="below${story ? '' : ' no-story'}${story && isOfPrograms(page) ? ' of-programs' : ''}">
+      <div class="below${timeline ? '' : ' no-story'}${timeline && isOfPrograms(page) ? ' of-programs' : ''}">
         ${
-          story
+          timeline
             ? html`<section id="story" aria-labelledby="story-title">
-                ${storyHtml(page, step)}${legendHtml(isOfPrograms(page))}
+                ${timelineHtml(page, step)}${legendHtml(isOfPrograms(page))}
               </section>`
             : null
         }

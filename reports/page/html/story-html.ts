@@ -4,13 +4,13 @@
  */
 import { counted, exact } from '../../words/figures.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
-import { placesOf, type StoryStep } from '../../story/step.ts';
+import { placesOf, type TimelineStep } from '../../story/step.ts';
 import { html, type Html } from './html.ts';
 import { ring } from './marks-html.ts';
 import { eventOfStep, fragmentOf } from '../lanes/moment.ts';
 import { rich, tokenColours, type TokenColours } from './rich-text.ts';
 import type { RunPage } from '../run-page.ts';
-import { storyLinks, type StepLinks } from './story-links.ts';
+import { timelineLinks, type StepLinks } from './story-links.ts';
 
 /** Verbs that say little without the word after them: `was elected`, `stood still`. */
 const openVerbs = new Set(['was', 'is', 'had', 'stood', 'ran', 'lost', 'stepped', 'heard', 'went']);
@@ -19,19 +19,19 @@ const openVerbs = new Set(['was', 'is', 'had', 'stood', 'ran', 'lost', 'stepped'
  * The whole story, with one step current (from 1); nothing where there is none. What only scripts can do is
  * hidden until they run.
  */
-export function storyHtml(page: RunPage, current: number): Html {
+export function timelineHtml(page: RunPage, current: number): Html {
   if (page.story.length === 0) return html``;
   const colours = tokenColours(page);
-  const links = storyLinks(page);
-  const { story } = page;
+  const links = timelineLinks(page);
+  const { story: timeline } = page;
   return html`<div class="story-head">
       <h2 id="story-title">Timeline</h2>
-      <span class="note">${story.length} of ${exact(page.about.events)} events</span>
+      <span class="note">${timeline.length} of ${exact(page.about.events)} events</span>
       <span class="keys" hidden data-scripts><kbd>↑</kbd><kbd>↓</kbd></span>
     </div>
     ${stepper(page, current)}
     <ol class="steps">
-      ${story.map((step, i) => stepHtml(page, step, { links: links[i]!, colours, current: i + 1 === current }))}
+      ${timeline.map((step, i) => stepHtml(page, step, { links: links[i]!, colours, current: i + 1 === current }))}
     </ol>
     ${page.isolation === undefined ? null : html`<p class="advice">${page.isolation}</p>`}`;
 }
@@ -42,7 +42,7 @@ interface StepParts {
   readonly current: boolean;
 }
 
-function stepHtml(page: RunPage, step: StoryStep, { links, colours, current }: StepParts): Html {
+function stepHtml(page: RunPage, step: TimelineStep, { links, colours, current }: StepParts): Html {
   const last = step.number === page.story.length && page.verdict.state === 'violated';
   const mark = markOf(step);
   const classes = `${current ? ' current' : ''}${last ? ' violation' : ''}${mark === null ? '' : ' decides'}`;
@@ -63,7 +63,7 @@ function stepHtml(page: RunPage, step: StoryStep, { links, colours, current }: S
 }
 
 /** The word beside the one step that explains the failure. */
-export function markOf({ decides, isMistake }: Pick<StoryStep, 'decides' | 'isMistake'>): string | null {
+export function markOf({ decides, isMistake }: Pick<TimelineStep, 'decides' | 'isMistake'>): string | null {
   if (isMistake === true) return 'mistake';
   return decides === true ? 'trigger' : null;
 }
@@ -93,7 +93,7 @@ function linked(page: RunPage, words: string, steps: readonly number[]): Html | 
 }
 
 /** The sentence of a step, who did what in bold. */
-export function sentence({ node, text }: StoryStep, run: RunHosts, colours: TokenColours): Html {
+export function sentence({ node, text }: TimelineStep, run: RunHosts, colours: TokenColours): Html {
   // A fault of the plan: `A fault began: isolated (n1)`.
   if (node === null) return html`<b>${rich(text, colours)}</b>`;
   const words = text.split(' ');
@@ -105,9 +105,9 @@ export function sentence({ node, text }: StoryStep, run: RunHosts, colours: Toke
 }
 
 /** Previous, a tick a step, next: for fingers, where the list has no room. Shown by scripts only. */
-function stepper({ story, verdict }: RunPage, current: number): Html {
-  const last = verdict.state === 'violated' ? story.length : 0;
-  const ticks = story.map(
+function stepper({ story: timeline, verdict }: RunPage, current: number): Html {
+  const last = verdict.state === 'violated' ? timeline.length : 0;
+  const ticks = timeline.map(
     ({ number }) =>
       html`<i
         class="${number === current ? 'current' : ''}${number === last ? ' violation' : ''}"
@@ -117,7 +117,7 @@ function stepper({ story, verdict }: RunPage, current: number): Html {
   return html`<div class="stepper" hidden data-scripts>
     <button type="button" data-move="-1" aria-label="Previous step">←</button>
     <span class="ticks" aria-hidden="true">${ticks}</span>
-    <output>${current} of ${story.length}</output>
+    <output>${current} of ${timeline.length}</output>
     <button type="button" data-move="1" aria-label="Next step">→</button>
   </div>`;
 }

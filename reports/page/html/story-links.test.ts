@@ -2,18 +2,18 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { picturePage } from './picture-page.test-support.ts';
 import type { RunPage } from '../run-page.ts';
-import { storyLinks } from './story-links.ts';
+import { timelineLinks } from './story-links.ts';
 
 const picture = picturePage();
 
 test('a step links to the steps that led to it, by messages and on its own host', () => {
-  const links = storyLinks(picture);
+  const links = timelineLinks(picture);
   expect(links[9]).toEqual({ causes: [6, 9], effects: [] });
   expect(links[5]).toEqual({ causes: [5], effects: [7, 10] });
 });
 
 test('a step without a host has no links', () => {
-  expect(storyLinks(picture)[3]).toEqual({ causes: [], effects: [] });
+  expect(timelineLinks(picture)[3]).toEqual({ causes: [], effects: [] });
 });
 
 /** A run with a few events on three hosts. Some receive earlier messages, and some are steps of the story. */
@@ -52,7 +52,7 @@ test('a step links exactly to the steps of its causal past without another step 
       const pasts = page.storyEvents.map(pastOf);
       const before = (a: number, b: number): boolean => pasts[b]!.has(page.storyEvents[a]!);
       const all = [...page.storyEvents.keys()];
-      storyLinks(page).forEach(({ causes }, step) => {
+      timelineLinks(page).forEach(({ causes }, step) => {
         const nearest = all.filter(
           (one) => before(one, step) && !all.some((other) => before(one, other) && before(other, step)),
         );

@@ -11,7 +11,7 @@ export interface StepLinks {
 }
 
 /** By step. Steps that no host did (a fault of the plan) have none. Costs one pass over the events. */
-export function storyLinks({ storyEvents, timeline }: RunPage): StepLinks[] {
+export function timelineLinks({ storyEvents, timeline }: RunPage): StepLinks[] {
   const { events, messages } = timeline;
   const stepOf = new Map<number, number>();
   storyEvents.forEach((event, i) => {

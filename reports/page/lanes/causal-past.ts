@@ -1,12 +1,12 @@
 /** Happened-before over the events of the page: what an event came of, and what came of it. */
-import type { Timeline } from '../run-page.ts';
+import type { Lanes } from '../run-page.ts';
 import { lowerBound } from './span-index.ts';
 
 /**
  * All that happened before an event, and itself: 1 by place. Causes come earlier in the table, so that one
  * walk back finds them.
  */
-export function pastOf({ events, messages }: Timeline, event: number): Uint8Array {
+export function pastOf({ events, messages }: Lanes, event: number): Uint8Array {
   const past = new Uint8Array(events.seq.length);
   if (event < 0 || event >= past.length) return past;
   past[event] = 1;
@@ -25,7 +25,7 @@ export function pastOf({ events, messages }: Timeline, event: number): Uint8Arra
  * By host the last event of a past: what it did up to there belongs to it, as the past of one host has no
  * holes. -1: nothing.
  */
-export function frontierOf({ events }: Timeline, past: Uint8Array, hosts: number): Int32Array {
+export function frontierOf({ events }: Lanes, past: Uint8Array, hosts: number): Int32Array {
   const last = new Int32Array(hosts).fill(-1);
   for (let at = 0; at < past.length; at += 1) {
     const host = events.host[at]!;
@@ -36,7 +36,7 @@ export function frontierOf({ events }: Timeline, past: Uint8Array, hosts: number
 
 /** Places of events by host, and of messages by the event that sent them. Made once. */
 export class EventIndex {
-  readonly #timeline: Timeline;
+  readonly #timeline: Lanes;
   readonly #byHost: readonly Int32Array[];
   readonly #times: readonly Float64Array[];
   /**
@@ -47,7 +47,7 @@ export class EventIndex {
   readonly #nextSent: Int32Array;
   readonly #next: Int32Array;
 
-  constructor(timeline: Timeline, hosts: number) {
+  constructor(timeline: Lanes, hosts: number) {
     this.#timeline = timeline;
     const { host, atUs, previous } = timeline.events;
     const places: number[][] = Array.from({ length: hosts }, () => []);

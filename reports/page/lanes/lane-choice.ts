@@ -7,7 +7,7 @@ import { hostName } from '../../../properties/run/hosts.ts';
 import { shownOf } from './causal-columns.ts';
 import { cutMarks } from './cut-links.ts';
 import { nodeOrder, parts } from './node-order.ts';
-import type { FaultSpan, RunPage, Timeline } from '../run-page.ts';
+import type { FaultSpan, RunPage, Lanes } from '../run-page.ts';
 
 /** Nodes with a lane of their own, clients, locks and so on: at most. */
 export const nodesMax = 9;
@@ -75,7 +75,7 @@ export function chooseLanes(page: RunPage, wanted: readonly string[] = []): Lane
 }
 
 /** From the first to the last event of the slice; the window where there is no slice. */
-export function sliceTimes({ slice, events, window }: Timeline): { fromUs: number; toUs: number } {
+export function sliceTimes({ slice, events, window }: Lanes): { fromUs: number; toUs: number } {
   if (slice.length === 0) return window;
   return { fromUs: events.atUs[slice[0]!]!, toUs: events.atUs[slice.at(-1)!]! };
 }
@@ -141,14 +141,14 @@ function partitionsOf(
 /**
  * The group of the entry that the verdict is about; else of the first object, else the first that has roles.
  */
-function groupOf({ log, locks, barriers, keys, roles }: Timeline): number {
+function groupOf({ log, locks, barriers, keys, roles }: Lanes): number {
   if (log.violating > 0) return log.violatingGroup;
   const accused = keys.find((key) => key.values.some((value) => value.violating));
   return (locks[0] ?? barriers[0] ?? accused ?? roles[0])?.group ?? 0;
 }
 
 function chooseObjects(
-  timeline: Timeline,
+  timeline: Lanes,
   fromUs: number,
   toUs: number,
   wanted: readonly string[],

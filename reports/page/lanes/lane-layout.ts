@@ -24,7 +24,7 @@ export function labelsWidth(width: number, { about }: Pick<RunPage, 'about'>): n
   return Math.min(labels.most, Math.max(labels.least, labels.letter * Math.max(...names) + labels.gap));
 }
 /** The rows above the lanes: numbers of the story, then gaps (or the axis of time) down to the axis line. */
-export const storyRow = { middle: 11, height: 22 } as const;
+export const timelineRow = { middle: 11, height: 22 } as const;
 export const gapRow = { middle: 37, axis: 48 } as const;
 const lanesTop = 54;
 /** Between nodes, clients, objects and faults, with a line in the middle. */

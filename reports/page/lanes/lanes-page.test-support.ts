@@ -1,6 +1,6 @@
 /** Small runs for tests of the lanes. Columns that a test does not set are empty. */
 import { runPageSchemaVersion } from '../run-page.ts';
-import type { FaultSpan, OperationTable, RunPage, Timeline } from '../run-page.ts';
+import type { FaultSpan, OperationTable, RunPage, Lanes } from '../run-page.ts';
 
 /** An event: its time, its host, and the message that it received, if any. */
 export interface TestEvent {
@@ -26,7 +26,7 @@ export interface TestRun {
   readonly storyEvents?: readonly number[];
   readonly faults?: readonly FaultSpan[];
   readonly operations?: Partial<OperationTable>;
-  readonly more?: Partial<Timeline>;
+  readonly more?: Partial<Lanes>;
 }
 
 /** A partition that lasts for the whole run. */
@@ -81,7 +81,7 @@ export function lanesPage(run: TestRun): RunPage {
   };
 }
 
-function timelineOf(run: TestRun, untilUs: number): Timeline {
+function timelineOf(run: TestRun, untilUs: number): Lanes {
   const { events, messages = [], faults = [] } = run;
   const hostOf = (event: number) => events[event]?.host ?? -1;
   return {

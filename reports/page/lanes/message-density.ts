@@ -2,7 +2,7 @@
  * How many messages were sent in a stretch of time, of all there were: of the table one by one, outside of it
  * by the bins that the run was summed up in.
  */
-import type { Timeline } from '../run-page.ts';
+import type { Lanes } from '../run-page.ts';
 import { lowerBound } from './span-index.ts';
 
 export class MessageDensity {
@@ -11,7 +11,7 @@ export class MessageDensity {
   /** Sums up to each bin. */
   readonly #sums: Float64Array;
 
-  constructor({ messages, density }: Timeline) {
+  constructor({ messages, density }: Lanes) {
     this.#sent = Float64Array.from(messages.sentUs).sort();
     this.#binUs = Math.max(1, density?.binUs ?? 1);
     const bins = density?.messages ?? [];

@@ -10,7 +10,7 @@ import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { tasksOf, type Task } from '../../../properties/requests/tasks.ts';
 import { answerOf, requestWords } from '../request-words.ts';
 import { toldRequests } from '../told-requests.ts';
-import type { Story } from '../../story/step.ts';
+import type { Timeline } from '../../story/step.ts';
 import { formatOperation } from '../../words/observation-words.ts';
 import type { ServiceCall, ServiceRequest, ServiceWork } from '../../page/run-page.ts';
 import { changesOf } from './data-changes.ts';
@@ -21,10 +21,10 @@ const linesMax = 40;
 const textMax = 2_000;
 
 /** Null if the run has no programs, or the story none of their requests. */
-export function serviceWork(record: RunRecord, story: Story): ServiceWork | null {
+export function serviceWork(record: RunRecord, timeline: Timeline): ServiceWork | null {
   if (record.ofPrograms !== true) return null;
   const all = tasksOf(record);
-  const reported = toldRequests(record, all, story);
+  const reported = toldRequests(record, all, timeline);
   const tasks = all.filter(({ requests }) => requests.some(({ id }) => reported.has(id)));
   const roots = new Map<string, Task[]>();
   for (const task of tasks) {

@@ -7,14 +7,14 @@ import { numberOf, textOf } from '../../../properties/run/fields.ts';
 import { roleSpans } from '../../../properties/run/roles.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { Finding } from '../../../properties/finding.ts';
-import type { StorySources } from '../conflict.ts';
+import type { TimelineSources } from '../conflict.ts';
 import type { Candidate } from '../rules.ts';
 import { exchangesOf, hostsMax, silentMaxUs, type Standstill } from './exchanges.ts';
 import { followersBehind, requestsRefused, sentToFollower } from './replication.ts';
 import { votesAskedFor } from './votes.ts';
 
 /** Returns nothing for other findings, and for systems without replicas. */
-export function standstill({ record, past, conflict }: StorySources, finding: Finding): Candidate[] {
+export function standstill({ record, past, conflict }: TimelineSources, finding: Finding): Candidate[] {
   if (finding.property !== 'progress' || waitsForTransfer(record, finding)) return [];
   const { steps } = record;
   const [from, until] = [conflict[0]!.step, conflict.at(-1)!.step];

@@ -10,8 +10,8 @@ import {
   fileAndLine,
   keyStepsMax,
   raftKeyStepsMax,
-  storySentence,
-  type StoryStep,
+  timelineSentence,
+  type TimelineStep,
 } from '../../story/step.ts';
 import { replayCommands } from '../../words/commands.ts';
 import { instant } from '../../words/figures.ts';
@@ -90,10 +90,10 @@ function causeLines({ finding, explanation }: ExplainedViolation): readonly stri
 
 /** The lines that the cause names say more than that of an assertion, which only sees the damage. */
 function markedPlaces(run: ExplainedViolation, sources: Sources): readonly string[] {
-  const { story = [], explanation, finding } = run;
+  const { story: timeline = [], explanation, finding } = run;
   const namedIn = (text = ''): readonly string[] =>
     (text.match(placeInText) ?? []).flatMap((named) => {
-      const step = story.find(({ place = '' }) => fileAndLine(place) === fileAndLine(named));
+      const step = timeline.find(({ place = '' }) => fileAndLine(place) === fileAndLine(named));
       return step === undefined ? [named] : isOfService(step, run.servers) ? [step.place!] : [];
     });
   const measured = [explanation?.cause, ...(explanation?.waits ?? []).map(({ text }) => text)].flatMap(
@@ -125,18 +125,18 @@ function pendingLines(run: ExplainedViolation, sources: Sources): readonly strin
 
 /** A finding without a timeline, such as a trial of `atomicCalls()`, tells all in its details. */
 function whatHappened(run: ExplainedViolation, room: number): readonly string[] {
-  const { story = [], finding } = run;
-  if (story.length === 0)
+  const { story: timeline = [], finding } = run;
+  if (timeline.length === 0)
     return (finding.details ?? [])
       .filter((line) => !isEditLine(line))
       .slice(0, Math.min(room, detailsMax))
       .map((line) => `  ${line}`);
   const limits = limitsOf(run);
-  const steps = story.filter(({ isMinor }) => isMinor !== true).slice(-Math.min(limits.steps, room));
+  const steps = timeline.filter(({ isMinor }) => isMinor !== true).slice(-Math.min(limits.steps, room));
   const widest = Math.max(...steps.map(({ at }) => instant(at).length));
-  const headOf = ({ at, decides, isMistake }: StoryStep): string =>
+  const headOf = ({ at, decides, isMistake }: TimelineStep): string =>
     `  ${(decides ?? isMistake) === true ? '>' : ' '} ${instant(at).padStart(widest)}  `;
-  const linesOf = (step: StoryStep, most: number): readonly string[] =>
+  const linesOf = (step: TimelineStep, most: number): readonly string[] =>
     stepLines(headOf(step), step, run, most);
   // The longest steps are cut first, and among those the earliest.
   const allowed = steps.map((step) => linesOf(step, limits.stepLines).length);
@@ -146,10 +146,15 @@ function whatHappened(run: ExplainedViolation, room: number): readonly string[] 
 }
 
 /** A step that is cut keeps its place. */
-function stepLines(head: string, step: StoryStep, run: ExplainedViolation, most: number): readonly string[] {
+function stepLines(
+  head: string,
+  step: TimelineStep,
+  run: ExplainedViolation,
+  most: number,
+): readonly string[] {
   const place = step.place === undefined ? step.within : fileAndLine(step.place);
   const where = place === undefined ? '' : ` (${place})`;
-  const whole = storySentence(step, run);
+  const whole = timelineSentence(step, run);
   const sentence = whole.length + where.length > (width - head.length) * most ? tighter(whole, step) : whole;
   for (let max = (width - head.length) * most - where.length; ; max -= 4) {
     const lines = paragraph(head, oneLine(sentence, Math.max(1, max)) + where, most + 1);
@@ -158,7 +163,7 @@ function stepLines(head: string, step: StoryStep, run: ExplainedViolation, most:
 }
 
 /** In a sentence that must be cut, an error tells more than the connection and the request. */
-function tighter(sentence: string, { dispensable = {} }: StoryStep): string {
+function tighter(sentence: string, { dispensable = {} }: TimelineStep): string {
   const { connection = '', failedRequest = '' } = dispensable;
   const short = sentence.replace(connection, '');
   if (failedRequest.length < 20) return short;

@@ -96,8 +96,8 @@ test('a race at a limit is found, and its own plan shows it again', async () => 
 });
 
 test('the same limit in a script passes, with its pair tried', async () => {
-  const { findings, suspicions, counters } = await run(shop('safeSeat'));
-  expect([findings, suspicions]).toEqual([[], undefined]);
+  const { findings, suspicions: warnings, counters } = await run(shop('safeSeat'));
+  expect([findings, warnings]).toEqual([[], undefined]);
   expect(counters!['atomic-pairs']).toEqual({ 'POST /safeSeat/* + POST /safeSeat/*': 1 });
 });
 

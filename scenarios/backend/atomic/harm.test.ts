@@ -69,10 +69,10 @@ const run = (world: Scenario, options = {}) =>
   inMacrotask(() => runSeed(world, 1, { tellStory: false, ...options }));
 
 async function verdictOf(world: Scenario): Promise<string> {
-  const { findings, suspicions = [] } = await run(world);
+  const { findings, suspicions: warnings = [] } = await run(world);
   return [
     ...findings.map(({ property, rule }) => `${property} ${rule}`),
-    ...suspicions.map(({ finding }) => `warning: ${finding.message}`),
+    ...warnings.map(({ finding }) => `warning: ${finding.message}`),
   ].join('\n');
 }
 

@@ -42,10 +42,10 @@ test('a race in the middle of a journey is found, and named by its own route', a
     workload: recorded(`${from}/a.har`),
     properties: [atomicCalls({ except: ['POST /coupons'] })],
   });
-  const { findings, suspicions = [], counters } = await inMacrotask(() => runSeed(shop, 1));
+  const { findings, suspicions: warnings = [], counters } = await inMacrotask(() => runSeed(shop, 1));
   // One user sends it twice, and the data is that of one order. So it is a warning.
   expect(findings).toEqual([]);
-  expect(suspicions.map(({ finding }) => finding.message)).toEqual([
+  expect(warnings.map(({ finding }) => finding.message)).toEqual([
     expect.stringContaining('Two requests POST /coupons/{id}/redeem at once both get 200'),
   ]);
   expect(Object.keys(counters!['calls']!).filter((key) => key.startsWith('open'))).toEqual([]);

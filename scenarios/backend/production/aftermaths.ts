@@ -11,7 +11,7 @@ import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { learn } from '../../programs/schedule/learning.ts';
 import { listening } from '../../programs/runtime/listening.ts';
 import { stepsOf } from '../../programs/runtime/request-triggers.ts';
-import { planWithFaults, runUnjudged } from './baseline-run.ts';
+import { planWithFaults, runUnchecked } from './baseline-run.ts';
 import type { Draft } from './pairs.ts';
 
 export interface Answered extends StepTaken {
@@ -84,6 +84,6 @@ function runAndList(scenario: Scenario, plan: ScenarioPlan): readonly Aftermath[
     requestAnswered: hear,
     faultStarted: ({ episode }) => aftermaths.push({ episode, hit: last, after: [] }),
   };
-  runUnjudged(scenario, plan, {}, [{ ...listening(listener), hearsNotes: true }]);
+  runUnchecked(scenario, plan, {}, [{ ...listening(listener), hearsNotes: true }]);
   return aftermaths;
 }

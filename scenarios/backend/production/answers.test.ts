@@ -89,13 +89,13 @@ function shop(way: string, isMended: boolean, fault: Nemesis) {
   });
 }
 
-async function expectCaught(way: string, fault: Nemesis, inStory: RegExp): Promise<void> {
+async function expectCaught(way: string, fault: Nemesis, inTimeline: RegExp): Promise<void> {
   const careless = shop(way, false, fault);
   const recorder = recorderOf(careless, careless.plan(1));
   const mistaken = await inMacrotask(() => runSeed(careless, 1, { recorder, tellStory: false }));
   const log = faultEntries(recorder.record('shop', 1, careless.plan(1).world));
   expect(mistaken.findings).toMatchObject([{ message: 'an order was made twice' }]);
-  expect(log.map(({ text }) => text)).toContainEqual(expect.stringMatching(inStory));
+  expect(log.map(({ text }) => text)).toContainEqual(expect.stringMatching(inTimeline));
   const mended = await inMacrotask(() => runSeed(shop(way, true, fault), 1));
   expect(mended.findings).toEqual([]);
   expect(Math.max(...Object.values(mended.touched))).toBeGreaterThan(0);

@@ -70,7 +70,7 @@ export function baselineLesson(
       const plan = baselinePlanOf(context);
       const recorder = recorderOf(scenario, plan);
       recorder.wantsStacks = false;
-      runUnjudged(scenario, plan, { ...options, recorder });
+      runUnchecked(scenario, plan, { ...options, recorder });
       const record = recorder.record(scenario.name, BASELINE_SEED, plan.world);
       onRecord?.(record);
       return factsOf(scenario.system, record);
@@ -108,7 +108,7 @@ export function planWithFaults({ scenario, drawn }: PlanContext, drafts: readonl
   return planWith(first, clients, drafts, untilUs);
 }
 
-export function runUnjudged(
+export function runUnchecked(
   scenario: Scenario,
   plan: ScenarioPlan,
   options: RunOptions,
@@ -116,8 +116,8 @@ export function runUnjudged(
 ): void {
   const seconds = (us: number): number => Math.ceil(us / 1_000_000);
   // What is learnt under other properties must not be mixed up with the scenario's own.
-  const unjudged = { ...scenario, properties: [processAlive, ...listeners], learnt: new Map() };
-  runSeed(unjudged, BASELINE_SEED, {
+  const unchecked = { ...scenario, properties: [processAlive, ...listeners], learnt: new Map() };
+  runSeed(unchecked, BASELINE_SEED, {
     ...options,
     plan,
     tellStory: false,

@@ -16,14 +16,14 @@ import { lostUpdates } from '../../../properties/services/lost-updates.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { laterCalls } from './later-plan.ts';
-import type { SuspicionOptions, SuspicionRules } from './suspicions.ts';
-import { checkedRules, suspicions } from './suspicions.ts';
+import type { WarningOptions, WarningRules } from './suspicions.ts';
+import { checkedRules, warnings } from './suspicions.ts';
 
 /** `false` switches a check off. In its exceptions, `*` stands for any text. */
 export type HealthCheckOption = boolean | { readonly except?: readonly string[] };
 
 /** Options of `healthy()`. Every check is on by default. */
-export interface HealthyOptions extends SuspicionOptions {
+export interface HealthyOptions extends WarningOptions {
   /**
    * A call, or the handler of a request, never ends after the faults are over. Exceptions: functions; for
    * handlers also routes and services.
@@ -48,24 +48,24 @@ export interface HealthyOptions extends SuspicionOptions {
    * A warning: a sender that uses replicas in turn never uses one of them again after the faults.
    * Its texts name services.
    */
-  readonly replicas?: boolean | SuspicionRules;
+  readonly replicas?: boolean | WarningRules;
   /**
    * A warning: a program drops or fails a request that it is working on when SIGTERM comes. Its texts name
    * services or routes.
    */
-  readonly drops?: boolean | SuspicionRules;
+  readonly drops?: boolean | WarningRules;
   /** A warning: a server dies before it listens, and comes up after a restart. Its texts name services. */
-  readonly starts?: boolean | SuspicionRules;
+  readonly starts?: boolean | WarningRules;
   /**
    * A warning: a service prints an error again and again, without a fault or long after the faults. Its texts
    * name services, errors or lines.
    */
-  readonly logs?: boolean | SuspicionRules;
+  readonly logs?: boolean | WarningRules;
   /**
    * A warning: after the faults, a poll, a subscription or a timer has stopped, or a service connects again
    * and again. Its texts name services, requests or lines.
    */
-  readonly background?: boolean | SuspicionRules;
+  readonly background?: boolean | WarningRules;
   /**
    * The meaning of "never": how long a call may hang, and a function may fail, after the faults are over. In
    * milliseconds of virtual time, from 1,000 to 3,600,000. Default: 120,000.
@@ -107,9 +107,9 @@ export function healthy(options: HealthyOptions = {}): Property[] {
   } as const;
   checkNames('options of healthy()', options, { ...names, ...suspected, withinMs: true });
   const { halfDone = true, twice = true, amplified = true } = options;
-  const rulesOf = (name: keyof typeof suspected): SuspicionRules | false =>
+  const rulesOf = (name: keyof typeof suspected): WarningRules | false =>
     options[name] === false ? false : checkedRules(name, options[name] ?? true);
-  const warning = (name: keyof typeof suspected, make: (rules: SuspicionRules) => Property): Property[] => {
+  const warning = (name: keyof typeof suspected, make: (rules: WarningRules) => Property): Property[] => {
     const rules = rulesOf(name);
     return rules === false ? [] : [make(rules)];
   };
@@ -147,7 +147,7 @@ export function healthy(options: HealthyOptions = {}): Property[] {
     ...check('lostUpdates', (exceptions) => ({ ...lostUpdates(exceptions), isDefault: true })),
     ...warning('drops', drains),
     ...warning('logs', (rules) => loggedErrors(rules, withinUs)),
-    ...suspicions({ halfDone, twice, amplified }),
+    ...warnings({ halfDone, twice, amplified }),
   ];
 }
 

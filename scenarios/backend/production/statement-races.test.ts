@@ -3,9 +3,9 @@ import { inMacrotask, runSeed, slowStatements } from '../../index.ts';
 import { racing } from './statement-races.test-support.ts';
 
 test('the first run of the sweep finds a race inside one statement, and its story says why', async () => {
-  const { findings, story = [] } = await inMacrotask(() => runSeed(racing('seat', false), 2));
+  const { findings, story: timeline = [] } = await inMacrotask(() => runSeed(racing('seat', false), 2));
   expect(findings.map(({ property }) => property)).toEqual(['nothingIsWrong']);
-  const text = story.map((step) => step.text).join('\n');
+  const text = timeline.map((step) => step.text).join('\n');
   expect(text).toMatch(
     /sent again, and db began INSERT .* before its first write or lock, yielded .* 600 ms/,
   );

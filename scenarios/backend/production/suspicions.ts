@@ -1,11 +1,11 @@
 /** The suspicions of `healthy()`: they learn from the baseline run, and judge other runs by that. */
-import { judgedCount } from '../../../properties/judged.ts';
+import { checkedCount } from '../../../properties/judged.ts';
 import type { Handler, Property, Watch, WatchContext } from '../../../properties/property.ts';
 import { findAmplified } from '../../../properties/suspicions/amplified.ts';
 import { CallLog } from '../../../properties/suspicions/call-log.ts';
 import type { Habits } from '../../../properties/suspicions/habits.ts';
 import { findHalfDone, isAnyHalfDone } from '../../../properties/suspicions/half-done.ts';
-import type { Found, SuspicionRules } from '../../../properties/health/suspicion-rules.ts';
+import type { Found, WarningRules } from '../../../properties/health/suspicion-rules.ts';
 import { reporter } from '../../../properties/health/suspicion-rules.ts';
 import { AGAIN_US, findTwice } from '../../../properties/suspicions/twice.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
@@ -14,16 +14,16 @@ import type { Planner } from '../../programs/schedule/experiments.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { baselineOf } from './baseline-run.ts';
 
-export type { SuspicionRules };
+export type { WarningRules };
 
 /** Each warning is on by default, and `false` switches it off. */
-export interface SuspicionOptions {
+export interface WarningOptions {
   /** A call wrote a part of what its function always writes, and nothing finished or undid that. */
-  readonly halfDone?: boolean | SuspicionRules;
+  readonly halfDone?: boolean | WarningRules;
   /** A second row, or the same request to an outside service twice. */
-  readonly twice?: boolean | SuspicionRules;
+  readonly twice?: boolean | WarningRules;
   /** One call caused ten times the requests that it causes in a baseline run. */
-  readonly amplified?: boolean | SuspicionRules;
+  readonly amplified?: boolean | WarningRules;
 }
 
 interface Check {
@@ -38,7 +38,7 @@ const LOOK_US = 1_000_000;
 /** Time for a program to take a second write back. */
 const UNDO_US = 5_000_000;
 
-const checks: { readonly [K in keyof Required<SuspicionOptions>]: Check } = {
+const checks: { readonly [K in keyof Required<WarningOptions>]: Check } = {
   halfDone: {
     id: 'half-done',
     sentence: 'A call stores either none or all of the writes that it always makes in a run without faults.',
@@ -109,18 +109,18 @@ function nowAndThen(look: (nowUs: number) => void): (nowUs: number) => void {
  * makes them a rule. Only for `services()`.
  * @throws ScenarioError if an option is unknown or has the wrong type
  */
-export function suspicions(options: SuspicionOptions = {}): readonly Property[] {
+export function warnings(options: WarningOptions = {}): readonly Property[] {
   checkNames('options of suspicions()', options, { halfDone: true, twice: true, amplified: true });
-  return (Object.keys(checks) as (keyof SuspicionOptions)[]).flatMap((option) => {
+  return (Object.keys(checks) as (keyof WarningOptions)[]).flatMap((option) => {
     const { [option]: given = true } = options;
     return given === false ? [] : [propertyOf(option, checkedRules(option, given))];
   });
 }
 
 function propertyOf(
-  option: keyof SuspicionOptions,
-  rules: SuspicionRules,
-): Property & Planner & PlanReader & { readonly rules: SuspicionRules } {
+  option: keyof WarningOptions,
+  rules: WarningRules,
+): Property & Planner & PlanReader & { readonly rules: WarningRules } {
   const { watch, ...about } = checks[option];
   const unlearnt: Property = {
     ...about,
@@ -134,10 +134,10 @@ function propertyOf(
     (habits: Habits) =>
     (context: WatchContext): Watch => {
       const log = context.shared('call-log', () => new CallLog(habits.services, context.programs?.excuses));
-      const judged = judgedCount(context, 'calls');
+      const checked = checkedCount(context, 'calls');
       const own = watch(log, habits, reporter(context, option, rules));
       const invoked: Handler<'invoked'> = (o, e) => {
-        judged.count += 1;
+        checked.count += 1;
         own.on.invoked?.(o, e);
       };
       return { ...own, on: { ...own.on, invoked } };
@@ -154,13 +154,13 @@ function propertyOf(
 /** The texts that the suspicion `halfDone` among these properties does not report. */
 export function halfDoneExceptions(properties: readonly Property[]): readonly string[] {
   const halfDone = properties.find(({ id }) => id === checks.halfDone.id) as
-    | { readonly rules?: SuspicionRules }
+    | { readonly rules?: WarningRules }
     | undefined;
   return halfDone?.rules?.except ?? [];
 }
 
 /** @throws ScenarioError */
-export function checkedRules(option: string, rules: true | SuspicionRules): SuspicionRules {
+export function checkedRules(option: string, rules: true | WarningRules): WarningRules {
   if (rules === true) return {};
   const isTexts = (value: unknown): boolean =>
     Array.isArray(value) && value.every((one) => typeof one === 'string');

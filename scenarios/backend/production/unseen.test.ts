@@ -5,11 +5,11 @@ import { sharingBaseline } from './shared-baseline.test-support.ts';
 import { outage, shop, verdictOf } from './unseen.test-support.ts';
 
 test('a handler that hangs is a violation with its line, although its client has a timeout', async () => {
-  const { findings, story } = await inMacrotask(() => runSeed(shop('hangs'), 2));
+  const { findings, story: timeline } = await inMacrotask(() => runSeed(shop('hangs'), 2));
   expect(findings).toMatchObject([
     { property: 'handlers-end', rule: 'never-ends', topic: 'shop GET /orders/*' },
   ]);
-  expect(story!.at(-1)).toMatchObject({
+  expect(timeline!.at(-1)).toMatchObject({
     text: expect.stringContaining('still waited'),
     place: 'shop.mjs:23',
   });

@@ -9,13 +9,13 @@ const read = (value: string): string => `0 :invoke :read nil\n0 :ok :read ${valu
 const write = (value: number, end = 'ok'): string => `0 :invoke :write ${value}\n0 :${end} :write ${value}\n`;
 const cas = (pair: string): string => `0 :invoke :cas ${pair}\n0 :ok :cas ${pair}\n`;
 
-const judged = (text: string, more: Partial<JudgeOptions> = {}) =>
+const checked = (text: string, more: Partial<JudgeOptions> = {}) =>
   judgeOperations('history.txt', parseHistory(text), { ...options, ...more }, { readMs: 0 });
 
 test.each([read('0'), cas('[0 3]'), cas('[0 0]')])(
   'a register that shows 0 first begins with 0: %j',
   (first) => {
-    const { result, initial, warning } = judged(first + write(0) + read('0'));
+    const { result, initial, warning } = checked(first + write(0) + read('0'));
     expect([result.verdict, initial]).toEqual(['ok', { value: 0 }]);
     expect(warning).toContain('add --initial null');
   },
@@ -28,15 +28,15 @@ test.each([
   ['it shows another number', read('4') + write(1), {}],
   ['it returns to 0', write(1) + read('0'), {}],
 ])('a register is not excused if %s', (_, text, more) => {
-  expect(judged(text, more).result.verdict).toBe('violation');
+  expect(checked(text, more).result.verdict).toBe('violation');
 });
 
 test('a 0 that may come from a failed cas asks for the initial value', () => {
   const text = cas('[2 0]').replace(':ok', ':fail') + read('0');
-  expect(() => judged(text)).toThrow(
+  expect(() => checked(text)).toThrow(
     'is linearizable if its registers start with 0, and not if they start empty',
   );
-  expect(judged(text, { initial: { value: 0 } }).result.verdict).toBe('ok');
+  expect(checked(text, { initial: { value: 0 } }).result.verdict).toBe('ok');
 });
 
 test.each([1, 300])('a stream with %i writes gets the same verdict', async (writes) => {

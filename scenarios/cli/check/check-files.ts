@@ -21,7 +21,7 @@ import { documentOf } from './check-document.ts';
 import { checkAgain, factsOf, formatHistory, verdictOfFile } from './check-words.ts';
 import type { FileOutcome, WrittenFiles } from './check-words.ts';
 import { shownName, standardInput } from './history-input.ts';
-import type { JudgedHistory } from './judge-operations.ts';
+import type { CheckedHistory } from './judge-operations.ts';
 
 const plain = style(false);
 
@@ -59,14 +59,14 @@ export function writeReports(
   return { each, all: [writeWhole(folder, reportName, historiesHtml(listed, pageAssets('history'))), junit] };
 }
 
-function writeFiles(folder: string, name: string, judged: JudgedHistory, isOne: boolean): WrittenFiles {
+function writeFiles(folder: string, name: string, checked: CheckedHistory, isOne: boolean): WrittenFiles {
   const report = writeWhole(
     folder,
     `${name}.check.json`,
-    `${JSON.stringify(documentOf([judged]), null, 2)}\n`,
+    `${JSON.stringify(documentOf([checked]), null, 2)}\n`,
   );
-  const page = writeWhole(folder, `${name}.html`, pageOf(judged, isOne ? null : reportName));
-  const smaller = smallerOf(judged);
+  const page = writeWhole(folder, `${name}.html`, pageOf(checked, isOne ? null : reportName));
+  const smaller = smallerOf(checked);
   const history = smaller === null ? null : writeWhole(folder, `${name}.smaller.jsonl`, smaller);
   return { page, history, files: [page, report, history].filter((path) => path !== null) };
 }
@@ -75,7 +75,7 @@ function writeFiles(folder: string, name: string, judged: JudgedHistory, isOne: 
  * The operations that matter, as a separate history. `null` if a user's model has operations that no format
  * can express.
  */
-function smallerOf({ result, model, modelFile, initial: given }: JudgedHistory): string | null {
+function smallerOf({ result, model, modelFile, initial: given }: CheckedHistory): string | null {
   if (result.verdict !== 'violation') return null;
   // Fewer reads must not lead to another guess of the initial values.
   const initial =
@@ -89,21 +89,21 @@ function smallerOf({ result, model, modelFile, initial: given }: JudgedHistory):
   }
 }
 
-function pageOf(judged: JudgedHistory, above: string | null): string {
-  const { model, shown } = judged;
+function pageOf(checked: CheckedHistory, above: string | null): string {
+  const { model, shown } = checked;
   const page = {
-    name: shownName(judged.file),
+    name: shownName(checked.file),
     model,
     violation: shown,
-    ...(judged.result.verdict === 'ok' && { order: judged.order }),
+    ...(checked.result.verdict === 'ok' && { order: checked.order }),
     build: buildIdentity(),
-    command: checkAgain(judged),
-    facts: factsOf(judged),
+    command: checkAgain(checked),
+    facts: factsOf(checked),
   };
-  return historyHtml({ ...page, ...verdictOn(judged) }, pageAssets('history'), { above });
+  return historyHtml({ ...page, ...verdictOn(checked) }, pageAssets('history'), { above });
 }
 
-function verdictOn({ result, isUntested, warning }: JudgedHistory) {
+function verdictOn({ result, isUntested, warning }: CheckedHistory) {
   switch (result.verdict) {
     case 'ok': {
       const all = `${counted(result.operations, 'operation')} ${result.operations === 1 ? 'fits' : 'fit'} one order`;

@@ -8,10 +8,10 @@ import { columns, counted, exact, hanging } from '../../../reports/words/figures
 import type { Style } from '../../../reports/words/style.ts';
 import type { InputProblem } from '../../engine/input/input-error.ts';
 import { shownName, standardInput } from './history-input.ts';
-import type { JudgedHistory } from './judge-operations.ts';
+import type { CheckedHistory } from './judge-operations.ts';
 import { typedValue } from './choose-model.ts';
 
-export type FileOutcome = JudgedHistory | { readonly file: string; readonly problem: InputProblem };
+export type FileOutcome = CheckedHistory | { readonly file: string; readonly problem: InputProblem };
 
 const verdicts = {
   ok: { mood: 'good', sign: '✓', name: 'linearizable' },
@@ -20,7 +20,7 @@ const verdicts = {
   untested: { mood: 'warn', sign: '?', name: 'nothing tested' },
 } as const;
 
-const verdictWordsOf = ({ isUntested, result }: JudgedHistory): (typeof verdicts)[keyof typeof verdicts] =>
+const verdictWordsOf = ({ isUntested, result }: CheckedHistory): (typeof verdicts)[keyof typeof verdicts] =>
   verdicts[isUntested ? 'untested' : result.verdict];
 
 export type HistoryVerdict = 'linearizable' | 'not-linearizable' | 'undecided' | 'bad-input';
@@ -32,31 +32,31 @@ export function verdictOfFile(outcome: FileOutcome): HistoryVerdict {
 }
 
 /** One history in full. @param written files that `--out` wrote */
-export function formatHistory(judged: JudgedHistory, written: WrittenFiles | null, style: Style): string[] {
-  return [...formatVerdict(judged, style), ...formatFacts(judged, written)];
+export function formatHistory(checked: CheckedHistory, written: WrittenFiles | null, style: Style): string[] {
+  return [...formatVerdict(checked, style), ...formatFacts(checked, written)];
 }
 
 /** The first part of a history's text: the verdict and its explanation. */
-export function formatVerdict(judged: JudgedHistory, style: Style): string[] {
-  const { file, result, model, counts, cut } = judged;
+export function formatVerdict(checked: CheckedHistory, style: Style): string[] {
+  const { file, result, model, counts, cut } = checked;
   const upTo = cut === null ? '' : ' so far';
   const size = `${counted(counts.total, 'operation')}${upTo} (${model})`;
   const name = shownName(file);
   const isLong = '✗ Not linearizable — , '.length + name.length + size.length > columns;
   const what = isLong ? `${name},\n  ${size}` : `${name}, ${size}`;
-  const { mood, sign, name: verdict } = verdictWordsOf(judged);
+  const { mood, sign, name: verdict } = verdictWordsOf(checked);
   const lines = [`${style[mood](`${sign} ${verdict[0]!.toUpperCase()}${verdict.slice(1)}`)} — ${what}`];
   if (result.verdict !== 'ok') lines.push('', ...hanging('  ', result.message));
   if (result.verdict === 'violation' && result.details.length > 0)
     lines.push('', ...result.details.map((line) => `    ${line}`));
-  if (judged.warning !== null) lines.push('', ...hanging('  warning      ', judged.warning));
+  if (checked.warning !== null) lines.push('', ...hanging('  warning      ', checked.warning));
   return lines;
 }
 
 /** The rest of it. */
-export function formatFacts(judged: JudgedHistory, written: WrittenFiles | null): string[] {
-  const next = whatNext(judged, written);
-  const facts = factsOf(judged).flatMap(([heading, text]) => hanging(`  ${heading.padEnd(13)}`, text));
+export function formatFacts(checked: CheckedHistory, written: WrittenFiles | null): string[] {
+  const next = whatNext(checked, written);
+  const facts = factsOf(checked).flatMap(([heading, text]) => hanging(`  ${heading.padEnd(13)}`, text));
   return ['', ...facts, ...(next.length === 0 ? [] : ['', ...next])];
 }
 
@@ -69,8 +69,8 @@ export interface WrittenFiles {
 }
 
 /** The facts about a history, as pairs of heading and text. The terminal and the page show the same. */
-export function factsOf(judged: JudgedHistory): readonly (readonly [heading: string, text: string])[] {
-  const { counts, model, modelFrom, modelFile, result, howFar, readMs, checkMs, streamed, cut } = judged;
+export function factsOf(checked: CheckedHistory): readonly (readonly [heading: string, text: string])[] {
+  const { counts, model, modelFrom, modelFile, result, howFar, readMs, checkMs, streamed, cut } = checked;
   const { ok, failed, unknown, processes, notJudged, names } = counts;
   const ended = `${exact(ok)} ok, ${exact(failed)} failed, ${exact(unknown)} with an unknown outcome, by ${counted(processes, 'process', 'processes')}`;
   const others = notJudged === 0 ? '' : `; ${exact(notJudged)} of other kinds, not checked`;
@@ -82,15 +82,15 @@ export function factsOf(judged: JudgedHistory): readonly (readonly [heading: str
         : modelFile === null
           ? 'as asked for'
           : `from ${modelFile}`;
-  const begun = judged.initial === null ? '' : `; initial value ${JSON.stringify(judged.initial.value)}`;
+  const begun = checked.initial === null ? '' : `; initial value ${JSON.stringify(checked.initial.value)}`;
   const facts: [string, string | null][] = [
     [
       'valid prefix',
       result.verdict === 'violation' && result.prefix !== null ? beforeIt(result.prefix) : null,
     ],
-    ['consistency', howFar?.summary ?? judged.whyNoWeakerLevels ?? null],
+    ['consistency', howFar?.summary ?? checked.whyNoWeakerLevels ?? null],
     ['operations', ended + others],
-    ['faults', faultWords(judged)],
+    ['faults', faultWords(checked)],
     [
       'decided',
       streamed === null || result.verdict === 'violation'
@@ -98,7 +98,7 @@ export function factsOf(judged: JudgedHistory): readonly (readonly [heading: str
         : `${exact(streamed.decided)} of those with a response were checked as they arrived`,
     ],
     ['not read', cut === null ? null : whyCut[cut]],
-    ['read as', `${formatWords(judged)}; model ${model}, ${from}${begun}`],
+    ['read as', `${formatWords(checked)}; model ${model}, ${from}${begun}`],
     [
       'cost',
       readMs === 0
@@ -113,7 +113,7 @@ export function factsOf(judged: JudgedHistory): readonly (readonly [heading: str
 const faultKindsMax = 6;
 
 /** `2 × start-partition, 2 × stop-partition`; `null` if the history mentions none. */
-function faultWords({ faults }: JudgedHistory): string | null {
+function faultWords({ faults }: CheckedHistory): string | null {
   const kinds = [...groupBy(faults, ({ name }) => name)].map(
     ([name, all]) => `${exact(all.length)} × ${forPeople(name)}`,
   );
@@ -122,7 +122,7 @@ function faultWords({ faults }: JudgedHistory): string | null {
   return [...kinds.slice(0, faultKindsMax), ...more].join(', ') || null;
 }
 
-function formatWords({ format, layout }: JudgedHistory): string {
+function formatWords({ format, layout }: CheckedHistory): string {
   const title = layout?.isArray === true ? 'a JSON array' : formatTitles[format];
   const inner = layout?.versioned === true ? '[version value]' : 'value';
   const value = layout?.keyed === true ? `[key ${inner}]` : inner;
@@ -140,41 +140,42 @@ function beforeIt({ operations, state }: LinearizablePrefix): string {
 }
 
 /** The command that judges a history again; for an undecided one, with a larger budget. */
-export function checkAgain(judged: JudgedHistory): string {
-  const { file, result } = judged;
+export function checkAgain(checked: CheckedHistory): string {
+  const { file, result } = checked;
   const fed = file === standardInput ? ' < HISTORY' : '';
-  const again = `npx stormglass check ${file}${askedWith(judged)}`;
+  const again = `npx stormglass check ${file}${askedWith(checked)}`;
   if (result.verdict !== 'undecided') return again + fed;
   const more = Math.min(Number.MAX_SAFE_INTEGER, Math.max(result.states, 1_000_000) * 10);
   return `${again} --max-states ${more}${fed}`;
 }
 
 /** Repeats the options that were given for the history. */
-function askedWith({ modelFrom, model, modelFile, initial, strictCas }: JudgedHistory): string {
+function askedWith({ modelFrom, model, modelFile, initial, strictCas }: CheckedHistory): string {
   const named = modelFrom === 'option' ? ` --model ${modelFile ?? model}` : '';
   const begun = initial === null ? '' : ` --initial ${typedValue(initial.value)}`;
   const reading = typeof strictCas === 'boolean' ? ` --${strictCas ? '' : 'no-'}strict-cas` : '';
   return named + begun + reading;
 }
 
-function whatNext(judged: JudgedHistory, written: WrittenFiles | null): string[] {
-  const { file, result, streamed } = judged;
+function whatNext(checked: CheckedHistory, written: WrittenFiles | null): string[] {
+  const { file, result, streamed } = checked;
   const lines = written === null ? [] : formatWritten(written.files);
-  if (result.verdict === 'undecided') return [...lines, ...labelled('  Search longer: ', checkAgain(judged))];
+  if (result.verdict === 'undecided')
+    return [...lines, ...labelled('  Search longer: ', checkAgain(checked))];
   if (result.verdict === 'ok') return lines;
   // Standard input was not kept, so the user has to save it to learn more.
   if (streamed !== null && file === standardInput) {
     return [
       ...lines,
-      ...labelled('  Why:          ', `save it, then npx stormglass check FILE${askedWith(judged)}`),
+      ...labelled('  Why:          ', `save it, then npx stormglass check FILE${askedWith(checked)}`),
     ];
   }
   if (written?.history != null) {
-    const alone = `npx stormglass check ${written.history}${askedWith(judged)}`;
+    const alone = `npx stormglass check ${written.history}${askedWith(checked)}`;
     return [...lines, ...labelled('  Check only the operations that prove it: ', alone)];
   }
   const fed = file === standardInput ? ' < HISTORY' : '';
-  const again = `npx stormglass check ${file}${askedWith(judged)} --out DIR${fed}`;
+  const again = `npx stormglass check ${file}${askedWith(checked)} --out DIR${fed}`;
   return [...lines, ...labelled('  Write a report, and the operations that prove it: ', again)];
 }
 

@@ -23,7 +23,7 @@ import { describeOperation, type AnyModel } from '../../../properties/history/li
 import { monitorOf } from '../../../properties/history/linearizability/monitors/monitor-of.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { historyOrder } from '../../engine/page/history-order.ts';
-import { joinWarnings, unjudgedWarning, untestedWarning } from '../hints.ts';
+import { joinWarnings, uncheckedWarning, untestedWarning } from '../hints.ts';
 import { assumedInitial } from './assumed-initial.ts';
 import { EventClues } from './event-clues.ts';
 import { strictCasWarning } from './failed-cas.ts';
@@ -31,7 +31,7 @@ import { shownName, unreadable } from './history-input.ts';
 import { whichModel, withFirstValue } from './choose-model.ts';
 import { checkFit, refused, unsaid } from './model-fit.ts';
 import { judgeOperations } from './judge-operations.ts';
-import type { JudgedHistory, JudgeOptions } from './judge-operations.ts';
+import type { CheckedHistory, JudgeOptions } from './judge-operations.ts';
 import { builtInModel } from './load-model.ts';
 import { OperationTally } from './operation-tally.ts';
 import { refuseOtherWorkload } from './other-workloads.ts';
@@ -73,7 +73,7 @@ export class GrowingHistory {
   /** Events that wait until the model is known. */
   #held: HistoryEvent[] = [];
   #model: AnyModel | null = null;
-  #modelFrom: JudgedHistory['modelFrom'] = 'option';
+  #modelFrom: CheckedHistory['modelFrom'] = 'option';
   #check: HistoryCheck<unknown, unknown, unknown> | null = null;
   /** The same check with the strict reading of a failed cas, for the warning. */
   #strictCheck: HistoryCheck<unknown, unknown, unknown> | null = null;
@@ -146,7 +146,7 @@ export class GrowingHistory {
    * @param isInterrupted reading stopped before the end, so the last event may be incomplete
    * @throws InputError as `push`; UNFIT_MODEL
    */
-  end(isInterrupted = false): JudgedHistory {
+  end(isInterrupted = false): CheckedHistory {
     const isOver = this.isRefuted;
     if (!isOver)
       this.#take(unreadable(() => (isInterrupted ? this.#reader.interrupt() : this.#reader.end())));
@@ -162,12 +162,12 @@ export class GrowingHistory {
     checkFit(this.#file, this.#model!, counts);
     const streamed = this.#asked(() => this.#check!.end());
     if (streamed.verdict !== 'ok' && kept !== null) {
-      const judged = judgeOperations(this.#file, this.#whole(), this.#options, this.#times());
-      if (streamed.verdict === 'violation' && judged.result.verdict === 'ok') {
+      const checked = judgeOperations(this.#file, this.#whole(), this.#options, this.#times());
+      if (streamed.verdict === 'violation' && checked.result.verdict === 'ok') {
         throw new Error(`invariant broken: ${streamed.message} The whole history is linearizable.`);
       }
-      const isDecided = judged.result.verdict !== 'undecided' || streamed.verdict === 'undecided';
-      if (isDecided) return { ...judged, cut };
+      const isDecided = checked.result.verdict !== 'undecided' || streamed.verdict === 'undecided';
+      if (isDecided) return { ...checked, cut };
     }
     const isOk = streamed.verdict === 'ok';
     const showsOrder = isOk && kept !== null && this.#options.showsOrder === true;
@@ -188,7 +188,7 @@ export class GrowingHistory {
       faults: this.#reader.faults,
       warning: joinWarnings([
         isUntested ? untestedWarning(this.#model!, counts) : null,
-        isOk && counts.notJudged > 0 ? unjudgedWarning(this.#model!, this.#tally.unjudgedNames()) : null,
+        isOk && counts.notJudged > 0 ? uncheckedWarning(this.#model!, this.#tally.unjudgedNames()) : null,
         failsIfStrict ? strictCasWarning : null,
       ]),
       strictCas: this.#options.strictCas,
@@ -345,10 +345,10 @@ export class GrowingHistory {
       this.#asked(() => this.#strictCheck?.complete(id, strict.type, strict.value));
       return;
     }
-    const isJudged = this.#model!.handles?.(event.op) !== false;
-    if (isJudged && this.#options.named?.file == null)
+    const isChecked = this.#model!.handles?.(event.op) !== false;
+    if (isChecked && this.#options.named?.file == null)
       this.#checkSaid(event.at, missingOfQuestion(this.#model!.name, event.op));
-    if (isJudged) this.#questions.set(event.id, event.op);
+    if (isChecked) this.#questions.set(event.id, event.op);
     this.#asked(() => this.#check!.invoke(event.id, event.op, event.process));
     this.#asked(() => this.#strictCheck?.invoke(event.id, event.op, event.process));
   }

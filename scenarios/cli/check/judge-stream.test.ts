@@ -8,7 +8,7 @@ import type { AnyModel } from '../../../properties/history/linearizability/model
 import { modelNamed } from '../../../properties/history/linearizability/models-by-name.ts';
 import { judgeFile } from './judge-file.ts';
 import { judgeStream } from './judge-stream.ts';
-import type { JudgedHistory, JudgeOptions } from './judge-operations.ts';
+import type { CheckedHistory, JudgeOptions } from './judge-operations.ts';
 
 let folder = '';
 beforeAll(() => {
@@ -57,7 +57,7 @@ function streamed(
   all: readonly string[],
   options = registers,
   { ends = true, keepMax = 100, stop = going, onWait = () => {} } = {},
-): Promise<JudgedHistory> {
+): Promise<CheckedHistory> {
   return judgeStream('-', source(all, ends, onWait), options, () => {}, stop, keepMax);
 }
 
@@ -73,13 +73,13 @@ describe('a history that comes in', () => {
   });
 
   test('is refused as soon as that is certain, with the reason, though more may come', async () => {
-    const judged = await streamed(lines('w x 1', 'w x 2', 'r x 1'), registers, { ends: false });
-    expect(judged).toMatchObject({
+    const checked = await streamed(lines('w x 1', 'w x 2', 'r x 1'), registers, { ends: false });
+    expect(checked).toMatchObject({
       cut: 'violation',
       streamed: null,
       result: { verdict: 'violation', history: [{ id: 0 }, { id: 1 }, { id: 2 }] },
     });
-    expect(judged.result).toHaveProperty(
+    expect(checked.result).toHaveProperty(
       'reason',
       'read x → 1; possible was 2; 1 was overwritten by write x = 2 (#1), which ended earlier',
     );
@@ -101,12 +101,12 @@ describe('a history that comes in', () => {
       ...lines('w x 1', 'r x 1'),
       '{"type":"invoke","process":0,"f":"write","key":"x","value":2}',
     ];
-    const judged = await streamed(output, registers, {
+    const checked = await streamed(output, registers, {
       ends: false,
       stop: stop.signal,
       onWait: () => stop.abort(),
     });
-    expect(judged).toMatchObject({
+    expect(checked).toMatchObject({
       cut: 'interrupted',
       result: { verdict: 'ok' },
       counts: { total: 3, ok: 2, unknown: 1 },
@@ -169,8 +169,8 @@ describe('a history that comes in', () => {
   test('counts the pairs that it has held back if it is interrupted', async () => {
     const stop = new AbortController();
     const options = { ends: false, stop: stop.signal, onWait: () => stop.abort() };
-    const judged = await streamed(call('write', [1, 2], [1, 2]), registers, options);
-    expect(judged).toMatchObject({ cut: 'interrupted', counts: { total: 1 } });
+    const checked = await streamed(call('write', [1, 2], [1, 2]), registers, options);
+    expect(checked).toMatchObject({ cut: 'interrupted', counts: { total: 1 } });
   });
 
   test('of another kind than the model is not told linearizable', async () => {

@@ -1,7 +1,7 @@
 /** Judges a history that arrives through a pipe, and stops at the first certain violation. */
 import { GrowingHistory, streamKeptMax } from './growing-history.ts';
 import { isMemoryFull } from './history-input.ts';
-import type { JudgedHistory, JudgeOptions } from './judge-operations.ts';
+import type { CheckedHistory, JudgeOptions } from './judge-operations.ts';
 
 /**
  * A history that is judged as a whole is first looked at after this time, also if its source falls silent.
@@ -23,7 +23,7 @@ export async function judgeStream(
   stop: AbortSignal,
   keepMax = streamKeptMax,
   isFull = isMemoryFull,
-): Promise<JudgedHistory> {
+): Promise<CheckedHistory> {
   let growing = new GrowingHistory(file, options, { keepMax, mayWait: true });
   /** All that was read, for as long as the history may have to be judged event by event after all. */
   let bytes: Uint8Array[] = [];

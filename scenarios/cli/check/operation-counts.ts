@@ -20,20 +20,20 @@ export interface OperationCounts {
  * Counts the operations that the model knows and that did not fail. `prepare` may add what the model needs to
  * recognise them.
  */
-function judgedBy(model: AnyModel, operations: readonly Operation[]): { judged: number; isKnown: boolean } {
+function checkedBy(model: AnyModel, operations: readonly Operation[]): { judged: number; isKnown: boolean } {
   const ids = new Set<number>();
-  let judged = 0;
+  let checked = 0;
   let isKnown = false;
   const prepared = model.prepare?.(operations) ?? operations;
   for (const { id, op, outcome } of prepared) {
     if (model.handles?.(op) === false) continue;
     isKnown = true;
     if (outcome === 'fail') continue;
-    judged += 1;
+    checked += 1;
     // After `prepare`, several entries may come from one operation.
     if (prepared !== operations) ids.add(id);
   }
-  return { judged: prepared === operations ? judged : ids.size, isKnown };
+  return { judged: prepared === operations ? checked : ids.size, isKnown };
 }
 
 export const namesMax = 8;
@@ -57,7 +57,7 @@ export function nameOfOperation(op: unknown): string {
 }
 
 export function countOperations(model: AnyModel, operations: readonly Operation[]): OperationCounts {
-  const { judged, isKnown } = judgedBy(model, operations);
+  const { judged: checked, isKnown } = checkedBy(model, operations);
   const ended = { ok: 0, fail: 0, info: 0 };
   const processes = new Set<number>();
   for (const { outcome, process } of operations) {
@@ -70,7 +70,7 @@ export function countOperations(model: AnyModel, operations: readonly Operation[
     failed: ended.fail,
     unknown: ended.info,
     processes: processes.size,
-    notJudged: Math.max(0, ended.ok + ended.info - judged),
+    notJudged: Math.max(0, ended.ok + ended.info - checked),
     isKnown,
     names: namesOf(operations),
   };

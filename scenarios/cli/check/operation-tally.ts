@@ -13,9 +13,9 @@ export class OperationTally {
   /** The names of the open operations that the model does not know, by their ids. */
   readonly #foreign = new Map<number, string>();
   /** The names of such operations that have ended and may have taken effect. */
-  readonly #unjudged = new Set<string>();
+  readonly #unchecked = new Set<string>();
   #total = 0;
-  #notJudged = 0;
+  #notChecked = 0;
   #isKnown = false;
 
   get total(): number {
@@ -49,7 +49,7 @@ export class OperationTally {
       failed: fail,
       unknown: this.#total - ok - fail,
       processes: this.#processes.size,
-      notJudged: this.#notJudged,
+      notJudged: this.#notChecked,
       isKnown: this.#isKnown,
       names: [...this.#names],
     };
@@ -57,7 +57,7 @@ export class OperationTally {
 
   /** The names of the operations that `notJudged` counts. */
   unjudgedNames(): readonly string[] {
-    return [...new Set([...this.#unjudged, ...this.#foreign.values()])].slice(0, namesMax);
+    return [...new Set([...this.#unchecked, ...this.#foreign.values()])].slice(0, namesMax);
   }
 
   #judge(event: HistoryEvent, model: AnyModel): void {
@@ -68,13 +68,13 @@ export class OperationTally {
         return;
       }
       this.#foreign.set(event.id, nameOfOperation(event.op));
-      this.#notJudged += 1;
+      this.#notChecked += 1;
       return;
     }
     const name = this.#foreign.get(event.id);
     if (name === undefined) return;
     this.#foreign.delete(event.id);
-    if (event.type === 'fail') this.#notJudged -= 1;
-    else if (this.#unjudged.size < namesMax) this.#unjudged.add(name);
+    if (event.type === 'fail') this.#notChecked -= 1;
+    else if (this.#unchecked.size < namesMax) this.#unchecked.add(name);
   }
 }

@@ -35,23 +35,23 @@ test('a lock with an owner is stricter than a semaphore only while it refuses no
   expect(common(verdicts, [{ value: false } as Operation])).toBe('undecided as semaphore');
 });
 
-function judged(...calls: readonly (readonly [f: string, asked: string, answer: string])[]) {
+function checked(...calls: readonly (readonly [f: string, asked: string, answer: string])[]) {
   const lines = calls.map(([f, asked, answer]) => `0 :invoke :${f} ${asked}\n0 :ok :${f} ${answer}\n`);
   const options = { named: null, maxStates: undefined, howFar: false, onProgress() {} };
   return judgeOperations('history.txt', parseHistory(lines.join('')), options, { readMs: 0 });
 }
 
 test('if the models disagree, the error has the verdict of each', () => {
-  expect(() => judged(['enqueue', '1', '1'], ['enqueue', '2', '2'], ['dequeue', 'nil', '2'])).toThrow(
+  expect(() => checked(['enqueue', '1', '1'], ['enqueue', '2', '2'], ['dequeue', 'nil', '2'])).toThrow(
     'it has enqueue, dequeue, and is not linearizable as queue, linearizable as unordered-queue.',
   );
 });
 
 test('a violation that depends on whether pairs have keys is not reported', () => {
   expect(() =>
-    judged(['write', '[1 5]', '[1 5]'], ['write', '[2 6]', '[2 6]'], ['read', '[1 0]', '[1 5]']),
+    checked(['write', '[1 5]', '[1 5]'], ['write', '[2 6]', '[2 6]'], ['read', '[1 0]', '[1 5]']),
   ).toThrow('history.txt does not show whether its values are [key value]');
-  expect(judged(['write', '[1 5]', '[1 5]'], ['read', 'nil', '[2 6]']).result.verdict).toBe('violation');
+  expect(checked(['write', '[1 5]', '[1 5]'], ['read', 'nil', '[2 6]']).result.verdict).toBe('violation');
 });
 
 test.each([
@@ -63,9 +63,9 @@ test.each([
     ['read', 'nil', 'nil'],
     ['read', 'nil', full],
   ] as const;
-  expect(judged(empty, add, read)).toMatchObject({ model, result: { verdict: 'ok' } });
-  expect(judged(add, empty, read)).toMatchObject({ model, result: { verdict: 'violation' } });
-  expect(judged(empty, add, read).warning).toContain('Some reads returned nil');
+  expect(checked(empty, add, read)).toMatchObject({ model, result: { verdict: 'ok' } });
+  expect(checked(add, empty, read)).toMatchObject({ model, result: { verdict: 'violation' } });
+  expect(checked(empty, add, read).warning).toContain('Some reads returned nil');
 });
 
 test('with the model named, a read of nil gets advice, and an unknown read a warning', () => {

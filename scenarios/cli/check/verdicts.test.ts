@@ -67,13 +67,13 @@ test('a hard stream that stays open ends at its violation', async () => {
     yield* inParts(gridHistory(hard[3]!));
     await new Promise(() => {});
   }
-  const judged = await judgeStream('-', open(), options, () => {}, going);
-  expect(judged).toMatchObject({ cut: 'violation', result: { verdict: 'violation' } });
+  const checked = await judgeStream('-', open(), options, () => {}, going);
+  expect(checked).toMatchObject({ cut: 'violation', result: { verdict: 'violation' } });
 });
 
 test('a hard stream that outgrows the memory is checked event by event after all', async () => {
   const limited = { ...options, maxStates: 1_000 };
-  const judged = await judgeStream(
+  const checked = await judgeStream(
     '-',
     inParts(gridHistory(hard[2]!)),
     limited,
@@ -82,7 +82,7 @@ test('a hard stream that outgrows the memory is checked event by event after all
     10,
     () => true,
   );
-  expect(judged).toMatchObject({ counts: { total: 1_000 }, streamed: {}, result: { verdict: 'undecided' } });
+  expect(checked).toMatchObject({ counts: { total: 1_000 }, streamed: {}, result: { verdict: 'undecided' } });
 });
 
 describe('the weaker levels', () => {

@@ -5,7 +5,7 @@ import type { NotLinearizable } from '../../../properties/history/linearizabilit
 import { defaultMaxStates } from '../../../properties/history/linearizability/decide.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import { counted } from '../../../reports/words/figures.ts';
-import type { JudgedHistory, JudgeOptions } from './judge-operations.ts';
+import type { CheckedHistory, JudgeOptions } from './judge-operations.ts';
 import { refused } from './model-fit.ts';
 
 /**
@@ -23,13 +23,13 @@ const operationsMax = 20_000;
 const largeCollection = 500;
 
 export function withWeakerLevels(
-  judged: JudgedHistory,
+  checked: CheckedHistory,
   model: AnyModel,
   operations: readonly Operation[],
   { maxStates = 0, onProgress }: JudgeOptions,
-): JudgedHistory {
+): CheckedHistory {
   const started = performance.now();
-  const { result, counts } = judged;
+  const { result, counts } = checked;
   const isCollection = model.wrongElement !== undefined;
   const asked = Math.floor(maxStates / statesPerState);
   // Queues and sets have quick checks of their own.
@@ -37,17 +37,17 @@ export function withWeakerLevels(
     // Any less would lower the budget of the verdict.
     const raise = `--max-states ${defaultMaxStates(counts.total)}`;
     const whyNot = `not checked, because the history has more than ${counted(Math.max(operationsMax, asked), 'operation')}. Add ${raise} to check the weaker levels.`;
-    return { ...judged, whyNoWeakerLevels: whyNot };
+    return { ...checked, whyNoWeakerLevels: whyNot };
   }
   const usual = isCollection && counts.total > largeCollection ? statesLeast : statesLeast + counts.total;
   try {
     const maxSequentialStates = Math.max(usual, asked);
     const levels = howFar(model, operations, { linearizable: result, onProgress, maxSequentialStates });
     const refutation = result.verdict === 'undecided' ? refutationIn(levels, operations) : null;
-    const checkMs = judged.checkMs + performance.now() - started;
-    return { ...judged, result: refutation ?? result, howFar: levels, checkMs };
+    const checkMs = checked.checkMs + performance.now() - started;
+    return { ...checked, result: refutation ?? result, howFar: levels, checkMs };
   } catch (error) {
-    throw refused(error, judged.file, judged.modelFile);
+    throw refused(error, checked.file, checked.modelFile);
   }
 }
 

@@ -5,7 +5,7 @@ import { hostName } from '../../../properties/run/hosts.ts';
 import { Leaders } from '../../../properties/run/leaders.ts';
 import { Locks } from '../../../properties/run/locks.ts';
 import { LogOrder } from '../../../properties/run/log-order.ts';
-import type { Reach } from '../../engine/author/reach.ts';
+import type { CoverageGoal } from '../../engine/author/reach.ts';
 import { cues } from './script.ts';
 
 export interface Line {
@@ -87,7 +87,7 @@ export class Narrator {
   }
 
   /** Observes the run as a reach. */
-  get reach(): Reach {
+  get reach(): CoverageGoal {
     const order = new LogOrder();
     const on = {
       ...this.#handlers({ ...this.#raft(), ...this.#clients() }, () => true),

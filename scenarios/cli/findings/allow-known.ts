@@ -47,8 +47,8 @@ export class KnownInReplay {
   /** Says whether the findings of a replay are known. Takes and returns its exit code. */
   async judge(replayed: Replayed, what: ReplayOptions, code: number): Promise<number> {
     if (code !== exitCodes.violated) return code;
-    const judged = await this.#judged(replayed, what);
-    const fresh = judged.find(({ isKnown }) => !isKnown);
+    const checked = await this.#judged(replayed, what);
+    const fresh = checked.find(({ isKnown }) => !isKnown);
     if (fresh !== undefined) {
       const why = this.#accepted.size === 0 ? 'no finding has been accepted' : 'it is not';
       this.#say(
@@ -56,7 +56,7 @@ export class KnownInReplay {
       );
       return code;
     }
-    this.#allowed = judged;
+    this.#allowed = checked;
     const mayHaveMore = what.repro === null || replayed.result.wentPast !== undefined;
     const more = mayHaveMore ? ' The seed may have other findings, which only run lists.' : '';
     this.#say(`Known: this replay fails only with what is in ${knownFile}.${more}`);
@@ -86,9 +86,9 @@ export class KnownInReplay {
     for (const seed of seeds) {
       if (this.#accepted.size === 0 || stop.aborted) return seed;
       const what = { ...subject, seed, repro: reproWithSeed(repro, seed), isOtherSeed: true };
-      const judged = await this.#judged(await replayRun(what, acquireWorker), subject);
+      const checked = await this.#judged(await replayRun(what, acquireWorker), subject);
       // A failure that does not come again cannot be called known.
-      if (judged.length === 0 || judged.some(({ isKnown }) => !isKnown)) return seed;
+      if (checked.length === 0 || checked.some(({ isKnown }) => !isKnown)) return seed;
     }
     if (seeds.length > 0) this.#say(`Known: these runs fail only with what is in ${knownFile}.`);
     return null;

@@ -9,7 +9,7 @@ import { formatCodeFrame } from '../../../reports/terminal/short/code-frame.ts';
 import { formatFindingList, formatUnseen } from '../../../reports/terminal/short/finding-list.ts';
 import { formatFixes } from '../../../reports/terminal/short/fixes.ts';
 import { formatCode } from '../../../reports/terminal/short/short-failure.ts';
-import { formatSuspicionKind } from '../../../reports/terminal/suspicions.ts';
+import { formatWarningKind } from '../../../reports/terminal/suspicions.ts';
 import { formatKind } from '../../../reports/terminal/why.ts';
 import { shellWord } from '../../../reports/words/commands.ts';
 import { hanging, label } from '../../../reports/words/figures.ts';
@@ -48,7 +48,7 @@ export async function show(args: ArgumentsOf<'show'>): Promise<number> {
   if (listed.status !== 'warning') outlet.say(formatInFull(listed, sources, style));
   else {
     const code = formatCodeFrame(placesOf(listed.suspicion), sources, codeLinesMax, style);
-    outlet.say(formatSuspicionKind(listed.suspicion, listed.scenario, style, code));
+    outlet.say(formatWarningKind(listed.suspicion, listed.scenario, style, code));
   }
   return 0;
 }

@@ -26,7 +26,7 @@ import { writePage } from '../page-file.ts';
 import { checkMachine, exitCodeOf, problemOf } from '../problems.ts';
 import { pageRequest } from '../replay.ts';
 import { pick } from '../select.ts';
-import { formatCaught, formatJudged, headings, nextSteps, notCaught } from './words.ts';
+import { formatCaught, formatChecked, headings, nextSteps, notCaught } from './words.ts';
 
 const watchdogMs = defaultWatchdogMs;
 
@@ -74,7 +74,7 @@ async function showUses({ core, planted, out }: Demo, stop: AbortSignal): Promis
   outlet.say(headings.faults(core.names, core.seeds, style));
   const { tally: ofCore } = await campaignOf(core, out, outlet, stop);
   if (verdictOf(ofCore) !== 'held') return giveUp(ofCore, outlet);
-  outlet.say(formatJudged(ofCore));
+  outlet.say(formatChecked(ofCore));
 
   outlet.say(headings.planted(planted.names, planted.seeds, style));
   const { tally: ofBug, refs } = await campaignOf(planted, out, outlet, stop);

@@ -1,7 +1,7 @@
 /** What `npm start` prints. Each step names the command with which a user can repeat it. */
 import { sum } from 'd3-array';
 import type { CampaignTally, ExplainedViolation } from '../../../reports/result/tally.ts';
-import { judgedIn } from '../../../reports/result/unjudged.ts';
+import { checkedIn } from '../../../reports/result/unjudged.ts';
 import { columns, exact, wrap } from '../../../reports/words/figures.ts';
 import type { Style } from '../../../reports/words/style.ts';
 
@@ -34,10 +34,10 @@ export const headings = {
   ],
 };
 
-export function formatJudged({ scenarios }: CampaignTally): string[] {
-  const judged = scenarios.flatMap(judgedIn);
+export function formatChecked({ scenarios }: CampaignTally): string[] {
+  const checked = scenarios.flatMap(checkedIn);
   const amountOf = (property: string): string => {
-    const counts = judged.filter((one) => one.property === property);
+    const counts = checked.filter((one) => one.property === property);
     return `${exact(sum(counts, ({ count }) => count))} ${counts[0]?.things ?? 'runs'}`;
   };
   const total = (name: 'crashes' | 'partitions' | 'messagesLost'): string =>

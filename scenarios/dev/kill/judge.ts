@@ -12,7 +12,7 @@ import type { RecordedObservation } from '../../engine/recording/observation-fil
  * Properties that are valid for recordings. Those that need virtual time, or the order of observations on two
  * hosts, are left out.
  */
-export const judgedOfRecordings: readonly Property[] = [
+export const checkedOfRecordings: readonly Property[] = [
   ...raftSafety.filter((property) => property.needs === 'nothing'),
   linearizable('register'),
 ];
@@ -29,7 +29,7 @@ export function judge(
   clients: readonly RecordedObservation[],
   hosts: number,
 ): Judgement {
-  const watchers = new Watchers(judgedOfRecordings, {
+  const watchers = new Watchers(checkedOfRecordings, {
     servers: replicas.map((_, id) => id),
     hosts,
     progressBoundUs: 0,

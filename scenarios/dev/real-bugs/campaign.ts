@@ -83,11 +83,11 @@ export async function campaign(
   const result = existsSync(resultFile)
     ? (JSON.parse(readFileSync(resultFile, 'utf8')) as Result)
     : undefined;
-  const { violations = [], suspicions = [] } = result?.scenarios[0] ?? {};
+  const { violations = [], suspicions: warnings = [] } = result?.scenarios[0] ?? {};
   return {
     verdict: result?.verdict ?? 'internal-error',
     violations,
-    suspicions: suspicions.map(({ seed, finding }) => ({ seed, message: finding.message })),
+    suspicions: warnings.map(({ seed, finding }) => ({ seed, message: finding.message })),
     output: printed + errors,
     cpuSeconds: Number(cpu),
   };

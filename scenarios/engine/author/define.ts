@@ -15,8 +15,8 @@ import { checkDisk } from './disk-plan.ts';
 import { drawPlan } from './draw-plan.ts';
 import { flattenFaults } from './faults.ts';
 import { harmlessFaultsOn } from './harmless-faults.ts';
-import { reachNamed } from './reach-named.ts';
-import type { Reach } from './reach.ts';
+import { goalNamed } from './reach-named.ts';
+import type { CoverageGoal } from './reach.ts';
 import { traitsOf } from './runtime-of.ts';
 import type { Range, Scenario, ScenarioSpec, System } from './scenario.ts';
 import { settlingPlan } from './settle-plan.ts';
@@ -158,8 +158,8 @@ function checkFunctions(name: string, system: System, called: readonly string[])
   );
 }
 
-function ownReach(name: string, item: Reach): Reach {
-  if (typeof (item as Partial<Reach> | null)?.watch === 'function') return item;
+function ownGoal(name: string, item: CoverageGoal): CoverageGoal {
+  if (typeof (item as Partial<CoverageGoal> | null)?.watch === 'function') return item;
   return bad(name, `reach holds ${outlineOf(item)}.`, "Write reach: ['leader-elected'], or your own Reach.");
 }
 
@@ -260,7 +260,7 @@ export function scenario(spec: ScenarioSpec): Scenario {
   const nemeses = spec.faults ?? [];
   const faults = flattenFaults(name, nemeses, heal.quorum > 0);
   const reach = (spec.reach ?? []).map((item) =>
-    typeof item === 'string' ? reachNamed(name, item) : ownReach(name, item),
+    typeof item === 'string' ? goalNamed(name, item) : ownGoal(name, item),
   );
 
   const source = {

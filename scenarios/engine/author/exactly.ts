@@ -132,7 +132,7 @@ export interface ExactMessage {
 }
 
 /** Coverage is not judged: a run that its author wrote is not a sample. */
-const neverJudged = Number.MAX_SAFE_INTEGER;
+const neverChecked = Number.MAX_SAFE_INTEGER;
 const clientsMax = 64;
 const everyBuiltIn = Object.values(builtInFaults).flat();
 const drift = integer(-999_999, Number.MAX_SAFE_INTEGER, 5_000);
@@ -316,7 +316,7 @@ class Exactly {
     const used = new Set([...faults.map(({ known }) => known), ...(quorumUs > 0 ? [restCutOff] : [])]);
     return {
       ...this.#scenario,
-      minSeeds: neverJudged,
+      minSeeds: neverChecked,
       reach: [],
       faults: [...used],
       mixed: undefined,

@@ -1,19 +1,19 @@
 import { nearest } from '../../../core/text/nearest.ts';
-import type { Reach } from './reach.ts';
+import type { CoverageGoal } from './reach.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 
-const byName = new Map<string, Reach>();
+const byName = new Map<string, CoverageGoal>();
 
 /** Lets scenarios name these reaches. A system registers its own when its module is loaded. */
-export function registerReaches(reaches: readonly Reach[]): void {
-  for (const reach of reaches) byName.set(reach.name, reach);
+export function registerGoals(goals: readonly CoverageGoal[]): void {
+  for (const reach of goals) byName.set(reach.name, reach);
 }
 
 /**
  * Finds a registered reach by name.
  * @throws ScenarioError with the nearest names, and the command that lists all
  */
-export function reachNamed(scenario: string, name: string): Reach {
+export function goalNamed(scenario: string, name: string): CoverageGoal {
   const found = byName.get(name);
   if (found === undefined) {
     const near = nearest(name, [...byName.keys()]).map((one) => `'${one}'`);

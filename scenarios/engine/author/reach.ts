@@ -2,7 +2,7 @@ import type { Envelope, KnownObservation, ObservationOf } from '../../../core/ob
 import type { WorldStats } from '../../../sim/world.ts';
 
 /** Something that a campaign should have seen; `watch` counts it. */
-export interface Reach {
+export interface CoverageGoal {
   readonly name: string;
   readonly sentence: string;
   /** Watch all groups of a run together. Default: each group separately, and the hits are added. */
@@ -24,11 +24,11 @@ export type On = {
 };
 
 /** Makes a reach whose handlers call `hit`. */
-export function reach(
+export function coverageGoal(
   name: string,
   sentence: string,
   watch: (hit: () => void, stats: () => WorldStats) => On,
-): Reach {
+): CoverageGoal {
   return {
     name,
     sentence,
@@ -44,9 +44,9 @@ export function seen<K extends KnownObservation['kind']>(
   sentence: string,
   kind: K,
   test?: Partial<ObservationOf<K>> | ((observation: ObservationOf<K>) => boolean),
-): Reach {
+): CoverageGoal {
   const passes = typeof test === 'object' ? hasField(test) : test;
-  return reach(name, sentence, (hit) => {
+  return coverageGoal(name, sentence, (hit) => {
     const tested = (observation: ObservationOf<K>): void => {
       if (passes!(observation)) hit();
     };

@@ -14,7 +14,7 @@ import type { Words } from '../../../sim/distributions.ts';
 import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../../sim/faults.ts';
 import type { MessageTap } from '../../../sim/message-tap.ts';
 import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
-import type { Reach } from './reach.ts';
+import type { CoverageGoal } from './reach.ts';
 import type { RuntimeHolder } from './runtime-of.ts';
 
 /** A fixed number, or a range [min, max] from which each seed draws. */
@@ -270,7 +270,7 @@ export interface ScenarioSpec {
   readonly rhoPpm?: number;
   readonly properties: readonly Property[];
   /** Names of built-in coverage goals, or your own. */
-  readonly reach?: readonly (string | Reach)[];
+  readonly reach?: readonly (string | CoverageGoal)[];
   /** Longest time for an operation in a healed phase (default 10,000). */
   readonly progressBoundMs?: number;
   /**
@@ -314,7 +314,7 @@ export interface Scenario {
   readonly mixed?: Mixed | undefined;
   /** Set if its result is a report card. @internal */
   readonly card?: CardLayout;
-  readonly reach: readonly Reach[];
+  readonly reach: readonly CoverageGoal[];
   readonly progressBoundUs: number;
   /** Bound of the clocks' drift. A plan that exceeds it switches off properties that assume `drift<=rho`. */
   readonly rhoPpm: number;

@@ -2,9 +2,9 @@
  * Repeats seeds for the reports: a violation that they show needs its timeline, and a warning its line of
  * code. Workers do that before they take the next task, so that the first violation is shown early.
  */
-import { kindOfSuspicion, requestsIn, type WarningLines } from '../../../properties/finding.ts';
+import { kindOfWarning, requestsIn, type WarningLines } from '../../../properties/finding.ts';
 import { placesOf } from '../../../reports/result/places.ts';
-import type { SuspicionKind } from '../../../reports/result/suspicions.ts';
+import type { WarningKind } from '../../../reports/result/suspicions.ts';
 import { addLedTo, type ScenarioTally, type ViolationKind } from '../../../reports/result/tally.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { statusTo, type CampaignOptions, type CampaignWatch } from './campaign-options.ts';
@@ -66,16 +66,16 @@ export class FollowUps {
   async makeNext(worker: RunWorker): Promise<boolean> {
     const { task, kind } = (this.#stories.shift() ?? this.#warnings.shift())!;
     if (kind === undefined) return this.#placeWarnings(worker, task);
-    const hasStory = await this.#addStory(worker, task, kind);
+    const hasTimeline = await this.#addTimeline(worker, task, kind);
     if (kind === this.#first) {
-      if (hasStory) this.#watch.onFirstStory?.(kind);
+      if (hasTimeline) this.#watch.onFirstStory?.(kind);
       this.#first = null;
       for (const ended of this.#ended.splice(0)) this.#watch.onScenario?.(ended);
     }
-    return hasStory;
+    return hasTimeline;
   }
 
-  async #addStory(worker: RunWorker, task: Task, kind: ViolationKind): Promise<boolean> {
+  async #addTimeline(worker: RunWorker, task: Task, kind: ViolationKind): Promise<boolean> {
     const { seed, finding, seeks, secondWorld } = kind.told;
     // The test of isolation takes less time in the smallest run.
     const findIsolation = this.#options.willShrink !== true;
@@ -118,7 +118,7 @@ export class FollowUps {
 }
 
 /** The warnings of this seed that no lower one has, and whose lines only stack traces can tell. */
-function unplacedWarnings({ suspicions = [] }: ScenarioTally, seed: number): readonly SuspicionKind[] {
+function unplacedWarnings({ suspicions = [] }: ScenarioTally, seed: number): readonly WarningKind[] {
   return suspicions.filter(
     (one) =>
       one.seed === seed &&
@@ -131,12 +131,12 @@ function unplacedWarnings({ suspicions = [] }: ScenarioTally, seed: number): rea
 /** @param places for each warning */
 function addPlaces(
   tally: ScenarioTally,
-  warnings: readonly SuspicionKind[],
+  warnings: readonly WarningKind[],
   places: readonly WarningLines[],
 ): void {
-  const kinds = warnings.map(kindOfSuspicion);
+  const kinds = warnings.map(kindOfWarning);
   tally.suspicions = tally.suspicions?.map((warning) => ({
     ...warning,
-    finding: { ...warning.finding, ...places[kinds.indexOf(kindOfSuspicion(warning))] },
+    finding: { ...warning.finding, ...places[kinds.indexOf(kindOfWarning(warning))] },
   }));
 }

@@ -22,7 +22,7 @@ import type { WorkerTools } from './worker-service.ts';
 /** Events in one message of a trace. Sending them one by one would cost more than the run. */
 const eventsPerBatch = 512;
 /** Each story of a suspicion costs a run. */
-const suspicionsToldMax = 5;
+const warningsToldMax = 5;
 
 /** The defaults of the optional fields suit synchronous processes. */
 export interface Replaying {
@@ -88,8 +88,8 @@ export function replayJob(
   };
   const [finding] = ran.findings;
   // The run for the story is not traced.
-  const needsStory = request.trace && finding !== undefined;
-  const told = needsStory ? { ...ran, ...explainSeed(scenario, seed, finding, options) } : ran;
+  const needsTimeline = request.trace && finding !== undefined;
+  const told = needsTimeline ? { ...ran, ...explainSeed(scenario, seed, finding, options) } : ran;
   const result =
     told.hash === request.explained?.hash ? { ...told, ...request.explained, hash: told.hash } : told;
   worker.beginReports();
@@ -112,7 +112,7 @@ export function replayJob(
     difference: null,
     // The warnings of a seed's trials come from other runs.
     suspected: result.suspicions
-      ?.slice(0, result.runs === undefined ? suspicionsToldMax : 0)
+      ?.slice(0, result.runs === undefined ? warningsToldMax : 0)
       .map((one) => explainSeed(scenario, seed, one.finding, { ...options, findIsolation: false })),
     uncalled: scenario.properties
       .filter(isAtEnd)

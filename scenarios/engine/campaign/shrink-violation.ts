@@ -2,7 +2,7 @@
  * Shrinks a failing run in a worker, with limits of time. The smallest run so far is kept whole, whatever
  * happens to the worker.
  */
-import type { StoryCalls } from '../../../reports/story/step.ts';
+import type { TimelineCalls } from '../../../reports/story/step.ts';
 import type { SeedCount } from '../shrink/other-seeds.ts';
 import type { ShrinkAnswer, SmallerRun } from '../shrink/shrink-repro.ts';
 import { askOtherSeeds } from './other-seeds.ts';
@@ -27,7 +27,7 @@ interface ShrinkTask extends FoundRun {
   /** As in `ShrinkOptions`. */
   readonly otherSeeds?: readonly number[];
   /** The operations of clients that its story is about. */
-  readonly calls?: StoryCalls | undefined;
+  readonly calls?: TimelineCalls | undefined;
   readonly watchdogMs: number;
   readonly onSmaller?: (smaller: SmallerRun) => void;
 }

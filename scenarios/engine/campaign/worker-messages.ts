@@ -2,12 +2,12 @@
  * Requests of the main thread and replies of a worker, as plain data. Functions cannot be sent to a worker,
  * so scenarios are sent as references: by name for the catalogue, by file and export for a user's scenario.
  */
-import type { Finding, Suspicion, WarningLines } from '../../../properties/finding.ts';
+import type { Finding, Warning, WarningLines } from '../../../properties/finding.ts';
 import type { RecordedOperation } from '../../../properties/history/history.ts';
 import type { RunPage } from '../../../reports/page/run-page.ts';
 import type { BusiestFunction } from '../../../reports/result/tally.ts';
 import type { Explained } from '../../../reports/story/explanation.ts';
-import type { StoryCalls } from '../../../reports/story/step.ts';
+import type { TimelineCalls } from '../../../reports/story/step.ts';
 import type { Deviation } from '../../../sim/explore/schedule.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import type { Bounds } from '../explore/bounds.ts';
@@ -146,7 +146,7 @@ type TestbedRequest =
       readonly isNew?: boolean | undefined;
       readonly otherSeeds?: readonly number[] | undefined;
       /** The operations of clients that its story is about, if it has been told. */
-      readonly calls?: StoryCalls | undefined;
+      readonly calls?: TimelineCalls | undefined;
     })
   /** Runs the same faults and operations with other seeds. A `seed-begins` message comes before each run. */
   | (FoundRun & { readonly type: 'other-seeds'; readonly runsMax: number; readonly eventsMax: number })
@@ -240,7 +240,7 @@ export interface NearMissOutcome {
   readonly secondRun?: SeedResult['secondRun'] | undefined;
   /** The verdicts that stayed open even after the second runs. */
   readonly undecided?: SeedResult['undecided'];
-  readonly warnings?: readonly Suspicion[];
+  readonly warnings?: readonly Warning[];
 }
 
 /** `busy`: a process left work in this thread; comes before the reply. `rested`: that work has ended. */

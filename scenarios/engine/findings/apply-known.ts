@@ -97,9 +97,9 @@ export function stateAfter(result: SeedResult, { violation }: Repro): UnseenFind
   const { property, rule, raftRule } = violation;
   const sought = { property, rule, raftRule, frame: undefined };
   if (result.findings.some((finding) => isSameViolation(soughtOf(finding), sought))) return 'still-fails';
-  const wasJudged = result.undecided.length === 0 && !result.switchedOff.includes(property);
+  const wasChecked = result.undecided.length === 0 && !result.switchedOff.includes(property);
   const wasReached = result.wentPast === undefined || hasSucceeded(result, violation);
-  return result.findings.length === 0 && wasJudged && wasReached ? 'gone' : 'not-seen';
+  return result.findings.length === 0 && wasChecked && wasReached ? 'gone' : 'not-seen';
 }
 
 /** Another mistake may end all calls before they reach the known one, or all calls of its function. */

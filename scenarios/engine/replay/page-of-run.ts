@@ -6,8 +6,8 @@ import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { runPageOf } from '../../../reports/page/data/run-page-of.ts';
 import type { PlacedHistory, RunAbout, RunPage } from '../../../reports/page/run-page.ts';
 import { placesOf } from '../../../reports/result/places.ts';
-import type { Story } from '../../../reports/story/step.ts';
-import { buildStory } from '../../../reports/story/story.ts';
+import type { Timeline } from '../../../reports/story/step.ts';
+import { buildTimeline } from '../../../reports/story/story.ts';
 import { traitsOf } from '../author/runtime-of.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { buildIdentity } from '../project/build-identity.ts';
@@ -63,17 +63,17 @@ export interface MadePage {
  * Makes the page, except for parts that need more runs.
  * @param tell makes the timeline of a finding that has none yet
  */
-export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildStory): MadePage {
+export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildTimeline): MadePage {
   const { scenario, plan, pinned, result, record } = run;
   const finding = findingToShow(result, request);
-  const story = finding === null ? [] : storyOf(run, finding, tell);
+  const timeline = finding === null ? [] : timelineOf(run, finding, tell);
   const [open] = result.undecided;
   const property = finding?.property ?? open?.property;
   const rule = scenario.properties.find(({ id }) => id === property)?.sentence ?? null;
   const page = runPageOf({
     record,
     finding,
-    story,
+    story: timeline,
     code:
       finding?.trial === undefined
         ? []
@@ -102,7 +102,7 @@ export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildSt
   const facts = {
     plan,
     result: reported,
-    story,
+    story: timeline,
     steps: record.steps,
     decisions,
     progressBoundUs,
@@ -111,7 +111,7 @@ export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildSt
   return { page, whatIf: askWhatIf(facts) };
 }
 
-function storyOf({ result, record }: RecordedRun, finding: Finding, tell: typeof buildStory): Story {
+function timelineOf({ result, record }: RecordedRun, finding: Finding, tell: typeof buildTimeline): Timeline {
   return finding === result.findings[0] && result.story !== undefined ? result.story : tell(record, finding);
 }
 

@@ -43,8 +43,8 @@ test('models that did not judge the run are ignored', () => {
   const scenario = catalogued('zombie-holder');
   const ids = scenario.properties.map((one) => one.id);
   expect(placedHistory(scenario, 1, null, ids)).toBeNull();
-  const unjudged = scenario.properties.filter((one) => !one.id.startsWith('linearizable-'));
-  expect(placedHistory({ ...scenario, properties: unjudged }, 1, null, [])).toBeNull();
+  const unchecked = scenario.properties.filter((one) => !one.id.startsWith('linearizable-'));
+  expect(placedHistory({ ...scenario, properties: unchecked }, 1, null, [])).toBeNull();
 });
 
 test.each([

@@ -21,7 +21,7 @@ import type { ClientPlan, Scenario, ScenarioPlan } from '../author/scenario.ts';
 /** Shortest duration of a fault, in microseconds. */
 const shortestEpisodeUs = 2_000;
 /** Shortest time with faults. */
-const shortestWeatherUs = 200_000;
+const shortestFaultPhaseUs = 200_000;
 
 /**
  * Yields smaller plans, each one step from `plan`, always in the same order. Yields none if nothing can be
@@ -200,7 +200,7 @@ export function withPhases(plan: ScenarioPlan, change: Partial<PhasePlan>): Scen
 function* shorter(plan: ScenarioPlan): Generator<ScenarioPlan> {
   const { phases, episodes } = plan.world;
   for (const weatherUs of [Math.floor(phases.weatherUs / 4), Math.floor(phases.weatherUs / 2)]) {
-    if (weatherUs >= shortestWeatherUs) yield withPhases(plan, { weatherUs });
+    if (weatherUs >= shortestFaultPhaseUs) yield withPhases(plan, { weatherUs });
   }
   if (phases.allUs > 0) yield withPhases(plan, { allUs: 0 });
   if (phases.quorumUs > 0) yield withPhases(plan, { quorumUs: 0 });

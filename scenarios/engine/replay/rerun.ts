@@ -33,7 +33,7 @@ export function rerun(
 ): Rerun {
   const options = { ...inputs, ...watchers, tellStory: false };
   try {
-    return judged(runSeed(scenario, inputs.plan.world.seed, options), isSought);
+    return checked(runSeed(scenario, inputs.plan.world.seed, options), isSought);
   } catch (error) {
     if (error instanceof CannotRun) return { verdict: 'refused', error };
     throw error;
@@ -48,7 +48,7 @@ export function throwUnlessUnsupported(error: CannotRun): void {
   if (error.code !== 'UNSUPPORTED') throw error;
 }
 
-function judged(result: SeedResult, isSought: (finding: Finding) => boolean): Rerun {
+function checked(result: SeedResult, isSought: (finding: Finding) => boolean): Rerun {
   const same = result.findings.find(isSought);
   if (same !== undefined) return { verdict: 'same', result, finding: same };
   const [other] = result.findings;

@@ -77,7 +77,17 @@ export function shrunkViolation(
 
 /** Collects what a run itself tells of a violation. The story is that of the first one. */
 export function violationOf(
-  { scenario, seed, findings, inForce, lastEvents, story, isolation, explanation, secondRun }: SeedResult,
+  {
+    scenario,
+    seed,
+    findings,
+    inForce,
+    lastEvents,
+    story: timeline,
+    isolation,
+    explanation,
+    secondRun,
+  }: SeedResult,
   run: RunHosts,
   finding = findings[0]!,
 ): Omit<ExplainedViolation, 'repro' | 'file'> {
@@ -90,5 +100,5 @@ export function violationOf(
     lastEvents,
     nearMiss: secondRun?.nearMiss,
   };
-  return finding === findings[0] ? { ...reported, story, isolation, explanation } : reported;
+  return finding === findings[0] ? { ...reported, story: timeline, isolation, explanation } : reported;
 }

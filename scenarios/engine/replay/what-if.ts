@@ -20,7 +20,7 @@ import type { Finding } from '../../../properties/finding.ts';
 import type { Property } from '../../../properties/property.ts';
 import { countWhile, type StepColumns } from '../../../properties/run/run-record.ts';
 import type { Reseeded, WhatIf, WithoutFault } from '../../../reports/page/run-page.ts';
-import type { Story } from '../../../reports/story/step.ts';
+import type { Timeline } from '../../../reports/story/step.ts';
 import { instant } from '../../../reports/words/figures.ts';
 import { planLengthUs, type Decision, type Episode, type Resolution } from '../../../sim/plan.ts';
 import type { ReseedAt } from '../../../sim/world.ts';
@@ -104,7 +104,7 @@ export interface WhatIfQuestion {
 export interface WhatIfFacts {
   readonly plan: ScenarioPlan;
   readonly result: SeedResult;
-  readonly story: Story;
+  readonly story: Timeline;
   /** The scenario's bound for operations in a healed phase. */
   readonly progressBoundUs: number;
   /** The run's recorded events, in order. */
@@ -124,14 +124,14 @@ export function askWhatIf(
   facts: WhatIfFacts,
   eventsMax: number = facts.triesCalm === true ? programEventsMax : standardEventsMax,
 ): WhatIfQuestion {
-  const { plan, result, story } = facts;
+  const { plan, result, story: timeline } = facts;
   const [finding] = result.findings;
   if (finding === undefined) throw new Error('what if is asked about a violation; this run passed');
   const lengthUs = planLengthUs(plan.world);
   const ofHistory = judgesHistories(finding.property);
   // A finding during the run ends it there.
   const atEnd = result.virtualUs >= lengthUs && !ofHistory;
-  const reported = story.at(-1) ?? finding;
+  const reported = timeline.at(-1) ?? finding;
   // A server that stopped receiving may have done nothing for a long time, so its story can end long before
   // the violation.
   const isShownWhole = reported.at >= (finding.evidence.at(-1)?.at ?? finding.at);
@@ -140,9 +140,9 @@ export function askWhatIf(
   // The functions at the end may run much later in another run.
   const { weatherUs, settlesAfterUs } = plan.world.phases;
   const hasSettled = settlesAfterUs !== undefined && finding.at > weatherUs;
-  const judgedLast = hasSettled || plan.atEnd?.includes(finding.property) === true;
+  const checkedLast = hasSettled || plan.atEnd?.includes(finding.property) === true;
   // So may a stage of the load.
-  const usualUs = judgedLast || plan.stages !== undefined ? lengthUs : graceUs;
+  const usualUs = checkedLast || plan.stages !== undefined ? lengthUs : graceUs;
   const ownUs = finding.property === 'progress' ? Math.max(graceUs, facts.progressBoundUs) : usualUs;
   const untilUs = atEnd ? lengthUs : Math.min(lengthUs, foundUs + ownUs);
   const subject: WhatIfSubject = {
@@ -164,7 +164,7 @@ export function askWhatIf(
   const without = faultsBefore(subject).slice(0, Math.min(withoutMax, Math.floor(affordable)));
   const runsMax = Math.floor((eventsMax - without.length * events) / events);
   const many = Math.min(instantsMax, Math.floor(runsMax / runsPerInstantStep));
-  const instants = many < 2 ? [] : instantsOf(subject, story, facts.steps, many);
+  const instants = many < 2 ? [] : instantsOf(subject, timeline, facts.steps, many);
   const runs = instants.length === 0 ? 0 : Math.min(runsPerInstant, wholeSteps(runsMax / instants.length));
   const endsFaults = facts.triesCalm === true && without.length > 0;
   const tasks: WhatIfRun[] = without.map(({ episode }) => ({ without: episode }));
@@ -215,12 +215,12 @@ interface Instant {
 /** Instants before the violation: steps of the story, and events in the widest gaps between them. */
 function instantsOf(
   { atUs, seq }: WhatIfSubject,
-  story: Story,
+  timeline: Timeline,
   steps: WhatIfFacts['steps'],
   many: number,
 ): readonly Instant[] {
-  const explained = story.filter(
-    (step, i) => step.seq > 0 && step.seq < seq && step.seq !== story[i + 1]?.seq,
+  const explained = timeline.filter(
+    (step, i) => step.seq > 0 && step.seq < seq && step.seq !== timeline[i + 1]?.seq,
   );
   const instants: Instant[] = explained.map((step) => ({ seq: step.seq, atUs: step.at, step: step.number }));
   const gapAfter = (i: number): number => (instants[i + 1]?.atUs ?? atUs) - (instants[i]?.atUs ?? 0);

@@ -48,8 +48,8 @@ export class Checkers {
     this.#run = run;
     this.properties = properties;
     this.tally = new Tally(plan.world.clients > 0 ? plan.world.servers : 0);
-    const reaches = countReaches(scenario, plan, () => this.#world!.stats);
-    this.#reach = reaches.reach;
+    const goals = countGoals(scenario, plan, () => this.#world!.stats);
+    this.#reach = goals.reach;
     this.watchers = new Watchers(
       plan.groups === undefined ? properties.on : properties.on.map(perGroup),
       { ...this.#factsOf(run), ...facts },
@@ -59,7 +59,7 @@ export class Checkers {
       this.tally.on,
       this.#measures.on(plan.groups),
       options.listener ?? {},
-      ...reaches.handlers,
+      ...goals.handlers,
       noteCounter(this.watchers.counters.count).on,
     ]);
   }
@@ -89,7 +89,7 @@ export class Checkers {
     const { scenario, seed, options } = this.#run;
     const { watchers } = this;
     const faults = byFault(scenario, world.fired);
-    const suspicions = [...watchers.suspicions.values()];
+    const warnings = [...watchers.suspicions.values()];
     const counters = watchers.counters.taken();
     return {
       scenario: scenario.name,
@@ -101,7 +101,7 @@ export class Checkers {
       elapsedMs: performance.now() - this.#startedAt,
       judgeMs: this.#judgeMs,
       findings,
-      ...(suspicions.length > 0 && { suspicions }),
+      ...(warnings.length > 0 && { suspicions: warnings }),
       ...(counters !== undefined && { counters }),
       undecided: watchers.undecided,
       switchedOff: this.properties.off,
@@ -150,7 +150,7 @@ function byFault(
 }
 
 /** @returns how often each reach has happened so far, and the handlers that count it */
-function countReaches(
+function countGoals(
   scenario: Scenario,
   { groups }: ScenarioPlan,
   stats: () => WorldStats,

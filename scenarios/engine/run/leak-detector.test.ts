@@ -99,8 +99,8 @@ test('a property must be synchronous, too', () => {
     receive() {},
     wake() {},
   });
-  const judged = scenario({ name: 'late', nodes: 1, durationMs: 100, process, properties: [late] });
-  expect(() => runSeed(judged, 1)).toThrow(
+  const checked = scenario({ name: 'late', nodes: 1, durationMs: 100, process, properties: [late] });
+  expect(() => runSeed(checked, 1)).toThrow(
     /^a property, model, fault or selector of the scenario left a timer running/,
   );
 });

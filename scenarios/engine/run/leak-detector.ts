@@ -75,7 +75,7 @@ class LeakDetector implements Runtime {
     try {
       const result = work();
       const found = this.pending ? this.#take() : null;
-      if (found !== null) throw judgedLater(found);
+      if (found !== null) throw checkedLater(found);
       return result;
     } finally {
       this.#depth -= 1;
@@ -90,7 +90,7 @@ class LeakDetector implements Runtime {
     const found = this.#take();
     if (found === null) return null;
     const handler = handlerOf(event);
-    if (handler === null || observing.test(found.trace)) throw judgedLater(found);
+    if (handler === null || observing.test(found.trace)) throw checkedLater(found);
     const error = notSynchronous(
       `${handler} ${found.what}. A run does not come back to that: react at once, wait with ports.timers, send with ports.transport`,
     );
@@ -210,7 +210,7 @@ function handlerOf({ kind, key }: HandledEvent): string | null {
   }
 }
 
-function judgedLater({ what, trace }: Found): ScenarioError {
+function checkedLater({ what, trace }: Found): ScenarioError {
   const error = new ScenarioError(
     `a property, model, fault or selector of the scenario ${what}: its result comes too late for the verdict.`,
     'Decide synchronously, in the handler itself. --debug prints the stack trace.',

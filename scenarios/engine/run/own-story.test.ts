@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { Ports, Process } from '../../../core/ports.ts';
-import { storySentence } from '../../../reports/story/step.ts';
+import { timelineSentence } from '../../../reports/story/step.ts';
 import { linearizable } from '../../../properties/history/linearizability/linearizable.ts';
 import { property } from '../../../properties/fold.ts';
 import { pauses } from '../../../sim/nemesis/pauses.ts';
@@ -14,8 +14,8 @@ import type { ClientProcess, Done, Scenario } from '../author/scenario.ts';
 
 function firstStory(one: Scenario, servers: number): string[] {
   for (let seed = 1; seed <= 30; seed += 1) {
-    const { story, findings } = runSeed(one, seed);
-    if (findings.length > 0) return story!.map((step) => storySentence(step, { servers }));
+    const { story: timeline, findings } = runSeed(one, seed);
+    if (findings.length > 0) return timeline!.map((step) => timelineSentence(step, { servers }));
   }
   throw new Error('nothing was violated');
 }

@@ -32,8 +32,8 @@ describe('a seed of figure 8 that passes', () => {
   });
 
   test('gets no warning if the user ignores what that run finds', () => {
-    const { findings, suspicions, counters } = runSeed(ignoring(figure8, [':']), seed, quiet);
-    expect([findings, suspicions]).toEqual([[], undefined]);
+    const { findings, suspicions: warnings, counters } = runSeed(ignoring(figure8, [':']), seed, quiet);
+    expect([findings, warnings]).toEqual([[], undefined]);
     expect(counters?.['ignored']?.[':']).toBeGreaterThan(0);
   });
 
@@ -56,17 +56,17 @@ describe('a near miss that no second run confirms', () => {
   const stopped: Scenario = { ...figure8, properties: [...figure8.properties, noPartition] };
 
   test('is a warning with its evidence, and another property does not fail the seed', () => {
-    const { findings, suspicions, counters } = runSeed(stopped, seed, quiet);
+    const { findings, suspicions: warnings, counters } = runSeed(stopped, seed, quiet);
     expect(findings).toEqual([]);
-    expect(suspicions).toMatchObject([
+    expect(warnings).toMatchObject([
       { finding: { property: 'leader-completeness', rule: 'near-miss', evidence: [{ node: 0 }] } },
     ]);
     expect(counters?.['near-misses']).toEqual({ seen: 1, 'second runs': 2 });
   });
 
   test('can be ignored', () => {
-    const { suspicions, counters } = runSeed(ignoring(stopped, ['near-miss']), seed, quiet);
-    expect([suspicions, counters?.['ignored']]).toEqual([undefined, { 'near-miss': 1 }]);
+    const { suspicions: warnings, counters } = runSeed(ignoring(stopped, ['near-miss']), seed, quiet);
+    expect([warnings, counters?.['ignored']]).toEqual([undefined, { 'near-miss': 1 }]);
   });
 });
 

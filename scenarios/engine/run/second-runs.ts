@@ -3,7 +3,7 @@
  * ordinary plan that the scenario's checkers judge. It depends on the first run alone, so neither workers nor
  * shards change it.
  */
-import type { Finding, Suspicion } from '../../../properties/finding.ts';
+import type { Finding, Warning } from '../../../properties/finding.ts';
 import { textsIn } from '../../../properties/former-messages.ts';
 import { isLinearizability } from '../../../properties/history/linearizability/linearizable.ts';
 import { processAlive } from '../../../properties/process-alive.ts';
@@ -168,20 +168,20 @@ export function withViolation(
   plan: ScenarioPlan,
   second: SeedResult,
 ): SeedResult {
-  const { hash, inForce, lastEvents, story, calls } = second;
+  const { hash, inForce, lastEvents, story: timeline, calls } = second;
   return {
     ...first,
     findings: second.findings.slice(0, 1),
     inForce,
     lastEvents,
-    ...(story !== undefined && { story, calls }),
+    ...(timeline !== undefined && { story: timeline, calls }),
     runs: [{ plan, result: second }],
     secondRun: { nearMiss, plan, hash },
   };
 }
 
 /** Adds the first warning of each property, unless the user ignores it. */
-function withWarnings(result: SeedResult, all: readonly Suspicion[], ignore: readonly string[]): SeedResult {
+function withWarnings(result: SeedResult, all: readonly Warning[], ignore: readonly string[]): SeedResult {
   const firsts = all.filter(
     ({ finding }, i) => all.findIndex((one) => one.finding.property === finding.property) === i,
   );
@@ -192,7 +192,7 @@ function withWarnings(result: SeedResult, all: readonly Suspicion[], ignore: rea
   }, result);
 }
 
-function warningOf({ kind, message, about, evidence, atUs, seq }: NearMiss): Suspicion {
+function warningOf({ kind, message, about, evidence, atUs, seq }: NearMiss): Warning {
   return {
     finding: {
       property: (kind === 'won-without-votes' ? electionSafety : leaderCompleteness).id,

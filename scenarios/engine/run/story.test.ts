@@ -1,9 +1,9 @@
 /** Stories of real runs with planted bugs. Each contains the steps that a person would name. */
 import { describe, expect, test } from 'vitest';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { buildStory } from '../../../reports/story/story.ts';
-import { sentenceMax, storySentence } from '../../../reports/story/step.ts';
-import type { Story } from '../../../reports/story/step.ts';
+import { buildTimeline } from '../../../reports/story/story.ts';
+import { sentenceMax, timelineSentence } from '../../../reports/story/step.ts';
+import type { Timeline } from '../../../reports/story/step.ts';
 import { plant } from '../../raft/bugs/bug.ts';
 import { catalogued } from '../../raft/bugs/catch.ts';
 import { bugs } from '../../raft/bugs/all.ts';
@@ -55,29 +55,29 @@ function pastOf({ steps, messages }: RunRecord, events: ReadonlySet<number>): Se
 }
 
 /** Must hold for every story. */
-function checkStory({ record, finding, story, servers }: ReturnType<typeof runOf>): void {
-  expect(story.length).toBeGreaterThanOrEqual(5);
-  expect(story.length).toBeLessThanOrEqual(12);
-  expect(story.map((step) => step.number)).toEqual(story.map((_, i) => i + 1));
-  expect(story.every((step, i) => i === 0 || story[i - 1]!.seq <= step.seq)).toBe(true);
-  expect(story.every((step) => storySentence(step, { servers }).length <= sentenceMax)).toBe(true);
-  expect(story.at(-1)).toMatchObject({ rule: 'conflict', at: finding.evidence.at(-1)!.at });
+function checkTimeline({ record, finding, story: timeline, servers }: ReturnType<typeof runOf>): void {
+  expect(timeline.length).toBeGreaterThanOrEqual(5);
+  expect(timeline.length).toBeLessThanOrEqual(12);
+  expect(timeline.map((step) => step.number)).toEqual(timeline.map((_, i) => i + 1));
+  expect(timeline.every((step, i) => i === 0 || timeline[i - 1]!.seq <= step.seq)).toBe(true);
+  expect(timeline.every((step) => timelineSentence(step, { servers }).length <= sentenceMax)).toBe(true);
+  expect(timeline.at(-1)).toMatchObject({ rule: 'conflict', at: finding.evidence.at(-1)!.at });
   const past = pastOf(
     record,
-    new Set(story.filter((step) => step.rule === 'conflict').map((step) => step.seq)),
+    new Set(timeline.filter((step) => step.rule === 'conflict').map((step) => step.seq)),
   );
-  for (const step of story) {
+  for (const step of timeline) {
     if (step.node !== null) expect(past).toContain(`${step.seq} ${step.node}`);
     else expect(record.faults.map((fault) => fault.seq)).toContain(step.seq);
   }
   // The record goes beyond the violation, and must give the same story as the repeated run, which ends there.
-  expect(buildStory(record, finding)).toEqual(story);
+  expect(buildTimeline(record, finding)).toEqual(timeline);
 }
 
 /** The story must have these sentences in this order. Others may stand between them. */
-function expectSteps(story: Story, servers: number, sentences: readonly RegExp[]): void {
+function expectSteps(timeline: Timeline, servers: number, sentences: readonly RegExp[]): void {
   let from = 0;
-  const lines = story.map((step) => storySentence(step, { servers }));
+  const lines = timeline.map((step) => timelineSentence(step, { servers }));
   for (const sentence of sentences) {
     const at = lines.findIndex((text, i) => i >= from && sentence.test(text));
     if (at < 0) throw new Error(`no ${String(sentence)} from ${from} on in:\n${lines.join('\n')}`);
@@ -162,13 +162,13 @@ describe('the story of a planted bug has the decisive steps', () => {
     },
   ] as const)('$bug.0: $what', ({ bug: [property, bug, name, seed], sentences }) => {
     const run = runOf(property, bug, name, seed);
-    checkStory(run);
+    checkTimeline(run);
     expectSteps(run.story, run.servers, sentences);
   });
 
   test('linearizable-lock: the grant that stood when another holding was released', () => {
     const run = runOf('linearizable-lock', 'unlock-by-name', 'zombie-holder', 1);
-    checkStory(run);
+    checkTimeline(run);
     expectSteps(run.story, run.servers, [
       /granted l0 .* token 88/,
       /asked: release l0 under token 45/,

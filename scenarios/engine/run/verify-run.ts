@@ -27,19 +27,19 @@ export type RunChoices = Pick<RunOptions, 'decisions' | 'resolutions'> & { reado
  * that outlives a run (a counter in a module) may affect both worlds alike, so they are also compared with
  * the run that was judged. A run with native addons has no such promise, and is not checked.
  * @param onProgress called now and then with the virtual time, so that a worker can show that it is alive
- * @param judged hash of that run if it reached its end, else null
+ * @param checked hash of that run if it reached its end, else null
  * @param events of that run. One that settles has ended there; by default, it ends with its load
  */
 export function verifyRun(
   scenario: Scenario,
   { plan, ...choices }: RunChoices,
   onProgress?: (virtualUs: number) => void,
-  judged: string | null = null,
+  checked: string | null = null,
   events?: number,
 ): Verification {
   if ((scenario.system.addons ?? []).length > 0) return { same: true };
   const run = { scenario, seed: plan.world.seed, plan, options: choices };
-  const options = { onProgress, judged, events, heartbeat };
+  const options = { onProgress, judged: checked, events, heartbeat };
   return (
     runtimeOf(scenario.system)?.verify(run, options) ?? isolated(() => runTwice(run, options, makeWorld))
   );
@@ -57,7 +57,7 @@ export interface VerifyOptions {
 /** Makes two worlds of the run. @param compare runs them, and returns their first difference */
 export function runTwice(
   run: Run,
-  { onProgress, judged, events, heartbeat }: VerifyOptions,
+  { onProgress, judged: checked, events, heartbeat }: VerifyOptions,
   build: typeof makeWorld,
   compare = (make: () => World): Divergence | null => lockstep(make, make, onProgress),
 ): Verification {
@@ -74,8 +74,8 @@ export function runTwice(
     return world;
   });
   if (divergence !== null) return { same: false, message: divergence.message, divergence };
-  if (judged === null || judged === twin.hash) return { same: true };
-  const message = `the first run in this worker had hash ${judged}, two later runs had ${twin.hash}: the code keeps state outside its processes.`;
+  if (checked === null || checked === twin.hash) return { same: true };
+  const message = `the first run in this worker had hash ${checked}, two later runs had ${twin.hash}: the code keeps state outside its processes.`;
   return { same: false, message, divergence: null };
 }
 
@@ -83,10 +83,10 @@ export function runTwice(
 export function verifySeed(
   scenario: Scenario,
   seed: number,
-  judged: string | null = null,
+  checked: string | null = null,
   onProgress?: (virtualUs: number) => void,
   events?: number,
 ): Verification {
   checkSeed('verifySeed()', seed);
-  return verifyRun(scenario, { plan: scenario.plan(seed) }, onProgress, judged, events);
+  return verifyRun(scenario, { plan: scenario.plan(seed) }, onProgress, checked, events);
 }

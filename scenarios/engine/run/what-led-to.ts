@@ -3,8 +3,8 @@
  * most runs have no violation. The repetition is exact, because the plan and the seed decide everything.
  */
 import type { Finding } from '../../../properties/finding.ts';
-import type { Story, StoryCalls } from '../../../reports/story/step.ts';
-import { buildStory } from '../../../reports/story/story.ts';
+import type { Timeline, TimelineCalls } from '../../../reports/story/step.ts';
+import { buildTimeline } from '../../../reports/story/story.ts';
 import { plainCodec } from '../../../sim/digest.ts';
 import { linksCut } from '../../../sim/nemesis/partitions.ts';
 import { knownFaults } from '../author/faults.ts';
@@ -23,9 +23,9 @@ const LAST_EVENTS = 6;
 export interface LedTo {
   /** The last events of each host involved. */
   readonly lastEvents: readonly TracedEvent[];
-  readonly story: Story;
+  readonly story: Timeline;
   /** The story of a run of programs is about these operations of clients. */
-  readonly calls?: StoryCalls | undefined;
+  readonly calls?: TimelineCalls | undefined;
   /** Advice, if transactions that overlap are the cause. */
   readonly isolation?: string;
 }
@@ -38,7 +38,7 @@ export function whatLedTo(run: Run, finding: Finding): LedTo {
   stepWhile(world, () => !last.isAtFinding, options.onProgress);
   const record = recorder.record(scenario.name, plan.world.seed, plan.world);
   options.onStoryRecord?.(record);
-  return { lastEvents: last.events, story: buildStory(record, finding) };
+  return { lastEvents: last.events, story: buildTimeline(record, finding) };
 }
 
 /** Keeps the last events of the hosts that a finding names, up to the finding. */

@@ -5,7 +5,7 @@ import { withHostsSwapped } from './busiest-server.ts';
 import { excerptsOf, withoutRetries } from './excerpts.ts';
 import { runSize } from './run-size.ts';
 import { endingAt } from './smaller-plans.ts';
-import { isShown, type Held, type Shown } from './try-run.ts';
+import { isShown, type Passed, type Shown } from './try-run.ts';
 
 /** The search ends after so many seeds in a row that remove nothing. */
 const SEEDS_MAX = 48;
@@ -17,7 +17,7 @@ const FEW_OPERATIONS = 4;
 export interface ExcerptSearch {
   readonly best: () => Shown;
   /** Null: a limit has ended the search. */
-  readonly run: (plan: ScenarioPlan) => Shown | Held | null;
+  readonly run: (plan: ScenarioPlan) => Shown | Passed | null;
   readonly take: (shown: Shown) => void;
   /** Removes faults and operations, with the same random numbers. */
   readonly trim: () => void;

@@ -39,7 +39,7 @@ export function isLong({ system }: Scenario, shown: Shown): boolean {
 }
 
 /** A timeline names the calls to try first. It costs a recorded run, and a wrong answer cites them itself. */
-export function needsStory(scenario: Scenario, shown: Shown): boolean {
+export function needsTimeline(scenario: Scenario, shown: Shown): boolean {
   return shown.finding.wrongAnswer === undefined || !isLong(scenario, shown);
 }
 

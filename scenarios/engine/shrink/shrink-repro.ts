@@ -1,5 +1,5 @@
 /** Shrinks the run of a repro, after checking that it still shows its violation. */
-import type { StoryCalls } from '../../../reports/story/step.ts';
+import type { TimelineCalls } from '../../../reports/story/step.ts';
 import type { RunSize } from '../../../reports/words/shrunk-words.ts';
 import { traitsOf } from '../author/runtime-of.ts';
 import type { Scenario } from '../author/scenario.ts';
@@ -8,7 +8,7 @@ import type { SeedResult } from '../run/run-contract.ts';
 import { explainSeed, runSeed } from '../run/run-seed.ts';
 import { recordedSought, soughtOf, type FoundViolation } from '../run/same-violation.ts';
 import { verifyRun } from '../run/verify-run.ts';
-import { isLong, needsStory } from './excerpts.ts';
+import { isLong, needsTimeline } from './excerpts.ts';
 import { runSize, sizeWithOptions } from './run-size.ts';
 import { shrinkRun, type ShrinkLimit, type ShrinkOptions } from './shrink-run.ts';
 import { isShown, tryRun, watching } from './try-run.ts';
@@ -43,7 +43,7 @@ export interface ShrinkReproOptions extends Pick<ShrinkOptions, 'isLate' | 'othe
    */
   readonly isNew?: boolean;
   /** The operations of clients that the story of the violation is about; undefined: not known yet. */
-  readonly calls?: StoryCalls | undefined;
+  readonly calls?: TimelineCalls | undefined;
   readonly onSmaller: (smaller: SmallerRun) => void;
   readonly onProgress: () => void;
 }
@@ -72,8 +72,8 @@ export function shrinkRepro(
   }
   const sought = soughtOf(shown.finding);
   const before = runSize(shown);
-  const needed = (): StoryCalls | undefined =>
-    traits.tracesRequests && eventsMax > 0 && needsStory(scenario, shown)
+  const needed = (): TimelineCalls | undefined =>
+    traits.tracesRequests && eventsMax > 0 && needsTimeline(scenario, shown)
       ? explainSeed(scenario, seed, shown.finding, { ...run, findIsolation: false, onProgress }).calls
       : undefined;
   const shrunk = shrinkRun(scenario, sought, shown, {

@@ -8,7 +8,7 @@
  * Work is limited by events, which gives the same result on every machine. A command may also limit the
  * processor time (`--shrink-time`). If that ends the search, the result depends on the machine.
  */
-import type { StoryCalls } from '../../../reports/story/step.ts';
+import type { TimelineCalls } from '../../../reports/story/step.ts';
 import { calmNetwork } from '../author/exactly.ts';
 import { faultsOf, leastOf, startOf, withWorld } from '../author/plan-parts.ts';
 import { traitsOf } from '../author/runtime-of.ts';
@@ -21,7 +21,7 @@ import { aimedKills } from './aimed-kill.ts';
 import { cutAtViolation, judgesLast } from './cut.ts';
 import { drawnOptions, withOnlyOptions } from './drawn-options.ts';
 import { searchExcerpts } from './excerpt-search.ts';
-import { isLong, needsStory } from './excerpts.ts';
+import { isLong, needsTimeline } from './excerpts.ts';
 import { fewest } from './fewest.ts';
 import { frozen } from './frozen-messages.ts';
 import * as later from './later-calls.ts';
@@ -30,7 +30,7 @@ import { oneName, plainerNames } from './plainer-names.ts';
 import { runSize } from './run-size.ts';
 import * as smaller from './smaller-plans.ts';
 import * as staged from './stages.ts';
-import { isShown, tryRun, type Held, type Shown } from './try-run.ts';
+import { isShown, tryRun, type Passed, type Shown } from './try-run.ts';
 import { hasWay, searchWays } from './way-search.ts';
 import { workOf } from './work.ts';
 
@@ -70,7 +70,7 @@ export interface ShrinkOptions {
   /** Most events of all runs together, as `workOf` counts them. A long run of programs gets more. */
   readonly eventsMax?: number;
   /** The operations of clients that the story of the violation is about, by id. They are tried first. */
-  readonly calls?: StoryCalls | undefined;
+  readonly calls?: TimelineCalls | undefined;
   /**
    * Further seeds of the campaign with this violation. In a Raft, one of them may have a shorter way to it.
    */
@@ -110,7 +110,7 @@ class Shrinking {
   readonly #tried = new Set<string>();
   readonly #isLong: boolean;
   readonly #hasWay: boolean;
-  readonly #needsStory: boolean;
+  readonly #needsTimeline: boolean;
   #best: Shown;
   #eventsLeft: number;
   #runs = 0;
@@ -127,7 +127,7 @@ class Shrinking {
     this.#best = shown;
     this.#isLong = isLong(scenario, shown);
     this.#hasWay = hasWay(scenario, shown);
-    this.#needsStory = needsStory(scenario, shown);
+    this.#needsTimeline = needsTimeline(scenario, shown);
     const work = workOf(scenario, shown.run.plan, shown.result.events);
     const least = this.#hasWay ? wayFactor : shown.finding.lastsToEnd === true ? IDLE_DISCOUNT : 1;
     const factor = Math.max(least, this.#isLong ? (longRuns * work) / standardEventsMax : 1);
@@ -146,7 +146,7 @@ class Shrinking {
     this.#pinFaults(isSlow);
     this.#step(0, failuresMax, () => this.#fewerLaterCalls());
     // Without their stages, the calls have other ids than in the story.
-    const triesFew = isSlow && (hasStages || !this.#needsStory || !this.#keepCallsOfStory());
+    const triesFew = isSlow && (hasStages || !this.#needsTimeline || !this.#keepCallsOfTimeline());
     if (this.#isLong) this.#keepExcerpt();
     if (triesFew) this.#keepFewOperations();
 
@@ -320,7 +320,7 @@ class Shrinking {
    * Null: a limit has ended the search.
    * @param mayFinish the faults that finish a near miss fit only one run, so a smaller run may get its own
    */
-  #run(run: Pinned, mayFinish = false): Shown | Held | null {
+  #run(run: Pinned, mayFinish = false): Shown | Passed | null {
     if (this.#eventsLeft <= 0) return null;
     if (this.#options.isLate?.() === true) {
       this.#limit = 'time';
@@ -443,7 +443,7 @@ class Shrinking {
    * The calls that the story is about are often all that the violation needs. Otherwise it may have taken
    * many to come that far: then a few with large numbers may do.
    */
-  #keepCallsOfStory(): boolean {
+  #keepCallsOfTimeline(): boolean {
     const from = this.#best;
     const { ids = [], beside = [], fromUs = 0 } = this.#options.calls ?? {};
     const reported = smaller.operationsNamed(from, ids);

@@ -37,7 +37,7 @@ export interface Shown {
   readonly course: Course;
 }
 
-export interface Held {
+export interface Passed {
   readonly events: number;
   /** The run violates something else, or in another way. */
   readonly hasOther: boolean;
@@ -45,7 +45,7 @@ export interface Held {
   readonly busiest?: Busiest;
 }
 
-export function isShown(tried: Shown | Held): tried is Shown {
+export function isShown(tried: Shown | Passed): tried is Shown {
   return 'finding' in tried;
 }
 
@@ -60,13 +60,13 @@ export function tryRun(
   run: Pinned,
   onProgress: () => void,
   secondRuns = false,
-): Shown | Held {
-  if (traitsOf(scenario.system).isSlow) return judged(scenario, sought, run, onProgress, secondRuns);
+): Shown | Passed {
+  if (traitsOf(scenario.system).isSlow) return checked(scenario, sought, run, onProgress, secondRuns);
   // Most runs hold, so one property watches first. The others then have to agree that this violation comes
   // first.
-  const tried = judged(watching(scenario, sought.property), sought, run, onProgress, secondRuns);
+  const tried = checked(watching(scenario, sought.property), sought, run, onProgress, secondRuns);
   if (!isShown(tried)) return tried;
-  return judged(scenario, sought, tried.run, onProgress, false);
+  return checked(scenario, sought, tried.run, onProgress, false);
 }
 
 /** The scenario with one property. */
@@ -74,13 +74,13 @@ export function watching(scenario: Scenario, property: string): Scenario {
   return { ...scenario, properties: scenario.properties.filter(({ id }) => id === property), reach: [] };
 }
 
-function judged(
+function checked(
   scenario: Scenario,
   sought: Sought,
   run: Pinned,
   onProgress: () => void,
   secondRuns: boolean,
-): Shown | Held {
+): Shown | Passed {
   const { plan, decisions, resolutions } = run;
   const { servers } = plan.world;
   const taken = plan.clients.map(() => new Map<number, Taken>());
@@ -121,7 +121,7 @@ function judged(
   if (again.verdict === 'same')
     return second === undefined
       ? { run, finding: again.finding, result, taken, busiest, course }
-      : judged(scenario, sought, { ...run, plan: second }, onProgress, false);
+      : checked(scenario, sought, { ...run, plan: second }, onProgress, false);
   const hasOther = again.verdict === 'other' && second === undefined;
   return { events: result.events * (1 + secondRunsOf(result)), hasOther, busiest, course };
 }

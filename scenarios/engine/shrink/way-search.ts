@@ -12,7 +12,7 @@ import { strikesOf, withLastFaults, type Way } from './last-faults.ts';
 import { FEW_FAULTS } from './limits.ts';
 import { runSize } from './run-size.ts';
 import { endingAt } from './smaller-plans.ts';
-import { isShown, type Held, type Shown } from './try-run.ts';
+import { isShown, type Passed, type Shown } from './try-run.ts';
 
 /** The numbers of faults that the rounds try in turn. Some mistakes need a long chain. */
 const COUNTS = [2, 3, 4, 1, 4, 6, 8];
@@ -25,7 +25,7 @@ const ROUNDS_WITH_MANY = 100;
 export interface WaySearch {
   readonly best: () => Shown;
   /** Null: a limit has ended the search. */
-  readonly run: (plan: ScenarioPlan, withSecondRuns: boolean) => Shown | Held | null;
+  readonly run: (plan: ScenarioPlan, withSecondRuns: boolean) => Shown | Passed | null;
   readonly take: (shown: Shown) => void;
   /** Each makes the plan of another seed that has this violation. */
   readonly otherPlans: readonly (() => ScenarioPlan)[];
@@ -102,14 +102,14 @@ class Rounds {
    * When the run broke the same rule as the best one. A replica that has lost entries shows that in its
    * votes.
    */
-  #breachIn({ course }: Held): number | undefined {
+  #breachIn({ course }: Passed): number | undefined {
     const { raftRule } = this.#search.best().finding;
     return course?.breaches.find(
       ({ rule }) => rule === raftRule || (rule === 'older-log' && raftRule === 'lost-entries'),
     )?.atUs;
   }
 
-  #keepIfShorter(plan: ScenarioPlan, held: Held): void {
+  #keepIfShorter(plan: ScenarioPlan, held: Passed): void {
     const { course } = held;
     const untilUs = this.#breachIn(held);
     if (course === undefined || untilUs === undefined) return;

@@ -3,7 +3,7 @@ import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect } from 'vitest';
-import { storySentence } from '../../../reports/story/step.ts';
+import { timelineSentence } from '../../../reports/story/step.ts';
 import type { ExactRun } from '../../index.ts';
 import { atEnd, calls, crashes, exactly, pauses, scenario, services, stub } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
@@ -78,10 +78,10 @@ export async function explained(
   const { findings, story: first } = await inMacrotask(() => runSeed(one, 1));
   expect(first!.some(({ decides }) => decides)).toBe(false);
   const pinned = { plan, decisions: [], resolutions: [] };
-  const { story, explanation } = (await inMacrotask(() =>
+  const { story: timeline, explanation } = (await inMacrotask(() =>
     explainRun(one, pinned, findings[0]!, { runsMax, onProgress() {} }),
   ))!;
-  const decides = story.filter((step) => step.decides).map((step) => storySentence(step, plan.world));
+  const decides = timeline.filter((step) => step.decides).map((step) => timelineSentence(step, plan.world));
   return { ...explanation, decides };
 }
 

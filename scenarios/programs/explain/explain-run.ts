@@ -2,7 +2,7 @@
 import type { Explained, Explanation, Wait } from '../../../reports/story/explanation.ts';
 import { besideOf } from '../../../reports/programs/beside.ts';
 import type { Line } from '../../../reports/programs/log/line.ts';
-import { programStory } from '../../../reports/programs/program-story.ts';
+import { programTimeline } from '../../../reports/programs/program-story.ts';
 import { counted, exact } from '../../../reports/words/figures.ts';
 import { traitsOf } from '../../engine/author/runtime-of.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
@@ -97,7 +97,7 @@ function explained(runner: ExperimentRunner, known: Known): Explained {
   const { result, waits, added, isComplete } = known;
   const { record, log } = runner.base;
   const { named = [], decides = null, nearest = null } = result ?? {};
-  const told = programStory(record, log, runner.finding, {
+  const told = programTimeline(record, log, runner.finding, {
     named,
     decides,
     added,

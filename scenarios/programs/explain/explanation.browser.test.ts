@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { explanation, hostNames, soldTwice, story } from '../../../reports/ci/explained.test-support.ts';
+import { explanation, hostNames, soldTwice, timeline } from '../../../reports/ci/explained.test-support.ts';
 import { runPageOf } from '../../../reports/page/data/run-page-of.ts';
 import { hostileTexts } from '../../../reports/page/html/hostile-page.test-support.ts';
 import { picturePage } from '../../../reports/page/html/picture-page.test-support.ts';
@@ -27,7 +27,7 @@ function explainedPage(): RunPage {
   const page = runPageOf({
     record,
     finding: soldTwice,
-    story,
+    story: timeline,
     explanation,
     goOn,
     about,
@@ -92,7 +92,7 @@ describe.skipIf(whySkipped !== '')(`the page of explained programs in Chromium${
 
   test('runs no text of a program', async () => {
     const text = hostileTexts.slice(0, -1).join(' ');
-    const steps = story.map((step) => ({ ...step, text, strand: text, place: text, within: text }));
+    const steps = timeline.map((step) => ({ ...step, text, strand: text, place: text, within: text }));
     const beside = { ...explanation.beside!, change: text, failing: steps, holding: steps };
     const waits = [{ ...explanation.waits[0]!, text, dropped: { seq: 1, at: 1, text } }];
     const hostile = { ...explanation, condition: text, also: [text], beside, waits };

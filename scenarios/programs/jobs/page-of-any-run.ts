@@ -1,7 +1,7 @@
 /** Collects the data for the page of a run, which may be one of programs. */
 import { logOf } from '../../../reports/programs/log/log.ts';
 import { withProgramParts } from '../../../reports/programs/page/program-page.ts';
-import { programStory } from '../../../reports/programs/program-story.ts';
+import { programTimeline } from '../../../reports/programs/program-story.ts';
 import { conflictOf } from '../../../reports/story/conflict.ts';
 import {
   pageOfRun,
@@ -15,7 +15,7 @@ export function pageOfAnyRun(run: RecordedRun, request: PageRequest): MadePage {
   const made = pageOfRun(run, request, (record, finding) =>
     conflictOf(record, finding).length === 0
       ? []
-      : programStory(record, logOf(record, finding), finding).story,
+      : programTimeline(record, logOf(record, finding), finding).story,
   );
   return { ...made, page: withProgramParts(made.page, run.record) };
 }

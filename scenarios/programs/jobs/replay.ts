@@ -33,7 +33,7 @@ export async function replayOfPrograms(
       request.page !== undefined &&
       !request.trace &&
       [request.exports, request.until, request.print, plan.trials].every((one) => one === undefined);
-    let ofStory: RunRecord | undefined;
+    let ofTimeline: RunRecord | undefined;
     let notPrinted: readonly string[] | undefined;
     const reply = replayJob(request, scenario, worker, {
       makePage,
@@ -41,13 +41,13 @@ export async function replayOfPrograms(
       lines,
       run(_, seed, options) {
         const run = (): SeedResult =>
-          runSeed(scenario, seed, { ...options, onStoryRecord: (record) => (ofStory = record) });
+          runSeed(scenario, seed, { ...options, onStoryRecord: (record) => (ofTimeline = record) });
         const result = request.trace ? watchingTimers((timer) => trace?.timerRan(timer), run) : run();
         notPrinted = printing?.end();
         return result;
       },
       recordAfter: recordsLater
-        ? (options, result) => recordForPage(scenario, options, result, ofStory)
+        ? (options, result) => recordForPage(scenario, options, result, ofTimeline)
         : undefined,
     });
     return { ...reply, ...(notPrinted !== undefined && { notPrinted }) };
@@ -57,16 +57,20 @@ export async function replayOfPrograms(
 /**
  * A recorded run is slow, so this avoids one if it can.
  * @param result of the run, which has been made without a recorder
- * @param ofStory the record from which its timeline was made. It ends at the last evidence
+ * @param ofTimeline the record from which its timeline was made. It ends at the last evidence
  */
 function recordForPage(
   scenario: Scenario,
   options: RunOptions & { readonly plan: ScenarioPlan },
   { findings: [finding], seed, events }: SeedResult,
-  ofStory: RunRecord | undefined,
+  ofTimeline: RunRecord | undefined,
 ): RunRecord {
-  if (finding !== undefined && ofStory !== undefined && (ofStory.events >= events || needsFewStacks(finding)))
-    return ofStory;
+  if (
+    finding !== undefined &&
+    ofTimeline !== undefined &&
+    (ofTimeline.events >= events || needsFewStacks(finding))
+  )
+    return ofTimeline;
   const recorder = recorderOf(scenario, options.plan);
   // Without a timeline, a page names no line.
   if (finding === undefined) recorder.stacks = 'none';

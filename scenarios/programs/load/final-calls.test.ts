@@ -25,7 +25,7 @@ const client = `
  * The first violation of a run whose clients call `pay({ order: 7 })`, and whose end is judged by a function
  * of the client.
  */
-async function judgedBy(name: string): Promise<Finding> {
+async function checkedBy(name: string): Promise<Finding> {
   const from = mkdtempSync(join(tmpdir(), 'assertions-'));
   try {
     writeFileSync(join(from, 'shop.mjs'), 'setInterval(() => {}, 1000);');
@@ -50,11 +50,11 @@ test.each([
   ['a negative number under its own name, not that of clients', 'balance', { balance: -7 }],
   ['the values that the error carries', 'data', { order: 8 }],
 ])('a failed assertion is about %s', async (_, name, about) => {
-  expect((await judgedBy(name)).about).toEqual(about);
+  expect((await checkedBy(name)).about).toEqual(about);
 });
 
 test('an assertion that compares two values says both', async () => {
-  expect(await judgedBy('compares')).toMatchObject({ expected: { answer: '1' }, observed: { answer: '2' } });
+  expect(await checkedBy('compares')).toMatchObject({ expected: { answer: '1' }, observed: { answer: '2' } });
   for (const name of ['sentence', 'differs', 'holds'])
-    expect(await judgedBy(name)).not.toHaveProperty('expected');
+    expect(await checkedBy(name)).not.toHaveProperty('expected');
 });

@@ -139,12 +139,12 @@ function completed({ scenario, plan }: Run, result: SeedResult, reviewed: Review
   const { undecided, unserved, refusals = [] } = reviewed;
   const withEdits = (one: Finding): Finding =>
     withEditLine(one, scenario.workload?.editsFor?.(one, plan) ?? []);
-  const suspicions = result.suspicions?.map((one) => ({ ...one, finding: withEdits(one.finding) }));
+  const warnings = result.suspicions?.map((one) => ({ ...one, finding: withEdits(one.finding) }));
   return {
     ...result,
     findings: result.findings.map(withEdits),
     undecided: [...result.undecided, ...undecided],
-    ...(suspicions && { suspicions }),
+    ...(warnings && { suspicions: warnings }),
     ...(plan.counters && { counters: addCounters(result.counters, plan.counters) }),
     ...(plan.lastSeed !== undefined && { lastSeed: plan.lastSeed }),
     ...(plan.isBaselineIdle && { isBaselineIdle: true }),

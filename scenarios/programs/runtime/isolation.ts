@@ -8,7 +8,7 @@ import type { Finding } from '../../../properties/finding.ts';
 import { requestsOf, type Request } from '../../../properties/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { isolationAdvice, overlappingIn } from '../../../reports/programs/overlapping.ts';
-import type { Story } from '../../../reports/story/step.ts';
+import type { Timeline } from '../../../reports/story/step.ts';
 import { undoLatePatches } from '../../../sim/guest/index.ts';
 import { withOverrides, type ServerOverrides } from '../../../sim/servers/index.ts';
 
@@ -21,9 +21,14 @@ export interface Again {
 }
 
 /** Returns advice for the user; null if transactions are not the cause, or that is not certain. */
-export function isolationOf(record: RunRecord, story: Story, finding: Finding, again: Again): string | null {
+export function isolationOf(
+  record: RunRecord,
+  timeline: Timeline,
+  finding: Finding,
+  again: Again,
+): string | null {
   // Other transactions stay as they are. If one of them were refused first, the run would go another way.
-  const begunBy = new Set(overlappingIn(record, story).map(({ requests }) => requests[0]!));
+  const begunBy = new Set(overlappingIn(record, timeline).map(({ requests }) => requests[0]!));
   if (begunBy.size === 0) return null;
   const refused = firstRefused(record, begunBy, again);
   return refused !== null && isGoneOneByOne(begunBy, finding, again)

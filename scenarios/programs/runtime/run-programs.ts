@@ -57,8 +57,8 @@ function runTrials(run: Run): SeedResult {
   const first = runSteered(scenario, seed, plan, options);
   if (options.until !== undefined) return first.result;
   const refusals = [...(first.result.refusals ?? [])];
-  const completed = (judged: SeedResult): SeedResult => ({
-    ...withoutIgnored(judged, plan.ignore),
+  const completed = (checked: SeedResult): SeedResult => ({
+    ...withoutIgnored(checked, plan.ignore),
     elapsedMs: performance.now() - startedAt,
     ...(refusals.length > 0 && { refusals }),
   });
@@ -71,8 +71,8 @@ function runTrials(run: Run): SeedResult {
         refusals.push(...(further.result.refusals ?? []));
         return further;
       },
-      onFinding(judged) {
-        const soFar = completed(judged);
+      onFinding(checked) {
+        const soFar = completed(checked);
         // A finding that may follow from a refusal must not be shown, not even for a moment.
         checkRefusalsOf(run, soFar);
         options.onFinding?.(soFar);
@@ -101,11 +101,11 @@ function withoutIgnored(result: SeedResult, texts: readonly string[] = []): Seed
   const ignored = Object.fromEntries(
     texts.map((text) => [text, all.filter((one) => textsIn(one, [text]).length > 0).length]),
   );
-  const suspicions = result.suspicions?.filter(({ finding }) => isKept(finding));
+  const warnings = result.suspicions?.filter(({ finding }) => isKept(finding));
   return {
     ...result,
     findings: result.findings.filter(isKept),
-    suspicions: suspicions?.length === 0 ? undefined : suspicions,
+    suspicions: warnings?.length === 0 ? undefined : warnings,
     ...(result.runs && { runs: result.runs.filter((run) => run.result.findings.every(isKept)) }),
     counters: addCounters(result.counters, { ignored }),
   };

@@ -2,9 +2,9 @@
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import { requestsIn, type Finding } from '../../../properties/finding.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { callsOfStory } from '../../../reports/programs/calls-of-story.ts';
+import { callsOfTimeline } from '../../../reports/programs/calls-of-story.ts';
 import { logOf } from '../../../reports/programs/log/log.ts';
-import { programStory } from '../../../reports/programs/program-story.ts';
+import { programTimeline } from '../../../reports/programs/program-story.ts';
 import { completeErrors } from '../../../sim/guest/index.ts';
 import type { RunOptions } from '../../engine/run/run-contract.ts';
 import type { RunRecorder } from '../../engine/run/run-recorder.ts';
@@ -26,13 +26,13 @@ export function explainPrograms(run: Run, finding: Finding): LedTo {
   const record = recordUpTo(run, finding, last);
   run.options.onStoryRecord?.(record);
   const log = logOf(record, finding);
-  const { story } = programStory(record, log, finding);
+  const { story: timeline } = programTimeline(record, log, finding);
   const isolation =
-    run.options.findIsolation === false ? null : isolationOf(record, story, finding, again(run, finding));
+    run.options.findIsolation === false ? null : isolationOf(record, timeline, finding, again(run, finding));
   return {
     lastEvents: last.events,
-    story,
-    calls: callsOfStory(record, log, finding),
+    story: timeline,
+    calls: callsOfTimeline(record, log, finding),
     ...(isolation !== null && { isolation }),
   };
 }

@@ -9,9 +9,9 @@ import { holds, planArbitrary } from '../../testing/fast-check.ts';
 import { from, shop, run } from './authoring.test-support.ts';
 
 test('an atEnd function checks the outcome of a run after all faults are healed', async () => {
-  const judged = { properties: [atEnd('everyOrderIsPaidOnce')] };
-  expect((await run(shop(judged))).findings).toEqual([]);
-  const careless = shop({ ...judged, faults: [pauses()], workload: calls({ payTwice: { order: 7 } }) });
+  const checked = { properties: [atEnd('everyOrderIsPaidOnce')] };
+  expect((await run(shop(checked))).findings).toEqual([]);
+  const careless = shop({ ...checked, faults: [pauses()], workload: calls({ payTwice: { order: 7 } }) });
   const result = await run(careless);
   const [finding] = result.findings;
   expect(finding).toMatchObject({

@@ -5,8 +5,8 @@ import { balancer, calls, deployments, scenario, services } from '../../index.ts
 import { files, shop, firstStory } from './balancer.test-support.ts';
 
 test('a server that closes idle connections before the balancer does causes a 502', async () => {
-  const story = await firstStory(shop(500, { healthPath: '/health' }));
-  expect(story).toMatch(/502 for POST \S+ shop-\d closed a keep-alive connection without a response/);
+  const timeline = await firstStory(shop(500, { healthPath: '/health' }));
+  expect(timeline).toMatch(/502 for POST \S+ shop-\d closed a keep-alive connection without a response/);
   expect(await firstStory(shop(65_000))).toBeNull();
 });
 

@@ -1,4 +1,4 @@
-import { storySentence } from '../../../reports/story/step.ts';
+import { timelineSentence } from '../../../reports/story/step.ts';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
 import type { BalancerOptions } from '../../index.ts';
 import { balancer, calls, scenario, services, slowLinks } from '../../index.ts';
@@ -45,9 +45,9 @@ export const shop = (keepMs: number, options: Partial<BalancerOptions> = {}) =>
 
 export async function firstStory(one: ReturnType<typeof shop>): Promise<string | null> {
   for (const seed of [1, 2, 3]) {
-    const { findings, story } = await inMacrotask(() => runSeed(one, seed));
+    const { findings, story: timeline } = await inMacrotask(() => runSeed(one, seed));
     if (findings.length > 0)
-      return story!.map((step) => storySentence(step, one.plan(seed).world)).join('\n');
+      return timeline!.map((step) => timelineSentence(step, one.plan(seed).world)).join('\n');
   }
   return null;
 }

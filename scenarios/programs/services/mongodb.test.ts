@@ -43,8 +43,13 @@ test('an upsert that gives way makes a second document, and the story says why',
   const faults = [
     { atMs: 1, forMs: 400, fault: 'slow-statement', on: { event: 'statement', text: 'pages.updateOne' } },
   ] as const;
-  const { story = [], views } = await run([], [{ f: 'visit' }, { f: 'visit' }, { f: 'isOne' }], faults, [0]);
-  expect(story.map(({ text }) => text).join('\n')).toMatch(
+  const { story: timeline = [], views } = await run(
+    [],
+    [{ f: 'visit' }, { f: 'visit' }, { f: 'isOne' }],
+    faults,
+    [0],
+  );
+  expect(timeline.map(({ text }) => text).join('\n')).toMatch(
     /found no document, and then, before its insert[^]*does not search again/,
   );
   const document = expect.stringMatching(/^site\.pages: \{"_id":"\w{24}","path":"\/","n":1\}$/) as string;
@@ -71,8 +76,8 @@ test('a lost update in a package has its lines, although the driver has not read
     'lib/node_modules/site/index.mjs': client,
   };
   const ops = [{ f: 'visit' }, { f: 'change', filter: {}, update: { $set: { n: 7 } } }, { f: 'visit' }];
-  const { story = [] } = await run([lostUpdates()], ops, [], [], files);
-  expect(story.at(-1)?.mistake?.places).toEqual(['site/index.mjs:9', 'site/index.mjs:7']);
+  const { story: timeline = [] } = await run([lostUpdates()], ops, [], [], files);
+  expect(timeline.at(-1)?.mistake?.places).toEqual(['site/index.mjs:9', 'site/index.mjs:7']);
 });
 
 test('lostUpdates() sees the writes of $merge', async () => {

@@ -1,6 +1,6 @@
 /** The faults of connections and names in scenarios: their plans, their effects, and their stories. */
 import { describe, expect, test } from 'vitest';
-import { storySentence } from '../../../reports/story/step.ts';
+import { timelineSentence } from '../../../reports/story/step.ts';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
 import * as s from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
@@ -52,8 +52,8 @@ describe('a story tells', () => {
     ['DNS lookups of shop failed (EAI_AGAIN)', s.dnsFailures({ only: 'shop', slow: 0, everyMs: 0 })],
   ])('%s', async (words, fault) => {
     const world = scenarioWith(fault);
-    const { story = [] } = await inMacrotask(() => runSeed(world, 1));
-    expect(story.map((step) => storySentence(step, world.plan(1).world)).join('\n')).toContain(words);
+    const { story: timeline = [] } = await inMacrotask(() => runSeed(world, 1));
+    expect(timeline.map((step) => timelineSentence(step, world.plan(1).world)).join('\n')).toContain(words);
     expect(await inMacrotask(() => verifySeed(world, 1))).toEqual({ same: true });
   });
 });

@@ -76,8 +76,8 @@ test('a story shows notes with their lines', async () => {
   const program = `record('done', { job: 7 });
     await sleep(10); sometimes('it came again');
     record('done', { job: '7' });`;
-  const { story } = await resultOf(noting({ 'a.js': program }, [atMostOnce()]), true);
-  expect(story!.filter(({ text }) => /^re/.test(text)).map(({ text, place }) => [text, place])).toEqual([
+  const { story: timeline } = await resultOf(noting({ 'a.js': program }, [atMostOnce()]), true);
+  expect(timeline!.filter(({ text }) => /^re/.test(text)).map(({ text, place }) => [text, place])).toEqual([
     ['recorded done: job 7', 'a.js:1'],
     ['reached: it came again', 'a.js:2'],
     ['recorded done: job 7', 'a.js:3'],

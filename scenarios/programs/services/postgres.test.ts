@@ -48,8 +48,8 @@ test('the story of a lost update has all its steps, with the lines of the progra
       op: { f: 'pay', account: 1, amount: 5 + i },
     })),
   });
-  const { story = [] } = await inMacrotask(() => runSeed(run, 1));
-  const told = story.filter(({ rule, text }) => rule === 'conflict' || text.includes('began for'));
+  const { story: timeline = [] } = await inMacrotask(() => runSeed(run, 1));
+  const told = timeline.filter(({ rule, text }) => rule === 'conflict' || text.includes('began for'));
   expect(
     told.map(
       ({ text, place }) =>
@@ -65,7 +65,7 @@ test('the story of a lost update has all its steps, with the lines of the progra
   ]);
   expect(told[3]!.text).toContain("had to wait for a lock of client-1's connection 1");
   expect(told[5]!.text).toContain("client-1's connection 1 committed a change to the same table");
-  expect(story.filter(({ decides }) => decides === true)).toEqual([]);
+  expect(timeline.filter(({ decides }) => decides === true)).toEqual([]);
 });
 
 test('a mistake in the schema is reported with the name of its file', async () => {

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { storySentence } from '../../../reports/story/step.ts';
+import { timelineSentence } from '../../../reports/story/step.ts';
 import type { Scenario } from '../../index.ts';
 import { atEnd, calls, childKills, crashes, pauses, scenario, services } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
@@ -77,8 +77,8 @@ describe('a cluster whose workers are killed', () => {
 
   test('charges an order twice, and the story tells why', async () => {
     const world = worldOf({});
-    const { story = [] } = await inMacrotask(() => runSeed(world, SEED));
-    const text = story.map((step) => storySentence(step, world.plan(SEED).world)).join('\n');
+    const { story: timeline = [] } = await inMacrotask(() => runSeed(world, SEED));
+    const text = timeline.map((step) => timelineSentence(step, world.plan(SEED).world)).join('\n');
     expect(text).toMatch(
       /shop \(pid \d+\) got from client-\d: POST \/(\d+), and did not answer[^]*bank got from shop \(pid \d+\): POST \/\1[^]*shop had its child process \d+ \(node program-\d+\.mjs\) killed\. This ended connection 1[^]*bank got from shop \(pid \d+\): POST \/\1/,
     );

@@ -1,6 +1,6 @@
 import assert from 'node:assert';
 import { describe, expect, test } from 'vitest';
-import { unjudgedIn } from '../../../reports/result/unjudged.ts';
+import { uncheckedIn } from '../../../reports/result/unjudged.ts';
 import type { ExactFault, Property } from '../../index.ts';
 import {
   allDone,
@@ -25,7 +25,7 @@ async function run(property: Property, programs: Programs, faults?: readonly Exa
 async function verdict(...given: Parameters<typeof run>): Promise<string | undefined> {
   const result = await run(...given);
   if (result.undecided.length > 0) return 'undecided';
-  return result.findings[0]?.rule ?? (unjudgedIn(result).length > 0 ? 'unjudged' : 'held');
+  return result.findings[0]?.rule ?? (uncheckedIn(result).length > 0 ? 'unjudged' : 'held');
 }
 
 describe('allDone', () => {

@@ -136,13 +136,13 @@ describe('exports', () => {
     expect((await ranOf(worldOf(files, { queue }, { 'queue-1.lie': {} }))).messages).toEqual([
       expect.stringMatching(/^queue-1 failed an assertion.*the queue is empty/),
     ]);
-    const judged = worldOf(
+    const checked = worldOf(
       files,
       { queue },
       { 'queue.add': { n: 1 } },
       { properties: [atEnd('queue.check')] },
     );
-    expect((await ranOf(judged)).messages).toEqual(['a job was lost']);
+    expect((await ranOf(checked)).messages).toEqual(['a job was lost']);
   });
 
   test.each(['', `process.on('SIGTERM', () => {});`])(

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
-import { storySentence } from '../../../reports/story/step.ts';
+import { timelineSentence } from '../../../reports/story/step.ts';
 import { atEnd, calls, crashes, scenario } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
@@ -83,9 +83,9 @@ export const violated = async (client: string): Promise<string[]> => {
   const messages: string[] = [];
   for (const seed of [1, 2, 3]) {
     const one = shop(client);
-    const { findings, story = [] } = await inMacrotask(() => runSeed(one, seed));
+    const { findings, story: timeline = [] } = await inMacrotask(() => runSeed(one, seed));
     messages.push(...findings.map(({ message }) => message));
-    messages.push(...story.map((step) => storySentence(step, one.plan(seed).world)));
+    messages.push(...timeline.map((step) => timelineSentence(step, one.plan(seed).world)));
     if (messages.length > 0) break;
   }
   return messages;

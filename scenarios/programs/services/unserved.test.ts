@@ -23,8 +23,8 @@ test.each([
   const { unserved, findings } = await inMacrotask(() => runSeed(shop(file), 1));
   expect([unserved, findings]).toEqual([why, []]);
   await expect(expectHolds(shop(file), { seeds: 2 })).rejects.toThrow(`operations succeeded: ${why}`);
-  const judged = shop(file, { properties: [atEnd('pay')] });
-  const [finding] = (await inMacrotask(() => runSeed(judged, 1, { tellStory: false }))).findings;
+  const checked = shop(file, { properties: [atEnd('pay')] });
+  const [finding] = (await inMacrotask(() => runSeed(checked, 1, { tellStory: false }))).findings;
   expect(finding!.details).toContain(`${why}.`);
 });
 

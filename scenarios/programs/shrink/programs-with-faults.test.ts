@@ -55,8 +55,8 @@ test('among thousands of notes, a timeline keeps the write, its fsync, the power
     properties: [nothingLost()],
   });
   const records: RunRecord[] = [];
-  const { story = [] } = await firstFailing(journal, { onStoryRecord: (one) => records.push(one) });
-  expect(story.map(({ text, place }) => `${text} ${place}`).join('\n')).toMatch(
+  const { story: timeline = [] } = await firstFailing(journal, { onStoryRecord: (one) => records.push(one) });
+  expect(timeline.map(({ text, place }) => `${text} ${place}`).join('\n')).toMatch(
     /wrote 3 bytes to \/journal: one store.mjs:5\nfinished an fsync of \/journal store.mjs:6\nrecorded stored.*lost power.*the power cut removed \/journal: its folder was not synced.*recorded listed/s,
   );
   // Only timers near the evidence have taken a stack.

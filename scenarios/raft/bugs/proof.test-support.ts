@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { storySentence } from '../../../reports/story/step.ts';
+import { timelineSentence } from '../../../reports/story/step.ts';
 import { formatViolation } from '../../../reports/terminal/why.ts';
 import { style } from '../../../reports/words/style.ts';
 import { expectNamed, plantedPage } from '../../engine/page/planted-page.test-support.ts';
@@ -56,9 +56,9 @@ export function testPlantedRuns(runs: readonly KnownRun[]): void {
 
 /** With the deciding event in the story, a reader can name the mistake without knowing the code. */
 function expectDecidingEvent({ page, record }: PlantedPage, deciding: RegExp | undefined): void {
-  const story = page.story.map((step) => storySentence(step, record));
-  expect(story.length).toBeLessThanOrEqual(12);
-  if (deciding !== undefined) expect(story).toContainEqual(expect.stringMatching(deciding));
+  const timeline = page.story.map((step) => timelineSentence(step, record));
+  expect(timeline.length).toBeLessThanOrEqual(12);
+  if (deciding !== undefined) expect(timeline).toContainEqual(expect.stringMatching(deciding));
 }
 
 /** Terminal, story and page name the same operation: the one that the checker found no place for. */

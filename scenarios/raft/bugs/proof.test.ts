@@ -18,7 +18,7 @@ import { decidingEvents } from './deciding-events.test-support.ts';
 import { others, proofs, wrongAnswers } from './known-seeds.ts';
 import { sampledProofs, testPlantedRuns } from './proof.test-support.ts';
 
-const judged = [
+const checked = [
   ...agentProperties,
   ...lockSafety,
   ...barrierSafety,
@@ -36,7 +36,7 @@ const judged = [
   votersWait,
   readsConfirmed,
 ];
-const ids = [...new Set(judged.map((property) => property.id))];
+const ids = [...new Set(checked.map((property) => property.id))];
 
 /** Some runs are in two lists. */
 const runs = new Map([...proofs, ...wrongAnswers, ...others].map((run) => [run.join(' '), run]));

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { Reach } from '../../engine/author/reach.ts';
+import type { CoverageGoal } from '../../engine/author/reach.ts';
 import { scenario } from '../../engine/author/define.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { replica } from '../replica/replica-system.ts';
 
 test('51 servers that lose one message in fifty elect a leader within 2 s', () => {
   let firstAt = Infinity;
-  const firstLeader: Reach = {
+  const firstLeader: CoverageGoal = {
     name: 'first-leader',
     sentence: 'A leader was elected.',
     watch: () => ({ on: { leaderElected: (_, { at }) => void (firstAt = Math.min(firstAt, at)) } }),

@@ -1,7 +1,7 @@
 /** Reaches about barriers. */
 import { Barriers } from '../../../properties/run/barriers.ts';
 import { LogOrder } from '../../../properties/run/log-order.ts';
-import { follow, reach, seen, type Reach } from '../../engine/author/reach.ts';
+import { follow, coverageGoal, seen, type CoverageGoal } from '../../engine/author/reach.ts';
 
 /** An arrival within this time of the deadline counts as a race. */
 const raceUs = 50_000;
@@ -13,11 +13,11 @@ interface ClientArrival {
   readonly generation: number;
 }
 
-function broken(name: string, reason: string, sentence: string): Reach {
+function broken(name: string, reason: string, sentence: string): CoverageGoal {
   return seen(name, sentence, 'barrierBroken', (o) => o.reason === reason);
 }
 
-export const barrierReaches: readonly Reach[] = [
+export const barrierGoals: readonly CoverageGoal[] = [
   seen('barrier-tripped', 'A barrier released its participants.', 'barrierTripped'),
   seen('arrival-waited', 'A client was told that its request had to wait, as at a barrier.', 'queued'),
   broken(
@@ -32,7 +32,7 @@ export const barrierReaches: readonly Reach[] = [
   ),
   broken('barrier-emptied', 'emptied', 'A barrier broke because its last registered participant left.'),
   broken('barrier-reset', 'reset', 'A reset ended the current generation (round) of a barrier.'),
-  reach('barrier-waiter-left', 'A participant left a barrier that others still waited at.', (hit) => {
+  coverageGoal('barrier-waiter-left', 'A participant left a barrier that others still waited at.', (hit) => {
     const barriers = new Barriers();
     return {
       ...follow(barriers, Barriers.kinds),
@@ -47,7 +47,7 @@ export const barrierReaches: readonly Reach[] = [
     'completed',
     (o) => (o.value as { readonly reset?: unknown } | null)?.reset === false,
   ),
-  reach(
+  coverageGoal(
     'deadline-raced-arrival',
     'A participant arrived at a barrier within 50 ms of the moment at which the barrier timed out.',
     (hit) => {

@@ -7,28 +7,28 @@ import { limits } from '../../../core/errors.ts';
 import { LogOrder } from '../../../properties/run/log-order.ts';
 import { Leaders } from '../../../properties/run/leaders.ts';
 import type { WorldStats } from '../../../sim/world.ts';
-import { registerReaches } from '../../engine/author/reach-named.ts';
-import { barrierReaches } from './barriers.ts';
-import { cancelReaches } from './cancels.ts';
-import { watchReaches } from './watches.ts';
-import { leaderLeaseReaches } from './leader-leases.ts';
-import { leaseReaches } from './leases.ts';
-import { limitReaches } from './limits.ts';
-import { holderReaches } from './lock-holders.ts';
-import { memberReaches } from './members.ts';
-import { follow, reach, seen, type On, type Reach } from '../../engine/author/reach.ts';
+import { registerGoals } from '../../engine/author/reach-named.ts';
+import { barrierGoals } from './barriers.ts';
+import { cancelGoals } from './cancels.ts';
+import { watchGoals } from './watches.ts';
+import { leaderLeaseGoals } from './leader-leases.ts';
+import { leaseGoals } from './leases.ts';
+import { limitGoals } from './limits.ts';
+import { holderGoals } from './lock-holders.ts';
+import { memberGoals } from './members.ts';
+import { follow, coverageGoal, seen, type On, type CoverageGoal } from '../../engine/author/reach.ts';
 
 /** A reach that watches all groups of a run together. */
 function reachAcross(
   name: string,
   sentence: string,
   watch: (hit: () => void, stats: () => WorldStats) => On,
-): Reach {
-  return { ...reach(name, sentence, watch), acrossGroups: true };
+): CoverageGoal {
+  return { ...coverageGoal(name, sentence, watch), acrossGroups: true };
 }
 
-function duringSnapshot(name: string, sentence: string, kind: 'applied' | 'crashed'): Reach {
-  return reach(name, sentence, (hit) => {
+function duringSnapshot(name: string, sentence: string, kind: 'applied' | 'crashed'): CoverageGoal {
+  return coverageGoal(name, sentence, (hit) => {
     const taking = new Set<number>();
     return {
       snapshotBegun: (_, e) => void taking.add(e.node),
@@ -71,7 +71,7 @@ const limitCodes: ReadonlySet<string> = new Set([
 const ELECTION_MAX_US = 300_000;
 
 /** The built-in coverage goals, with the names that a scenario uses. */
-export const builtInReaches: readonly Reach[] = [
+export const builtInGoals: readonly CoverageGoal[] = [
   seen('leader-elected', 'A leader was elected.', 'leaderElected'),
   seen('damage-found', 'A server found corrupted data on its disk.', 'damageFound'),
   seen(
@@ -85,7 +85,7 @@ export const builtInReaches: readonly Reach[] = [
     'A running server found its snapshot damaged, and rewrote it.',
     'snapshotRewritten',
   ),
-  reach(
+  coverageGoal(
     'crashed-in-repair',
     'A server went down while it repaired its log, and resumed the repair after its restart.',
     (hit) => {
@@ -103,7 +103,7 @@ export const builtInReaches: readonly Reach[] = [
   seen('disk-was-full', 'A disk refused an operation because it was full.', 'diskRefused', {
     code: 'ENOSPC',
   }),
-  reach('re-elected', 'There was more than one successful leader election.', (hit) => {
+  coverageGoal('re-elected', 'There was more than one successful leader election.', (hit) => {
     let any = false;
     return {
       leaderElected() {
@@ -126,7 +126,7 @@ export const builtInReaches: readonly Reach[] = [
       reason: 'check-quorum',
     },
   ),
-  reach('two-leaders', 'Two servers acted as leader at the same time, in different terms.', (hit) => {
+  coverageGoal('two-leaders', 'Two servers acted as leader at the same time, in different terms.', (hit) => {
     const leaders = new Leaders();
     return {
       ...follow(leaders, Leaders.kinds),
@@ -136,7 +136,7 @@ export const builtInReaches: readonly Reach[] = [
       },
     };
   }),
-  reach('vote-split', 'Two servers were candidates in the same term.', (hit) => {
+  coverageGoal('vote-split', 'Two servers were candidates in the same term.', (hit) => {
     let term = 0;
     let candidate = -1;
     return {
@@ -162,7 +162,7 @@ export const builtInReaches: readonly Reach[] = [
     'readServed',
     (o) => !o.leading,
   ),
-  reach('leadership-transferred', 'A leadership transfer succeeded.', (hit) => {
+  coverageGoal('leadership-transferred', 'A leadership transfer succeeded.', (hit) => {
     const reported = new Map<number, number>();
     return {
       campaigned(o, e) {
@@ -237,28 +237,32 @@ export const builtInReaches: readonly Reach[] = [
       },
     };
   }),
-  reach('torn-tail-cut', 'After a power cut, recovery kept less of the log than had been written.', (hit) => {
-    const written: number[] = [];
-    const cut: boolean[] = [];
-    return {
-      recordsWritten(o, e) {
-        written[e.node] = o.lastIndex;
-      },
-      logTruncated(o, e) {
-        written[e.node] = Math.min(written[e.node] ?? 0, o.from - 1);
-      },
-      crashed(o, e) {
-        cut[e.node] = o.power;
-      },
-      recovered(o, e) {
-        const last = o.base + o.terms.length;
-        if (cut[e.node] === true && last < (written[e.node] ?? 0)) hit();
-        written[e.node] = last;
-        cut[e.node] = false;
-      },
-    };
-  }),
-  reach('fsync-outlasted-election', 'An fsync took longer than an election timeout.', (hit) => {
+  coverageGoal(
+    'torn-tail-cut',
+    'After a power cut, recovery kept less of the log than had been written.',
+    (hit) => {
+      const written: number[] = [];
+      const cut: boolean[] = [];
+      return {
+        recordsWritten(o, e) {
+          written[e.node] = o.lastIndex;
+        },
+        logTruncated(o, e) {
+          written[e.node] = Math.min(written[e.node] ?? 0, o.from - 1);
+        },
+        crashed(o, e) {
+          cut[e.node] = o.power;
+        },
+        recovered(o, e) {
+          const last = o.base + o.terms.length;
+          if (cut[e.node] === true && last < (written[e.node] ?? 0)) hit();
+          written[e.node] = last;
+          cut[e.node] = false;
+        },
+      };
+    },
+  ),
+  coverageGoal('fsync-outlasted-election', 'An fsync took longer than an election timeout.', (hit) => {
     const startedAt: number[] = [];
     return {
       fsyncStarted(_o, e) {
@@ -269,7 +273,7 @@ export const builtInReaches: readonly Reach[] = [
       },
     };
   }),
-  reach('leader-paused', 'The leader was paused, and resumed.', (hit) => {
+  coverageGoal('leader-paused', 'The leader was paused, and resumed.', (hit) => {
     const leaders = new Leaders();
     return {
       ...follow(leaders, Leaders.kinds),
@@ -278,7 +282,7 @@ export const builtInReaches: readonly Reach[] = [
       },
     };
   }),
-  ...memberReaches,
+  ...memberGoals,
   seen(
     'reply-remembered',
     'A retried request got the cached response instead of being executed again.',
@@ -322,8 +326,8 @@ export const builtInReaches: readonly Reach[] = [
   seen('waiter-timed-out', 'A request timed out while it waited for a lock.', 'lockWaitEnded', {
     reason: 'timeout',
   }),
-  ...cancelReaches,
-  ...watchReaches,
+  ...cancelGoals,
+  ...watchGoals,
   seen('waiter-died', 'The session of a client ended while the client waited for a lock.', 'lockWaitEnded', {
     reason: 'session-ended',
   }),
@@ -333,11 +337,11 @@ export const builtInReaches: readonly Reach[] = [
     'fenceChecked',
     { passed: false },
   ),
-  ...holderReaches,
-  ...leaseReaches,
-  ...leaderLeaseReaches,
-  ...barrierReaches,
-  ...limitReaches,
+  ...holderGoals,
+  ...leaseGoals,
+  ...leaderLeaseGoals,
+  ...barrierGoals,
+  ...limitGoals,
   seen('session-expired', 'The session of a client expired.', 'sessionEnded', { reason: 'expired' }),
   seen(
     'session-lost-at-work',
@@ -346,7 +350,7 @@ export const builtInReaches: readonly Reach[] = [
     (o) =>
       o.outcome === 'info' && (o.value as { readonly error?: unknown } | null)?.error === 'SESSION_NOT_OPEN',
   ),
-  reach('sessions-full', 'The maximum number of client sessions was open.', (hit) => {
+  coverageGoal('sessions-full', 'The maximum number of client sessions was open.', (hit) => {
     const open = new Set<number>();
     const order = new LogOrder();
     return {
@@ -432,4 +436,4 @@ export const builtInReaches: readonly Reach[] = [
   seen('healed', 'The run reached the recovery that follows its fault phase.', 'healed'),
 ];
 
-registerReaches(builtInReaches);
+registerGoals(builtInGoals);

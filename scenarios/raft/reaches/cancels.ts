@@ -1,14 +1,14 @@
 /** Reaches about requests for locks that their clients cancelled. */
-import { reach, seen, type Reach } from '../../engine/author/reach.ts';
+import { coverageGoal, seen, type CoverageGoal } from '../../engine/author/reach.ts';
 
 const keyOf = ({ session, number }: { readonly session: number; readonly number: number }): string =>
   `${session} ${number}`;
 
-export const cancelReaches: readonly Reach[] = [
+export const cancelGoals: readonly CoverageGoal[] = [
   seen('waiter-cancelled', 'A request that waited for a lock was cancelled.', 'lockWaitEnded', {
     reason: 'cancelled',
   }),
-  reach(
+  coverageGoal(
     'cancel-overtook-request',
     'The cancellation of a request was applied before the request itself.',
     (hit) => {

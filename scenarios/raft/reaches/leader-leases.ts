@@ -1,7 +1,7 @@
 /** Reaches about reads that a leader answers from its lease. */
-import { reach, seen, type Reach } from '../../engine/author/reach.ts';
+import { coverageGoal, seen, type CoverageGoal } from '../../engine/author/reach.ts';
 
-export const leaderLeaseReaches: readonly Reach[] = [
+export const leaderLeaseGoals: readonly CoverageGoal[] = [
   seen(
     'read-by-lease',
     'A leader served a read under its leader lease, without contacting its followers.',
@@ -10,7 +10,7 @@ export const leaderLeaseReaches: readonly Reach[] = [
       byLease: true,
     },
   ),
-  reach(
+  coverageGoal(
     'lease-outlived',
     'A leader served a read under its leader lease, although a newer leader had committed further entries.',
     (hit) => {

@@ -2,7 +2,7 @@
  * Reaches about the two leases of the scenario growing-latency: one of fixed length, one that adapts to round
  * trips.
  */
-import { reach, seen, type Reach } from '../../engine/author/reach.ts';
+import { coverageGoal, seen, type CoverageGoal } from '../../engine/author/reach.ts';
 
 const longUs = 10_000_000;
 
@@ -11,8 +11,8 @@ function adaptive(
   name: string,
   sentence: string,
   test: (nowUs: number, longestUs: number) => boolean,
-): Reach {
-  return reach(name, sentence, (hit) => {
+): CoverageGoal {
+  return coverageGoal(name, sentence, (hit) => {
     let longestUs = 0;
     return {
       lockRenewed({ lock, ttlUs }) {
@@ -24,7 +24,7 @@ function adaptive(
   });
 }
 
-export const leaseReaches: readonly Reach[] = [
+export const leaseGoals: readonly CoverageGoal[] = [
   seen(
     'fixed-lease-lost',
     'A lease of fixed length was lost although its client renewed it.',

@@ -2,15 +2,15 @@
  * Reaches about limits of the machine: a client was refused because one was reached, or filled its session's
  * window.
  */
-import { reach, seen, type Reach } from '../../engine/author/reach.ts';
+import { coverageGoal, seen, type CoverageGoal } from '../../engine/author/reach.ts';
 
-const refused = (name: string, sentence: string, code: string): Reach =>
+const refused = (name: string, sentence: string, code: string): CoverageGoal =>
   seen(name, sentence, 'completed', (o) => (o.value as { readonly error?: unknown } | null)?.error === code);
 
 /** Places in a session's window for requests that free nothing. */
 const windowPlaces = 112;
 
-export const limitReaches: readonly Reach[] = [
+export const limitGoals: readonly CoverageGoal[] = [
   refused(
     'keys-full',
     'A request was refused because the maximum number of keys was reached.',
@@ -47,7 +47,7 @@ export const limitReaches: readonly Reach[] = [
     'A write was refused because its key had the maximum number of different writers.',
     'KEY_ACTORS_FULL',
   ),
-  reach('window-full', 'A client had as many waiting requests as one session allows.', (hit) => {
+  coverageGoal('window-full', 'A client had as many waiting requests as one session allows.', (hit) => {
     const waiting = new Map<number, Set<number>>();
     return {
       queued(o, e) {

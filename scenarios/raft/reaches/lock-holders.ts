@@ -1,19 +1,23 @@
 /** Reaches about lock holders, which follow sessions to the hosts of their clients. */
 import { HostStates } from '../../../properties/run/host-states.ts';
 import { Locks } from '../../../properties/run/locks.ts';
-import { follow, reach, seen, type Reach } from '../../engine/author/reach.ts';
+import { follow, coverageGoal, seen, type CoverageGoal } from '../../engine/author/reach.ts';
 
-export const holderReaches: readonly Reach[] = [
-  reach('holder-died-with-waiter', 'A client died while it held a lock that others waited for.', (hit) => {
-    const locks = new Locks();
-    return {
-      ...follow(locks, Locks.kinds),
-      crashed(_o, e) {
-        if (locks.heldAt(e.node).some(([, { waiting }]) => waiting.length > 0)) hit();
-      },
-    };
-  }),
-  reach(
+export const holderGoals: readonly CoverageGoal[] = [
+  coverageGoal(
+    'holder-died-with-waiter',
+    'A client died while it held a lock that others waited for.',
+    (hit) => {
+      const locks = new Locks();
+      return {
+        ...follow(locks, Locks.kinds),
+        crashed(_o, e) {
+          if (locks.heldAt(e.node).some(([, { waiting }]) => waiting.length > 0)) hit();
+        },
+      };
+    },
+  ),
+  coverageGoal(
     'reentrant-holder-died',
     'A client died while it held a lock that it had acquired more than once (re-entrantly).',
     (hit) => {
@@ -26,7 +30,7 @@ export const holderReaches: readonly Reach[] = [
       };
     },
   ),
-  reach(
+  coverageGoal(
     'holder-died-across-failover',
     'A lock holder died, and its lease expired under a new leader.',
     (hit) => {
@@ -50,7 +54,7 @@ export const holderReaches: readonly Reach[] = [
       };
     },
   ),
-  reach('holder-slept-through-lease', 'A lease ran out while its holder was paused.', (hit) => {
+  coverageGoal('holder-slept-through-lease', 'A lease ran out while its holder was paused.', (hit) => {
     const hosts = new HostStates();
     const locks = new Locks();
     return {

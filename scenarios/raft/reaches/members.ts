@@ -1,6 +1,6 @@
 /** Reaches of groups whose members change. */
 import { Leaders } from '../../../properties/run/leaders.ts';
-import { follow, reach, seen, type Reach } from '../../engine/author/reach.ts';
+import { follow, coverageGoal, seen, type CoverageGoal } from '../../engine/author/reach.ts';
 
 /**
  * A change takes three entries: new members join as learners, old and new voters decide together, the new
@@ -9,8 +9,8 @@ import { follow, reach, seen, type Reach } from '../../engine/author/reach.ts';
 type Step = 'learners' | 'joint' | 'final';
 
 /** A leader crashes after it has appended the entry of this step, and before it has committed it. */
-function crashedAt(wanted: Step, sentence: string): Reach {
-  return reach(`crashed-in-${wanted}-step`, sentence, (hit) => {
+function crashedAt(wanted: Step, sentence: string): CoverageGoal {
+  return coverageGoal(`crashed-in-${wanted}-step`, sentence, (hit) => {
     const leaders = new Leaders();
     const followed = follow(leaders, Leaders.kinds);
     const wasJoint = new Map<number, boolean>();
@@ -34,7 +34,7 @@ function crashedAt(wanted: Step, sentence: string): Reach {
   });
 }
 
-export const memberReaches: readonly Reach[] = [
+export const memberGoals: readonly CoverageGoal[] = [
   seen(
     'members-changed',
     'A membership change reached joint consensus, in which both the old and the new voters must agree.',
@@ -47,7 +47,7 @@ export const memberReaches: readonly Reach[] = [
     'membersChanged',
     ({ voters, outgoing }) => outgoing.length > 0 && !voters.some((voter) => outgoing.includes(voter)),
   ),
-  reach('leader-removed', 'A leader removed itself from the group.', (hit) => {
+  coverageGoal('leader-removed', 'A leader removed itself from the group.', (hit) => {
     const leaders = new Leaders();
     return {
       ...follow(leaders, Leaders.kinds),
@@ -62,20 +62,24 @@ export const memberReaches: readonly Reach[] = [
     'A removed server asked for votes, and only then learned of its removal.',
     'removed',
   ),
-  reach('promoted-in-failure', 'A learner was promoted to a voter while another voter was down.', (hit) => {
-    const down = new Set<number>();
-    const learners = new Set<number>();
-    return {
-      crashed: (_, { node }) => void down.add(node),
-      recovered: (_, { node }) => void down.delete(node),
-      membersChanged(o, { node }) {
-        if (o.learners.includes(node)) learners.add(node);
-        else if (learners.delete(node) && o.voters.includes(node)) {
-          if ([...o.voters, ...o.outgoing].some((one) => one !== node && down.has(one))) hit();
-        }
-      },
-    };
-  }),
+  coverageGoal(
+    'promoted-in-failure',
+    'A learner was promoted to a voter while another voter was down.',
+    (hit) => {
+      const down = new Set<number>();
+      const learners = new Set<number>();
+      return {
+        crashed: (_, { node }) => void down.add(node),
+        recovered: (_, { node }) => void down.delete(node),
+        membersChanged(o, { node }) {
+          if (o.learners.includes(node)) learners.add(node);
+          else if (learners.delete(node) && o.voters.includes(node)) {
+            if ([...o.voters, ...o.outgoing].some((one) => one !== node && down.has(one))) hit();
+          }
+        },
+      };
+    },
+  ),
   crashedAt(
     'learners',
     'A leader crashed before it had committed the first step of a membership change, which adds learners.',

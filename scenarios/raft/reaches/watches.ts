@@ -1,7 +1,7 @@
 /** Reaches about watches. */
-import { seen, type Reach } from '../../engine/author/reach.ts';
+import { seen, type CoverageGoal } from '../../engine/author/reach.ts';
 
-export const watchReaches: readonly Reach[] = [
+export const watchGoals: readonly CoverageGoal[] = [
   seen(
     'watch-fell-behind',
     'A watch ended with an error, because the replicas no longer had the next change that it needed.',

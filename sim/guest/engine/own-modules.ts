@@ -37,7 +37,7 @@ export function isOwn(id: string): boolean {
   return modules.has(id) || families.test(id) || isForFiles(id) || isForProcesses(id);
 }
 
-const judged = new Map<string, boolean>();
+const checked = new Map<string, boolean>();
 
 /**
  * Whether a module that the program's library imports is the program's own, too. Node moves code to new
@@ -45,8 +45,8 @@ const judged = new Map<string, boolean>();
  * or imports such a module.
  */
 export function needsOwn(id: string): boolean {
-  if (!judged.has(id)) judged.set(id, reachesOutside(id, new Set()));
-  return judged.get(id)!;
+  if (!checked.has(id)) checked.set(id, reachesOutside(id, new Set()));
+  return checked.get(id)!;
 }
 
 function reachesOutside(id: string, seen: Set<string>): boolean {

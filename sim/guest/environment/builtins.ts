@@ -9,7 +9,7 @@ import { nodeError, unsupported } from '../errors/errors.ts';
 import { makeUrl } from '../linux/file-urls.ts';
 import { admit, admitShared, copyOf } from '../names/exports.ts';
 import { refusedModules, streamClasses } from '../names/modules.ts';
-import { isJudgedModule } from '../names/verdicts.ts';
+import { isCheckedModule } from '../names/verdicts.ts';
 import { makeAsyncHooks } from '../node/async-hooks/async-hooks.ts';
 import { makeCrypto } from '../node/crypto/crypto.ts';
 import { makeDiagnosticsChannel } from '../node/diagnostics-channel/diagnostics-channel.ts';
@@ -68,7 +68,7 @@ const simulated: { readonly [module: string]: Make } = {
 /** @param name without `node:` */
 export function makeBuiltin(guest: Guest, name: string): unknown {
   const seen = seenBy(guest);
-  if (!isJudgedModule(name) || name in refusedModules) throw unknownModule(name);
+  if (!isCheckedModule(name) || name in refusedModules) throw unknownModule(name);
   if (name in streamClasses) return (real('stream') as Record<string, unknown>)[streamClasses[name]!];
   if (name in same) return same[name]!(guest);
   if (name in simulated) return admit(name, simulated[name]!(guest), seen);

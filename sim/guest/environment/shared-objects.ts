@@ -58,7 +58,7 @@ export function sharedObjects(): readonly SharedObject[] {
   };
   const global = globalThis as unknown as Record<string, unknown>;
   for (const name of Object.getOwnPropertyNames(global))
-    if (!own.includes(name) && isJudged(name)) visit(name, global[name]);
+    if (!own.includes(name) && isChecked(name)) visit(name, global[name]);
   for (const module of modules) {
     const exports = real(`node:${module}`) as object;
     // Node creates some of them when they are first read. That would look like a change.
@@ -74,7 +74,7 @@ export function sharedObjects(): readonly SharedObject[] {
 }
 
 /** Programs find no other global. Node warns when `localStorage` is read. */
-function isJudged(name: string): boolean {
+function isChecked(name: string): boolean {
   return (verdictOf('globalThis', name)?.kind ?? 'absent') !== 'absent';
 }
 

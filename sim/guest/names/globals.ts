@@ -1,5 +1,5 @@
 /** The verdicts on global names. `verdicts.ts` explains them. */
-import type { Judged } from './verdicts.ts';
+import type { NamesByVersion } from './verdicts.ts';
 
 /**
  * Programs have the language of the running Node, whatever version they see: its syntax cannot be hidden
@@ -13,7 +13,7 @@ const language = `
   Uint32Array Uint8Array Uint8ClampedArray WeakMap WeakSet decodeURI decodeURIComponent encodeURI
   encodeURIComponent escape eval isFinite isNaN parseFloat parseInt undefined unescape`;
 
-export const globals: Judged = {
+export const globals: NamesByVersion = {
   pure: `${language}
     AbortController ByteLengthQueuingStrategy CountQueuingStrategy Crypto CryptoKey CustomEvent DOMException
     EventTarget Headers MessageEvent PerformanceResourceTiming ReadableByteStreamController

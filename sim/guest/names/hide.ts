@@ -37,8 +37,8 @@ const usual = ['constructor', 'prototype', 'arguments', 'caller'];
 
 /** Once for each thread. */
 export function hideMembers(): void {
-  for (const [object, isJudged] of judgedObjects())
-    for (const name of membersOf(object)) if (!isJudged(name)) hide(object, name);
+  for (const [object, isChecked] of checkedObjects())
+    for (const name of membersOf(object)) if (!isChecked(name)) hide(object, name);
   for (const [path, object, names] of entriesOf(refusedMembers))
     for (const name of names.filter((one) => one in object))
       intercept(object as Holder, name, () => () => {
@@ -47,17 +47,17 @@ export function hideMembers(): void {
 }
 
 /** The shared objects that this Node has, each with whether a member has a verdict. */
-export function judgedObjects(): ReadonlyMap<object, (name: string) => boolean> {
-  const judged = new Map<object, (name: string) => boolean>();
+export function checkedObjects(): ReadonlyMap<object, (name: string) => boolean> {
+  const checked = new Map<object, (name: string) => boolean>();
   const add = (object: object, has: (name: string) => boolean): void => {
-    const other = judged.get(object);
-    judged.set(object, other === undefined ? has : (name) => other(name) || has(name));
+    const other = checked.get(object);
+    checked.set(object, other === undefined ? has : (name) => other(name) || has(name));
   };
   for (const [, object, names] of entriesOf(allowedMembers + refusedMembers))
     add(object, (name) => names.includes(name));
   for (const module of sharedModules)
     add(real(`node:${module}`) as object, (name) => verdictOf(module, name) !== undefined);
-  return judged;
+  return checked;
 }
 
 /** The names of an object that need a verdict. */

@@ -1,6 +1,6 @@
 /** Which names an import takes for modules of Node. The answer is the same on every Node. */
 import { refusedModules } from './modules.ts';
-import { isJudgedModule, moduleNames } from './verdicts.ts';
+import { isCheckedModule, moduleNames } from './verdicts.ts';
 
 const prefixed = [...Object.keys(refusedModules), 'sea', 'test', 'test/reporters'];
 
@@ -10,6 +10,6 @@ const unprefixed = new Set(builtinModules);
 
 export function isBuiltin(specifier: string): boolean {
   return specifier.startsWith('node:')
-    ? isJudgedModule(specifier.slice('node:'.length))
+    ? isCheckedModule(specifier.slice('node:'.length))
     : unprefixed.has(specifier);
 }

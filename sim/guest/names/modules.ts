@@ -1,5 +1,5 @@
 /** The verdicts on Node's modules and their exports. `verdicts.ts` explains them. */
-import type { Judged } from './verdicts.ts';
+import type { NamesByVersion } from './verdicts.ts';
 
 /** Modules that have the exports of another one. */
 export const aliases: { readonly [module: string]: string } = {
@@ -28,7 +28,7 @@ export const refusedModules: { readonly [module: string]: string } = {
   sqlite: 'Make the database a service of its own.',
 };
 
-export const modules: { readonly [module: string]: Judged } = {
+export const modules: { readonly [module: string]: NamesByVersion } = {
   constants: { simulated: '*' },
   assert: {
     pure: `

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { builtinModules, createRequire } from 'node:module';
 import { expect, test } from 'vitest';
-import { judgedObjects, membersOf, nameless, sharedModules } from './hide.ts';
+import { checkedObjects, membersOf, nameless, sharedModules } from './hide.ts';
 import { refusedModules } from './modules.ts';
-import { isJudgedModule, verdictOf } from './verdicts.ts';
+import { isCheckedModule, verdictOf } from './verdicts.ts';
 
 const real = createRequire(import.meta.url);
 
@@ -34,15 +34,15 @@ test('every global of this Node has a verdict', () => {
 
 test('every module of this Node has a verdict, and so has each of its exports', () => {
   const ofFunctions = ['length', 'name', 'prototype', 'arguments', 'caller'];
-  const unjudged = exports.flatMap(([module, names]) => {
-    if (!isJudgedModule(module)) return [module];
+  const unchecked = exports.flatMap(([module, names]) => {
+    if (!isCheckedModule(module)) return [module];
     // The private modules of streams are classes, which the next test visits.
     if (module in refusedModules || /^_stream_(?!wrap)/.test(module)) return [];
     return names
       .filter((name) => !ofFunctions.includes(name) && verdictOf(module, name) === undefined)
       .map((name) => `${module}.${name}`);
   });
-  expect(unjudged).toEqual([]);
+  expect(unchecked).toEqual([]);
 });
 
 test('every member of the objects that programs share has a verdict', () => {
@@ -63,23 +63,23 @@ test('every member of the objects that programs share has a verdict', () => {
     ),
     ...Object.entries(nameless),
   ];
-  const judged = judgedObjects();
+  const checked = checkedObjects();
   const { inspect } = real('util');
   // Tables of colours.
   const seen = new Set<unknown>([inspect.colors, inspect.styles]);
-  const unjudged: string[] = [];
+  const unchecked: string[] = [];
   for (const [path, object] of queue) {
     if (Object(object) !== object || seen.has(object)) continue;
     seen.add(object);
     const holder = object as object;
     const names = membersOf(holder);
-    unjudged.push(
-      ...names.filter((name) => judged.get(holder)?.(name) !== true).map((name) => `${path}.${name}`),
+    unchecked.push(
+      ...names.filter((name) => checked.get(holder)?.(name) !== true).map((name) => `${path}.${name}`),
     );
     for (const name of [...names, 'prototype'])
       queue.push([`${path}.${name}`, Object.getOwnPropertyDescriptor(holder, name)?.value]);
     queue.push([`${path}.__proto__`, Object.getPrototypeOf(holder)]);
   }
   expect(seen.size).toBeGreaterThan(1_000);
-  expect(unjudged).toEqual([]);
+  expect(unchecked).toEqual([]);
 });

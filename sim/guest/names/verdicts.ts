@@ -19,7 +19,7 @@ interface Names {
 }
 
 /** The names of Node 20, and under 22, 24 and 26 those that the newest release of that version has added. */
-export interface Judged extends Names {
+export interface NamesByVersion extends Names {
   readonly 22?: Names;
   readonly 24?: Names;
   readonly 26?: Names;
@@ -32,14 +32,14 @@ export interface Verdict {
 }
 
 const kinds = ['pure', 'simulated', 'refused', 'absent'] as const;
-const parsed = new Map<Judged, ReadonlyMap<string, Verdict>>();
+const parsed = new Map<NamesByVersion, ReadonlyMap<string, Verdict>>();
 
 /** @param holder a module, or `globalThis` */
 export function verdictsOf(holder: string): ReadonlyMap<string, Verdict> {
-  const judged = holder === 'globalThis' ? globals : modules[aliases[holder] ?? holder];
-  if (judged === undefined) return new Map();
-  let verdicts = parsed.get(judged);
-  if (verdicts === undefined) parsed.set(judged, (verdicts = parse(judged)));
+  const checked = holder === 'globalThis' ? globals : modules[aliases[holder] ?? holder];
+  if (checked === undefined) return new Map();
+  let verdicts = parsed.get(checked);
+  if (verdicts === undefined) parsed.set(checked, (verdicts = parse(checked)));
   return verdicts;
 }
 
@@ -67,7 +67,7 @@ export const moduleNames: readonly string[] = [modules, aliases, streamClasses, 
   .sort();
 
 /** @param name without `node:` */
-export function isJudgedModule(name: string): boolean {
+export function isCheckedModule(name: string): boolean {
   return moduleNames.includes(name);
 }
 
@@ -75,10 +75,10 @@ export function wordsIn(text = ''): readonly string[] {
   return text.match(/\S+/g) ?? [];
 }
 
-function parse(judged: Judged): ReadonlyMap<string, Verdict> {
+function parse(checked: NamesByVersion): ReadonlyMap<string, Verdict> {
   const versions = [
-    [20, judged],
-    ...([22, 24, 26] as const).map((since) => [since, judged[since]] as const),
+    [20, checked],
+    ...([22, 24, 26] as const).map((since) => [since, checked[since]] as const),
   ] as const;
   return new Map(
     versions.flatMap(([since, names]) =>

@@ -45,7 +45,7 @@ async function heard(port: number, steps: readonly string[]): Promise<{ readonly
   return texts;
 }
 
-const stories: { readonly [story: string]: readonly string[] } = {
+const timelines: { readonly [timeline: string]: readonly string[] } = {
   'the client that has waited longest is served first': [
     ...['a: BLPOP k j 0', 'b: BLPOP k 0', 'c: BRPOP j k 0', 'd: RPUSH k 1 2', 'd: RPUSH j 3', 'd: LLEN k'],
     ...['a: BLPOP k 0', 'd: SET k x', 'd: DEL k', 'd: RPUSH k y', 'a: GET k'],
@@ -158,7 +158,7 @@ const stories: { readonly [story: string]: readonly string[] } = {
   'inline commands': ['a: set  k "a b\\n\\x41\\""', "a: get 'k'", 'a: ', 'a: get "k', 'a: ping'],
 };
 
-test.skipIf(missing !== null).each(Object.entries(stories))(
+test.skipIf(missing !== null).each(Object.entries(timelines))(
   '%s, as in the real Redis',
   async (_story, steps) => {
     const port = servers.ourPort();

@@ -366,14 +366,14 @@ describe('a deadline', () => {
   test('has not passed for a participant that gets an answer before that time', () => {
     const register = (to: number): Step => [3, b.register('p3'), joined(), 5, to];
     // He is told that it is broken, and so the deadline had passed when p3, who trips it, was registered.
-    const story = (to: number): string =>
+    const timeline = (to: number): string =>
       verdict([
         ...timed,
         [1, b.wait('p1', 1, 9), waits, 1, 1.5],
         [2, b.arrive('p2', 1), broken(), 2, 5.5],
         register(to),
       ]);
-    expect(story(7)).toBe('violation');
+    expect(timeline(7)).toBe('violation');
   });
 });
 
@@ -552,7 +552,7 @@ describe('the end of a session', () => {
       [1, b.wait('p1', 1, 9), waits, 1, 2],
       [1, b.register('p1'), joined(), 41, 42],
     ];
-    const judged = (seen: readonly Operation[]): string =>
+    const checked = (seen: readonly Operation[]): string =>
       checkLinearizable(barrier as unknown as AnyModel, [...historyOf(waiting), ...seen]).verdict;
     const seenAt = (at: number, reason: string): readonly Operation[] =>
       historyOf([[2, { f: 'sessionEnded', reason }, {}, 0, at]]).map((o) => ({
@@ -560,9 +560,9 @@ describe('the end of a session', () => {
         id: -9,
         value: undefined,
       }));
-    expect(judged([])).toBe('ok');
-    expect([judged(seenAt(40, 'expired')), judged(seenAt(43, 'expired'))]).toEqual(['violation', 'ok']);
-    expect([judged(seenAt(40, 'closed')), judged(seenAt(43, 'closed'))]).toEqual(['violation', 'ok']);
+    expect(checked([])).toBe('ok');
+    expect([checked(seenAt(40, 'expired')), checked(seenAt(43, 'expired'))]).toEqual(['violation', 'ok']);
+    expect([checked(seenAt(40, 'closed')), checked(seenAt(43, 'closed'))]).toEqual(['violation', 'ok']);
   });
 
   test('may come with others in one entry, and barriers are checked after all of them', () => {

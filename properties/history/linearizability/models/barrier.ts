@@ -82,7 +82,7 @@ const behindMax = 15;
 const usualSessionTtlUs = 30_000_000;
 
 /** Errors that follow from the state of the tree. All others are accepted. */
-const judged = new Set([
+const checked = new Set([
   'BARRIER_EXISTS',
   'UNKNOWN_BARRIER',
   'WRONG_CREATION',
@@ -105,7 +105,7 @@ const rules: Omit<Model<BarrierState, BarrierOp, BarrierValue>, 'prepare'> = {
   key: (op) => op.tree,
 
   step(state, op, value) {
-    if (value?.error !== undefined && !judged.has(value.error)) return state;
+    if (value?.error !== undefined && !checked.has(value.error)) return state;
     const next: BarrierTree[] = [];
     for (const one of state) {
       if (op.notAfterUs >= one.now) next.push(...follow(one, op, value));

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { casRegister } from './cas-register.ts';
-import { judged, oneByOne, operation, verdict } from './sequence.test-support.ts';
+import { verdictOf, oneByOne, operation, verdict } from './sequence.test-support.ts';
 
 const read = { f: 'read' };
 const write = (value: unknown) => ({ f: 'write', value });
@@ -39,8 +39,8 @@ describe('a compare-and-set register', () => {
       operation(4, 9, 10, read, 2),
     ];
     // 1, 3, 1 again, and 2 in its place.
-    expect(judged(casRegister, history).verdict).toBe('ok');
-    expect(judged(casRegister, history.toSpliced(1, 1)).verdict).toBe('violation');
+    expect(verdictOf(casRegister, history).verdict).toBe('ok');
+    expect(verdictOf(casRegister, history.toSpliced(1, 1)).verdict).toBe('violation');
   });
 
   test('judges keys separately, whatever their names', () => {
@@ -55,12 +55,12 @@ describe('a compare-and-set register', () => {
       operation(0, 1, 2, { ...write(1), key: 'k7' }, null),
       operation(1, 3, 4, { ...read, key: 'k7' }, 2),
     ];
-    expect(judged(casRegister, events)).toMatchObject({
+    expect(verdictOf(casRegister, events)).toMatchObject({
       message: expect.stringContaining('Process 1’s “read k7” returned 2') as string,
       possible: ['1'],
     });
     const wrong = oneByOne([write(1), null], [cas(2, 3), true]);
-    expect(judged(casRegister, wrong)).toMatchObject({
+    expect(verdictOf(casRegister, wrong)).toMatchObject({
       message: expect.stringContaining('“cas 2 to 3” returned “done”') as string,
     });
   });

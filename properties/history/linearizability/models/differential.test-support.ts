@@ -184,7 +184,7 @@ function isRight<S, Op>(object: Spelled<S, Op>, history: readonly Operation[]): 
 }
 
 /** Draws a history of this size, and judges it by brute force. */
-function judged<S, Op>(
+function checked<S, Op>(
   object: Spelled<S, Op>,
   seed: number,
   flipPercent: number,
@@ -220,7 +220,7 @@ export function provesAgainstBruteForce<State, Op, Value>(
       async ({ annotate }) => {
         let [wrong, info, concurrent] = [0, 0, 0];
         for (let seed = 1; seed <= many; seed += 1) {
-          const { history, concurrency, right } = judged(object, seed, flipPercent);
+          const { history, concurrency, right } = checked(object, seed, flipPercent);
           wrong += right ? 0 : 1;
           info += history.some((o) => o.outcome === 'info') ? 1 : 0;
           concurrent += concurrency >= 4 ? 1 : 0;
@@ -270,7 +270,7 @@ export function provesAgainstBruteForce<State, Op, Value>(
       async ({ annotate }) => {
         let refused = 0;
         for (let seed = 1; seed <= flips; seed += 1) {
-          const { history, right } = judged(object, 1_000_000_000 + seed, 100);
+          const { history, right } = checked(object, 1_000_000_000 + seed, 100);
           const result = checkLinearizable(any, history, { maxStates: budget });
           if ((result.verdict === 'ok') !== right) expect.fail(format(seed, result.verdict, history));
           if (result.verdict !== 'violation') continue;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { counter } from './counter.ts';
 import { kv } from './kv.ts';
-import { judged, oneByOne, verdict } from './sequence.test-support.ts';
+import { verdictOf, oneByOne, verdict } from './sequence.test-support.ts';
 
 describe('an operation without the fields that a model needs', () => {
   test('is refused, with the fields to add', () => {
@@ -21,6 +21,6 @@ describe('an operation without the fields that a model needs', () => {
     const mixed = oneByOne([{ f: 'put', value: 1 }, null], [{ f: 'read' }, 0]).map((o, i) =>
       i === 0 ? { ...o, op: null } : o,
     );
-    expect(judged(counter, mixed)).toMatchObject({ verdict: 'ok', operations: 1 });
+    expect(verdictOf(counter, mixed)).toMatchObject({ verdict: 'ok', operations: 1 });
   });
 });

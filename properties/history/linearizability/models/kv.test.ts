@@ -5,7 +5,7 @@ import { Draws } from '../random-history.test-support.ts';
 import { search } from '../search.ts';
 import { rightHistory } from './differential.test-support.ts';
 import { kv } from './kv.ts';
-import { judged, operation, verdict } from './sequence.test-support.ts';
+import { verdictOf, operation, verdict } from './sequence.test-support.ts';
 
 const get = { f: 'get', key: 'k' };
 const put = (value: string) => ({ f: 'put', key: 'k', value });
@@ -27,9 +27,9 @@ describe('a key–value store', () => {
       operation(3, 10, 11, get, shown),
     ];
     for (const shown of ['abc', 'acb', 'bac', 'bca', 'cab', 'cba']) {
-      expect(judged(kv, under(shown)).verdict).toBe('ok');
+      expect(verdictOf(kv, under(shown)).verdict).toBe('ok');
     }
-    expect(judged(kv, under('ab')).verdict).toBe('violation');
+    expect(verdictOf(kv, under('ab')).verdict).toBe('violation');
   });
 
   test('may have applied an append before an overlapping put', () => {
@@ -38,7 +38,7 @@ describe('a key–value store', () => {
       operation(1, 2, 8, put('b'), null),
       operation(2, 10, 11, get, 'b'),
     ];
-    expect(judged(kv, history).verdict).toBe('ok');
+    expect(verdictOf(kv, history).verdict).toBe('ok');
   });
 
   test('refuses answers that are not texts, such as a number or null', () => {
@@ -47,7 +47,7 @@ describe('a key–value store', () => {
   });
 
   test('describes the possible texts, and shortens long ones in the middle', () => {
-    expect(judged(kv, [operation(0, 1, 2, put('x'), null), operation(1, 3, 4, get, 'y')])).toMatchObject({
+    expect(verdictOf(kv, [operation(0, 1, 2, put('x'), null), operation(1, 3, 4, get, 'y')])).toMatchObject({
       message: expect.stringContaining('Process 1’s “get k” returned "y"') as string,
       possible: ['"x"'],
     });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../history.ts';
 import { leasedLock, leasedLockOf } from './leased-lock.ts';
-import { judged, operation, verdict } from './sequence.test-support.ts';
+import { verdictOf, operation, verdict } from './sequence.test-support.ts';
 
 const lease = leasedLockOf({ leaseUs: 100 });
 const by = (client: string, f = 'acquire', more = {}) => ({ f, client, ...more });
@@ -21,21 +21,21 @@ describe('a lock with a lease', () => {
       timed(0, 0, 10, by('a'), true),
       timed(1, askedAt, askedAt + 10, by('b'), true),
     ];
-    expect(judged(lease, history(100)).verdict).toBe('ok');
+    expect(verdictOf(lease, history(100)).verdict).toBe('ok');
     // Granted at 0 at the earliest, so that it holds until 100: an answer at 99 is too early.
-    expect(judged(lease, history(89)).verdict).toBe('violation');
+    expect(verdictOf(lease, history(89)).verdict).toBe('violation');
   });
 
   test('may be held for longer, and is free as soon as its owner releases it', () => {
     const late = [timed(0, 0, 10, by('a'), true), timed(1, 500, 510, by('b'), false)];
-    expect(judged(lease, late).verdict).toBe('ok');
+    expect(verdictOf(lease, late).verdict).toBe('ok');
     const released = [
       timed(0, 0, 10, by('a'), true),
       timed(1, 11, 12, by('a', 'release'), true),
       timed(2, 13, 14, by('b'), true),
     ];
-    expect(judged(lease, released).verdict).toBe('ok');
-    expect(judged(lease, [...released, timed(3, 15, 16, by('c'), true)]).verdict).toBe('violation');
+    expect(verdictOf(lease, released).verdict).toBe('ok');
+    expect(verdictOf(lease, [...released, timed(3, 15, 16, by('c'), true)]).verdict).toBe('violation');
   });
 
   test('is kept by renewals, which only the owner can do', () => {
@@ -44,10 +44,10 @@ describe('a lock with a lease', () => {
       timed(1, 90, 95, by('a', 'renew'), true),
       timed(2, at, at + 5, by('b'), true),
     ];
-    expect(judged(lease, renewed(190)).verdict).toBe('ok');
-    expect(judged(lease, renewed(150)).verdict).toBe('violation');
+    expect(verdictOf(lease, renewed(190)).verdict).toBe('ok');
+    expect(verdictOf(lease, renewed(150)).verdict).toBe('violation');
     const others = [timed(0, 0, 10, by('a'), true), timed(1, 11, 12, by('b', 'renew'), true)];
-    expect(judged(lease, others).verdict).toBe('violation');
+    expect(verdictOf(lease, others).verdict).toBe('violation');
   });
 
   test('is renewed by another acquire, if an option says so', () => {
@@ -57,9 +57,9 @@ describe('a lock with a lease', () => {
       timed(2, at, at + 5, by('b'), true),
     ];
     const renewing = leasedLockOf({ leaseUs: 100, acquireRenews: true });
-    expect(judged(renewing, again(145)).verdict).toBe('ok');
-    expect(judged(renewing, again(130)).verdict).toBe('violation');
-    expect(judged(lease, again(145)).verdict).toBe('violation');
+    expect(verdictOf(renewing, again(145)).verdict).toBe('ok');
+    expect(verdictOf(renewing, again(130)).verdict).toBe('violation');
+    expect(verdictOf(lease, again(145)).verdict).toBe('violation');
   });
 
   test('may expire at any moment if the history has no times', () => {

@@ -5,7 +5,7 @@ import { mutex } from './mutex.ts';
 import { ownedMutex } from './owned-mutex.ts';
 import { reentrantMutex, reentrantMutexOf } from './reentrant-mutex.ts';
 import { semaphore, semaphoreOf } from './semaphore.ts';
-import { judged, operation, verdict } from './sequence.test-support.ts';
+import { verdictOf, operation, verdict } from './sequence.test-support.ts';
 
 const acquire = { f: 'acquire' };
 const release = { f: 'release' };
@@ -60,9 +60,9 @@ describe('a reentrant mutex', () => {
 
   test('belongs to the process if no client is named; 1 is not "1"', () => {
     const history = [operation(0, 1, 2, acquire, true), operation(1, 3, 4, release, true)];
-    expect(judged(reentrantMutex, history).verdict).toBe('violation');
+    expect(verdictOf(reentrantMutex, history).verdict).toBe('violation');
     expect(
-      judged(
+      verdictOf(
         reentrantMutex,
         history.map((o) => ({ ...o, process: 7 })),
       ).verdict,
@@ -135,7 +135,7 @@ describe('a semaphore', () => {
       operation(0, 1, 2, by('a', acquire), true),
       operation(1, 3, 4, by('b', { ...acquire, permits: 2 }), true),
     ];
-    expect(judged(semaphore, wrong)).toMatchObject({
+    expect(verdictOf(semaphore, wrong)).toMatchObject({
       message: expect.stringContaining('“acquire 2 by b” returned “done”') as string,
       possible: ['1 of 2 free, a holds 1'],
     });

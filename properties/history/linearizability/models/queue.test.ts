@@ -4,7 +4,7 @@ import { Draws } from '../random-history.test-support.ts';
 import { search } from '../search.ts';
 import { rightHistory } from './differential.test-support.ts';
 import { queue } from './queue.ts';
-import { judged, operation, verdict } from './sequence.test-support.ts';
+import { verdictOf, operation, verdict } from './sequence.test-support.ts';
 
 const enqueue = (value: unknown) => ({ f: 'enqueue', value });
 const dequeue = { f: 'dequeue' };
@@ -28,9 +28,9 @@ describe('a queue', () => {
     ];
     const takes = (...values: readonly string[]) =>
       values.map((value, i) => operation(10 + i, 10 + 2 * i, 11 + 2 * i, dequeue, value));
-    expect(judged(queue, [...together, ...takes('a', 'b', 'c')]).verdict).toBe('ok');
-    expect(judged(queue, [...together, ...takes('b', 'a', 'c')]).verdict).toBe('ok');
-    expect(judged(queue, [...together, ...takes('a', 'c', 'b')]).verdict).toBe('violation');
+    expect(verdictOf(queue, [...together, ...takes('a', 'b', 'c')]).verdict).toBe('ok');
+    expect(verdictOf(queue, [...together, ...takes('b', 'a', 'c')]).verdict).toBe('ok');
+    expect(verdictOf(queue, [...together, ...takes('a', 'c', 'b')]).verdict).toBe('violation');
   });
 
   test('cannot answer "empty" while it surely holds an element', () => {
@@ -39,8 +39,8 @@ describe('a queue', () => {
       operation(1, emptyFrom, 7, dequeue, null),
       operation(2, 8, 9, dequeue, 'a'),
     ];
-    expect(judged(queue, history(4)).verdict).toBe('ok');
-    expect(judged(queue, history(6)).verdict).toBe('violation');
+    expect(verdictOf(queue, history(4)).verdict).toBe('ok');
+    expect(verdictOf(queue, history(6)).verdict).toBe('violation');
   });
 
   test('may have lost an element that no answer shows to a dequeue of unknown result', () => {

@@ -21,7 +21,7 @@ export function operation(id: number, from: number, by: number, op: object, valu
 }
 
 /** The checker's result for a history. */
-export function judged<State, Op, Value>(
+export function verdictOf<State, Op, Value>(
   model: Model<State, Op, Value>,
   history: readonly Operation[],
 ): CheckResult {
@@ -30,5 +30,5 @@ export function judged<State, Op, Value>(
 
 /** The verdict on sequential operations. */
 export function verdict<State, Op, Value>(model: Model<State, Op, Value>, ...steps: readonly Step[]): string {
-  return judged(model, oneByOne(...steps)).verdict;
+  return verdictOf(model, oneByOne(...steps)).verdict;
 }

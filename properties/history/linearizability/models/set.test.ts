@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../history.ts';
 import { checkLinearizable } from '../check.ts';
 import type { AnyModel } from '../model.ts';
-import { judged, operation, verdict } from './sequence.test-support.ts';
+import { verdictOf, operation, verdict } from './sequence.test-support.ts';
 import { search } from '../search.ts';
 import { set } from './set.ts';
 
@@ -37,16 +37,19 @@ describe('a set', () => {
   });
 
   test('is judged by element if no operation reads the whole set, and as one object otherwise', () => {
-    const alone = judged(set, [operation(0, 1, 2, add('a'), null), operation(1, 3, 4, contains('a'), false)]);
+    const alone = verdictOf(set, [
+      operation(0, 1, 2, add('a'), null),
+      operation(1, 3, 4, contains('a'), false),
+    ]);
     expect(alone).toMatchObject({
       verdict: 'violation',
       key: 'element "a"',
       possible: ['a set with a'],
       reason: 'contains a → false; possible was a set with a',
     });
-    const never = judged(set, [operation(0, 1, 2, contains(7), true)]);
+    const never = verdictOf(set, [operation(0, 1, 2, contains(7), true)]);
     expect(never).toMatchObject({ possible: ['a set without 7'], prefix: { state: 'a set without 7' } });
-    const whole = judged(set, [operation(0, 1, 2, add('a'), null), operation(1, 3, 4, read, [])]);
+    const whole = verdictOf(set, [operation(0, 1, 2, add('a'), null), operation(1, 3, 4, read, [])]);
     expect(whole).toMatchObject({ verdict: 'violation', key: null, possible: ['{"a"}'] });
   });
 

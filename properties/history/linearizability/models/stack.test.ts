@@ -3,7 +3,7 @@ import type { AnyModel } from '../model.ts';
 import { Draws } from '../random-history.test-support.ts';
 import { search } from '../search.ts';
 import { rightHistory } from './differential.test-support.ts';
-import { judged, operation, verdict } from './sequence.test-support.ts';
+import { verdictOf, operation, verdict } from './sequence.test-support.ts';
 import { stack } from './stack.ts';
 
 const push = (value: unknown) => ({ f: 'push', value });
@@ -21,7 +21,7 @@ describe('a stack', () => {
     const together = [operation(0, 1, 5, push('a'), null), operation(1, 2, 6, push('b'), null)];
     for (const [first, second] of ['ab', 'ba']) {
       const takes = [operation(2, 7, 8, pop, first), operation(3, 9, 10, pop, second)];
-      expect(judged(stack, [...together, ...takes]).verdict).toBe('ok');
+      expect(verdictOf(stack, [...together, ...takes]).verdict).toBe('ok');
     }
   });
 

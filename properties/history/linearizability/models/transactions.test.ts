@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judged, operation, verdict } from './sequence.test-support.ts';
+import { verdictOf, operation, verdict } from './sequence.test-support.ts';
 import { transactions } from './transactions.ts';
 
 const txn = (...ops: readonly unknown[]) => ({ f: 'txn', ops });
@@ -16,9 +16,9 @@ describe('transactions', () => {
       operation(0, 1, 9, write, write.ops),
       operation(1, 2, 8, read, found(x, y)),
     ];
-    expect(judged(transactions, history(null, null)).verdict).toBe('ok');
-    expect(judged(transactions, history(1, 1)).verdict).toBe('ok');
-    expect(judged(transactions, history(1, null)).verdict).toBe('violation');
+    expect(verdictOf(transactions, history(null, null)).verdict).toBe('ok');
+    expect(verdictOf(transactions, history(1, 1)).verdict).toBe('ok');
+    expect(verdictOf(transactions, history(1, null)).verdict).toBe('violation');
   });
 
   test('read their own writes, and those of earlier transactions', () => {
@@ -43,7 +43,7 @@ describe('transactions', () => {
       operation(0, 1, 9, add(1), answer(null, 1)),
       operation(1, 2, 8, add(2), answer(null, 2)),
     ];
-    expect(judged(transactions, together)).toMatchObject({
+    expect(verdictOf(transactions, together)).toMatchObject({
       verdict: 'violation',
       message: expect.stringContaining('txn n → null, n = ') as string,
     });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judged, operation, verdict } from './sequence.test-support.ts';
+import { verdictOf, operation, verdict } from './sequence.test-support.ts';
 import { unorderedQueue } from './unordered-queue.ts';
 
 const enqueue = (value: unknown) => ({ f: 'enqueue', value });
@@ -21,8 +21,8 @@ describe('an unordered queue', () => {
       operation(1, emptyFrom, 7, dequeue, null),
       operation(2, 8, 9, dequeue, 'a'),
     ];
-    expect(judged(unorderedQueue, history(4)).verdict).toBe('ok');
-    expect(judged(unorderedQueue, history(6)).verdict).toBe('violation');
+    expect(verdictOf(unorderedQueue, history(4)).verdict).toBe('ok');
+    expect(verdictOf(unorderedQueue, history(6)).verdict).toBe('violation');
   });
 
   test('may have lost any one element to a dequeue of unknown result', () => {

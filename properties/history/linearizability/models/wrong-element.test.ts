@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkLinearizable } from '../check.ts';
 import { modelNamed } from '../models-by-name.ts';
-import { judged, oneByOne, type Step } from './sequence.test-support.ts';
+import { verdictOf, oneByOne, type Step } from './sequence.test-support.ts';
 
 const each = (f: string, ...values: readonly number[]): Step[] => values.map((value) => [{ f, value }, null]);
 const read = (...elements: readonly number[]): Step => [{ f: 'read' }, elements];
@@ -36,7 +36,7 @@ test.each<[string, string, Step[]]>([
     [...each('push', 1), [{ f: 'pop' }, null]],
   ],
 ])('%s: %s', (model, sentence, steps) => {
-  expect(judged(modelNamed(model), oneByOne(...steps))).toMatchObject({
+  expect(verdictOf(modelNamed(model), oneByOne(...steps))).toMatchObject({
     wrongElement: { sentence },
   });
 });
@@ -44,7 +44,7 @@ test.each<[string, string, Step[]]>([
 test('of a long history, only the add and the read are listed', () => {
   const all = Array.from({ length: 40 }, (_, i) => i);
   const history = oneByOne(...each('add', ...all), read(...all.toSpliced(7, 1)));
-  expect(judged(modelNamed('set'), history)).toMatchObject({
+  expect(verdictOf(modelNamed('set'), history)).toMatchObject({
     message:
       'Process 40’s “read” did not return 7, though it began after process 7’s “add 7” had returned ok.',
     details: [expect.stringMatching(/^• .* add 7$/), expect.stringMatching(/^✗ .* read/)],

@@ -238,14 +238,14 @@ function* compare(
     allowsErrors: true,
   };
   const known = new Map<string, Outcome>();
-  const judged = (shown: (candidate: Outcome) => Outcome): Asking<ReadTrial, Compared> =>
+  const checked = (shown: (candidate: Outcome) => Outcome): Asking<ReadTrial, Compared> =>
     pairs.compareWithOrders<ReadTrial>(shown(outcome), facts, function* (order, repeat) {
       const wanted = { ...trial, repeat, schedule: { ...(order ?? schedule), waits: schedule.waits } };
       const reference = known.get(keyOfTrial(wanted)) ?? (yield* run(wanted));
       known.set(keyOfTrial(wanted), reference);
       return shown(reference);
     });
-  const ofData = yield* judged(withoutReads);
+  const ofData = yield* checked(withoutReads);
   if (ofData !== null) return ofData === 'unsure' ? ofData : null;
   for (const side of replicasOf(given, judge.hosts).keys()) {
     const withRead = (candidate: Outcome): Outcome => {
@@ -259,7 +259,7 @@ function* compare(
       };
       return { ...withoutReads(candidate), changes: [read, ...candidate.changes] };
     };
-    const found = yield* judged(withRead);
+    const found = yield* checked(withRead);
     if (found !== null) return found;
   }
   return null;

@@ -1,7 +1,7 @@
 /** Turns the verdict of a fresh run into a violation or a warning. */
 import { keyOfMistake, type Described } from '../../../../properties/atomic/findings.ts';
 import { withEditLine } from '../../../../properties/data/edit-line.ts';
-import type { Finding, Suspicion } from '../../../../properties/finding.ts';
+import type { Finding, Warning } from '../../../../properties/finding.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
 import type { Settings } from '../plan/options.ts';
@@ -31,7 +31,7 @@ export function withFound(
     const details = [...(finding.details ?? []), acceptLine];
     return { ...result, findings: [{ ...finding, details, acceptLine }] };
   }
-  const warning: Suspicion = {
+  const warning: Warning = {
     finding,
     subject: keyOfMistake(violation.mistake),
     toRule: optionLine('rule', name),

@@ -1,7 +1,7 @@
 /** Confirms the suspects of a seed's world, and tries what that world has left. */
 import assert from 'node:assert';
 import { keyOfMistake } from '../../../../properties/atomic/findings.ts';
-import type { Finding, Suspicion } from '../../../../properties/finding.ts';
+import type { Finding, Warning } from '../../../../properties/finding.ts';
 import { oldestMessageOf } from '../../../../properties/former-messages.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/services/calls.ts';
@@ -37,7 +37,7 @@ export class SeedJudge {
   readonly #crashes: CrashJudge;
   /** By the subjects of their findings. */
   readonly #violations = new Map<string, OwnRun>();
-  readonly #warnings = new Map<string, Suspicion>();
+  readonly #warnings = new Map<string, Warning>();
   /** As in `Suspect`, of those warnings. */
   readonly #unread = new Set<string>();
   /** The names of the subjects with a verdict for some trial. */

@@ -13,11 +13,11 @@ import { counted } from '../../../../reports/words/figures.ts';
 import { InputError } from '../../../engine/input/input-error.ts';
 import { joinWarnings } from '../../hints.ts';
 import { bytesOf, shownName, unreadable } from '../history-input.ts';
-import { judgeOperations, type JudgedHistory, type JudgeOptions } from '../judge-operations.ts';
+import { judgeOperations, type CheckedHistory, type JudgeOptions } from '../judge-operations.ts';
 import type { EtcdReportFiles } from './find-reports.ts';
 
 /** @throws InputError INCOMPLETE_REPORT, the codes of `HistoryError`, and those of `judgeOperations` */
-export function judgeEtcdReport(name: string, files: EtcdReportFiles, options: JudgeOptions): JudgedHistory {
+export function judgeEtcdReport(name: string, files: EtcdReportFiles, options: JudgeOptions): CheckedHistory {
   const started = performance.now();
   const reader = new EtcdReportReader();
   for (const file of files.operations) {
@@ -37,14 +37,14 @@ export function judgeEtcdReport(name: string, files: EtcdReportFiles, options: J
   };
   // The search for weaker guarantees cannot use the revisions, and would run out of budget on a real report.
   const judging = { ...options, howFar: false };
-  const judged = judgeOperations(name, history, judging, { readMs: performance.now() - started });
+  const checked = judgeOperations(name, history, judging, { readMs: performance.now() - started });
   const unchecked = uncheckedParts(operations, files, reader.unknownFields);
   return unchecked.length === 0
-    ? judged
+    ? checked
     : {
-        ...judged,
+        ...checked,
         warning: joinWarnings([
-          judged.isUntested ? judged.warning : null,
+          checked.isUntested ? checked.warning : null,
           `Not checked: ${unchecked.join('; ')}.`,
         ]),
       };

@@ -17,7 +17,7 @@ import { steadyReplica, steadyWorld } from '../../../raft/catalogue/standard-cha
 import { replica } from '../../../raft/replica/replica-system.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 import type { Scenario } from '../../../engine/author/scenario.ts';
-import type { Reach } from '../../../engine/author/reach.ts';
+import type { CoverageGoal } from '../../../engine/author/reach.ts';
 import { breathe } from '../section.ts';
 import type { Distribution, Measured, Measuring } from '../section.ts';
 import { binned, longSpreadOf } from '../spread.ts';
@@ -67,7 +67,7 @@ const theLeaderDies: Nemesis = {
 };
 
 /** Records the times of a run. */
-function stopwatch(times: Times): Reach {
+function stopwatch(times: Times): CoverageGoal {
   return {
     name: 'failed-over',
     sentence: 'A new leader was elected after a crash of the old one.',
@@ -89,7 +89,7 @@ function stopwatch(times: Times): Reach {
           if (leading && times.failoverUs !== null) times.servesUs ??= at - diedAt;
         },
       };
-      return { on: on as ReturnType<Reach['watch']>['on'] };
+      return { on: on as ReturnType<CoverageGoal['watch']>['on'] };
     },
   };
 }

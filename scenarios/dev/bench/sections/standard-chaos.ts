@@ -57,10 +57,10 @@ export async function measure(measuring: Measuring): Promise<Measured> {
 
 /** The speed, and the share of the judgement. */
 export function chaosFigures(passes: readonly Pass[]): Figure[] {
-  const judged = ({ judgeS, wallS }: Pass): number => (100 * judgeS) / (judgeS + wallS);
+  const checked = ({ judgeS, wallS }: Pass): number => (100 * judgeS) / (judgeS + wallS);
   return [
     figure('speed', 'speed', 'virtualSecondsPerWallSecond', passes, speedOf),
-    figure('judged', 'judged afterwards', 'percentOfRun', passes, judged),
+    figure('judged', 'judged afterwards', 'percentOfRun', passes, checked),
   ];
 }
 

@@ -5,7 +5,7 @@ import * as exported from '../../../../properties/index.ts';
 import type { Property } from '../../../../properties/property.ts';
 import { atomicCalls } from '../../../backend/atomic/atomic-calls.ts';
 import { healthy } from '../../../backend/production/healthy.ts';
-import { suspicions } from '../../../backend/production/suspicions.ts';
+import { warnings } from '../../../backend/production/suspicions.ts';
 import { root } from '../../../cli/installed-package.test-support.ts';
 import type { Scenario } from '../../../engine/author/scenario.ts';
 import { barrierScenario, electionScenario, lockScenario } from '../../../programs/card/card-scenario.ts';
@@ -61,7 +61,7 @@ export const sources: readonly Source[] = [
   })),
   { name: 'atomicCalls()', checkers: [atomicCalls()] },
   { name: 'healthy()', checkers: healthy() },
-  { name: 'suspicions()', checkers: suspicions() },
+  { name: 'suspicions()', checkers: warnings() },
   ofScenario('raftScenario()', raftScenario(ownRaft)),
   ofScenario('lockScenario()', lockScenario({ ...card, ttlMs: 2_000 })),
   ofScenario('electionScenario()', electionScenario({ ...card, ttlMs: 2_000 })),

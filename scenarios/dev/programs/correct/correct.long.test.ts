@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { installPackage, runCommand } from '../../../cli/installed-package.test-support.ts';
 
 /** Expects that two seeds of a service hold, and that its mistake is found. */
-async function expectJudgedRightly(name: string): Promise<void> {
+async function expectCheckedRightly(name: string): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'correct-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   cpSync(fileURLToPath(new URL('.', import.meta.url)), folder, { recursive: true });
@@ -30,5 +30,5 @@ async function expectJudgedRightly(name: string): Promise<void> {
 
 test.each(['parcels', 'reservations', 'seats'])(
   'the right service holds, and its mistake is found: %s',
-  expectJudgedRightly,
+  expectCheckedRightly,
 );

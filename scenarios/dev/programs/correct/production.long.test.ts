@@ -34,7 +34,9 @@ test.each([
       '--json',
     ]);
     expect(code, out + err).toBe(0);
-    expect((JSON.parse(out) as Report).scenarios.map(({ suspicions = [] }) => suspicions)).toEqual([[]]);
+    expect((JSON.parse(out) as Report).scenarios.map(({ suspicions: warnings = [] }) => warnings)).toEqual([
+      [],
+    ]);
   },
   900_000 + seeds * 100_000,
 );

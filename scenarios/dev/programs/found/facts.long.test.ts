@@ -113,10 +113,13 @@ const shortCauses: { readonly [service: string]: RegExp } = {
 const needMore = ['invoices', 'stale'];
 
 test.each(services)('%s', async (service, facts, from) => {
-  const { story, firstStory, terminal, short, shortLines } = await firstExplained(
-    await scenarioOf(service),
-    from,
-  );
+  const {
+    story: timeline,
+    firstStory,
+    terminal,
+    short,
+    shortLines,
+  } = await firstExplained(await scenarioOf(service), from);
   expect(
     facts.filter((fact) => !fact.test(terminal)),
     terminal,
@@ -130,6 +133,6 @@ test.each(services)('%s', async (service, facts, from) => {
     short,
   ).toEqual([]);
   expect(shortLines.length).toBeLessThanOrEqual(30);
-  expect(story.length).toBeLessThanOrEqual(25);
+  expect(timeline.length).toBeLessThanOrEqual(25);
   expect(firstStory.filter(({ decides }) => decides === true)).toEqual([]);
 });

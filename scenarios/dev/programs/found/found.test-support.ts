@@ -1,4 +1,4 @@
-import { storySentence } from '../../../../reports/story/step.ts';
+import { timelineSentence } from '../../../../reports/story/step.ts';
 import { formatViolation } from '../../../../reports/terminal/why.ts';
 import { style } from '../../../../reports/words/style.ts';
 import { explainRun } from '../../../programs/explain/explain-run.ts';
@@ -40,7 +40,7 @@ export async function explainedSeed(scenario: Scenario, seed: number) {
   return {
     ...explained,
     firstStory: first.story!,
-    decides: deciding === undefined ? null : storySentence(deciding, violation),
+    decides: deciding === undefined ? null : timelineSentence(deciding, violation),
     terminal: inOneLine(formatViolation(violation, style(false))),
     short: inOneLine(shortLines),
     shortLines,

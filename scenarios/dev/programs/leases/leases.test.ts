@@ -16,8 +16,8 @@ test('the story names the line of the timer that ends a renewed lease too early'
     workload: calls({ acquire: ({ client }) => ({ client }) }),
     properties: [linearizable(lease)],
   });
-  const { findings, story } = await inMacrotask(() => runSeed(leases, 1));
+  const { findings, story: timeline } = await inMacrotask(() => runSeed(leases, 1));
   expect(findings[0]).toMatchObject({ property: 'linearizable-leased-lock' });
-  const timers = story!.filter(({ text }) => text.startsWith('ran a timer of 500 ms'));
+  const timers = timeline!.filter(({ text }) => text.startsWith('ran a timer of 500 ms'));
   expect(timers.map(({ place }) => place)).toContainEqual(expect.stringMatching(/keeper\.ts:34$/));
 });

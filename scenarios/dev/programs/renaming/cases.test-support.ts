@@ -67,10 +67,10 @@ function copyOf(given: Case, style: Style): string {
 }
 
 /** What each scenario has found. The list has no rules, and joins equal findings of two scenarios. */
-function findingsOf({ violations, suspicions = [] }: RunDocument['scenarios'][number]): Unplaced[] {
+function findingsOf({ violations, suspicions: warnings = [] }: RunDocument['scenarios'][number]): Unplaced[] {
   return [
     ...violations.map(({ rule = '', message }) => ({ status: 'new', rule, message })),
-    ...suspicions.map(({ finding: { rule = '', message } }) => ({ status: 'warning', rule, message })),
+    ...warnings.map(({ finding: { rule = '', message } }) => ({ status: 'warning', rule, message })),
   ];
 }
 

@@ -6,7 +6,7 @@ import { logOf } from '../../../../reports/programs/log/log.ts';
 import { joinAnswers } from '../../../../reports/programs/join.ts';
 import { foldAlike, foldRepeats } from '../../../../reports/programs/fold.ts';
 import { stepOf } from '../../../../reports/programs/steps.ts';
-import type { Story } from '../../../../reports/story/step.ts';
+import type { Timeline } from '../../../../reports/story/step.ts';
 import type { Scenario } from '../../../engine/author/scenario.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import type { RunOptions } from '../../../engine/run/run-contract.ts';
@@ -39,15 +39,15 @@ export async function compareWithTrace(
     nodes: [],
     evidence: [],
   };
-  const { story = [] } = await inMacrotask(() =>
+  const { story: timeline = [] } = await inMacrotask(() =>
     traced.findings.length > 0 && happenedAtUs === undefined
       ? runSeed(scenario, seed, told)
       : explainSeed(scenario, seed, backdated(finding, trace, happenedAtUs), told),
   );
   const [record] = records;
-  assert(record !== undefined && story.length > 0, 'the run has a timeline');
+  assert(record !== undefined && timeline.length > 0, 'the run has a timeline');
   const end = { seq: traced.events, at: trace.events.get(traced.events)!.at };
-  return falseSteps([...story, ...possibleSteps(record)], { trace, hosts: record, end });
+  return falseSteps([...timeline, ...possibleSteps(record)], { trace, hosts: record, end });
 }
 
 function backdated(finding: Finding, { events }: Trace, atUs: number | undefined): Finding {
@@ -57,7 +57,7 @@ function backdated(finding: Finding, { events }: Trace, atUs: number | undefined
 }
 
 /** A timeline shows few of the steps that it can choose from, so all of them are checked, in each form. */
-function possibleSteps(record: RunRecord): Story {
+function possibleSteps(record: RunRecord): Timeline {
   if (record.ofPrograms !== true) return [];
   const never = (): boolean => false;
   const lines = logOf(record, null);

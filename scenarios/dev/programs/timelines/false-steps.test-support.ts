@@ -3,7 +3,7 @@
  * what to whom, when, and whether it arrived.
  */
 import { hostName, type RunHosts } from '../../../../properties/run/hosts.ts';
-import { storySentence, type StoryStep } from '../../../../reports/story/step.ts';
+import { timelineSentence, type TimelineStep } from '../../../../reports/story/step.ts';
 import type { Fault, Moment, Stream, Trace, Write } from './trace.test-support.ts';
 
 /** A step mentions a delay if it is longer than this. */
@@ -38,7 +38,7 @@ export interface TracedRun {
 
 /** A step, without the name of its subprocess, and with the host that it names. */
 interface Claim extends TracedRun {
-  readonly step: StoryStep & { readonly node: number };
+  readonly step: TimelineStep & { readonly node: number };
   readonly peer: number;
   readonly words: { readonly [name: string]: string | undefined };
 }
@@ -61,7 +61,7 @@ const checks: readonly (readonly [RegExp, (claim: Claim) => string | null])[] = 
 
 /** @returns each step that the trace contradicts, with the reason, and how many steps named a message */
 export function falseSteps(
-  steps: readonly StoryStep[],
+  steps: readonly TimelineStep[],
   run: TracedRun,
 ): { readonly wrong: readonly string[]; readonly messages: number } {
   const wrong: string[] = [];
@@ -70,12 +70,13 @@ export function falseSteps(
     const problems = [checkEvent(step, run), ...checkMessage(step, run)];
     messages += problems.length - 1;
     for (const problem of problems)
-      if (problem !== null) wrong.push(`event ${step.seq}: ${storySentence(step, run.hosts)} — ${problem}`);
+      if (problem !== null)
+        wrong.push(`event ${step.seq}: ${timelineSentence(step, run.hosts)} — ${problem}`);
   }
   return { wrong, messages };
 }
 
-function checkEvent({ seq, at, node, text }: StoryStep, { trace }: TracedRun): string | null {
+function checkEvent({ seq, at, node, text }: TimelineStep, { trace }: TracedRun): string | null {
   const event = trace.events.get(seq);
   if (event === undefined) return seq === 0 ? null : 'there is no such event';
   // A key expires between two events, and a finding may be about a time at which nothing happened.
@@ -86,7 +87,7 @@ function checkEvent({ seq, at, node, text }: StoryStep, { trace }: TracedRun): s
 }
 
 /** Empty if the step names no message. */
-function checkMessage(given: StoryStep, run: TracedRun): readonly (string | null)[] {
+function checkMessage(given: TimelineStep, run: TracedRun): readonly (string | null)[] {
   const { node, message, seq } = given;
   if (node === null) return [];
   const step = { ...given, node, text: given.text.replace(/^\((pid|thread) [^)]*\) /, '') };

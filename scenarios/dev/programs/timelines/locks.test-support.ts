@@ -1,6 +1,6 @@
 /** Stages a broken lock: a third program releases it while the first holds it, and the second then gets it. */
 import { join } from 'node:path';
-import { storySentence } from '../../../../reports/story/step.ts';
+import { timelineSentence } from '../../../../reports/story/step.ts';
 import { inMacrotask, lockProperties, runSeed, scenario, services } from '../../../index.ts';
 import { projectWith } from './project.test-support.ts';
 
@@ -42,6 +42,6 @@ export async function timelineOfLock(
     faults: [],
     properties: lockProperties,
   });
-  const { story = [] } = await inMacrotask(() => runSeed(staged, 1));
-  return story.map((step) => storySentence(step, staged.plan(1).world));
+  const { story: timeline = [] } = await inMacrotask(() => runSeed(staged, 1));
+  return timeline.map((step) => timelineSentence(step, staged.plan(1).world));
 }

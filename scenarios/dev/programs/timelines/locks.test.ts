@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { textsIn } from '../../../../properties/former-messages.ts';
-import { storySentence } from '../../../../reports/story/step.ts';
+import { timelineSentence } from '../../../../reports/story/step.ts';
 import {
   atMostHolders,
   inMacrotask,
@@ -57,8 +57,10 @@ test('a response that comes between the second grant of a lock and its report is
     properties: lockProperties,
   });
   expect((await compareWithTrace(staged, 1)).wrong).toEqual([]);
-  const { story = [] } = await inMacrotask(() => runSeed(staged, 1));
-  expect(story.map(({ text }) => text).join('\n')).toMatch(/mark1x1x 0, and answered it later, at 1\.\d+ s/);
+  const { story: timeline = [] } = await inMacrotask(() => runSeed(staged, 1));
+  expect(timeline.map(({ text }) => text).join('\n')).toMatch(
+    /mark1x1x 0, and answered it later, at 1\.\d+ s/,
+  );
 });
 
 /** Runs the program on one host, where it starts two copies of itself. */
@@ -72,8 +74,11 @@ async function onOneHost(start: string, work: string, properties = lockPropertie
     else { ${work} }`;
   const process = services({ redis: redis(), box: './box.mjs' }, { from: projectWith({ 'box.mjs': box }) });
   const staged = scenario({ name: 'one-host', durationMs: 2_000, process, faults: [], properties });
-  const { findings, story = [] } = await inMacrotask(() => runSeed(staged, 1));
-  return { finding: findings[0]!, steps: story.map((step) => storySentence(step, staged.plan(1).world)) };
+  const { findings, story: timeline = [] } = await inMacrotask(() => runSeed(staged, 1));
+  return {
+    finding: findings[0]!,
+    steps: timeline.map((step) => timelineSentence(step, staged.plan(1).world)),
+  };
 }
 
 const hold = `lock.acquired('orders', { ttlMs: Infinity }); await sleep(500); lock.releasing('orders');`;

@@ -45,11 +45,11 @@ export function unaidedSurprises({ bug, bad, mended }: UnaidedRow): string[] {
     lines.push(
       `${bug.name}, ${version} version: ${text} (real-bugs-out/${bug.name}-production-${version}/output.txt)`,
     );
-  const isJudged = ({ verdict }: Search): boolean => verdict === 'held' || verdict === 'violated';
-  if (!isJudged(bad)) add('bad', `the verdict is ${bad.verdict}`);
+  const isChecked = ({ verdict }: Search): boolean => verdict === 'held' || verdict === 'violated';
+  if (!isChecked(bad)) add('bad', `the verdict is ${bad.verdict}`);
   else if (bad.found === undefined && bug.symptom !== undefined)
     add('bad', `not found up to seed ${bad.seeds}`);
-  if (mended !== undefined && !isJudged(mended)) add('mended', `the verdict is ${mended.verdict}`);
+  if (mended !== undefined && !isChecked(mended)) add('mended', `the verdict is ${mended.verdict}`);
   if (mended?.found !== undefined) add('mended', `seed ${mended.found.seed} shows the same finding`);
   return lines;
 }

@@ -43,7 +43,7 @@ async function reported(group: Group, steps: readonly string[]): Promise<readonl
   return answers;
 }
 
-const stories: { readonly [story: string]: readonly string[] } = {
+const timelines: { readonly [timeline: string]: readonly string[] } = {
   'a replica copies and follows': [
     ...[
       'replica: INFO replication → link_status:up',
@@ -148,7 +148,7 @@ describe('a master with a replica', () => {
     for (const group of groups.values()) await group.end();
   });
 
-  test.skipIf(missing !== null).each(Object.entries(stories))('%s', async (_, steps) => {
+  test.skipIf(missing !== null).each(Object.entries(timelines))('%s', async (_, steps) => {
     const named = (group: Group): readonly string[] =>
       steps.map((text) => text.replace(/@(\w+)/, (_name, server: string) => String(group.portOf(server))));
     const [ours, real] = await Promise.all(
