@@ -6,7 +6,7 @@
 import type { ObservationOf } from '../core/observe.ts';
 import { evidence, side } from './finding.ts';
 import { checkedCount } from './judged.ts';
-import { namesOf } from './words.ts';
+import { hostNamer } from './words.ts';
 import { journalFolder, topOf } from './per-group.ts';
 import type { Property, WatchContext } from './property.ts';
 
@@ -35,7 +35,7 @@ export const processAlive: Property = {
   acrossGroups: true,
   watch(context) {
     const checked = checkedCount(context, 'starts of processes');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const { groups } = context;
     /**
      * The disk of a file: the host's, or, in a run with several groups, the folder of one group ('': every

@@ -1,7 +1,7 @@
 /** How sentences of properties name hosts and durations. */
 import type { WatchContext } from './property.ts';
 
-export function namesOf(context: WatchContext): (host: number) => string {
+export function hostNamer(context: WatchContext): (host: number) => string {
   const { hostNames, servers, firstClient = servers.length } = context;
   return (host) => hostNames?.[host] ?? (host < firstClient ? `n${host}` : `c${host - firstClient}`);
 }

@@ -21,7 +21,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { HostError, systemCode } from './host-error.ts';
-import { isOlderReleaseRunning, nameOf, ownHolder, parseHolder } from './lock-holder.ts';
+import { isOlderReleaseRunning, formatHolder, ownHolder, parseHolder } from './lock-holder.ts';
 import { openLocked } from './os-lock.ts';
 
 const lockName = 'lock';
@@ -86,7 +86,7 @@ export class LockFile {
 function inUse(folder: string): HostError {
   return new HostError(
     'FOLDER_IN_USE',
-    `${nameOf(holderIn(join(folder, lockName)))} holds ${folder}.`,
+    `${formatHolder(holderIn(join(folder, lockName)))} holds ${folder}.`,
     'Stop it, or choose another folder.',
   );
 }

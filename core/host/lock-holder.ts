@@ -41,7 +41,7 @@ export function parseHolder(text: string): Holder | null {
 }
 
 /** Names a holder for people: `process 12`, and its container or machine if it is another one. */
-export function nameOf(holder: Holder | null): string {
+export function formatHolder(holder: Holder | null): string {
   if (holder === null) return 'another process';
   const { pid, machineBoot: boot, pidNamespace: namespace = '', host = '' } = holder;
   const isHere = boot === machineBoot() && namespace === pidNamespace();

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { crc32c } from '../bytes.ts';
 import type { EntryKind } from '../observe.ts';
-import { headerBytes, RecordHeader, RecordHeaders, wordsOf } from './record.ts';
+import { headerBytes, RecordHeader, RecordHeaders, littleEndianWords } from './record.ts';
 import type { RecordKind } from './record.ts';
 
 const word = fc.integer({ min: 0, max: 0xffffffff });
@@ -76,6 +76,6 @@ test('a record header with any flipped bit is refused', () => {
 
 test('words are read at any offset', () => {
   const bytes = Uint8Array.of(9, 1, 2, 3, 0x84, 5, 0, 0, 0, 7);
-  expect([...wordsOf(bytes.subarray(1))]).toEqual([0x84030201 | 0, 5]);
-  expect([...wordsOf(bytes.slice(1))]).toEqual([0x84030201 | 0, 5]);
+  expect([...littleEndianWords(bytes.subarray(1))]).toEqual([0x84030201 | 0, 5]);
+  expect([...littleEndianWords(bytes.slice(1))]).toEqual([0x84030201 | 0, 5]);
 });

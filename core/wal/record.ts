@@ -120,7 +120,7 @@ export function alignUp(offset: number): number {
 }
 
 /** The whole words of `bytes`, little-endian as on disk: a view if possible, else a copy. */
-export function wordsOf(bytes: Uint8Array): Int32Array {
+export function littleEndianWords(bytes: Uint8Array): Int32Array {
   const count = bytes.length >>> 2;
   if (machineIsLittleEndian && bytes.byteOffset % 4 === 0)
     return new Int32Array(bytes.buffer, bytes.byteOffset, count);

@@ -3,7 +3,7 @@ import { side } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import { firstOfEach } from '../map-entries.ts';
 import type { Property } from '../property.ts';
-import { reporter, type Found, type WarningRules } from './suspicion-rules.ts';
+import { reporter, type WarningMatch, type WarningRules } from './suspicion-rules.ts';
 import { seconds } from '../words.ts';
 import { Activity, type Difference } from '../services/activity.ts';
 import { healthCheck, wholeSeconds } from './check.ts';
@@ -47,7 +47,7 @@ function foundOf(
   difference: Difference,
   restUs: number,
   now: { readonly at: number; readonly node: number },
-): Found {
+): WarningMatch {
   const { work, how, last, isAfterSilence } = difference;
   const { service, peer, request, place } = work;
   const words = wordsOf(difference, wholeSeconds(restUs));

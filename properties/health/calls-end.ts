@@ -3,7 +3,7 @@ import { shownCall } from '../../core/text/call-names.ts';
 import { side } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
-import { namesOf, seconds } from '../words.ts';
+import { hostNamer, seconds } from '../words.ts';
 import { Calls, type StartedCall } from '../services/calls.ts';
 import { exceptedBy, healthCheck, howToAllow, wholeSeconds, type Exceptions } from './check.ts';
 import { collectSilences, type Silence } from '../services/silences.ts';
@@ -20,7 +20,7 @@ export function callsEnd(options: Exceptions, withinUs: number): Property {
     watch(context) {
       const checked = checkedCount(context, 'calls');
       const calls = Calls.of(context);
-      const hostName = namesOf(context);
+      const hostName = hostNamer(context);
       const hangs = new Hangs(context);
       const { overdue } = calls;
       let healedUs = Infinity;

@@ -2,7 +2,7 @@
 import { shownCall } from '../../core/text/call-names.ts';
 import { side, type Evidence } from '../finding.ts';
 import type { Property } from '../property.ts';
-import { namesOf, seconds } from '../words.ts';
+import { hostNamer, seconds } from '../words.ts';
 import { Calls, type EndedCall } from '../services/calls.ts';
 import { exceptedBy, healthCheck, howToAllow, checkedBy, wholeSeconds, type Exceptions } from './check.ts';
 import { Streaks } from '../services/streaks.ts';
@@ -20,7 +20,7 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
     settleMs: 0,
     watch(context) {
       const calls = Calls.of(context);
-      const hostName = namesOf(context);
+      const hostName = hostNamer(context);
       const streaks = new Streaks(withinUs);
       const hangs = new Hangs(context);
       const checked = checkedBy(context, id, 'calls after the faults, of a function that works');

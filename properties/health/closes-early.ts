@@ -2,7 +2,7 @@
 import { evidence, side, type Evidence } from '../finding.ts';
 import { entryOf } from '../process-alive.ts';
 import type { Handlers, WatchContext } from '../property.ts';
-import { namesOf, seconds } from '../words.ts';
+import { hostNamer, seconds } from '../words.ts';
 import { howToAllow, serviceOf } from './check.ts';
 import { FaultExcuses } from './weather.ts';
 
@@ -19,7 +19,7 @@ export function closesEarly(
       const service = serviceOf(context, o.replica);
       if (sigterm === undefined || isExcepted(service)) return;
       if (excuses.hasHeldUp(sigterm.at, o.replica, [])) return context.count('excused', service);
-      const [replica, balancer] = [o.replica, e.node].map(namesOf(context));
+      const [replica, balancer] = [o.replica, e.node].map(hostNamer(context));
       context.fail({
         rule: 'closes-early',
         topic: service,

@@ -6,7 +6,7 @@ import { side } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
 import { reporter, type WarningRules } from './suspicion-rules.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { requestLine } from '../services/calls.ts';
 import { healthCheck, serviceOf } from './check.ts';
 import { FaultExcuses } from './weather.ts';
@@ -66,7 +66,7 @@ export function drains(rules: WarningRules): Property {
           violation: {
             rule: 'dropped',
             ...entryOf(context, node),
-            message: `${namesOf(context)(node)} was working on ${line} when SIGTERM came, and ${did}.`,
+            message: `${hostNamer(context)(node)} was working on ${line} when SIGTERM came, and ${did}.`,
             expected: side('it is served', 'Such requests had always been served within a second.'),
             observed: side(
               'it failed',

@@ -2,7 +2,7 @@
 import { side, type Violation } from '../finding.ts';
 import { firstOfEach, madeAt } from '../map-entries.ts';
 import type { Property, WatchContext } from '../property.ts';
-import { namesOf, seconds } from '../words.ts';
+import { hostNamer, seconds } from '../words.ts';
 import { RequestIndex, type IndexedRequest } from '../services/request-index.ts';
 import { Calls, functionOf, requestLine } from '../services/calls.ts';
 import {
@@ -94,7 +94,7 @@ function violationOf(
   silence: Silence | undefined,
   now: { readonly at: number; readonly node: number },
 ): Violation {
-  const hostName = namesOf(context);
+  const hostName = hostNamer(context);
   const host = hostName(server);
   const line = requestLine(taken);
   const { request } = taken;

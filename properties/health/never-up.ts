@@ -3,7 +3,7 @@ import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { evidence, side } from '../finding.ts';
 import { entryOf } from '../process-alive.ts';
 import type { Watch, WatchContext } from '../property.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { howToAllow, serviceOf } from './check.ts';
 import { FaultsInForce } from './faults-in-force.ts';
 
@@ -46,7 +46,7 @@ export function neverUp(
         const hasStayedUp = at - e.at > periodUs;
         const service = serviceOf(context, node);
         if (count < 2 || isExcused || hasStayedUp || served.has(node) || isExcepted(service)) continue;
-        const host = namesOf(context)(node);
+        const host = hostNamer(context)(node);
         context.fail({
           rule: 'never-up',
           topic: service,

@@ -4,8 +4,8 @@ import { evidence, side, type Violation } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import { entryOf } from '../process-alive.ts';
 import type { Handlers, OwnHandler, Property, WatchContext } from '../property.ts';
-import { reporter, type Found, type WarningRules } from './suspicion-rules.ts';
-import { namesOf } from '../words.ts';
+import { reporter, type WarningMatch, type WarningRules } from './suspicion-rules.ts';
+import { hostNamer } from '../words.ts';
 import { exceptedBy, healthCheck, howToAllow, serviceOf, type Exceptions } from './check.ts';
 import { FailedStarts, type FailedStart } from './failed-starts.ts';
 import { neverUp } from './never-up.ts';
@@ -48,7 +48,7 @@ export function noCrashes(options: Exceptions, startRules: WarningRules | false 
         const service = serviceOf(context, e.node);
         if (isExcepted(service, reasonOfDeath(o), o.error.place)) return;
         const violation = {
-          ...describeCrash(o, e, namesOf(context)(e.node), service),
+          ...describeCrash(o, e, hostNamer(context)(e.node), service),
           ...entryOf(context, e.node),
           details: [...o.error.details, ...howToAllow('crashes', o.error.place || service)],
         };
@@ -91,7 +91,7 @@ export function describeCrash(o: Death, e: Envelope, host: string, service: stri
   };
 }
 
-function cameUp(context: WatchContext, { node, violation, count }: FailedStart): Found {
+function cameUp(context: WatchContext, { node, violation, count }: FailedStart): WarningMatch {
   const times = count === 1 ? '' : ` ${count} times`;
   return {
     subject: serviceOf(context, node),
@@ -99,7 +99,7 @@ function cameUp(context: WatchContext, { node, violation, count }: FailedStart):
     violation: {
       ...violation,
       rule: 'failed-start',
-      message: `${namesOf(context)(node)} failed to start${times}, and came up after a restart. Before it listened, it ${violation.evidence![0]!.text}`,
+      message: `${hostNamer(context)(node)} failed to start${times}, and came up after a restart. Before it listened, it ${violation.evidence![0]!.text}`,
       expected: side('it starts', 'A server may wait for its dependencies, or leave that to its supervisor.'),
       observed: side('it was restarted', 'It had taken no request.'),
       details: violation.details!.filter((line) => line.startsWith('at ')),

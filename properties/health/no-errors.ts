@@ -5,7 +5,7 @@
 import { shownCall } from '../../core/text/call-names.ts';
 import { side, type Violation } from '../finding.ts';
 import type { Property, WatchContext } from '../property.ts';
-import { namesOf, seconds } from '../words.ts';
+import { hostNamer, seconds } from '../words.ts';
 import { RequestIndex } from '../services/request-index.ts';
 import { Calls, type EndedCall, type Trouble } from '../services/calls.ts';
 import { exceptedBy, healthCheck, howToAllow, checkedBy, type Exceptions } from './check.ts';
@@ -97,7 +97,7 @@ function violationOf(
 ): Violation {
   const { id: operation, name, client: node, toUs: at } = call;
   const faults = excuses.delayUsSince(call.fromUs, 1) > 0 ? 'only short delays were' : 'no fault was';
-  const shortMessage = `${shownCall(name)} of ${namesOf(context)(node)} ${text}`.replace(/\.?$/, '.');
+  const shortMessage = `${shownCall(name)} of ${hostNamer(context)(node)} ${text}`.replace(/\.?$/, '.');
   return {
     rule: kind,
     topic: name,

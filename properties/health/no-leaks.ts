@@ -3,7 +3,7 @@ import { shownCall } from '../../core/text/call-names.ts';
 import type { OpenResources, ObservationOf } from '../../core/observe.ts';
 import { side, type Violation } from '../finding.ts';
 import type { Property, WatchContext } from '../property.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { RequestIndex } from '../services/request-index.ts';
 import { Calls, type StartedCall } from '../services/calls.ts';
 import {
@@ -114,7 +114,7 @@ function reported(
     rule: resource,
     topic: [serviceOf(context, node), ...lines.slice(0, 1)].join(' '),
     ...(place !== '' && { place }),
-    message: `${namesOf(context)(node)} leaks ${things}: ${counts.at(-1)! - counts[0]!} more after ${last.calls} calls of each function.${where}${by}`,
+    message: `${hostNamer(context)(node)} leaks ${things}: ${counts.at(-1)! - counts[0]!} more after ${last.calls} calls of each function.${where}${by}`,
     expected: side('they level off', 'A pool stops at its size, and what is idle ends.'),
     observed: side(
       counts.join(', '),

@@ -3,7 +3,7 @@ import { side } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
 import { reporter, type WarningRules } from './suspicion-rules.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { healthCheck, wholeSeconds } from './check.ts';
 import { Rotations, type Spread } from '../services/rotations.ts';
 
@@ -20,7 +20,7 @@ export function replicasUsed(rules: WarningRules, withinUs: number): Property {
     watch(context) {
       const checked = checkedCount(context, 'senders that use replicas in turn');
       const rotations = new Rotations(context.programs ?? { services: [], rotations: [] });
-      const hostName = namesOf(context);
+      const hostName = hostNamer(context);
       const suspect = reporter(context, 'replicas', rules);
       const report = ({ sender: node, service, sinceUs, lastUs: at, requests, left }: Spread): void => {
         const names = [...left].map(hostName).join(', ');

@@ -4,7 +4,7 @@ import { evidence, side, type Evidence } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import { entryOf } from '../process-alive.ts';
 import type { Property, WatchContext } from '../property.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { exceptedBy, healthCheck, howToAllow, serviceOf, wholeSeconds, type Exceptions } from './check.ts';
 import { closesEarly } from './closes-early.ts';
 import { FaultExcuses } from './weather.ts';
@@ -48,7 +48,7 @@ export function stopsInTime(options: Exceptions): Property {
               rule: 'outlasts-grace',
               topic: service,
               ...(place === undefined ? entryOf(context, e.node) : { place }),
-              message: `${namesOf(context)(e.node)} still ran ${grace} after ${signal}, and was killed.${why}`,
+              message: `${hostNamer(context)(e.node)} still ran ${grace} after ${signal}, and was killed.${why}`,
               expected: side(`it ends within ${grace}`, 'No other fault held it up.'),
               observed: side('it went on', whatIsOpen(o, context)),
               evidence: [sigterm, evidence(o, e, `still ran after ${grace}, and was killed`)],
@@ -70,7 +70,7 @@ function whatIsOpen({ listening, peers }: ObservationOf<'graceOutlasted'>, conte
   const open = [
     ...(listening.length > 0 ? [`listened on port ${listening.join(', ')}`] : []),
     ...(peers.length > 0
-      ? [`had connections with ${[...new Set(peers)].map(namesOf(context)).join(', ')}`]
+      ? [`had connections with ${[...new Set(peers)].map(hostNamer(context)).join(', ')}`]
       : []),
   ];
   return open.length === 0 ? 'It had no port or connection open.' : `It still ${open.join(', and ')}.`;
@@ -100,7 +100,7 @@ function whatKeepsAlive(
     const lines = [place, within].filter((line) => line !== '');
     return `${repeats ? 'an interval' : 'a timer'} set at ${lines.join(', through ')}`;
   });
-  const hosts = [...new Set(peers)].map(namesOf(context));
+  const hosts = [...new Set(peers)].map(hostNamer(context));
   return [
     ...(resources.includes('TCPServerWrap') && listening.length > 0
       ? [`its server on port ${listening.join(', ')}`]

@@ -3,7 +3,7 @@ import type { Violation } from '../finding.ts';
 import type { WatchContext } from '../property.ts';
 import { patternOf } from '../patterns.ts';
 
-export interface Found {
+export interface WarningMatch {
   /** The same in every seed: a function, `INSERT INTO orders`, `POST /charges to bank`. */
   readonly subject: string;
   /** An option may also name the suspicion by these: its tables, keys, services and functions. */
@@ -27,7 +27,7 @@ export function reporter(
   context: WatchContext,
   option: string,
   { except = [], rule = false }: WarningRules,
-): (found: Found) => void {
+): (found: WarningMatch) => void {
   return (found) => {
     const { subject, violation } = found;
     if (isAmong(found, except)) return;
@@ -39,6 +39,6 @@ export function reporter(
   };
 }
 
-function isAmong({ subject, names }: Found, patterns: readonly string[]): boolean {
+function isAmong({ subject, names }: WarningMatch, patterns: readonly string[]): boolean {
   return patterns.map(patternOf).some((pattern) => [subject, ...names].some((name) => pattern.test(name)));
 }

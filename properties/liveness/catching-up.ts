@@ -2,7 +2,7 @@
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { side } from '../finding.ts';
 import { LogBook } from '../raft/log-book.ts';
-import { namesOf, seconds } from '../words.ts';
+import { hostNamer, seconds } from '../words.ts';
 import type { ServerState } from './healed-group.ts';
 import type { Rule, RuleContext } from './rule.ts';
 
@@ -32,7 +32,7 @@ export function commitsSpread({ context, group, judged: checked, fail }: RuleCon
       );
       if (behind === undefined) return;
       const { node, commit } = behind;
-      const name = namesOf(context)(node);
+      const name = hostNamer(context)(node);
       const later = `${seconds(boundUs)} later`;
       fail(at, {
         rule: 'left-behind',
@@ -70,7 +70,7 @@ export function membersApply({ context, group, fail }: RuleContext): Rule {
       return;
     }
     if (at <= since + context.progressBoundUs || group.leader() === undefined) return;
-    const name = namesOf(context)(node);
+    const name = hostNamer(context)(node);
     const waited = seconds(at - since);
     fail(at, {
       rule: 'not-applied',

@@ -5,7 +5,7 @@
 import type { AttemptType } from '../../core/observe-traffic.ts';
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { side } from '../finding.ts';
-import { namesOf, seconds } from '../words.ts';
+import { hostNamer, seconds } from '../words.ts';
 import { OpenAttempts, type OpenAttempt } from './open-attempts.ts';
 import type { Refusals } from './refusals.ts';
 import { onSlowClocks, type Rule, type RuleContext } from './rule.ts';
@@ -26,7 +26,7 @@ export function membersRespond(
   { context, group, judged: checked, fail }: RuleContext,
   refusals: Refusals,
 ): Rule {
-  const nameOf = namesOf(context);
+  const nameOf = hostNamer(context);
   /** By server; null until a request reaches it. */
   const attempts = new Array<OpenAttempts | null>(context.hosts).fill(null);
 

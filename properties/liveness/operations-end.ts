@@ -14,7 +14,7 @@
 import { BrokenConnections } from '../broken-connections.ts';
 import { side } from '../finding.ts';
 import type { WatchContext } from '../property.ts';
-import { namesOf, seconds } from '../words.ts';
+import { hostNamer, seconds } from '../words.ts';
 import { onSlowClocks, type Rule, type RuleContext } from './rule.ts';
 
 interface Waiting {
@@ -72,7 +72,7 @@ interface OperationsRule extends Rule {
 
 export function operationsEnd({ context, group, judged: checked, fail }: RuleContext): OperationsRule {
   const { servers, hosts, firstClient = servers.length, progressBoundUs: boundUs } = context;
-  const nameOf = namesOf(context);
+  const nameOf = hostNamer(context);
   const broken = context.programs === undefined ? null : new BrokenConnections(boundUs);
   /** Operations in flight, oldest first. */
   const waiting = new Map<number, Waiting>();

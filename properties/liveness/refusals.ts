@@ -5,7 +5,7 @@
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { side } from '../finding.ts';
 import type { Handlers, ReplicaTimings } from '../property.ts';
-import { namesOf, seconds } from '../words.ts';
+import { hostNamer, seconds } from '../words.ts';
 import type { OpenAttempt } from './open-attempts.ts';
 import type { RuleContext } from './rule.ts';
 
@@ -66,7 +66,7 @@ export class Refusals {
   }
 
   #reportHint(named: number, known: number, client: number, { node, at }: Envelope): void {
-    const nameOf = namesOf(this.#rule.context);
+    const nameOf = hostNamer(this.#rule.context);
     const name = nameOf(node);
     const told = `told ${nameOf(client)} that ${named < 0 ? 'it knows no leader' : `${nameOf(named)} leads`}`;
     const truth =
@@ -97,7 +97,7 @@ export class Refusals {
     streak.lastAt = at;
     streak.count += 1;
     if (streak.count < STREAK_MIN || at - streak.firstAt <= boundUs) return;
-    const name = namesOf(context)(node);
+    const name = hostNamer(context)(node);
     const refused = `has refused every read for ${seconds(at - streak.firstAt)}`;
     fail(at, {
       rule: 'refuses-all-reads',

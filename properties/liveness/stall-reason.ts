@@ -2,7 +2,7 @@
 import type { Envelope } from '../../core/observe.ts';
 import type { Handlers, WatchContext } from '../property.ts';
 import { LogBook } from '../raft/log-book.ts';
-import { namesOf, seconds } from '../words.ts';
+import { hostNamer, seconds } from '../words.ts';
 import type { HealedGroup } from './healed-group.ts';
 
 interface StallReason {
@@ -12,7 +12,7 @@ interface StallReason {
 }
 
 export function stallReason(context: WatchContext, group: HealedGroup): StallReason {
-  const nameOf = namesOf(context);
+  const nameOf = hostNamer(context);
   const book = LogBook.of(context);
   let hasRecovered = false;
   let electionsSince = 0;

@@ -6,7 +6,7 @@ import type { Property } from '../property.ts';
 import { badProperty } from '../property.ts';
 import { seconds } from '../words.ts';
 import type { FieldNames, Named, Note } from './note.ts';
-import { authorOf, ofKey, textOf } from './note.ts';
+import { authorOf, ofKey, fieldText } from './note.ts';
 import type { NoteRun } from './note-property.ts';
 import { noteProperty } from './note-property.ts';
 import type { NoteNames, NoteOptions } from './options.ts';
@@ -185,5 +185,7 @@ class Holders {
 
 /** Whether two notes have the same value in each field that both have. */
 function agrees({ fields: one }: Note, { fields: other }: Note): boolean {
-  return Object.keys(one).every((name) => !(name in other) || textOf(one[name]) === textOf(other[name]));
+  return Object.keys(one).every(
+    (name) => !(name in other) || fieldText(one[name]) === fieldText(other[name]),
+  );
 }

@@ -6,7 +6,7 @@ import { hasId } from '../data/sync-notes.ts';
 import type { Violation } from '../finding.ts';
 import { listed } from '../listed.ts';
 import { seconds } from '../words.ts';
-import { authorOf, textOf, type Note } from './note.ts';
+import { authorOf, fieldText, type Note } from './note.ts';
 
 /** The newest process of a host, with its latest notes. */
 export interface Replica {
@@ -50,7 +50,7 @@ export function divergenceOf(
   for (const { started, state: note } of replicas) {
     const { json, error = 'it never returned' } = note?.fields ?? {};
     if (note === undefined || typeof json !== 'string')
-      return `state() failed on ${authorOf(started)}: ${textOf(error)}. Let it return the replica's data.`;
+      return `state() failed on ${authorOf(started)}: ${fieldText(error)}. Let it return the replica's data.`;
     states.push({ note, json, value: JSON.parse(json) });
   }
   const wrong = additions ? states.find(({ value }) => !isListOfIds(value)) : undefined;
@@ -72,7 +72,7 @@ function neverOpened(replica: Replica): Violation {
 function whyClosed({ refusal }: Replica): string {
   return refusal === undefined
     ? 'open() was still waiting at the end of the run.'
-    : `open() last rejected with ${textOf(refusal.fields['error'])}.`;
+    : `open() last rejected with ${fieldText(refusal.fields['error'])}.`;
 }
 
 function isListOfIds(value: unknown): boolean {

@@ -7,7 +7,7 @@ import { reworded } from '../former-messages.ts';
 import { addAt } from '../map-entries.ts';
 import type { Handler, Property, Watch, WatchContext } from '../property.ts';
 import { badProperty } from '../property.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import type { FieldNames, Named, Note } from './note.ts';
 import { idIn, keyIn, noKey, noteOf } from './note.ts';
 import type { NoteNames } from './options.ts';
@@ -37,7 +37,7 @@ export function noteProperty(spec: NoteSpec): Property {
     watch(context) {
       const run = new NoteRun(spec, context);
       const { on, ...rest } = spec.watch(run) ?? {};
-      const nameOf = namesOf(context);
+      const nameOf = hostNamer(context);
       const recorded: Handler<'recorded'> = (o, e) => {
         if (o.protocol === undefined) run.hear(noteOf(o, e, nameOf(e.node)));
       };

@@ -82,14 +82,14 @@ export function ofKey({ words }: Named): string {
   return words === '' ? '' : ` of ${words}`;
 }
 
-export function textOf(value: unknown): string {
+export function fieldText(value: unknown): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
 
 function namedBy(fields: Note['fields'], given: FieldNames): Named | null {
   const names = [given].flat();
   if (names.some((name) => !Object.hasOwn(fields, name) || fields[name] === null)) return null;
-  const values = names.map((name) => textOf(fields[name]));
+  const values = names.map((name) => fieldText(fields[name]));
   return {
     value: values.join('\n'),
     words: names.map((name, i) => `${name} ${values[i]}`).join(', '),

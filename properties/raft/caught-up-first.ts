@@ -8,7 +8,7 @@ import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { evidence, side, type Evidence } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 
 /** Checks that new voters and the targets of transfers have caught up. */
 export const caughtUpFirst: Property = {
@@ -20,7 +20,7 @@ export const caughtUpFirst: Property = {
   needs: 'global-order',
   watch(context) {
     const checked = checkedCount(context, 'promotions and transfers');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     /** By server: the highest entry that its log has ever had. A leader cannot know of later losses. */
     const reached = new Map<number, number>();
     /** By server: the entry that it has appended last, if it did so as leader. */

@@ -14,7 +14,7 @@ import { evidence, side } from '../finding.ts';
 import type { Evidence, Violation } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import type { CheckedCount, Property, Watch, WatchContext } from '../property.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { isRuledOut, isSameRoles, leadsTowards, mayContinue, membersIn } from './change-history.ts';
 import type { Configuration, Request, Roles, Step } from './change-history.ts';
 import { LogBook } from './log-book.ts';
@@ -77,7 +77,7 @@ class ChangeWatch implements Watch {
     this.#context = context;
     this.#book = LogBook.of(context);
     this.#judged = checkedCount(context, 'changes and responses');
-    this.#nameOf = namesOf(context);
+    this.#nameOf = hostNamer(context);
     this.on = {
       invoked: (o, e) => this.#invoked(o, e),
       completed: (o, e) => this.#completed(o, e),

@@ -6,7 +6,7 @@
 import { side } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { Members } from './members.ts';
 import { reportedAtEnd } from './reported-at-end.ts';
 
@@ -27,7 +27,7 @@ export const commitsAcknowledged: Property = {
   hearsProtocol: true,
   watch(context) {
     const checked = checkedCount(context, 'commits of a leader');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const members = Members.of(context);
     const leaders: Leader[] = [];
     return reportedAtEnd(context, (fail) => ({

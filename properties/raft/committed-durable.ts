@@ -20,7 +20,7 @@ import { side, type Evidence } from '../finding.ts';
 import type { Envelope } from '../../core/observe.ts';
 import { checkedCount } from '../judged.ts';
 import { journalFolder } from '../per-group.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { LogBook, type NodeLog } from './log-book.ts';
 import { Members } from './members.ts';
 import type { Property, Watch, WatchContext } from '../property.ts';
@@ -188,7 +188,7 @@ export const committedDurable: Property = {
 function watchDurability(context: WatchContext): Watch {
   const checked = checkedCount(context, 'commits');
   const { servers } = context;
-  const nameOf = namesOf(context);
+  const nameOf = hostNamer(context);
   const book = LogBook.of(context);
   const { committed } = book;
   const disks = Array.from({ length: context.hosts }, () => new DurableLog());

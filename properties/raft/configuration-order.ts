@@ -7,7 +7,7 @@
 import { evidence, side, type Violation } from '../finding.ts';
 import type { EntryKind, Envelope, ObservationOf } from '../../core/observe.ts';
 import { checkedCount } from '../judged.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import type { Property } from '../property.ts';
 
 type Configuration = Pick<ObservationOf<'membersChanged'>, 'since' | 'voters' | 'outgoing' | 'learners'>;
@@ -22,7 +22,7 @@ export const configurationOrder: Property = {
   needs: 'global-order',
   watch(context) {
     const checked = checkedCount(context, 'configurations');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     /** By server: what its log holds, oldest first. */
     const logs: Configuration[][] = Array.from({ length: context.hosts }, () => []);
     /** Ascending. */

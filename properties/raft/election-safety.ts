@@ -7,7 +7,7 @@ import { evidence, side, type Evidence, type Violation } from '../finding.ts';
 import { reworded } from '../former-messages.ts';
 import { checkedCount } from '../judged.ts';
 import { madeAt } from '../map-entries.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { followRaft, type Fail } from './heard/follow-raft.ts';
 import { Members } from './members.ts';
 import { inGroup, noteEvidence } from './noted/notes.ts';
@@ -53,7 +53,7 @@ export const electionSafety: Property = {
   hearsMessages: true,
   watch(context) {
     const checked = checkedCount(context, 'elections');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const leaders = new Map<string, Evidence>();
     /** By voter: the candidate that it voted for in each term. */
     const votes: Map<number, number>[] = Array.from({ length: context.hosts }, () => new Map());

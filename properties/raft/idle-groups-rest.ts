@@ -16,7 +16,7 @@ import { evidence, side } from '../finding.ts';
 import type { Evidence } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import type { Property, ReplicaTimings, Watch, WatchContext } from '../property.ts';
-import { namesOf, seconds } from '../words.ts';
+import { hostNamer, seconds } from '../words.ts';
 import { defaultTimings, timingsOf } from './timings.ts';
 
 /** Enough for several elections, and for the second after which an idle group sleeps. */
@@ -49,7 +49,7 @@ function watchRest(context: WatchContext): Watch {
   const checked = checkedCount(context, 'idle periods');
   const { servers } = context;
   const settleUs = settleUsOf(timingsOf(context));
-  const nameOf = namesOf(context);
+  const nameOf = hostNamer(context);
   let healed: readonly number[] = [];
   /** The healing, or the last work that a client has caused since. */
   let busyAt = Infinity;

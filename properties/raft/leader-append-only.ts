@@ -5,7 +5,7 @@
 import type { Envelope } from '../../core/observe.ts';
 import { side } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { LogBook } from './log-book.ts';
 import type { Property } from '../property.ts';
 
@@ -18,7 +18,7 @@ export const leaderAppendOnly: Property = {
   needs: 'nothing',
   watch(context) {
     const checked = checkedCount(context, 'entries of leaders');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const book = LogBook.of(context);
     /** The term that each node leads; 0: none. */
     const leads = new Int32Array(context.hosts);

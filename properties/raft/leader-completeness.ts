@@ -9,7 +9,7 @@
 import { contentWords } from '../../core/text/protocol-words.ts';
 import { evidence, side, type Violation } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { followRaft } from './heard/follow-raft.ts';
 import { LogBook } from './log-book.ts';
 import { followCommits, type LostCommit } from './noted/commits.ts';
@@ -46,7 +46,7 @@ export const leaderCompleteness: Property = {
   hearsMessages: true,
   watch(context) {
     const checked = checkedCount(context, 'elections after a commit');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const book = LogBook.of(context);
     const programs = followRaft(context, ['raft.leads', 'raft.appended', 'raft.applied'], (fail) =>
       followCommits(checked, (lost) => fail(lostCommit(lost, nameOf))),

@@ -8,7 +8,7 @@ import { contentWords } from '../../core/text/protocol-words.ts';
 import { evidence, side, type Evidence, type Violation } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import { firstOfEach } from '../map-entries.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { FirstEntries, type SeenEntry } from './first-entries.ts';
 import { followRaft } from './heard/follow-raft.ts';
 import { LogBook } from './log-book.ts';
@@ -94,7 +94,7 @@ export const logMatching: Property = {
   hearsMessages: true,
   watch(context) {
     const checked = checkedCount(context, 'entries');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const book = LogBook.of(context);
     const entries = new FirstEntries();
 

@@ -9,7 +9,7 @@
 import type { Envelope } from '../../core/observe.ts';
 import { side, type About } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import type { Property } from '../property.ts';
 
 type Rule = 'term-back' | 'commit-back' | 'applied-back' | 'match-back';
@@ -24,7 +24,7 @@ export const monotonic: Property = {
   needs: 'nothing',
   watch(context) {
     const checked = checkedCount(context, 'terms and indexes');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const boots = new Int32Array(context.hosts);
     const terms = new Int32Array(context.hosts);
     const termsOut = new Int32Array(context.hosts);

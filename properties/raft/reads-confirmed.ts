@@ -6,7 +6,7 @@ import type { Envelope } from '../../core/observe.ts';
 import { side, type Violation } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
-import { namesOf, seconds } from '../words.ts';
+import { hostNamer, seconds } from '../words.ts';
 import { Leaderships } from './leaderships.ts';
 import { Members } from './members.ts';
 import { reportedAtEnd } from './reported-at-end.ts';
@@ -38,7 +38,7 @@ export const readsConfirmed: Property = {
   hearsProtocol: true,
   watch(context) {
     const checked = checkedCount(context, 'reads at a leader');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const members = Members.of(context);
     const leaderships = Leaderships.of(context);
     const { electionMinUs } = timingsOf(context);

@@ -11,7 +11,7 @@ import { evidence, side, type Evidence } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import { madeAt } from '../map-entries.ts';
 import type { Property, ReplicaTimings } from '../property.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { defaultTimings, timingsOf } from './timings.ts';
 
 type Configuration = ObservationOf<'membersChanged'>;
@@ -53,7 +53,7 @@ export const removedRetires: Property = {
   needs: 'global-order',
   watch(context) {
     const checked = checkedCount(context, 'campaigns and removals');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const roundsMax = roundsMaxOf(timingsOf(context));
     const fresh = (): Server => ({ members: null, committed: 0, told: null, rounds: 0 });
     const servers = new Map<number, Server>();

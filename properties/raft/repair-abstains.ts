@@ -7,7 +7,7 @@ import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { evidence, side, type Evidence } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 
 interface Repair {
   readonly began: Evidence;
@@ -25,7 +25,7 @@ export const repairAbstains: Property = {
   needs: 'global-order',
   watch(context) {
     const checked = checkedCount(context, 'repairs');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const repairs = new Map<number, Repair>();
     let committed = 0;
 

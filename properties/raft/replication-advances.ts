@@ -6,7 +6,7 @@ import type { Envelope } from '../../core/observe.ts';
 import { side } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { Leaderships } from './leaderships.ts';
 import { ReplicationLink, type StallRule } from './replication-link.ts';
 import { reportedAtEnd } from './reported-at-end.ts';
@@ -30,7 +30,7 @@ export const replicationAdvances: Property = {
   watch: (context) =>
     reportedAtEnd(context, (fail) => {
       const checked = checkedCount(context, 'followers of a leader');
-      const nameOf = namesOf(context);
+      const nameOf = hostNamer(context);
       const leaderships = Leaderships.of(context);
       const timings = timingsOf(context);
       const atSlowest = (us: number): number => Math.ceil(us / (1 - context.rhoPpm / 1_000_000));

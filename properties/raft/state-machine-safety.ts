@@ -13,7 +13,7 @@ import { evidence, side, type Evidence, type Violation } from '../finding.ts';
 import { float64Table, float64With, int32Table, int32With } from '../growing-table.ts';
 import { checkedCount } from '../judged.ts';
 import { madeAt } from '../map-entries.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { followRaft } from './heard/follow-raft.ts';
 import { LogBook } from './log-book.ts';
 import { inGroup, noteEvidence, type Noted } from './noted/notes.ts';
@@ -78,7 +78,7 @@ export const stateMachineSafety: Property = {
   hearsMessages: true,
   watch(context) {
     const checked = checkedCount(context, 'applied entries');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const book = LogBook.of(context);
     let highest = 0;
     // By index: what the first node that applied it observed. A term of 0 means that no node has applied it

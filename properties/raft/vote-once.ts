@@ -5,7 +5,7 @@
  */
 import { evidence, side, type Evidence, type Violation } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { followRaft } from './heard/follow-raft.ts';
 import { noteEvidence, type Noted } from './noted/notes.ts';
 import { followVotes } from './noted/votes.ts';
@@ -55,7 +55,7 @@ export const voteOnce: Property = {
   hearsMessages: true,
   watch(context) {
     const checked = checkedCount(context, 'votes');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const votes: Map<number, Vote>[] = Array.from({ length: context.hosts }, () => new Map());
     const highest: number[] = Array.from({ length: context.hosts }, () => 0);
     const cast = (node: number, term: number, { at, candidate }: Vote): Evidence => ({

@@ -6,7 +6,7 @@ import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { side } from '../finding.ts';
 import { checkedCount } from '../judged.ts';
 import type { Property } from '../property.ts';
-import { namesOf, seconds } from '../words.ts';
+import { hostNamer, seconds } from '../words.ts';
 import { reportedAtEnd } from './reported-at-end.ts';
 import { timingsOf } from './timings.ts';
 
@@ -33,7 +33,7 @@ export const votersWait: Property = {
   watch: (context) =>
     reportedAtEnd(context, (fail) => {
       const checked = checkedCount(context, 'votes after a heartbeat');
-      const nameOf = namesOf(context);
+      const nameOf = hostNamer(context);
       const waitUs = timingsOf(context).electionMinUs / (1 + context.rhoPpm / 1_000_000);
       /** By server. */
       const waits: Wait[] = [];

@@ -2,11 +2,11 @@
 import type { RequestFacts } from '../../core/observe-requests.ts';
 import type { ObservationOf } from '../../core/observe.ts';
 import type { Noted } from './connections.ts';
-import type { DataUse, Found } from './requests.ts';
+import type { DataUse, RequestDraft } from './requests.ts';
 
 type FileUse = Noted<ObservationOf<'dataUsed'>>;
 
-export function fileRequest(note: FileUse, used: DataUse, host: number, order: number): Found {
+export function fileRequest(note: FileUse, used: DataUse, host: number, order: number): RequestDraft {
   const { request: cause, key, from, after, step, observed, subprocess } = note;
   const name = nameOf(note);
   const facts: RequestFacts = {

@@ -114,7 +114,9 @@ export interface Request {
 }
 
 /** A request while its notes are read. Its cause may still be corrected. */
-export type Found = { -readonly [K in keyof Omit<Request, 'causedBy' | 'above' | 'root'>]: Request[K] } & {
+export type RequestDraft = {
+  -readonly [K in keyof Omit<Request, 'causedBy' | 'above' | 'root'>]: Request[K];
+} & {
   used: DataUse[];
 };
 
@@ -160,7 +162,7 @@ function chainOf(
   return { causedBy: causeWithId(cause), above, root: causeWithId(root) };
 }
 
-function isRoutine({ facts: { routine }, answer, answerFacts, heard }: Found): boolean {
+function isRoutine({ facts: { routine }, answer, answerFacts, heard }: RequestDraft): boolean {
   if (routine === undefined || answer === null || heard < 0) return false;
   return routine === 'optional' || answerFacts?.error === undefined;
 }
@@ -170,12 +172,12 @@ class Reader {
   readonly #record: RunRecord;
   readonly #exchange: Exchange;
   readonly #connections: ReadonlyMap<string, Connection>;
-  readonly #found = new Map<string, Found>();
+  readonly #found = new Map<string, RequestDraft>();
   /** By the ids of requests. */
   readonly #carriers = new Map<string, Connection>();
   readonly #preparations = new Set<string>();
   /** By the names of streams of HTTP/2: their requests, and the steps that cancelled them. */
-  readonly #streams = new Map<string, Found>();
+  readonly #streams = new Map<string, RequestDraft>();
   readonly #cancels = new Map<string, number>();
   readonly #headers = new Map<string, Noted<ObservationOf<'headersPassed'>>[]>();
   /** The number of HTTP requests that were taken from a connection. */
@@ -189,7 +191,7 @@ class Reader {
   }
 
   /** A statement that was only prepared has done nothing. It matters if that failed. */
-  requests(): readonly Found[] {
+  requests(): readonly RequestDraft[] {
     for (const [stream, step] of this.#cancels) {
       const request = this.#streams.get(stream);
       if (request !== undefined) request.cancelled = step;
@@ -229,7 +231,7 @@ class Reader {
     const facts = factsOfRequest(o);
     const { steps, messages } = this.#record;
     const server = steps.host[step]!;
-    const request: Found = {
+    const request: RequestDraft = {
       id,
       cause,
       asker: from,
@@ -264,7 +266,7 @@ class Reader {
   }
 
   /** The bytes that both ends wrote say more than the server knew when it took the request. */
-  #completeHttp(request: Found, connection: Connection): void {
+  #completeHttp(request: RequestDraft, connection: Connection): void {
     const index = this.#taken.get(connection) ?? 0;
     this.#taken.set(connection, index + 1);
     const asked = connection.ofClient.messages[index];
@@ -284,7 +286,7 @@ class Reader {
   }
 
   #answer(
-    request: Found,
+    request: RequestDraft,
     { text, facts, to, step, observed }: Noted<ObservationOf<'requestAnswered'>>,
   ): void {
     const connection = this.#carriers.get(request.id);
@@ -303,7 +305,7 @@ class Reader {
       text ?? texts.get(request.heard)?.replace(/^\d+>\d+ #\d+ /, '') ?? lostTexts.get(message) ?? '';
   }
 
-  #ran(request: Found, ran: Noted<ObservationOf<'statementRan'>>): void {
+  #ran(request: RequestDraft, ran: Noted<ObservationOf<'statementRan'>>): void {
     const { rows, inTransaction, step, observed } = ran;
     request.result = factsOfResult(ran);
     request.ran = { step, observed };
@@ -345,7 +347,10 @@ class Reader {
  * The streams of HTTP/2 share the segments of their connection, and a segment may have to wait for an earlier
  * one. So only the notes of its own headers say when a request was sent, and when its response was read.
  */
-function completeStream(request: Found, headers: readonly Noted<ObservationOf<'headersPassed'>>[]): void {
+function completeStream(
+  request: RequestDraft,
+  headers: readonly Noted<ObservationOf<'headersPassed'>>[],
+): void {
   const asked = headers.find(({ isClient, how }) => isClient && how === 'sent');
   if (asked === undefined) return;
   request.sent = asked.step;
@@ -355,7 +360,7 @@ function completeStream(request: Found, headers: readonly Noted<ObservationOf<'h
   request.heard = later.find(({ isClient, how }) => isClient && how === 'read')?.step ?? -1;
 }
 
-function setOrigin(request: Found, { cause, place, within, callers, wrapper }: Origin): void {
+function setOrigin(request: RequestDraft, { cause, place, within, callers, wrapper }: Origin): void {
   request.cause = cause;
   request.place = place;
   if (wrapper !== undefined) request.wrapper ??= wrapper;

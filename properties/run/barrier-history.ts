@@ -2,7 +2,7 @@
  * The generations of a recorded run's barriers: which participants arrived in each, how each ended, and how
  * many arrivals it took.
  */
-import { numberOf, textOf } from './fields.ts';
+import { numberOf, stringFieldOf } from './fields.ts';
 import type { Transition } from './transitions.ts';
 
 export interface BarrierHistory {
@@ -49,7 +49,7 @@ interface Lane extends Open<Omit<BarrierHistory, 'generations' | 'needed'>> {
 export function barrierHistories(transitions: readonly Transition[], untilUs: number): BarrierHistory[] {
   const lanes = new Map<string, Lane>();
   for (const transition of transitions) {
-    const name = textOf(transition.observation, 'barrier');
+    const name = stringFieldOf(transition.observation, 'barrier');
     if (name === '' || !transition.observation.kind.startsWith('barrier')) continue;
     const key = `${transition.group} ${name}`;
     let lane = lanes.get(key);
@@ -76,7 +76,7 @@ export function arrivedBy(
 /** Applies one transition of a barrier. */
 function follow(lane: Lane, { atUs, observation }: Transition, untilUs: number): void {
   const generation = numberOf(observation, 'generation');
-  const participant = textOf(observation, 'participant');
+  const participant = stringFieldOf(observation, 'participant');
   const begin = (number: number): void => {
     const before = lane.generations.at(-1);
     if (before !== undefined && before.outcome === null) before.toUs = atUs;
@@ -90,7 +90,7 @@ function follow(lane: Lane, { atUs, observation }: Transition, untilUs: number):
   const participants = lane.needed.at(-1)?.participants ?? [];
   switch (observation.kind) {
     case 'barrierCreated':
-      lane.parent = textOf(observation, 'parent');
+      lane.parent = stringFieldOf(observation, 'parent');
       lane.numerator = numberOf(observation, 'numerator');
       lane.denominator = numberOf(observation, 'denominator');
       lane.minimum = numberOf(observation, 'minParticipants');
@@ -128,7 +128,7 @@ function follow(lane: Lane, { atUs, observation }: Transition, untilUs: number):
       begin(generation + 1);
       break;
     case 'barrierBroken':
-      end('broken', textOf(observation, 'reason'));
+      end('broken', stringFieldOf(observation, 'reason'));
       break;
     case 'barrierMoved':
       if (lane.generations.at(-1)?.generation !== generation) begin(generation);

@@ -7,7 +7,7 @@ function fieldOf(of: unknown, field: string): unknown {
 }
 
 /** The field if it is a string, otherwise ''. */
-export function textOf(of: unknown, field: string): string {
+export function stringFieldOf(of: unknown, field: string): string {
   const value = fieldOf(of, field);
   return typeof value === 'string' ? value : '';
 }

@@ -1,6 +1,6 @@
 /** The locks of a recorded run: their holders over time, their queues and their leases. */
 import type { EntryAskers } from './entry-askers.ts';
-import { numberOf, textOf } from './fields.ts';
+import { numberOf, stringFieldOf } from './fields.ts';
 import { Locks } from './locks.ts';
 import { behindEnd, type RunRecord } from './run-record.ts';
 import type { Transition } from './transitions.ts';
@@ -41,7 +41,7 @@ export function lockHistories(
   const locks = new Map<number, Locks>();
   for (const transition of transitions) {
     const { group, observation } = transition;
-    const name = textOf(observation, 'lock');
+    const name = stringFieldOf(observation, 'lock');
     if (name === '' || !observation.kind.startsWith('lock')) continue;
     const key = `${group} ${name}`;
     const history: Open = histories.get(key) ?? { name, group, holdings: [], queue: [], leases: [] };
@@ -107,7 +107,7 @@ function followHolding(
       const open = history.holdings.filter((one) => one.reason === null);
       const ended = open.find((one) => one.token === token) ?? open.at(-1);
       if (ended === undefined) break;
-      history.holdings[ended.nth] = { ...ended, toUs: atUs, reason: textOf(observation, 'reason') };
+      history.holdings[ended.nth] = { ...ended, toUs: atUs, reason: stringFieldOf(observation, 'reason') };
     }
   }
 }

@@ -57,7 +57,7 @@ export function reported(lost: LostUpdate, factsOf: (request: string) => Request
   const requests = [requestOf(read), requestOf(write)] as const;
   const facts = factsOf(requests[1]);
   const statements = requests.flatMap((one) => factsOf(one) ?? []).filter(({ kind }) => kind === 'statement');
-  const name = nameOf(lost);
+  const name = lostDataName(lost);
   const [was, changed, written] = cutApart(lost.values.map(whole), VALUE_MAX) as [string, string, string];
   const rows = Object.entries(row).map(
     ([column, value]) => `${column} ${ellipsized(whole(value), VALUE_MAX)}`,
@@ -105,7 +105,7 @@ function requestOf({ evidence: { observation } }: Step): string {
 }
 
 /** `members.points`. */
-export function nameOf({ data, part }: LostUpdate): string {
+export function lostDataName({ data, part }: LostUpdate): string {
   return part === '' ? data : `${data}.${part}`;
 }
 

@@ -9,7 +9,7 @@ import { checkedCount } from '../judged.ts';
 import { badProperty } from '../property.ts';
 import type { Property, WatchContext } from '../property.ts';
 import { KeyUpdates } from './key-updates.ts';
-import { nameOf, reported } from './lost-update.ts';
+import { lostDataName, reported } from './lost-update.ts';
 import type { LostUpdate } from './lost-update.ts';
 import { differInClocks } from './parts.ts';
 import { patternOf } from '../patterns.ts';
@@ -47,7 +47,7 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
     if (!Array.isArray(given) || given.some((one) => typeof one !== 'string'))
       throw badProperty(id, `${option} is no list of texts`, `Write ${option}: ['last-seen:*'].`);
     const patterns = given.map(patternOf);
-    return (lost) => patterns.some((pattern) => pattern.test(lost.data) || pattern.test(nameOf(lost)));
+    return (lost) => patterns.some((pattern) => pattern.test(lost.data) || pattern.test(lostDataName(lost)));
   };
   const mayBeLost = matcherOf('except');
   const isRule = matcherOf('rule');
@@ -115,7 +115,7 @@ function isOfClocks(
 }
 
 function warn(context: WatchContext, lost: LostUpdate, violation: Violation): void {
-  const subject = lost.data.includes(':') ? lost.data.replace(/:.*/s, ':*') : nameOf(lost);
+  const subject = lost.data.includes(':') ? lost.data.replace(/:.*/s, ':*') : lostDataName(lost);
   const line = (option: string): string =>
     `lostUpdates({ ${option}: ['${subject.replaceAll(/['\\]/g, '\\$&')}'] })`;
   const message = `${violation.message} Both values are the time of their write.`;

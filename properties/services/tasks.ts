@@ -6,7 +6,7 @@ import type { Cause, RequestFacts } from '../../core/observe-requests.ts';
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { causeWithId, idOfCause } from '../../core/text/causes.ts';
 import type { WatchContext } from '../property.ts';
-import { namesOf } from '../words.ts';
+import { hostNamer } from '../words.ts';
 import { isChain, sentBy, type Chain } from './chains.ts';
 import { RequestIndex } from './request-index.ts';
 
@@ -53,7 +53,7 @@ export class Tasks {
   readonly #jobs = new Map<string, number>();
 
   constructor(context: WatchContext) {
-    this.#nameOf = namesOf(context);
+    this.#nameOf = hostNamer(context);
     this.#index = RequestIndex.of(context);
   }
 

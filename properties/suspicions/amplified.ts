@@ -3,7 +3,7 @@ import { side } from '../finding.ts';
 import { groupBy } from '../map-entries.ts';
 import type { LoggedCall, CallLog, Request } from './call-log.ts';
 import { evidenceOf } from './call-log.ts';
-import type { Found } from '../health/suspicion-rules.ts';
+import type { WarningMatch } from '../health/suspicion-rules.ts';
 import { timeless } from './writes.ts';
 
 /** The most requests that one call of each function has caused. */
@@ -24,7 +24,7 @@ export function learnRequests(baseline: readonly LoggedCall[]): RequestHabits {
   });
 }
 
-export function findAmplified(log: CallLog, habits: RequestHabits): readonly Found[] {
+export function findAmplified(log: CallLog, habits: RequestHabits): readonly WarningMatch[] {
   return habits.flatMap(({ name, most }) => {
     const call = log.calls.find((one) => {
       const limit = FACTOR * most * one.copies;
@@ -70,7 +70,7 @@ function hasPaused({ at, answeredAt, hasFailed }: Request, next: Request): boole
 
 const STEPS_MAX = 4;
 
-function foundOf(log: CallLog, call: LoggedCall, most: number): Found {
+function foundOf(log: CallLog, call: LoggedCall, most: number): WarningMatch {
   const serviceName = (host: number): string => log.serviceOf(host).name;
   const stepOf = ({ taken, facts, server }: Request): string =>
     `${serviceName(taken.from)} → ${serviceName(server)}: ${facts.shape}`;

@@ -5,7 +5,7 @@ import { seconds } from '../words.ts';
 import type { LoggedCall, CallLog, Write } from './call-log.ts';
 import { evidenceOf, wentWell } from './call-log.ts';
 import { howItWasLost } from './lost-work.ts';
-import type { Found } from '../health/suspicion-rules.ts';
+import type { WarningMatch } from '../health/suspicion-rules.ts';
 
 /** A step is usual if at most one in this many baseline calls lacks it. */
 const CALLS_PER_LACK = 5;
@@ -155,7 +155,7 @@ interface Half {
 }
 
 /** Judges the log as it stands. Later writes may finish what it finds. */
-export function findHalfDone(log: CallLog, habits: PartHabits, nowUs: number): readonly Found[] {
+export function findHalfDone(log: CallLog, habits: PartHabits, nowUs: number): readonly WarningMatch[] {
   return halvesIn(log, habits, nowUs).map((describe) => describe());
 }
 
@@ -164,7 +164,7 @@ export function isAnyHalfDone(log: CallLog, habits: PartHabits, nowUs: number): 
   return halvesIn(log, habits, nowUs).length > 0;
 }
 
-function halvesIn(log: CallLog, habits: PartHabits, nowUs: number): readonly (() => Found)[] {
+function halvesIn(log: CallLog, habits: PartHabits, nowUs: number): readonly (() => WarningMatch)[] {
   return habits.functions.flatMap(({ name, parts, calls: baselineCalls }) => {
     const halves = log.calls.flatMap((call) => (call.name === name ? (halfOf(call, parts) ?? []) : []));
     if (halves.length === 0) return [];
@@ -279,7 +279,7 @@ function foundOf(
   { call, written, missing }: Half,
   parts: readonly Part[],
   baselineCalls: number,
-): Found {
+): WarningMatch {
   const has = listOf(written.map(([part]) => part));
   const lacks = listOf(missing);
   return {

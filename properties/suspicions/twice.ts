@@ -4,7 +4,7 @@ import { groupBy } from '../map-entries.ts';
 import { seconds } from '../words.ts';
 import type { LoggedCall, CallLog, Write } from './call-log.ts';
 import { adds, evidenceOf, wentWell } from './call-log.ts';
-import type { Found } from '../health/suspicion-rules.ts';
+import type { WarningMatch } from '../health/suspicion-rules.ts';
 import { timeless } from './writes.ts';
 
 /** A write is meant to repeat if the baseline run has at least one repeat in this many calls. */
@@ -67,7 +67,7 @@ export function findTwice(
   log: CallLog,
   { perCall, perValues }: OnceHabits,
   beforeUs: number,
-): readonly Found[] {
+): readonly WarningMatch[] {
   const counted = log.additions.filter((one) => one.isSure && one.commit.at <= beforeUs);
   const { removals } = log;
   return [...groupBy(counted, ({ step }) => step)].flatMap(([step, writes]) => {
@@ -174,7 +174,7 @@ function isDisturbed(log: CallLog, [first, second]: Pair): boolean {
   return other.began.at <= (one.end?.at ?? Infinity) || (one.outcome !== 'ok' && apartUs <= RETRY_US);
 }
 
-function foundOf([first, second]: Pair, isWithoutFault: boolean): Found {
+function foundOf([first, second]: Pair, isWithoutFault: boolean): WarningMatch {
   const { kind, label, target, idempotencyKey } = first;
   const calls = [...new Set([...first.calls, ...second.calls])];
   const [call] = calls;

@@ -13,7 +13,7 @@ export interface Topic {
 }
 
 /** Splits at everything but letters and digits: `lock:order-7` is about order 7. */
-export function wordsOf(text: string): string[] {
+export function lowerCaseWords(text: string): string[] {
   return text.toLowerCase().match(/\p{L}+|\d+/gu) ?? [];
 }
 
@@ -24,8 +24,8 @@ export const references = new Set(['group', 'term', 'entry', 'session', 'request
 export function topicOf({ about = {}, wrongAnswer }: Finding): Topic | null {
   // Words have no sign: a search for a balance of -7 would find the payments of 7.
   const named = Object.entries(about).find(([name, value]) => !references.has(name) && !(Number(value) < 0));
-  if (named !== undefined) return { name: named[0].toLowerCase(), value: wordsOf(String(named[1])) };
-  const answered = wordsOf(wrongAnswer?.observed ?? '');
+  if (named !== undefined) return { name: named[0].toLowerCase(), value: lowerCaseWords(String(named[1])) };
+  const answered = lowerCaseWords(wrongAnswer?.observed ?? '');
   return answered.some((word) => !Number.isNaN(Number(word))) ? { name: null, value: answered } : null;
 }
 
@@ -34,7 +34,7 @@ export function topicOf({ about = {}, wrongAnswer }: Finding): Topic | null {
  * `{"order":8,"amount":7}`.
  */
 export function mentions({ name, value }: Topic, text: string): boolean {
-  const words = wordsOf(text);
+  const words = lowerCaseWords(text);
   if (placeOf(value, words) < 0) return false;
   if (name === null || value.includes(name) || !words.includes(name)) return true;
   return (

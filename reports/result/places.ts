@@ -11,7 +11,7 @@ export interface CodePlace {
   readonly line: number | null;
 }
 
-export interface Told {
+export interface RunWithTimeline {
   readonly finding: Finding;
   /** Hosts from this one on are clients. */
   readonly servers: number;
@@ -35,7 +35,7 @@ export function thrownAt({ details = [] }: Finding): readonly string[] {
 }
 
 /** The places of a finding, the main one first. They may be in packages. */
-export function placesOf(run: Told): readonly string[] {
+export function placesOf(run: RunWithTimeline): readonly string[] {
   // The lines of other messages would be taken for the mistake's.
   const mistake = run.story?.find(({ isMistake }) => isMistake === true);
   if (mistake !== undefined) return mistake.place === undefined ? [] : [mistake.place];
@@ -46,12 +46,12 @@ export function placesOf(run: Told): readonly string[] {
 export function mistakeOf({
   finding,
   story: timeline,
-}: Pick<Told, 'finding' | 'story'>): Mistake | undefined {
+}: Pick<RunWithTimeline, 'finding' | 'story'>): Mistake | undefined {
   return finding.mistake ?? timeline?.at(-1)?.mistake;
 }
 
 /** An application that is a package has no lines of the user, so those of packages count. */
-function inPackages(run: Told): Told {
+function inPackages(run: RunWithTimeline): RunWithTimeline {
   return {
     ...run,
     story: run.story?.map((step) => ({ ...step, ...(step.within !== undefined && { place: step.within }) })),
@@ -59,7 +59,7 @@ function inPackages(run: Told): Told {
 }
 
 /** The places that the finding itself names, or else the steps of its timeline. */
-export function placesWithoutMistake(run: Told): readonly string[] {
+export function placesWithoutMistake(run: RunWithTimeline): readonly string[] {
   const { place = '', earlierPlace = '', trial } = run.finding;
   const more = trial?.steps[0]?.inner ?? thrownAt(run.finding)[0] ?? '';
   const lines = [place, earlierPlace, more].filter((one) => /:\d+$/.test(one));
@@ -78,7 +78,7 @@ function hostOfPlace({ node, message }: TimelineStep): number | null {
 }
 
 /** The steps that prove the finding, the last one first. Without such, the last step of the failing call. */
-function placesInTimeline({ story: timeline = [], servers, finding }: Told): readonly string[] {
+function placesInTimeline({ story: timeline = [], servers, finding }: RunWithTimeline): readonly string[] {
   const isOwn = (step: TimelineStep): boolean => isOfService(step, servers);
   const proof = timeline.filter(({ rule }) => rule === 'conflict');
   const strand = proof.findLast((step) => step.strand !== undefined)?.strand;

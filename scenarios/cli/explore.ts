@@ -17,7 +17,7 @@ import type { Reply, Request } from '../engine/campaign/worker-messages.ts';
 import { acquireWorker, WorkerLost } from '../engine/campaign/worker-thread.ts';
 import type { Bounds } from '../engine/explore/bounds.ts';
 import type { Violating } from '../engine/explore/explorer.ts';
-import { search, type Ask, type Found } from '../engine/explore/search.ts';
+import { search, type Ask, type SearchResult } from '../engine/explore/search.ts';
 import { shownPath } from '../engine/input/shown-path.ts';
 import { stopOnSignal } from '../engine/input/stop-on-signal.ts';
 import { checkWritable, writeWhole } from '../engine/input/whole-file.ts';
@@ -113,7 +113,7 @@ export async function explore(args: ArgumentsOf<'explore'>): Promise<number> {
   }
 }
 
-function verdictOf({ complete, difference, violation }: Found, isInterrupted: boolean): Verdict {
+function verdictOf({ complete, difference, violation }: SearchResult, isInterrupted: boolean): Verdict {
   if (difference !== null) return 'nondeterministic';
   if (violation !== null) return 'violated';
   if (complete) return 'held';
@@ -123,7 +123,9 @@ function verdictOf({ complete, difference, violation }: Found, isInterrupted: bo
 interface Asks {
   readonly ask: Ask;
   complete(): Promise<Required<Bounds>>;
-  explain(violation: NonNullable<Found['violation']>): Promise<Violating & { readonly seedEpoch: number }>;
+  explain(
+    violation: NonNullable<SearchResult['violation']>,
+  ): Promise<Violating & { readonly seedEpoch: number }>;
   stop(): Promise<void>;
 }
 
@@ -190,7 +192,7 @@ class Searching {
     this.#outlet = outlet;
   }
 
-  show(found: Found): void {
+  show(found: SearchResult): void {
     const now = performance.now();
     if (now - this.#shownAt < (this.#outlet.live ? redrawEveryMs : plainEveryMs)) return;
     this.#shownAt = now;

@@ -4,7 +4,7 @@ import type { Note } from '../../properties/notes/note.ts';
 import { noteProperty } from '../../properties/notes/note-property.ts';
 import type { NoteRun } from '../../properties/notes/note-property.ts';
 import type { Property } from '../../properties/property.ts';
-import { namesOf } from '../../properties/words.ts';
+import { hostNamer } from '../../properties/words.ts';
 
 const numberIn = ({ fields }: Note, field: string): number => Number(fields[field]);
 
@@ -134,7 +134,7 @@ export const noFalseAlarms: Property = {
       printed(o, e) {
         if (!alarm.test(o.text)) return;
         const logged = `logged: ${o.text.replace(/^\S+Z \w+ +/, '')}`;
-        const message = `${namesOf(context)(e.node)} ${logged}`;
+        const message = `${hostNamer(context)(e.node)} ${logged}`;
         context.fail({ rule: 'alarm', message, evidence: [evidence(o, e, logged)] });
       },
     },

@@ -20,7 +20,7 @@ export function campaignOfTests(
   const campaigns = handOvers.map(({ campaign }) => campaign);
   const first = Math.min(...campaigns.map((one) => one.first));
   const last = Math.max(...campaigns.map((one) => one.first + one.seeds - 1));
-  const names = namesOf(handOvers);
+  const names = campaignNamesOf(handOvers);
   return {
     ...buildIdentity(),
     workers: 1,
@@ -41,7 +41,7 @@ export function campaignOfTests(
  * Names of the entries: the scenario; with the test if several calls run the same scenario; with a number if
  * that is not unique either.
  */
-export function namesOf(handOvers: readonly HandOver[]): readonly string[] {
+export function campaignNamesOf(handOvers: readonly HandOver[]): readonly string[] {
   const plain = handOvers.map(({ campaign }) => campaign.scenarios[0]!.about.name);
   const tested = handOvers.map(({ test }, i) =>
     count(plain, plain[i]!) === 1 ? plain[i]! : `${plain[i]!} (${test.name || test.file})`,
@@ -72,7 +72,7 @@ export function pagesOfTests(
   handOvers: readonly HandOver[],
   write: (folder: string, name: string, text: string) => void,
 ): RunPages {
-  const names = namesOf(handOvers);
+  const names = campaignNamesOf(handOvers);
   const links: RunPages['links'][number][] = [];
   const missing: RunPages['missing'][number][] = [];
   for (const [i, { campaign, page, pageProblem }] of handOvers.entries()) {

@@ -1,7 +1,7 @@
 /** Finds the lines that people wrote in a compiled file. */
 import { existsSync } from 'node:fs';
 import { decodedMappings, TraceMap } from '@jridgewell/trace-mapping';
-import { mapUrlIn, sourceMapAt, textOf } from './source-map.ts';
+import { mapUrlIn, sourceMapAt, readSourceText } from './source-map.ts';
 
 /** A real path, and a line from 1. */
 export interface SourceLine {
@@ -23,7 +23,7 @@ export function sourceLineOf(compiled: SourceLine): SourceLine {
 }
 
 function readLines(file: string): readonly (SourceLine | undefined)[] {
-  const url = mapUrlIn(textOf(file) ?? '');
+  const url = mapUrlIn(readSourceText(file) ?? '');
   const map = url === undefined ? null : sourceMapAt(url, file);
   if (map === null) return [];
   const sources = map.sources.map((source) => (existsSync(source) ? source : undefined));
@@ -52,7 +52,7 @@ const helpers = new Map<string, readonly (readonly [number, number])[]>();
 
 export function isAwaitHelper({ file, line }: SourceLine): boolean {
   let ranges = helpers.get(file);
-  if (ranges === undefined) helpers.set(file, (ranges = helpersIn(textOf(file) ?? '')));
+  if (ranges === undefined) helpers.set(file, (ranges = helpersIn(readSourceText(file) ?? '')));
   return ranges.some(([first, last]) => line >= first && line <= last);
 }
 

@@ -25,7 +25,7 @@ export function inlineJson(url: string): string {
 }
 
 /** The text of a file as V8 counts its positions; null if it cannot be read. */
-export function textOf(file: string): string | null {
+export function readSourceText(file: string): string | null {
   try {
     return plain(readFileSync(file, 'utf8'));
   } catch {
@@ -42,7 +42,9 @@ export function sourceMapAt(url: string, file: string): SourceMap | null {
     const mapFile = isInline ? file : fileURLToPath(new URL(url, pathToFileURL(file)));
     const map = new FlattenMap(isInline ? inlineJson(url) : readFileSync(mapFile, 'utf8'));
     const sources = map.resolvedSources.map((source) => pathOf(source, dirname(mapFile)));
-    const sourcesContent = sources.map((source, i) => plain(map.sourcesContent?.[i] ?? textOf(source) ?? ''));
+    const sourcesContent = sources.map((source, i) =>
+      plain(map.sourcesContent?.[i] ?? readSourceText(source) ?? ''),
+    );
     if (sourcesContent.every((text) => text === '')) return null;
     const hasTexts = sources.every((_, i) => map.sourcesContent?.[i] != null);
     return {

@@ -20,11 +20,11 @@ export function folderOf(path: string): string {
   return path.slice(0, Math.max(0, path.lastIndexOf('/')));
 }
 
-export function nameOf(path: string): string {
+export function fileNameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
 /** The path of a replayed file until it is durable. The log ignores this name. */
 export function copyPath(path: string): string {
-  return `${path.slice(0, path.lastIndexOf('/') + 1)}replayed-${nameOf(path)}`;
+  return `${path.slice(0, path.lastIndexOf('/') + 1)}replayed-${fileNameOf(path)}`;
 }

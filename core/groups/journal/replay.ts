@@ -15,7 +15,7 @@ import { syncAll } from '../syncs.ts';
 import type { Done, Syncs } from '../syncs.ts';
 import { readJournal } from './frames.ts';
 import type { JournalWrite } from './frames.ts';
-import { copyPath, folderOf, isJournalSegment, journalFolder, journalPath, nameOf } from './names.ts';
+import { copyPath, folderOf, isJournalSegment, journalFolder, journalPath, fileNameOf } from './names.ts';
 
 export function hasJournal(disk: Disk): boolean {
   return disk.list('').includes(journalFolder);
@@ -130,9 +130,9 @@ export class Replay {
     const { disk } = this.#ports;
     const names = disk.list(folderOf(path));
     const copy = copyPath(path);
-    if (names.includes(nameOf(copy))) disk.unlink(copy);
+    if (names.includes(fileNameOf(copy))) disk.unlink(copy);
     // A newer segment has replaced the file, or its group was deleted.
-    if (!names.includes(nameOf(path))) return 0;
+    if (!names.includes(fileNameOf(path))) return 0;
     const content = readFile(disk, path);
     const whole = withWrites(content, writes);
     const file = disk.create(copy);
@@ -159,7 +159,7 @@ export class Replay {
       disk.close(file);
       this.#copies.delete(path);
       // The folder of a removed group may have been deleted meanwhile.
-      if (!disk.list(folderOf(path)).includes(nameOf(copyPath(path)))) continue;
+      if (!disk.list(folderOf(path)).includes(fileNameOf(copyPath(path)))) continue;
       disk.rename(copyPath(path), path);
       this.#folders.add(folderOf(path));
     }

@@ -2,7 +2,7 @@
  * Objects that held a value before the first operation of a history, because the service was already in use.
  */
 import { hasReachesToProve, withProvedReaches } from './bad-model.ts';
-import { textOf } from './models/json-value.ts';
+import { comparableJson } from './models/json-value.ts';
 import type { AnyModel, Model } from './model.ts';
 import type { HindsightRules } from './search-hints.ts';
 
@@ -15,7 +15,7 @@ export class BadFirstValue extends Error {
     const what = model.firstValue?.what;
     const next =
       what === undefined ? 'Objects of this model always begin empty.' : `Its first value is ${what}.`;
-    super(`a ${model.name} cannot begin with ${textOf(value)}. ${next}`);
+    super(`a ${model.name} cannot begin with ${comparableJson(value)}. ${next}`);
     this.name = 'BadFirstValue';
     this.next = next;
   }
@@ -46,8 +46,8 @@ export function startingWith<State, Op, Value>(
 
 /** An answer that shows the initial value proves no write, even if a write has the same value. */
 function butFor<Op, Value>(first: unknown, rules: HindsightRules<Op, Value>): HindsightRules<Op, Value> {
-  const name = textOf(first);
-  const written = (value: unknown): unknown => (textOf(value) === name ? undefined : value);
+  const name = comparableJson(first);
+  const written = (value: unknown): unknown => (comparableJson(value) === name ? undefined : value);
   return {
     ...rules,
     leaves: (op) => written(rules.leaves(op)),

@@ -7,7 +7,7 @@ import { checkedCount } from '../../judged.ts';
 import { HistoryRecorder, isEndOfSession, type Operation, type RecordedOperation } from '../history.ts';
 import { recordInto } from '../history-handlers.ts';
 import type { Property, Watch, WatchContext } from '../../property.ts';
-import { namesOf } from '../../words.ts';
+import { hostNamer } from '../../words.ts';
 import { checkFunctions } from './bad-model.ts';
 import { checkLinearizable, type NotLinearizable } from './check.ts';
 import { either } from './for-people.ts';
@@ -58,7 +58,7 @@ export function linearizable(model: ModelName | AnyModel): LinearizabilityProper
         on: {},
         end() {
           const ends = judge.sessionEnds === true ? run.sessionEnds : [];
-          const named = namingClients(withObservedSessions(judge, run.shortestSessionUs), namesOf(context));
+          const named = namingClients(withObservedSessions(judge, run.shortestSessionUs), hostNamer(context));
           const result = checkLinearizable(named, [...run.history, ...ends], {
             maxStates: context.maxStates,
             searchAnyway: context.searchAnyway && isCheapToSearch(run.history),
@@ -89,7 +89,7 @@ function clientOf(
   { id, node }: Operation & { readonly node?: number },
   context: WatchContext,
 ): string | undefined {
-  return node === undefined || isEndOfSession(id) ? undefined : namesOf(context)(node);
+  return node === undefined || isEndOfSession(id) ? undefined : hostNamer(context)(node);
 }
 
 /** The number of operations that belong to the model, including failed ones. */

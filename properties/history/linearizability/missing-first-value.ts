@@ -7,7 +7,7 @@ import { componentsOf } from './components.ts';
 import { decide } from './decide.ts';
 import { startingWith } from './first-value.ts';
 import type { AnyModel } from './model.ts';
-import { textOf } from './models/json-value.ts';
+import { comparableJson } from './models/json-value.ts';
 import { search } from './search.ts';
 import { triesEveryState } from './techniques.ts';
 import { replacesState } from './window.ts';
@@ -45,7 +45,8 @@ export function missingFirstValue(
   const suggested = new Map<string, unknown>();
   for (const found of reported.possible) {
     const value = firstValue.suggestedBy(op, answer, found);
-    if (value !== undefined && firstValue.stateOf(value) !== null) suggested.set(textOf(value), value);
+    if (value !== undefined && firstValue.stateOf(value) !== null)
+      suggested.set(comparableJson(value), value);
   }
   return [...suggested.values()].slice(0, triesMax).find((value) => {
     const started = startingWith(model, value);

@@ -9,14 +9,14 @@ export type LockEntry = SeenKind<'lockGranted'> | SeenKind<'lockFreed'>;
 export type Entry = KeyEntry | LockEntry;
 
 /** `put a = 1 at 7`. Two changes are the same if these texts are. */
-export function textOf({ o }: Entry): string {
+export function formatChange({ o }: Entry): string {
   if (o.kind === 'lockFreed') return `freed ${o.lock} with token ${o.token} at ${o.index}`;
   if (o.kind === 'lockGranted') return `acquired ${o.lock} with token ${o.token} at ${o.index}`;
   return o.value === null ? `delete ${o.key} at ${o.index}` : `put ${o.key} = ${o.value} at ${o.index}`;
 }
 
 export function entryEvidence(entry: Entry): Evidence {
-  return evidence(entry.o, entry, `applied: ${textOf(entry)}`);
+  return evidence(entry.o, entry, `applied: ${formatChange(entry)}`);
 }
 
 export class ChangeBook implements Watch {

@@ -6,7 +6,7 @@ import type { Envelope, Observation } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';
 import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
-import { namesOf } from '../../words.ts';
+import { hostNamer } from '../../words.ts';
 import { ChangeBook, entryEvidence, type LockEntry } from './change-book.ts';
 
 /** A client emits these. `id` is that of its operation `observe`. Token 0: nobody leads. */
@@ -55,7 +55,7 @@ export const leaderKnown: Property = {
   watch(context) {
     const checked = checkedCount(context, 'responses');
     const book = ChangeBook.of(context);
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const open = new Map<number, LeaderQuery>();
 
     function fail(

@@ -2,7 +2,7 @@
 import { evidence, side } from '../../finding.ts';
 import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
-import { namesOf } from '../../words.ts';
+import { hostNamer } from '../../words.ts';
 import { ChangeBook, entryEvidence, type KeyEntry } from './change-book.ts';
 
 type Listed = { readonly key: string; readonly value: unknown; readonly version: number };
@@ -31,7 +31,7 @@ export const listingExact: Property = {
   watch(context) {
     const checked = checkedCount(context, 'listings');
     const book = ChangeBook.of(context);
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const asked = new Map<number, { readonly prefix: string; readonly notBefore: number }>();
     return {
       on: {

@@ -6,8 +6,8 @@ import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';
 import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
-import { namesOf, seconds } from '../../words.ts';
-import { ChangeBook, entryEvidence, textOf, type Entry } from './change-book.ts';
+import { hostNamer, seconds } from '../../words.ts';
+import { ChangeBook, entryEvidence, formatChange, type Entry } from './change-book.ts';
 import { keptAfter } from './kept-changes.ts';
 
 type Subject = { readonly key?: string; readonly prefix?: string; readonly lock?: string };
@@ -50,7 +50,7 @@ export const watchGapless: Property = {
   watch(context) {
     const checked = checkedCount(context, 'reported changes');
     const book = ChangeBook.of(context);
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const watches = new Map<number, Watched>();
     /** No replica's history begins at a later snapshot than this. */
     let restored = 0;
@@ -61,7 +61,7 @@ export const watchGapless: Property = {
       checked.count += 1;
       const at = dueOf(watch);
       const due = book.entries[at];
-      const [expected, heard] = [due === undefined ? 'nothing' : textOf(due), heardText(o.change)];
+      const [expected, heard] = [due === undefined ? 'nothing' : formatChange(due), heardText(o.change)];
       watch.next = at + 1;
       if (heard === expected) return;
       watches.delete(o.id);
@@ -147,9 +147,9 @@ export const watchGapless: Property = {
           if (due === undefined || !book.isOverdue(due, watch.sinceUs, e.at)) return;
           context.fail({
             rule: 'stalled',
-            message: `A watch of ${nameOf(e.node)} had not reported "${textOf(due)}" after ${seconds(e.at - due.at)}, although all faults were over.`,
+            message: `A watch of ${nameOf(e.node)} had not reported "${formatChange(due)}" after ${seconds(e.at - due.at)}, although all faults were over.`,
             about: { entry: due.o.index },
-            expected: side(textOf(due), 'This came next in the log.', due.o.index),
+            expected: side(formatChange(due), 'This came next in the log.', due.o.index),
             observed: side('nothing', 'The watch stayed silent.'),
             evidence: [entryEvidence(due), evidence(o, e, 'ended its watch')],
           });

@@ -5,7 +5,7 @@
 import { actorName } from '../../../core/text/protocol-words.ts';
 import { evidence, side, type Violation } from '../../finding.ts';
 import { checkedCount } from '../../judged.ts';
-import { namesOf, seconds } from '../../words.ts';
+import { hostNamer, seconds } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { Arrivals, type EarlyRelease } from '../noted/arrivals.ts';
 import { noteEvidence, report, withHint } from '../noted/notes.ts';
@@ -46,7 +46,7 @@ export const barrierNotEarly: Property = {
   needs: 'virtual-time',
   watch(context) {
     const checked = checkedCount(context, 'generations');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     if (context.programs !== undefined)
       return new Arrivals(context, checked, (early, doubt) => {
         report(context, withHint(releasedEarly(early, nameOf), hintFor(early)), doubt);

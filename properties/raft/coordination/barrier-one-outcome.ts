@@ -2,7 +2,7 @@
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
 import { checkedCount } from '../../judged.ts';
-import { namesOf } from '../../words.ts';
+import { hostNamer } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { aboutBarrier, generationOf } from './barrier-words.ts';
 import { LogOrder } from './log-order.ts';
@@ -35,7 +35,7 @@ export const barrierOneOutcome: Property = {
     const checked = checkedCount(context, 'generations');
     const order = new LogOrder();
     const clients = SessionClients.of(context);
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const endings = new Map<string, Seen<Ending>>();
     const end = (o: Ending, e: Envelope): void => {
       checked.count += 1;

@@ -1,7 +1,7 @@
 /** A barrier can have a parent. Participants of the child pass only after those of the parent. */
 import { evidence, side } from '../../finding.ts';
 import { checkedCount } from '../../judged.ts';
-import { namesOf } from '../../words.ts';
+import { hostNamer } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { BarrierStates } from './barrier-states.ts';
 import { aboutBarrier, generationOf } from './barrier-words.ts';
@@ -17,7 +17,7 @@ export const cascadeOrder: Property = {
   watch(context) {
     const checked = checkedCount(context, 'trips of child barriers');
     const states = new BarrierStates();
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     return {
       on: states.following({
         beforeTripped(o, e) {

@@ -7,7 +7,7 @@ import { evidence, side } from '../../finding.ts';
 import type { About, Evidence } from '../../finding.ts';
 import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
-import { namesOf, seconds } from '../../words.ts';
+import { hostNamer, seconds } from '../../words.ts';
 import { appendEvidence, LateDeadlines } from './late-deadlines.ts';
 import type { DeadlineKind, LateDeadline } from './late-deadlines.ts';
 import { SessionClients } from './session-clients.ts';
@@ -64,7 +64,7 @@ export const deadlineNotLate: Property = {
   needs: 'virtual-time',
   watch(context) {
     const checked = checkedCount(context, 'deadlines');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const clients = SessionClients.of(context);
     const deadlines = LateDeadlines.of(context);
     const report = <K extends DeadlineKind>(kind: K, print: Format<K>): void =>

@@ -13,7 +13,7 @@ import { evidence, side, type Evidence } from '../../finding.ts';
 import { int32Table, int32With } from '../../growing-table.ts';
 import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
-import { namesOf } from '../../words.ts';
+import { hostNamer } from '../../words.ts';
 import { seen, type SeenKind } from './seen.ts';
 import { SessionClients } from './session-clients.ts';
 
@@ -83,7 +83,7 @@ export const exactlyOnce: Property = {
   watch(context) {
     const checked = checkedCount(context, 'requests of sessions');
     const clients = SessionClients.of(context);
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const sessions = new Map<number, Executions>();
     // Neighbouring entries mostly belong to few sessions, and every replica applies each.
     let lastSession = 0;

@@ -5,7 +5,7 @@
 import { side, type Evidence, type Violation } from '../../finding.ts';
 import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
-import { namesOf, seconds } from '../../words.ts';
+import { hostNamer, seconds } from '../../words.ts';
 import { holderOf } from '../noted/holder-findings.ts';
 import { noteEvidence, onNotes, report } from '../noted/notes.ts';
 import { followGrants, type FencedGrant } from '../noted/tokens.ts';
@@ -61,7 +61,7 @@ export const fencingMonotonic: Property = {
     });
     const showNoted = (grant: FencedGrant): ShownGrant => ({
       token: grant.token,
-      holder: holderOf(grant, namesOf(context)),
+      holder: holderOf(grant, hostNamer(context)),
       proof: noteEvidence(grant),
     });
     const notes = followGrants(context, checked, (before, grant, doubt) =>

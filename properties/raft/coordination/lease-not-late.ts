@@ -5,7 +5,7 @@
 import { side } from '../../finding.ts';
 import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
-import { namesOf, seconds } from '../../words.ts';
+import { hostNamer, seconds } from '../../words.ts';
 import { appendEvidence, LateDeadlines } from './late-deadlines.ts';
 import { leaseEvidence } from './lock-words.ts';
 
@@ -19,7 +19,7 @@ export const leaseNotLate: Property = {
   needs: 'virtual-time',
   watch(context) {
     const checked = checkedCount(context, 'leases');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     LateDeadlines.of(context).report('lease', checked, (late) => {
       const { start, lengthUs, entry, leader, at } = late;
       const { lock, token, session, index: since } = start.o;

@@ -4,7 +4,7 @@
  */
 import { side } from '../../finding.ts';
 import type { Handlers, WatchContext } from '../../property.ts';
-import { namesOf, seconds } from '../../words.ts';
+import { hostNamer, seconds } from '../../words.ts';
 
 /** A holder that has not asked for a renewal after this share of its lease has left no time for retries. */
 const LATEST_SHARE = 2 / 3;
@@ -31,7 +31,7 @@ export function leasesRenewed(context: WatchContext): Handlers {
     if (lease === null) return;
     const idleUs = Math.min(at, excusedAt) - lease.at;
     if (idleUs <= lease.ttlUs * LATEST_SHARE) return;
-    const client = namesOf(context)(node);
+    const client = hostNamer(context)(node);
     const length = seconds(lease.ttlUs);
     context.fail({
       rule: 'lease-not-renewed',

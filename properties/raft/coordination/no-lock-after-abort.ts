@@ -6,7 +6,7 @@ import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
 import { checkedCount } from '../../judged.ts';
 import type { Property } from '../../property.ts';
-import { namesOf } from '../../words.ts';
+import { hostNamer } from '../../words.ts';
 import { LogOrder } from './log-order.ts';
 import { seen, type Seen } from './seen.ts';
 
@@ -38,7 +38,7 @@ export const noLockAfterAbort: Property = {
   watch(context) {
     const checked = checkedCount(context, 'aborted waits');
     const order = new LogOrder();
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     /** Requests that have not ended, by their ids: the client, lock and holder. */
     const asked = new Map<number, string>();
     /** By client, lock and holder. */

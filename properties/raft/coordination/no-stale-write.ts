@@ -6,7 +6,7 @@
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence, type Violation } from '../../finding.ts';
 import { checkedCount } from '../../judged.ts';
-import { namesOf, seconds } from '../../words.ts';
+import { hostNamer, seconds } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { noteEvidence, onNotes, report, withHint } from '../noted/notes.ts';
 import { followWrites, type Write } from '../noted/tokens.ts';
@@ -65,7 +65,7 @@ export const noStaleWrite: Property = {
   needs: 'global-order',
   watch(context) {
     const checked = checkedCount(context, 'writes with a token');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const order = new LogOrder();
     const clients = SessionClients.of(context);
     /** The last grant of each lock; `ended` if the lock is free again. */

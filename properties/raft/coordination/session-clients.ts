@@ -1,5 +1,5 @@
 /** Finds the client of each session. A sentence about `c1` is easier to read than one about session 12. */
-import { namesOf } from '../../words.ts';
+import { hostNamer } from '../../words.ts';
 import type { Handlers, Watch, WatchContext } from '../../property.ts';
 
 /** Learns the client of a session when it opens, or else from the first response in it. */
@@ -9,7 +9,7 @@ export class SessionClients implements Watch {
   private readonly hostName: (host: number) => string;
 
   private constructor(context: WatchContext) {
-    this.hostName = namesOf(context);
+    this.hostName = hostNamer(context);
     this.on = {
       sessionOpened: ({ session, client }) => {
         if (client !== undefined && client < context.hosts) this.hosts.set(session, client);

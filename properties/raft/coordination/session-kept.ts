@@ -6,7 +6,7 @@ import { evidence, side, type Evidence } from '../../finding.ts';
 import { checkedCount } from '../../judged.ts';
 import { inOrder } from '../../liveness/rule.ts';
 import type { Handlers, Property } from '../../property.ts';
-import { namesOf, seconds } from '../../words.ts';
+import { hostNamer, seconds } from '../../words.ts';
 import { leasesRenewed } from './leases-renewed.ts';
 import type { SeenKind } from './seen.ts';
 import { SessionClients } from './session-clients.ts';
@@ -74,7 +74,7 @@ export const sessionKept: Property = {
     const clients = SessionClients.of(context);
     // A client may wait at each server in turn for the response to a `hello` that it had sent long before.
     const silenceMaxUs = (firstClient + 2) * (timings?.clientRetryUs ?? USUAL_RETRY_US);
-    const run: RunFacts = { nameOf: namesOf(context), silenceMaxUs, progressBoundUs, healedAt: [] };
+    const run: RunFacts = { nameOf: hostNamer(context), silenceMaxUs, progressBoundUs, healedAt: [] };
 
     const check = (life: SessionLife, end: SeenKind<'sessionEnded'>): void => {
       const objection = end.o.reason === 'expired' ? objectionToExpiry(life, end.at, run) : null;

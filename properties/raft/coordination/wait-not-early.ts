@@ -6,7 +6,7 @@
 import type { ObservationOf } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';
 import { checkedCount } from '../../judged.ts';
-import { namesOf, seconds } from '../../words.ts';
+import { hostNamer, seconds } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { seen, type Seen } from './seen.ts';
 
@@ -23,7 +23,7 @@ export const waitNotEarly: Property = {
   needs: 'virtual-time',
   watch(context) {
     const checked = checkedCount(context, 'waits that timed out');
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const waiting = new Map<number, Waiting>();
     return {
       on: {

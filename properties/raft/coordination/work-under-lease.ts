@@ -1,7 +1,7 @@
 /** A client that renews its lock knows its own deadline: it starts no work after it. */
 import { evidence, side, type Evidence } from '../../finding.ts';
 import { checkedCount } from '../../judged.ts';
-import { namesOf, seconds } from '../../words.ts';
+import { hostNamer, seconds } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { howItEnded } from './lock-words.ts';
 import { LogOrder } from './log-order.ts';
@@ -27,7 +27,7 @@ export const workUnderLease: Property = {
   watch(context) {
     const checked = checkedCount(context, 'starts of work');
     const order = new LogOrder();
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     /** By lock: the token of the current holding. */
     const tokens = new Map<string, number>();
     const ended = new Map<string, SeenKind<'lockFreed'>>();

@@ -8,7 +8,7 @@ import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import type { Violation } from '../../finding.ts';
 import { madeAt } from '../../map-entries.ts';
 import type { Handlers, WatchContext } from '../../property.ts';
-import { namesOf } from '../../words.ts';
+import { hostNamer } from '../../words.ts';
 import { onNotes, report, type Doubt, type Noted, type NoteHandlers } from '../noted/notes.ts';
 import { brokenRuleOf } from './broken-rule.ts';
 import { explained } from './explained.ts';
@@ -56,7 +56,7 @@ export function followRaft(
   const fail = (violation: Violation): void => {
     const before = book.leadingTo(revealedBy);
     const raftRule = brokenRuleOf(violation, before, notedVoters.lastEntries);
-    context.fail({ ...explained(violation, before, namesOf(context)), raftRule });
+    context.fail({ ...explained(violation, before, hostNamer(context)), raftRule });
   };
   const ofNotes = new UnlessAlone(context, follow(fail));
   const recorded = onNotes(context, ofNotes.handlers);
@@ -118,7 +118,7 @@ export function heard(
 ): Noted {
   const { at, node, boot } = envelope;
   const shownBy = {
-    evidence: () => sentEvidence({ ...sent, at, node }, namesOf(context)),
+    evidence: () => sentEvidence({ ...sent, at, node }, hostNamer(context)),
     doubt: sent.doubt,
   };
   return Object.assign(

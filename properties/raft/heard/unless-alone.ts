@@ -3,7 +3,7 @@
  * does, all replicas are probably in that one process, and its notes do not tell them apart.
  */
 import type { WatchContext } from '../../property.ts';
-import { namesOf } from '../../words.ts';
+import { hostNamer } from '../../words.ts';
 import type { Noted, NoteHandlers } from '../noted/notes.ts';
 
 export class UnlessAlone {
@@ -37,7 +37,7 @@ export class UnlessAlone {
     const [first] = this.#held ?? [];
     if (first === undefined) return;
     this.#context.undecided(
-      `Only the host ${namesOf(this.#context)(first.node)} made notes of Raft. If it runs all replicas, the checkers cannot tell them apart, and no fault can come between them. Start each replica on a host of its own.`,
+      `Only the host ${hostNamer(this.#context)(first.node)} made notes of Raft. If it runs all replicas, the checkers cannot tell them apart, and no fault can come between them. Start each replica on a host of its own.`,
     );
   }
 }

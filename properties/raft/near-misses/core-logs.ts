@@ -4,7 +4,7 @@
  */
 import type { Envelope } from '../../../core/observe.ts';
 import type { Handlers, WatchContext } from '../../property.ts';
-import { namesOf } from '../../words.ts';
+import { hostNamer } from '../../words.ts';
 import { LogBook } from '../log-book.ts';
 import { Members } from '../members.ts';
 import { couldWinWords, sideThatCouldWin, type Entry, type Replicas } from './could-win.ts';
@@ -26,7 +26,7 @@ export class CoreLogs implements Replicas {
     this.hosts = context.servers;
     this.#book = LogBook.of(context);
     this.#members = Members.of(context);
-    this.#nameOf = namesOf(context);
+    this.#nameOf = hostNamer(context);
     this.on = {
       recovered: ({ repairing }, { node }) =>
         repairing ? this.#voting.delete(node) : this.#voting.add(node),

@@ -1,7 +1,7 @@
 /** Collects the near misses of one run, from the observations of our core, from notes and from messages. */
 import { madeAt } from '../../map-entries.ts';
 import type { Handlers, Property, WatchContext } from '../../property.ts';
-import { namesOf } from '../../words.ts';
+import { hostNamer } from '../../words.ts';
 import { heard } from '../heard/follow-raft.ts';
 import { notedIn, type Noted } from '../noted/notes.ts';
 import { CoreLogs } from './core-logs.ts';
@@ -67,7 +67,7 @@ export class NearMisses {
   }
 
   #watchPrograms(context: WatchContext): Handlers {
-    const nameOf = namesOf(context);
+    const nameOf = hostNamer(context);
     const groupOf = (name: string | null): ProgramGroup =>
       madeAt(this.#groups, name, () => ({
         logs: new ProgramLogs(nameOf),

@@ -3,7 +3,7 @@ import { actorName } from '../../../core/text/protocol-words.ts';
 import { side, type Violation } from '../../finding.ts';
 import { listed } from '../../listed.ts';
 import type { WatchContext } from '../../property.ts';
-import { namesOf, seconds } from '../../words.ts';
+import { hostNamer, seconds } from '../../words.ts';
 import { noteEvidence, report, warn, withHint, type Doubt } from './notes.ts';
 import type { Excess, Rival } from './permits.ts';
 import type { Grant } from './renewals.ts';
@@ -52,7 +52,7 @@ export function reportExcess(context: WatchContext, excess: Excess): void {
   const late = rivals.find(({ outlived }) => outlived !== undefined);
   if (late !== undefined) return warnOfOutlivedLease(context, grant, late);
   const doubt = rivals.find((one) => one.doubt !== null)?.doubt ?? null;
-  const found = tooManyHolders(excess, namesOf(context));
+  const found = tooManyHolders(excess, hostNamer(context));
   if (doubt !== null) return report(context, found, doubt);
   const grants = rivals.map((one) => one.grant);
   const lacksLease = grants.some(({ ttlUs }) => ttlUs === null);
@@ -95,8 +95,8 @@ function tooManyHolders({ grant, rivals }: Excess, nameOf: NameOf): Violation {
 function warnOfOutlivedLease(context: WatchContext, second: Grant, late: Rival): void {
   const { grant: first, release = second, outlived } = late;
   const { lock, ttlUs } = first;
-  const one = holderOf(first, namesOf(context));
-  const other = holderOf(second, namesOf(context));
+  const one = holderOf(first, hostNamer(context));
+  const other = holderOf(second, hostNamer(context));
   const hadFault = outlived?.hadFault === true;
   const message =
     `${one} outlived its lease of lock ${lock}, and ${other} got the lock meanwhile. ` +

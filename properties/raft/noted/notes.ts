@@ -8,7 +8,7 @@ import { processOf } from '../../data/process-of.ts';
 import type { Evidence, WarningAdvice, Violation } from '../../finding.ts';
 import { reworded } from '../../former-messages.ts';
 import type { Handler, WatchContext } from '../../property.ts';
-import { namesOf } from '../../words.ts';
+import { hostNamer } from '../../words.ts';
 
 /** A note, with when and where it was made. `number`, `program` and `subprocess` are those of `recorded`. */
 export type Noted<N extends NoteName = NoteName> = NoteNamed<N> &
@@ -37,7 +37,7 @@ export function onNotes(context: WatchContext, handlers: NoteHandlers): Handler<
       handle?.(notedIn(note, recorded, envelope));
     } else if (note.of in handlers) {
       undecided.add(context);
-      context.undecided(`${namesOf(context)(envelope.node)} ${protocolWords(note)}.`);
+      context.undecided(`${hostNamer(context)(envelope.node)} ${protocolWords(note)}.`);
     }
   };
 }

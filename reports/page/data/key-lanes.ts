@@ -1,7 +1,7 @@
 /** Keys with the values that they took, under which tokens; and with siblings, under their dots. */
 import type { EntryAskers } from '../../../properties/run/entry-askers.ts';
 import type { EntryTimes } from '../../../properties/run/entry-times.ts';
-import { textOf } from '../../../properties/run/fields.ts';
+import { stringFieldOf } from '../../../properties/run/fields.ts';
 import { tokenOf, type AskedOperation } from '../../../properties/run/operations.ts';
 import type { Transition } from '../../../properties/run/transitions.ts';
 import { shortValue } from '../../words/observation-words.ts';
@@ -14,7 +14,7 @@ const lanesMax = 64;
  * Values of all of them together: of others than the verdict's only those of the window are kept beyond it.
  */
 const valuesMax = 20_000;
-const isRead = (op: unknown): boolean => /^(get|read|list|scan)/i.test(textOf(op, 'f'));
+const isRead = (op: unknown): boolean => /^(get|read|list|scan)/i.test(stringFieldOf(op, 'f'));
 
 type Value = KeyLane['values'][number];
 
@@ -105,7 +105,7 @@ function siblingValues(
   for (const { atUs, group, index, observation } of sources.transitions) {
     if (observation.kind !== 'siblingsWritten') continue;
     const { actor, counter, kept, value } = observation as { readonly [field: string]: unknown };
-    const key = wholeName(textOf(observation, 'key'));
+    const key = wholeName(stringFieldOf(observation, 'key'));
     found.add(`${group} ${key}`);
     const asked = sources.askers.operationOf(group, index);
     const written = value ?? (asked?.op as { value?: unknown } | undefined)?.value;

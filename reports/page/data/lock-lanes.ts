@@ -8,7 +8,7 @@ import { notedLocks, type NotedLock } from '../../../properties/run/noted-locks.
 import { wholeName } from './operation-table.ts';
 import { tokenOf, type AskedOperation } from '../../../properties/run/operations.ts';
 import type { LockLane } from '../run-page.ts';
-import { numberOf, textOf } from '../../../properties/run/fields.ts';
+import { numberOf, stringFieldOf } from '../../../properties/run/fields.ts';
 import type { Transition } from '../../../properties/run/transitions.ts';
 
 type Belief = { -readonly [K in keyof LockLane['beliefs'][number]]: LockLane['beliefs'][number][K] };
@@ -98,7 +98,7 @@ function believe(
 
 /** The lock that an operation asks about, or names the token of; '' where there is none. */
 function lockOf({ op }: AskedOperation): string {
-  return textOf(op, 'lock') || textOf((op as { guard?: unknown } | null)?.guard, 'lock');
+  return stringFieldOf(op, 'lock') || stringFieldOf((op as { guard?: unknown } | null)?.guard, 'lock');
 }
 
 function nameOf(op: unknown): unknown {

@@ -4,7 +4,7 @@ import type { Drawn } from './drawn-steps.ts';
 import type { EntryAskers } from '../../../properties/run/entry-askers.ts';
 import type { LogTable } from '../run-page.ts';
 import { shortValue } from '../../words/observation-words.ts';
-import { textOf } from '../../../properties/run/fields.ts';
+import { stringFieldOf } from '../../../properties/run/fields.ts';
 import type { Transition } from '../../../properties/run/transitions.ts';
 
 const [appended, truncated, committed, , restored] = logChanges.keys();
@@ -112,7 +112,7 @@ function labelsOf(record: RunRecord, rows: readonly Row[], sources: EntrySources
   const reported = new Map<string, string>();
   for (const { group, index, observation } of sources.transitions) {
     const key = `${group}:${index}`;
-    const word = transitionWord(observation.kind, textOf(observation, 'reason'));
+    const word = transitionWord(observation.kind, stringFieldOf(observation, 'reason'));
     // A lock that is freed may be granted in the same entry: that is what it led to.
     if (word !== null) reported.set(key, reported.get(key) ?? word);
   }

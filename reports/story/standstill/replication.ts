@@ -2,7 +2,7 @@
  * With a leader: what it sent to followers that lack entries, what they answered, and which requests it
  * refused.
  */
-import { numberOf, textOf } from '../../../properties/run/fields.ts';
+import { numberOf, stringFieldOf } from '../../../properties/run/fields.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { logStatesOf } from '../../../properties/run/log-states.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
@@ -113,7 +113,7 @@ export function requestsRefused(
     .at(until)
     .get(`${leader} ${group ?? 0}`);
   if (last === undefined || log === undefined) return [];
-  const code = textOf(last.observation, 'code');
+  const code = stringFieldOf(last.observation, 'code');
   const committed = `committed: ${log.commit} of ${log.last}`;
   return [
     message(

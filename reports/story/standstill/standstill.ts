@@ -3,7 +3,7 @@
  * answered; without a leader, who asked for votes, and what the others answered. Such a violation has no
  * wrong step, so its story tells what was repeated in vain.
  */
-import { numberOf, textOf } from '../../../properties/run/fields.ts';
+import { numberOf, stringFieldOf } from '../../../properties/run/fields.ts';
 import { roleSpans } from '../../../properties/run/roles.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { Finding } from '../../../properties/finding.ts';
@@ -38,7 +38,7 @@ function waitsForTransfer({ observations }: RunRecord, { about }: Finding): bool
     ({ observation }) =>
       observation.kind === 'invoked' &&
       numberOf(observation, 'id') === about?.operation &&
-      textOf((observation as { op?: unknown }).op, 'f') === 'transfer',
+      stringFieldOf((observation as { op?: unknown }).op, 'f') === 'transfer',
   );
 }
 

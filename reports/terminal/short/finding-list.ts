@@ -1,14 +1,14 @@
 /** The findings of a campaign, one line each. */
 import { callersOf, findingsOf, type ListedFinding } from '../../result/findings.ts';
 import { harmOf, type Harm } from '../../result/harm.ts';
-import { formatPlace, placesOf, type Told } from '../../result/places.ts';
+import { formatPlace, placesOf, type RunWithTimeline } from '../../result/places.ts';
 import type { CampaignTally, UnseenFinding } from '../../result/tally.ts';
 import { counted, exact } from '../../words/figures.ts';
 import { routeShortener } from '../../words/short-routes.ts';
 import type { Style } from '../../words/style.ts';
 import { oneLine } from '../../words/visible-text.ts';
 
-type Placed = Pick<ListedFinding, 'finding' | 'places'> & Partial<Told>;
+type Placed = Pick<ListedFinding, 'finding' | 'places'> & Partial<RunWithTimeline>;
 
 const lineMax = 120;
 const placeMax = 44;

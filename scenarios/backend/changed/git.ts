@@ -4,7 +4,7 @@ import { existsSync, symlinkSync } from 'node:fs';
 import { posix } from 'node:path';
 import { withLf } from '../../../sim/platform/line-ends.ts';
 import { isIn, realPath } from '../../../sim/platform/real-paths.ts';
-import { textOf } from '../../../sim/platform/source-map.ts';
+import { readSourceText } from '../../../sim/platform/source-map.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 
 /** A renamed file is a deleted and a new one. */
@@ -58,7 +58,7 @@ export function changesSince(ref: string, folder: string, own: readonly string[]
     .map(([file, blob]): ChangedFile => {
       if (!CODE.test(file) && !SQL.test(file)) return { file, before: '', after: '' };
       const before = blob && withLf(must(top, ['cat-file', '-p', blob]).toString()).replace(/^\uFEFF/, '');
-      return { file, before, after: textOf(file) };
+      return { file, before, after: readSourceText(file) };
     });
   const sources = others('--cached').filter((name) => CODE.test(name) || SQL.test(name));
   return {

@@ -6,7 +6,7 @@ import { bisectRight, greatest } from 'd3-array';
 import { isOwnCode, MARK, markWith, type Marking } from '../../../sim/guest/index.ts';
 import { isIn, slashed } from '../../../sim/platform/real-paths.ts';
 import { unrecorded } from '../../../sim/platform/real-reads.ts';
-import { mapUrlIn, sourceMapAt, textOf, type SourceMap } from '../../../sim/platform/source-map.ts';
+import { mapUrlIn, sourceMapAt, readSourceText, type SourceMap } from '../../../sim/platform/source-map.ts';
 import type { Mark, Watch } from '../../programs/schedule/selection.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
 import type { CodeEdit } from './edits.ts';
@@ -90,7 +90,7 @@ export class Marker implements Watch, Marking, Loads {
   finish(ofSetUp: readonly string[]): void {
     for (const [file, source] of this.#skipped) this.#originsOf(file, source, this.byScenario);
     for (const file of ofSetUp.filter((one) => CODE.test(one) && !isOwnCode(one)))
-      this.#originsOf(file, textOf(file) ?? '', this.bySetUp);
+      this.#originsOf(file, readSourceText(file) ?? '', this.bySetUp);
   }
 
   textOf(file: string, given: string): string {

@@ -3,7 +3,7 @@ import { heartbeat, ownWork } from '../../../sim/heartbeat.ts';
 import { realPath } from '../../../sim/platform/real-paths.ts';
 import type { Reason, Selection } from '../../../reports/result/selection.ts';
 import { unrecorded } from '../../../sim/platform/real-reads.ts';
-import { textOf } from '../../../sim/platform/source-map.ts';
+import { readSourceText } from '../../../sim/platform/source-map.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import type { Only, Usage } from '../../programs/schedule/selection.ts';
 import { importedFiles } from '../../engine/project/build-identity.ts';
@@ -113,7 +113,7 @@ function lazyFactsOf(
     return ownWork(() => compareSchemas(oldSchema.lines, lines, files));
   }
   const findNamed = (): ReadonlySet<string> =>
-    ownWork(() => unrecorded(() => namedBy(marker.byServices, changes.sources, textOf)));
+    ownWork(() => unrecorded(() => namedBy(marker.byServices, changes.sources, readSourceText)));
   return {
     isNamedByServices: (file) => (named ??= findNamed()).has(file),
     isSchema,

@@ -1,7 +1,7 @@
 /** The texts in the scripts of the set-up that may be the password of an account which they make. */
 import { firstOfEach } from '../../../properties/map-entries.ts';
 import { literalAt, noteEnvFile } from '../../../sim/platform/env-files.ts';
-import { textOf } from '../../../sim/platform/source-map.ts';
+import { readSourceText } from '../../../sim/platform/source-map.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import type { Book } from './play/recipe.ts';
 
@@ -50,7 +50,7 @@ export class SeedPasswords {
 }
 
 function literalsIn(file: string): readonly Literal[] {
-  const source = textOf(file) ?? '';
+  const source = readSourceText(file) ?? '';
   return [...source.matchAll(TEXT)].flatMap(({ 2: text = '', index }) => {
     if (
       OTHER_THING.test(text) ||

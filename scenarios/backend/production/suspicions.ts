@@ -5,7 +5,7 @@ import { findAmplified } from '../../../properties/suspicions/amplified.ts';
 import { CallLog } from '../../../properties/suspicions/call-log.ts';
 import type { Habits } from '../../../properties/suspicions/habits.ts';
 import { findHalfDone, isAnyHalfDone } from '../../../properties/suspicions/half-done.ts';
-import type { Found, WarningRules } from '../../../properties/health/suspicion-rules.ts';
+import type { WarningMatch, WarningRules } from '../../../properties/health/suspicion-rules.ts';
 import { reporter } from '../../../properties/health/suspicion-rules.ts';
 import { AGAIN_US, findTwice } from '../../../properties/suspicions/twice.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
@@ -30,7 +30,7 @@ interface Check {
   readonly id: string;
   readonly sentence: string;
   readonly settleMs: number;
-  watch(log: CallLog, habits: Habits, report: (found: Found) => void): Watch;
+  watch(log: CallLog, habits: Habits, report: (found: WarningMatch) => void): Watch;
 }
 
 /** A violation may end the run at any time, so checks that can do so look now and then. */

@@ -4,7 +4,7 @@ import { inOneLine } from '../../../core/text/visible.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { App, Guess } from '../../backend/init-app/app.ts';
 import type { Reading } from '../../backend/init-app/read-app.ts';
-import { wordsOf } from '../../backend/init-app/tries/result-words.ts';
+import { formatTry } from '../../backend/init-app/tries/result-words.ts';
 import { search } from '../../backend/init-app/tries/search.ts';
 import type { Tried } from '../../backend/init-app/tries/tried.ts';
 import { budget, Tries, triesEntry } from '../../backend/init-app/tries/tries.ts';
@@ -18,7 +18,7 @@ import { paragraphs } from './init-app-words.ts';
 
 const maxLength = 240;
 
-export interface Found {
+export interface TriedGuess {
   readonly guess: Guess;
   /** Null: no try has run this guess. */
   readonly tried: Tried | null;
@@ -30,7 +30,7 @@ export async function tryCandidates(
   first: Guess,
   write: (app: App) => void,
   outlet: Outlet,
-): Promise<Found> {
+): Promise<TriedGuess> {
   const warning = `init app now runs your project's code in the simulation, without your .env files and without a network. It stops after ${budget.tries} start attempts, or ${budget.seconds / 60} minutes of CPU time. --no-start skips this.`;
   outlet.say([...paragraphs('Start:', [warning]), '']);
   const thread = new TryThread(triesEntry, unfinishedTry);
@@ -39,7 +39,7 @@ export async function tryCandidates(
       write(app);
       outlet.say(paragraphs(`Attempt ${number}:`, [short(title)]));
     },
-    ended: (tried) => outlet.say(paragraphs('', [short(wordsOf(tried))])),
+    ended: (tried) => outlet.say(paragraphs('', [short(formatTry(tried))])),
   });
   const tried = await search(tries, first).finally(() => thread.stop());
   outlet.say(['']);

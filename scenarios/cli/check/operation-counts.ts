@@ -38,7 +38,7 @@ function checkedBy(model: AnyModel, operations: readonly Operation[]): { judged:
 
 export const namesMax = 8;
 
-export function namesOf(operations: readonly Operation[]): string[] {
+export function operationNamesIn(operations: readonly Operation[]): string[] {
   const names = new Set<string>();
   const written = new Set<unknown>();
   for (const { op } of operations) {
@@ -72,6 +72,6 @@ export function countOperations(model: AnyModel, operations: readonly Operation[
     processes: processes.size,
     notJudged: Math.max(0, ended.ok + ended.info - checked),
     isKnown,
-    names: namesOf(operations),
+    names: operationNamesIn(operations),
   };
 }

@@ -3,10 +3,10 @@ import type { Scenario } from '../author/scenario.ts';
 import { inMacrotask } from '../run/macrotask.ts';
 import { boundsFor, type Bounds } from './bounds.ts';
 import { Explorer, type Violating } from './explorer.ts';
-import { search, type Found } from './search.ts';
+import { search, type SearchResult } from './search.ts';
 
 /** The coverage of an exploration, and the first schedule that violates a property. */
-export interface Exploration extends Omit<Found, 'level' | 'violation'> {
+export interface Exploration extends Omit<SearchResult, 'level' | 'violation'> {
   /** The bounds with their defaults. */
   readonly bounds: Bounds;
   readonly violation: Violating | null;

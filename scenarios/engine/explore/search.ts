@@ -20,10 +20,10 @@ export interface SearchOptions {
   /** Each runs schedules on its own. */
   readonly workers: readonly Ask[];
   readonly isOver?: () => boolean;
-  readonly onProgress?: (found: Found) => void;
+  readonly onProgress?: (found: SearchResult) => void;
 }
 
-export interface Found {
+export interface SearchResult {
   /** Different runs that were tried. */
   readonly runs: number;
   /** Schedules left out, because no host could tell them apart from another one. */
@@ -59,8 +59,11 @@ function childOf(deviations: readonly Deviation[], next: Deviation): readonly De
   return deviations.map((one) => (one.point === next.point ? next : one));
 }
 
-export async function search(bounds: Bounds, { workers, isOver, onProgress }: SearchOptions): Promise<Found> {
-  let found: Found = {
+export async function search(
+  bounds: Bounds,
+  { workers, isOver, onProgress }: SearchOptions,
+): Promise<SearchResult> {
+  let found: SearchResult = {
     runs: 0,
     same: 0,
     level: 0,

@@ -3,14 +3,14 @@ import type { SecretForm } from './forms.ts';
 import { isPlainWords } from './parts.ts';
 
 /** At `at`, the text has the characters `from` … `to` − 1 of the secret. */
-export interface Found {
+export interface SecretMatch {
   readonly secret: SecretForm;
   readonly at: number;
   readonly from: number;
   readonly to: number;
 }
 
-type Start = Pick<Found, 'secret' | 'from'>;
+type Start = Pick<SecretMatch, 'secret' | 'from'>;
 
 /** The shortest piece that counts. On each side it must reach a cut, or the end of its secret. */
 const PIECE_MIN = 4;
@@ -38,8 +38,8 @@ export class SecretFinder {
   }
 
   /** From left to right, without overlaps. Masks that the text has already are passed over. */
-  findIn(text: string): readonly Found[] {
-    const all: Found[] = [];
+  findIn(text: string): readonly SecretMatch[] {
+    const all: SecretMatch[] = [];
     for (let at = 0; at <= text.length - PIECE_MIN;) {
       const maskLength = lengthOfMask(text, at);
       const found = maskLength > 0 ? null : this.#longestAt(text, at);
@@ -56,8 +56,8 @@ export class SecretFinder {
     this.#starts.set(key, starts);
   }
 
-  #longestAt(text: string, at: number): Found | null {
-    let best: Found | null = null;
+  #longestAt(text: string, at: number): SecretMatch | null {
+    let best: SecretMatch | null = null;
     for (const { secret, from } of this.#starts.get(text.slice(at, at + PIECE_MIN)) ?? []) {
       let to = from + PIECE_MIN;
       while (to < secret.text.length && secret.text[to] === text[at + to - from]) to += 1;
@@ -68,20 +68,20 @@ export class SecretFinder {
   }
 }
 
-export function lengthOf({ from, to }: Found): number {
+export function lengthOf({ from, to }: SecretMatch): number {
   return to - from;
 }
 
-export function isWhole(found: Found): boolean {
+export function isWhole(found: SecretMatch): boolean {
   return lengthOf(found) === found.secret.text.length;
 }
 
 /** A whole secret that is long and random equals no word of ours. */
-export function isUnmistakable(found: Found): boolean {
+export function isUnmistakable(found: SecretMatch): boolean {
   return isWhole(found) && lengthOf(found) >= RANDOM_PIECE_MIN && !isPlainWords(found.secret.text);
 }
 
-function isBetter(found: Found, other: Found): boolean {
+function isBetter(found: SecretMatch, other: SecretMatch): boolean {
   return lengthOf(found) === lengthOf(other)
     ? isWhole(found) && !isWhole(other)
     : lengthOf(found) > lengthOf(other);
@@ -95,7 +95,7 @@ function lengthOfMask(text: string, at: number): number {
 }
 
 /** Whether the match is more than chance. */
-function counts(found: Found, text: string): boolean {
+function counts(found: SecretMatch, text: string): boolean {
   const { secret, at, from, to } = found;
   const piece = secret.text.slice(from, to);
   const end = at + piece.length;

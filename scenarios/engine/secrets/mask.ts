@@ -2,7 +2,7 @@
 import { isError } from '../../../core/text/realms.ts';
 import { envFilesRead, isLiteral } from '../../../sim/platform/env-files.ts';
 import { shownPath } from '../input/shown-path.ts';
-import { isUnmistakable, lengthOf, SecretFinder, type Found } from './finder.ts';
+import { isUnmistakable, lengthOf, SecretFinder, type SecretMatch } from './finder.ts';
 import { formsIn } from './forms.ts';
 import { serviceWords } from './parts.ts';
 
@@ -32,7 +32,7 @@ export function maskOf({ name }: { readonly name: string }): string {
   return `\${${name}}`;
 }
 
-export function withMasks(text: string, found: readonly Found[]): string {
+export function withMasks(text: string, found: readonly SecretMatch[]): string {
   let [result, end] = ['', 0];
   for (const one of found) {
     result += text.slice(end, one.at) + maskOf(one.secret);
@@ -42,7 +42,7 @@ export function withMasks(text: string, found: readonly Found[]): string {
 }
 
 /** A user's value may have a field with one of our names, so an unmistakable secret counts there, too. */
-export function secretsInField(finder: SecretFinder, field: string, text: string): readonly Found[] {
+export function secretsInField(finder: SecretFinder, field: string, text: string): readonly SecretMatch[] {
   const found = finder.findIn(text);
   return isOwnField(field, text) ? found.filter(isUnmistakable) : found;
 }

@@ -6,7 +6,7 @@ import { resolve } from 'node:path';
 import type { MaskedSecret } from '../../../reports/result/repro.ts';
 import { isEnvFile, isLiteral, noteEnvFile, readEnvText } from '../../../sim/platform/env-files.ts';
 import { shownPath } from '../input/shown-path.ts';
-import { isWhole, type Found } from './finder.ts';
+import { isWhole, type SecretMatch } from './finder.ts';
 import { formsIn, type SecretForm } from './forms.ts';
 import { currentFinder, maskOf, secretsInField, withMasks } from './mask.ts';
 
@@ -40,7 +40,7 @@ export function restored<T>(data: T, masks: Readonly<Record<string, Secrets>> | 
   return mapTexts(data, '', '', (text, pointer) => (masks[pointer] ?? []).reduceRight(restore, text)) as T;
 }
 
-function storedAs(text: string, all: readonly Found[], index: number): MaskedSecret {
+function storedAs(text: string, all: readonly SecretMatch[], index: number): MaskedSecret {
   const found = all[index]!;
   const { secret, from, to } = found;
   const at = withMasks(text.slice(0, found.at), all.slice(0, index)).length;

@@ -3,7 +3,7 @@
  * findings whose repros are lost. So these rules must stay as they are.
  */
 import type { Finding } from '../../../properties/finding.ts';
-import { placesWithoutMistake, thrownAt, type Told } from '../../../reports/result/places.ts';
+import { placesWithoutMistake, thrownAt, type RunWithTimeline } from '../../../reports/result/places.ts';
 import { digestOf, relatedChecksOf } from './fingerprints.ts';
 import type { SourceFiles } from './source-files.ts';
 
@@ -22,7 +22,7 @@ export function formerIdOf(scenario: string, finding: Finding, sources: SourceFi
 
 /** The findings with one of these match an entry with `formerCoverOf` as they did in 0.5.0. */
 export function formerMatchesOf(
-  run: Told & { readonly scenario: string },
+  run: RunWithTimeline & { readonly scenario: string },
   sources: SourceFiles,
 ): readonly string[] {
   const { finding, scenario } = run;

@@ -7,7 +7,7 @@ import { catchBlocksOf, type CatchBlock } from './catch-blocks.ts';
 import { sumOf, type Counts, type ScriptCounts } from './counts.ts';
 import { inSource } from './in-source.ts';
 import { notLoaded } from './not-loaded.ts';
-import { mapUrlIn, sourceMapAt, textOf, type SourceMap } from '../../../sim/platform/source-map.ts';
+import { mapUrlIn, sourceMapAt, readSourceText, type SourceMap } from '../../../sim/platform/source-map.ts';
 import { Tokens } from './tokens.ts';
 
 /** All paths are absolute. */
@@ -68,7 +68,7 @@ function compiledOf(scripts: readonly ScriptCounts[]): Compiled[] {
   return [...byFile]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .flatMap(([file, ofFile]) => {
-      const onDisk = textOf(file);
+      const onDisk = readSourceText(file);
       if (onDisk === null) return [];
       // A compiler that the program has registered gives another text. Only with a map is that of use.
       const textFor = ({ script: { source } }: ScriptCounts): string =>

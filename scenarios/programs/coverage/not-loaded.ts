@@ -1,7 +1,7 @@
 /** Finds source files beside those of the application that no run loaded. V8 knows nothing of them. */
 import { readdirSync, type Dirent } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { textOf } from '../../../sim/platform/source-map.ts';
+import { readSourceText } from '../../../sim/platform/source-map.ts';
 import { Tokens } from './tokens.ts';
 
 const isSource = /\.[cm]?[jt]sx?$/;
@@ -43,7 +43,7 @@ function entriesOf(folder: string): Dirent[] {
 
 /** Files of types are never loaded. */
 function hasCode(file: string): boolean {
-  const text = textOf(file) ?? '';
+  const text = readSourceText(file) ?? '';
   if (usesStormglass.test(text)) return false;
   if (!/\.[cm]?ts$/.test(file)) return text.trim() !== '';
   const { all } = new Tokens(text);

@@ -5,7 +5,7 @@
  * about it.
  */
 import type { About, Finding } from '../../../properties/finding.ts';
-import { placeOf, references, withoutCompared, wordsOf } from '../../../reports/programs/topic.ts';
+import { placeOf, references, withoutCompared, lowerCaseWords } from '../../../reports/programs/topic.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 
 /** Adds the value that the message names, unless the finding says what it is about. */
@@ -29,13 +29,13 @@ function namedValue({ message, wrongAnswer }: Finding, { clients, world }: Scena
   // The 1 of `shop-1` is no value, nor is the 7 of `the balance is -7`.
   const hosts = world.hostNames ?? [];
   const named = hosts.reduce((text, host) => text.replaceAll(host, ''), withoutCompared(message));
-  const said = wordsOf(named.replaceAll(/(?<!\S)-\d+/g, ''));
+  const said = lowerCaseWords(named.replaceAll(/(?<!\S)-\d+/g, ''));
   let bare: About | null = null;
   for (const { op } of clients.flatMap((client) => client.operations)) {
     const { f: _, ...fields } = (op ?? {}) as { readonly [name: string]: unknown };
     for (const [name, given] of Object.entries(fields)) {
       if (typeof given !== 'string' && typeof given !== 'number') continue;
-      const value = wordsOf(String(given));
+      const value = lowerCaseWords(String(given));
       if (value.length === 0 || placeOf(value, said) < 0) continue;
       const isName = value.some((word) => Number.isNaN(Number(word)));
       if (isName || placeOf([name.toLowerCase(), ...value], said) >= 0) return { [name]: given };

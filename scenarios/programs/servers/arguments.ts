@@ -6,7 +6,7 @@ export function given(options: object): { readonly [name: string]: unknown } {
 }
 
 /** Options as words of a command line: `appendonly: true` becomes `--appendonly yes`. */
-export function wordsOf(options: object): readonly string[] {
+export function commandLineWords(options: object): readonly string[] {
   return Object.entries(given(options)).flatMap(([name, value]) => [
     `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`,
     typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value),

@@ -4,7 +4,7 @@ import { PORT, Settings } from '../../../sim/servers/redis/settings.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { Service } from '../services/services.ts';
-import { given, wordsOf } from './arguments.ts';
+import { given, commandLineWords } from './arguments.ts';
 import { RESTART_MS } from './restart.ts';
 
 /** The rules of the real server without a setting. */
@@ -74,9 +74,9 @@ export function redis(options: RedisOptions = {}): Service {
   });
   const { replicaOf, ...others } = options;
   for (const [name, value] of Object.entries(others))
-    checkWords(`${name} of redis()`, wordsOf({ [name]: value }));
+    checkWords(`${name} of redis()`, commandLineWords({ [name]: value }));
   const args = [
-    ...wordsOf({ save: SAVE, ...given(others) }),
+    ...commandLineWords({ save: SAVE, ...given(others) }),
     ...(replicaOf === undefined ? [] : ['--replicaof', `${replicaOf} ${PORT}`]),
     // All servers of a group have the same password, because each can become the master.
     ...(options.requirepass === undefined ? [] : ['--masterauth', options.requirepass]),

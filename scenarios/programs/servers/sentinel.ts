@@ -5,7 +5,7 @@ import { PORT } from '../../../sim/servers/redis/settings.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { Service } from '../services/services.ts';
-import { given, wordsOf } from './arguments.ts';
+import { given, commandLineWords } from './arguments.ts';
 import { RESTART_MS } from './restart.ts';
 
 /** With fewer, one that fails leaves no majority. */
@@ -61,7 +61,7 @@ export function sentinel(options: SentinelOptions): Service {
       refuse(`${field} must be a whole number from 1; got ${shown(value)}`, 'Correct it, or leave it out.');
   const args = [
     ...['--monitor', `${name} ${master} ${PORT} ${quorum}`],
-    ...wordsOf(numbers),
+    ...commandLineWords(numbers),
     ...(authPass === undefined ? [] : ['--auth-pass', authPass]),
   ];
   return { run: serverProgram('sentinel'), args, restartMs: RESTART_MS, replicas: REPLICAS };

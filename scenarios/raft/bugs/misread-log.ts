@@ -7,7 +7,7 @@ import {
   RecordHeader,
   RecordHeaders,
   recordBytes,
-  wordsOf,
+  littleEndianWords,
 } from '../../../core/wal/record.ts';
 import type { WalIdentity } from '../../../core/wal/record.ts';
 import { readLog } from '../../../core/wal/recovery.ts';
@@ -57,7 +57,7 @@ export function logOnDisk(ports: LogPorts): () => ReadableLog | null {
 
 /** The records before the first bad one. */
 function goodRecords({ file, bytes }: SegmentBytes, identity: WalIdentity): FoundRecord[] {
-  const words = wordsOf(bytes);
+  const words = littleEndianWords(bytes);
   const headers = new RecordHeaders(identity);
   const found: FoundRecord[] = [];
   for (;;) {

@@ -5,7 +5,7 @@
  */
 import { isError } from '../../../core/text/realms.ts';
 import { CannotRun } from '../../cannot-run.ts';
-import { textOf } from '../../platform/source-map.ts';
+import { readSourceText } from '../../platform/source-map.ts';
 import { framesIn, realStack } from '../errors/stack.ts';
 import { missingOf } from '../load/resolve.ts';
 import type { Unfollowed } from '../load/tools/settings.ts';
@@ -64,7 +64,7 @@ function suspectsOf(guest: Guest, failure: Error | string, stack: string): reado
   const ofOption = (one: Unfollowed, isToolNamed: boolean): readonly Suspect[] => {
     if (one.preload !== undefined && isPreloaded(guest, one.preload.flag)) return [];
     if (one.clue !== undefined) {
-      const fits = isAtStart && one.clue.test(textOf(thrower) ?? '');
+      const fits = isAtStart && one.clue.test(readSourceText(thrower) ?? '');
       return fits ? [{ ...wordsFor(one), isCause: isToolNamed && ABOUT_UNDEFINED.test(text) }] : [];
     }
     const isCause =
@@ -104,9 +104,9 @@ function defines({ file, preload }: Unfollowed, name: string): boolean {
   const hasName = (text: string): boolean => text.split(/[^\w$]+/).includes(name);
   // Configurations have the names of CommonJS for other reasons.
   if (preload === undefined)
-    return !/^(module|exports|require|__\w+name)$/.test(name) && hasName(textOf(file) ?? '');
+    return !/^(module|exports|require|__\w+name)$/.test(name) && hasName(readSourceText(file) ?? '');
   return ['', '.ts', '.js']
-    .flatMap((ending) => textOf(preload.path + ending)?.split('\n') ?? [])
+    .flatMap((ending) => readSourceText(preload.path + ending)?.split('\n') ?? [])
     .some((line) => /\bglobal(This)?\b/.test(line) && hasName(line));
 }
 

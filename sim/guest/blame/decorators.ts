@@ -1,7 +1,7 @@
 /** Finds out whether a decorator has failed because it was written for other options of TypeScript. */
 import type TS from 'typescript';
 import { ownWork } from '../../heartbeat.ts';
-import { textOf } from '../../platform/source-map.ts';
+import { readSourceText } from '../../platform/source-map.ts';
 import { nodesIn, parse, ts, withCompiler } from '../load/ts-api.ts';
 import { settingsOf } from '../load/tsconfig.ts';
 
@@ -39,7 +39,7 @@ export function missingDecoratorOption(
 ): MissingOption | null {
   const [thrower] = frames;
   if (thrower === undefined) return null;
-  const text = textOf(thrower.file) ?? '';
+  const text = readSourceText(thrower.file) ?? '';
   const isInPackage = thrower.file.includes('/node_modules/');
   for (const source of sources.filter(hasDecorators)) {
     const { config, options } = settingsOf(source);
@@ -100,7 +100,7 @@ function hasOlderSignature(decorator: TS.FunctionLikeDeclaration, error: string)
 /** Whether a function that contains the frame's line passes the test. */
 function isInFunction({ file, line }: Frame, test: (one: TS.FunctionLikeDeclaration) => boolean): boolean {
   const search = (): boolean => {
-    const source = parse(file, textOf(file) ?? '');
+    const source = parse(file, readSourceText(file) ?? '');
     const lineAt = (position: number): number => source.getLineAndCharacterOfPosition(position).line + 1;
     return nodesIn(source)
       .filter(isFunction)
@@ -114,5 +114,5 @@ function isFunction(node: TS.Node): node is TS.FunctionLikeDeclaration {
 }
 
 function hasDecorators(file: string): boolean {
-  return /(^|[{};]|\bexport)\s*@[\w$(]/m.test(textOf(file) ?? '');
+  return /(^|[{};]|\bexport)\s*@[\w$(]/m.test(readSourceText(file) ?? '');
 }

@@ -4,7 +4,7 @@
  */
 import tokens from 'js-tokens';
 import { unrecorded } from '../../platform/real-reads.ts';
-import { textOf } from '../../platform/source-map.ts';
+import { readSourceText } from '../../platform/source-map.ts';
 import { isOwnCode } from '../checkout/own-code.ts';
 import { usedFiles } from './run-files.ts';
 
@@ -32,7 +32,7 @@ export function canNote(note: keyof typeof USES): boolean {
 
 function lateNotesIn(file: string): readonly string[] {
   if (isOwnCode(file) || !/\.[cm]?[jt]sx?$|\/[^./]+$/.test(file)) return [];
-  const text = unrecorded(() => textOf(file)) ?? '';
+  const text = unrecorded(() => readSourceText(file)) ?? '';
   if (file.includes('/node_modules/') && !text.includes('stormglass')) return [];
   const code = [...tokens(text)]
     .flatMap(({ type, value }) => (/Comment|WhiteSpace|LineTerminator/.test(type) ? [] : value))

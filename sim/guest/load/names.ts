@@ -30,7 +30,7 @@ type Statement = Node & {
 };
 
 /** The names that an import, or an export from another module, needs there. */
-export function namesOf(node: Node): readonly string[] {
+export function importedNamesOf(node: Node): readonly string[] {
   return ((node as Statement).specifiers ?? []).flatMap(({ type, imported, local }) => {
     if (type === 'ImportDefaultSpecifier') return ['default'];
     if (type === 'ImportSpecifier') return [textOf(imported!)];

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
 import { isEnvFile } from '../../platform/env-files.ts';
 import { unrecorded } from '../../platform/real-reads.ts';
-import { textOf } from '../../platform/source-map.ts';
+import { readSourceText } from '../../platform/source-map.ts';
 import { isOwnCode } from '../checkout/own-code.ts';
 
 const used = new Set<string>();
@@ -36,7 +36,8 @@ export function digestsOfFiles(): { readonly packages: string; readonly programs
 /** Only the end of a path is the same on each machine. */
 function entryOf(file: string): string {
   const name = file.includes('/node_modules/') ? file.replace(/.*\/node_modules\//, '') : basename(file);
-  const entry = entries.get(file) ?? `${digestOf(name)}:${digestOf(unrecorded(() => textOf(file)) ?? '')}`;
+  const entry =
+    entries.get(file) ?? `${digestOf(name)}:${digestOf(unrecorded(() => readSourceText(file)) ?? '')}`;
   entries.set(file, entry);
   return entry;
 }

@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { cacheFolder } from '../../platform/cache-folder.ts';
 import { realFolder } from '../../platform/real-paths.ts';
-import { textOf } from '../../platform/source-map.ts';
+import { readSourceText } from '../../platform/source-map.ts';
 import { readEntry, writeEntry } from './cache-entries.ts';
 import type { Transformed } from './transform.ts';
 import { transform, transformerText } from './transform.ts';
@@ -66,7 +66,7 @@ function read(entry: string, sumWith: (others: readonly string[]) => string): Tr
 const digests = new Map<string, string>();
 
 function digestOfFile(file: string): string {
-  const known = digests.get(file) ?? (existsSync(file) ? digest(textOf(file) ?? '') : '');
+  const known = digests.get(file) ?? (existsSync(file) ? digest(readSourceText(file) ?? '') : '');
   digests.set(file, known);
   return known;
 }

@@ -6,7 +6,7 @@ import type * as Package from 'jiti';
 import { createRequire } from 'node:module';
 import { unrecorded } from '../../platform/real-reads.ts';
 import { withOwnImports, withPlainImports } from './dynamic-imports.ts';
-import { exportsOf, namesOf } from './names.ts';
+import { exportsOf, importedNamesOf } from './names.ts';
 import { syntaxError, type Problem } from './syntax-error.ts';
 import { hashOfTransformer } from './transformer-hash.ts';
 import { isTypeScript } from './tsconfig.ts';
@@ -138,7 +138,7 @@ function transformJavaScript(file: string, source: string, isModule: boolean): T
           specifier: node.source.value,
           line: node.loc?.start.line ?? 1,
           // TypeScript may import types, which are gone when it runs.
-          names: isCompiled ? [] : namesOf(node),
+          names: isCompiled ? [] : importedNamesOf(node),
         });
     exports = exportsOf(body);
     if (isCompiled) dropLinesOfLateImports(body);

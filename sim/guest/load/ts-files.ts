@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import type TS from 'typescript';
 import { heartbeat } from '../../heartbeat.ts';
 import { slashed } from '../../platform/real-paths.ts';
-import { textOf } from '../../platform/source-map.ts';
+import { readSourceText } from '../../platform/source-map.ts';
 import { aliasedPaths, aliasKeyOf } from './aliases.ts';
 import { parse, ts } from './ts-api.ts';
 import { settingsOf } from './tsconfig.ts';
@@ -21,7 +21,7 @@ const globals = new Map<string, readonly TS.SourceFile[]>();
 
 export function sourceFileAt(file: string): TS.SourceFile | undefined {
   if (!parsed.has(file)) {
-    const text = textOf(file);
+    const text = readSourceText(file);
     parsed.set(file, text === null ? undefined : parse(file, text));
     heartbeat();
   }
@@ -64,7 +64,7 @@ export function globalFilesFor(file: string): readonly TS.SourceFile[] {
     globals.get(found.path) ??
     ts
       .parseJsonConfigFileContent(structuredClone(found.config), ts.sys, dirname(found.path))
-      .fileNames.filter((name) => name.endsWith('.d.ts') && declaresGlobals(textOf(name) ?? ''))
+      .fileNames.filter((name) => name.endsWith('.d.ts') && declaresGlobals(readSourceText(name) ?? ''))
       .flatMap((name) => sourceFileAt(name) ?? []);
   globals.set(found.path, known);
   return known;

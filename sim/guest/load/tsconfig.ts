@@ -5,7 +5,7 @@
 import type { TsConfigResult } from 'get-tsconfig';
 import { dirname } from 'node:path';
 import { recorded } from '../../platform/real-reads.ts';
-import { textOf } from '../../platform/source-map.ts';
+import { readSourceText } from '../../platform/source-map.ts';
 import { packageOf } from '../checkout/packages.ts';
 import { babelFilesFor } from './tools/babel-files.ts';
 import { babelSettings } from './tools/babel.ts';
@@ -134,7 +134,7 @@ function unusedSettings(file: string, { swc, babel }: ConfigFiles): ToolSettings
 /** Whether a file that would stay an ES module has `import`, but exports only by `module.exports`. */
 function needsCommonJs(file: string, { module = 'esnext' }: Options): boolean {
   if (!mayBeCommonJs(file) || /^(commonjs|node)/i.test(module)) return false;
-  const text = textOf(file) ?? '';
+  const text = readSourceText(file) ?? '';
   return (
     /^\s*import\b/m.test(text) &&
     /(^|;)\s*module\.exports\s*=/m.test(text) &&
@@ -182,7 +182,7 @@ function decoratorsIn({ swc, babel }: ConfigFiles, folder: string): Options {
   const textIn = (path: string): string | null =>
     path.endsWith('/package.json')
       ? JSON.stringify(objectIn(packageOf(path)?.manifest)['babel'])
-      : textOf(path);
+      : readSourceText(path);
   const text = [swc, ...babel, `${folder}/.babelrc`]
     .filter((path) => path !== undefined)
     .map(textIn)

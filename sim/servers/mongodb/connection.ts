@@ -1,7 +1,7 @@
 /** One connection. Its commands run one after another. */
 import type { Socket } from 'node:net';
 import type { Client } from './commands/request.ts';
-import { failed, isGreeting, nameOf, replyTo } from './commands/run.ts';
+import { failed, isGreeting, commandNameOf, replyTo } from './commands/run.ts';
 import { awaitsChanges } from './commands/watch.ts';
 import { MongoError } from './errors.ts';
 import type { Message } from './messages.ts';
@@ -81,7 +81,7 @@ function parsed(message: Message): Doc | MongoError {
   try {
     const command = commandIn(message);
     if (!message.isLegacy || isGreeting(command)) return command;
-    const text = `Unsupported OP_QUERY command: ${nameOf(command)}. The client driver may require an upgrade.`;
+    const text = `Unsupported OP_QUERY command: ${commandNameOf(command)}. The client driver may require an upgrade.`;
     return new MongoError('UnsupportedOpQueryCommand', text);
   } catch (error) {
     if (error instanceof MongoError) return error;

@@ -1,6 +1,6 @@
 /** Reads one comparison of SQL, such as `lower(u.email) = lower($1)` or `state IN ('new', 'paid')`. */
 import type { Item } from './sql-tree.ts';
-import { is, isGroup, nameOf, namesAt, split, unwrapped } from './sql-tree.ts';
+import { is, isGroup, identifierOf, namesAt, split, unwrapped } from './sql-tree.ts';
 
 type Items = readonly Item[];
 
@@ -80,7 +80,7 @@ function valueOf(given: Items, parameters: readonly string[]): readonly string[]
 function listOf(given: Items, parameters: readonly string[]): readonly string[] {
   const items = unwrapped(given);
   const [first, second] = items;
-  if (nameOf(first) === 'array' && isGroup(second))
+  if (identifierOf(first) === 'array' && isGroup(second))
     return split(second, ',').flatMap((one) => valueOf(one, parameters));
   const [text = ''] = valueOf(items, parameters);
   // JSON has braces, too.

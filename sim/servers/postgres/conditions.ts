@@ -3,7 +3,7 @@ import type { Condition } from '../definition.ts';
 import type { Comparison } from './comparisons.ts';
 import { comparisonsIn } from './comparisons.ts';
 import type { Item } from './sql-tree.ts';
-import { is, isGroup, nameOf, namesAt, split, treeOf } from './sql-tree.ts';
+import { is, isGroup, identifierOf, namesAt, split, treeOf } from './sql-tree.ts';
 
 /** A statement or a subquery. */
 interface Scope {
@@ -77,7 +77,7 @@ class Reader {
   }
 
   #named(items: readonly Item[], scope: Scope): void {
-    const name = nameOf(items.find((item) => !is(item, 'recursive')));
+    const name = identifierOf(items.find((item) => !is(item, 'recursive')));
     const body = items.findLast(isQuery);
     const table = body === undefined ? undefined : this.query(body, scope.outer);
     if (name !== undefined && table !== undefined) scope.outer?.tables.set(name, table);
@@ -92,7 +92,7 @@ class Reader {
     const table = isQuery(first) ? this.query(first, scope) : name && tableOf(name, scope.outer);
     if (table === undefined) return;
     scope.first ??= table;
-    const alias = nameOf(items[Math.max(1, 2 * names.length - 1)]);
+    const alias = identifierOf(items[Math.max(1, 2 * names.length - 1)]);
     if (alias !== undefined) scope.tables.set(alias, table);
   }
 
@@ -124,7 +124,7 @@ function clausesOf(items: readonly Item[], start: string): readonly (readonly [s
     const isPart =
       is(items[at - 1], 'distinct', 'for', 'key', 'do', '.') ||
       (is(item, 'left', 'right') && isGroup(items[at + 1]));
-    if (!isPart && is(item, ...CLAUSES)) clauses.push([nameOf(item)!, []]);
+    if (!isPart && is(item, ...CLAUSES)) clauses.push([identifierOf(item)!, []]);
     else clauses.at(-1)![1].push(item);
   }
   return clauses;

@@ -47,13 +47,13 @@ export function is(item: Item | undefined, ...texts: readonly string[]): boolean
   return (item.kind === 'word' || item.kind === 'sign') && texts.includes(item.text);
 }
 
-export function nameOf(item: Item | undefined): string | undefined {
+export function identifierOf(item: Item | undefined): string | undefined {
   return item !== undefined && !isGroup(item) && ['word', 'name'].includes(item.kind) ? item.text : undefined;
 }
 
 /** The parts of a name such as `public.users.id`. Each but the last is followed by a dot. */
 export function namesAt(items: readonly Item[], at: number): readonly string[] {
-  const name = nameOf(items[at]);
+  const name = identifierOf(items[at]);
   if (name === undefined) return [];
   return is(items[at + 1], '.') ? [name, ...namesAt(items, at + 2)] : [name];
 }

@@ -12,7 +12,7 @@ import type { Reply } from './reply.ts';
 import { encode, Push } from './reply.ts';
 import type { Use } from './use-of-keys.ts';
 import { inOneStep, together, useBy } from './use-of-keys.ts';
-import { ITEMS_MAX, textOf } from './value-text.ts';
+import { ITEMS_MAX, formatStoredValue } from './value-text.ts';
 import { isWrite } from './writes.ts';
 
 /** Properties compare values, so they need longer ones than people. */
@@ -83,7 +83,7 @@ export class Trace implements KeyTrace {
         ? value.copy()
         : typeof value === 'string'
           ? value
-          : textOf(value, inOneStep, VALUE_MAX);
+          : formatStoredValue(value, inOneStep, VALUE_MAX);
     this.#used.set(name, {
       db,
       key,
@@ -106,7 +106,7 @@ export class Trace implements KeyTrace {
   }
 
   expires(db: Keyspace, key: string, value: Value | undefined, agoMs: number): void {
-    this.#tracer.expired(nameOf(db, key), textOf(value) ?? '', Math.round(agoMs * 1_000));
+    this.#tracer.expired(nameOf(db, key), formatStoredValue(value) ?? '', Math.round(agoMs * 1_000));
   }
 
   /** Tells what a command does to keys. */
@@ -125,8 +125,8 @@ export class Trace implements KeyTrace {
       for (const [key, known] of used) {
         const { db, key: own, before, expiryBefore, use, commands } = known;
         const value = db.peek(own);
-        const text = textOf(before ?? undefined, use, VALUE_MAX);
-        const after = textOf(value, use, VALUE_MAX);
+        const text = formatStoredValue(before ?? undefined, use, VALUE_MAX);
+        const after = formatStoredValue(value, use, VALUE_MAX);
         const access = fieldAccessOf(commands, value);
         this.#tracer.use(request, {
           key,

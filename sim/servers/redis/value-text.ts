@@ -17,7 +17,11 @@ const VALUE_MAX = 400;
  * @param use by a command
  * @param max longer texts are cut
  */
-export function textOf(value: Value | undefined, use: Use = inOneStep, max = VALUE_MAX): string | null {
+export function formatStoredValue(
+  value: Value | undefined,
+  use: Use = inOneStep,
+  max = VALUE_MAX,
+): string | null {
   if (value === undefined) return null;
   const text = typeof value === 'string' ? value : JSON.stringify(plain(value, use));
   return text.length > max ? `${text.slice(0, max)}…` : text;
@@ -52,7 +56,7 @@ export function keysIn(
         const name = db.index === 0 ? key : `${db.index}:${key}`;
         const ends =
           endsAtMs === null ? '' : endsAtMs <= nowMs ? ' (ended)' : ` (ends in ${endsAtMs - nowMs} ms)`;
-        return `${name} = ${textOf(value)}${ends}`;
+        return `${name} = ${formatStoredValue(value)}${ends}`;
       }),
   );
 }

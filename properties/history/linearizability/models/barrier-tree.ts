@@ -232,15 +232,15 @@ export function lapsed(tree: BarrierTree, notAfterUs: number): readonly BarrierT
   if (tree.barriers.every((b) => b.due === Infinity || b.due > notAfterUs)) return [];
   const found: BarrierTree[] = [];
   const seen = [tree];
-  const names = new Set([nameOf(tree)]);
+  const names = new Set([treeIdentity(tree)]);
   for (const one of seen) {
     for (const b of one.barriers) {
       if (b.due === Infinity || b.due > notAfterUs) continue;
       const after = brokenWithDescendants({ ...one, now: Math.max(one.now, b.due) }, b);
       // If the log entry also ends sessions, deadlines take effect before the thresholds are checked.
       const next = one.unsettled === null ? settled(after, []) : after;
-      if (names.has(nameOf(next))) continue;
-      names.add(nameOf(next));
+      if (names.has(treeIdentity(next))) continue;
+      names.add(treeIdentity(next));
       seen.push(next);
       found.push(next.unsettled === null ? next : settled(next, next.unsettled));
     }
@@ -249,7 +249,7 @@ export function lapsed(tree: BarrierTree, notAfterUs: number): readonly BarrierT
 }
 
 /** Identifies the state of a tree, except for its times. */
-export function nameOf(tree: BarrierTree): string {
+export function treeIdentity(tree: BarrierTree): string {
   let name = names.get(tree);
   if (name === undefined) {
     const barriers = tree.barriers.map((b) => {
@@ -279,6 +279,6 @@ export function stands(a: BarrierTree, b: BarrierTree): boolean {
 }
 
 function isNoLater(a: BarrierTree, b: BarrierTree): boolean {
-  if (a.now > b.now || nameOf(a) !== nameOf(b)) return false;
+  if (a.now > b.now || treeIdentity(a) !== treeIdentity(b)) return false;
   return a.barriers.every((one, i) => one.due <= b.barriers[i]!.due);
 }

@@ -33,7 +33,7 @@ import {
   barrierOf,
   descendantsOf,
   lapsed,
-  nameOf,
+  treeIdentity,
   noBarriers,
   outcomeOf,
   replaced,
@@ -116,7 +116,7 @@ const rules: Omit<Model<BarrierState, BarrierOp, BarrierValue>, 'prepare'> = {
 
   identity: (state) =>
     state
-      .map((one) => `${nameOf(one)} ${one.now} ${one.barriers.map((b) => b.due).join(' ')}`)
+      .map((one) => `${treeIdentity(one)} ${one.now} ${one.barriers.map((b) => b.due).join(' ')}`)
       .sort()
       .join(' | '),
 
@@ -368,7 +368,7 @@ function ended(tree: BarrierTree, op: BarrierOp): readonly BarrierTree[] {
     const after = settled(left.tree, emptied);
     const open = { ...left.tree, unsettled: emptied };
     trees.push(after);
-    if (op.expired && nameOf({ ...open, unsettled: null }) !== nameOf(after)) trees.push(open);
+    if (op.expired && treeIdentity({ ...open, unsettled: null }) !== treeIdentity(after)) trees.push(open);
   }
   return trees;
 }

@@ -26,7 +26,7 @@ export function isSameValue(a: unknown, b: unknown): boolean {
   // NaN equals itself here, as every value does.
   if (typeof a !== 'object' || typeof b !== 'object') return Number.isNaN(a) && Number.isNaN(b);
   if (a === null || b === null) return false;
-  return textOf(a) === textOf(b);
+  return comparableJson(a) === comparableJson(b);
 }
 
 /**
@@ -37,15 +37,15 @@ export function isSameValue(a: unknown, b: unknown): boolean {
 export function nameOfValue(value: unknown): string | number {
   if (typeof value === 'number') return value;
   if (typeof value === 'string' && value.charCodeAt(0) !== 0) return value;
-  return `\0${textOf(value)}`;
+  return `\0${comparableJson(value)}`;
 }
 
 /** The value as JSON: equal for two values if and only if they mean the same. */
-export function textOf(value: unknown): string {
+export function comparableJson(value: unknown): string {
   return typeof value === 'number' ? String(value) : canonicalJson(value);
 }
 
-/** Like `textOf`, but `NaN` and `Infinity` become `null`, because JSON has no such numbers. */
+/** Like `comparableJson`, but `NaN` and `Infinity` become `null`, because JSON has no such numbers. */
 export function canonicalJson(value: unknown): string {
   // The most frequent cases, which need no JSON.
   if (value === undefined || Number.isFinite(value)) return String(value);
@@ -54,7 +54,7 @@ export function canonicalJson(value: unknown): string {
 
 /** The value as readable text: `41`, `a word`, `{"a":1}`. */
 export function shownValue(value: unknown): string {
-  return typeof value === 'string' && value !== '' ? value : textOf(value);
+  return typeof value === 'string' && value !== '' ? value : comparableJson(value);
 }
 
 /** Adds a text to sorted ones. */

@@ -3,7 +3,7 @@
  * 6.824). A key that was never written holds the empty string.
  */
 import type { Model } from '../model.ts';
-import { shownValue, textOf } from './json-value.ts';
+import { shownValue, comparableJson } from './json-value.ts';
 import { asked, isOneOf, keyOf, wellFormed, type Keyed } from './keyed.ts';
 import { foreseeTexts, type Ahead } from './kv-ahead.ts';
 
@@ -63,7 +63,7 @@ export const kv: Model<KvState, KvOp, KvValue> = {
   firstValue: {
     what: 'a string',
     // A number on the command line means the same text.
-    stateOf: (value) => (typeof value === 'string' ? value : textOf(value)),
+    stateOf: (value) => (typeof value === 'string' ? value : comparableJson(value)),
     suggestedBy(op, value, found) {
       if (op.f !== 'get' || typeof value !== 'string') return undefined;
       // Removes what was appended since.

@@ -2,7 +2,7 @@
 import type { Model } from '../model.ts';
 import { nondeterministic, type PossibleStates } from '../nondeterministic.ts';
 import { container } from './container.ts';
-import { isSameValue, shownValue, textOf } from './json-value.ts';
+import { isSameValue, shownValue, comparableJson } from './json-value.ts';
 import type { Keyed } from './keyed.ts';
 import { afterDequeue, foreseeOrder, withQueued, type EnqueueInterval, type Queued } from './queue-order.ts';
 import { lostOf } from './wrong-element.ts';
@@ -53,7 +53,8 @@ export const queue: Model<QueueState, QueueOp, QueueValue> = nondeterministic<
   },
 
   // Joined JSON texts are unambiguous.
-  identity: (queued) => queued.map(({ value, interval }) => interval?.position ?? textOf(value)).join(' '),
+  identity: (queued) =>
+    queued.map(({ value, interval }) => interval?.position ?? comparableJson(value)).join(' '),
   foresee: foreseeOrder,
   wrongElement: lostOf('queue'),
   describeState: (queued) =>

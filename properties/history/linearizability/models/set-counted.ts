@@ -6,7 +6,7 @@
  */
 import { groupBy } from '../../../map-entries.ts';
 import type { Operation } from '../../history.ts';
-import { shownValue, textOf } from './json-value.ts';
+import { shownValue, comparableJson } from './json-value.ts';
 
 /** The prefix of keys of single elements. */
 export const elementPrefix = 'element ';
@@ -132,7 +132,7 @@ export function foreseeCounts(operations: readonly Operation[], doubted: number)
   for (const o of operations) {
     const { f, value } = o.op as SetOp;
     if (f === 'read') continue;
-    const text = textOf(value);
+    const text = comparableJson(value);
     const plain = o.value === undefined || o.value === null || o.value === true;
     if (f !== 'add' || !plain || added.has(text)) return operations;
     added.set(text, value);
@@ -144,18 +144,18 @@ export function foreseeCounts(operations: readonly Operation[], doubted: number)
     if (!isDecisive(o, position)) return;
     const shown = o.value as readonly unknown[];
     for (const element of shown) {
-      const text = textOf(element);
+      const text = comparableJson(element);
       readSizes.set(text, Math.min(readSizes.get(text) ?? Infinity, shown.length));
     }
   });
   const groups = groupsOf(added, readSizes);
   const groupOf = new Map(groups.map((group) => [group.readSize, group]));
   const doubtedAnswer = doubted < 0 ? undefined : operations[doubted]!.value;
-  const inDoubt = new Set(Array.isArray(doubtedAnswer) ? doubtedAnswer.map(textOf) : []);
+  const inDoubt = new Set(Array.isArray(doubtedAnswer) ? doubtedAnswer.map(comparableJson) : []);
   return operations.map((o, position) => {
     const op = o.op as SetOp;
     if (op.f === 'add') {
-      const text = textOf(op.value);
+      const text = comparableJson(op.value);
       const { before, elements, readSize } = groupOf.get(readSizes.get(text) ?? Infinity)!;
       const to = readSize === Infinity ? Infinity : before + elements.length;
       return { ...o, op: { ...op, counted: new Counted(before, to, inDoubt.has(text), groups) } };
@@ -191,7 +191,7 @@ function countOf(
   groups: readonly Group[] | null,
 ): number {
   if (!Array.isArray(shown)) return -1;
-  const texts = new Set(shown.map(textOf));
+  const texts = new Set(shown.map(comparableJson));
   if (texts.size !== shown.length || [...texts].some((text) => !added.has(text))) return -1;
   if (groups === null) return shown.length;
   const last = groups.findLast(({ readSize }) => readSize <= shown.length);

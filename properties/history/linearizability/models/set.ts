@@ -3,7 +3,7 @@
  * whether they changed it. If no operation reads the whole set, each element is judged separately.
  */
 import type { Model } from '../model.ts';
-import { canonical, shownValue, textOf, withText } from './json-value.ts';
+import { canonical, shownValue, comparableJson, withText } from './json-value.ts';
 import { asked, demandFields, isOneOf, keyOf, wellFormed, type Keyed } from './keyed.ts';
 import {
   apartByElement,
@@ -50,7 +50,7 @@ export const set: Model<SetState, SetOp, SetValue> = {
   init: () => [],
   key: (op) =>
     op.f !== 'read' && op.apart === true
-      ? `${elementPrefix}${textOf(op.value)}${op.key === undefined ? '' : ` of ${JSON.stringify(op.key)}`}`
+      ? `${elementPrefix}${comparableJson(op.value)}${op.key === undefined ? '' : ` of ${JSON.stringify(op.key)}`}`
       : keyOf(op),
   handles: isOneOf('add', 'remove', 'contains', 'read'),
   // Only the whole history shows whether elements can be judged separately.
@@ -68,7 +68,7 @@ export const set: Model<SetState, SetOp, SetValue> = {
     }
     const elements = state as readonly string[];
     if (op.f === 'read') return value === undefined || isShown(elements, value) ? state : null;
-    const text = textOf(op.value);
+    const text = comparableJson(op.value);
     const present = elements.includes(text);
     if (op.f === 'contains') return value === undefined || value === present ? state : null;
     const changes = present === (op.f === 'remove');
@@ -120,6 +120,6 @@ function numbersAscending(a: string, b: string): number {
 /** Whether an answer shows exactly these elements, each once. */
 function isShown(elements: readonly string[], answer: unknown): boolean {
   if (!Array.isArray(answer) || answer.length !== elements.length) return false;
-  const texts = new Set(answer.map(textOf));
+  const texts = new Set(answer.map(comparableJson));
   return texts.size === elements.length && elements.every((text) => texts.has(text));
 }

@@ -4,7 +4,7 @@
  */
 import { countAt } from '../../../map-entries.ts';
 import type { Operation } from '../../history.ts';
-import { isSameValue, nameOfValue, shownValue, textOf } from './json-value.ts';
+import { isSameValue, nameOfValue, shownValue, comparableJson } from './json-value.ts';
 import type { Keyed } from './keyed.ts';
 
 /** A put, with the time at which its value was taken, as far as responses show it. Written by `foresee`. */
@@ -35,7 +35,7 @@ export function isNeverTaken({ takenFrom }: { readonly takenFrom?: number }): bo
  * Equal for two lists of items if and only if they allow the same answers. Joined JSON texts are unambiguous.
  */
 export function identityOfItems(items: readonly Item[]): string {
-  return items.map((item) => (isNeverTaken(item) ? '-' : textOf(item.value))).join(' ');
+  return items.map((item) => (isNeverTaken(item) ? '-' : comparableJson(item.value))).join(' ');
 }
 
 export function shownItems(items: readonly Item[]): string {

@@ -4,7 +4,7 @@
  * register holds any JSON value, and `null` before the first write.
  */
 import type { Model } from '../model.ts';
-import { isSameValue, shownValue, textOf } from './json-value.ts';
+import { isSameValue, shownValue, comparableJson } from './json-value.ts';
 import { isOneOf, wellFormed } from './keyed.ts';
 import { asTransaction } from './transaction-steps.ts';
 import { apartByKeys, foreseeTransactions } from './transactions-ahead.ts';
@@ -63,7 +63,7 @@ export const transactions: Model<TransactionsState, TransactionsOp, Transactions
 
   identity: (state) =>
     [...state]
-      .map(([key, value]) => `${JSON.stringify(key)}:${textOf(value)}`)
+      .map(([key, value]) => `${JSON.stringify(key)}:${comparableJson(value)}`)
       .sort()
       .join(' '),
   readOnly: (op) => op.ops.every(([f]) => f === 'r'),

@@ -5,7 +5,7 @@
 import type { Model } from '../model.ts';
 import { nondeterministic, type PossibleStates } from '../nondeterministic.ts';
 import { container } from './container.ts';
-import { textOf, withText } from './json-value.ts';
+import { comparableJson, withText } from './json-value.ts';
 import type { Keyed } from './keyed.ts';
 import { foreseePresence, type Presence } from './unordered-queue-ahead.ts';
 import { lostOf } from './wrong-element.ts';
@@ -59,12 +59,12 @@ export const unorderedQueue: Model<UnorderedQueueState, UnorderedQueueOp, Unorde
         if (op.presence === 'useless') return [];
         if (op.presence === 'claimed') return [{ ...queued, claimed: claimed + 1 }];
         if (op.presence === 'unseen') return [{ ...queued, unseen: unseen + 1 }];
-        return [{ ...queued, values: withText(values, textOf(op.value)) }];
+        return [{ ...queued, values: withText(values, comparableJson(op.value)) }];
       }
       if (op.presence === 'claimed') return claimed > 0 ? [{ ...queued, claimed: claimed - 1 }] : [];
       if (value === null) return values.length + claimed + unseen === 0 ? [queued] : [];
       if (value !== undefined) {
-        const at = values.indexOf(textOf(value));
+        const at = values.indexOf(comparableJson(value));
         return at < 0 ? [] : [{ ...queued, values: values.toSpliced(at, 1) }];
       }
       const taken = values.flatMap((one, at) =>

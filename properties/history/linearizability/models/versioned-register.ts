@@ -5,7 +5,7 @@
  */
 import type { Operation } from '../../history.ts';
 import type { Model } from '../model.ts';
-import { isSameValue, nameOfValue, shownAs, shownValue, textOf } from './json-value.ts';
+import { isSameValue, nameOfValue, shownAs, shownValue, comparableJson } from './json-value.ts';
 import { asked, demandWritten, isOneOf, keyOf, wellFormed, type Keyed } from './keyed.ts';
 
 /** A request to a `versioned-register`. */
@@ -142,7 +142,7 @@ function isShown({ version, value }: VersionedRegisterState, answer: unknown): b
 
 function shownAnswer(answer: unknown): string {
   const reported = fieldsOf(answer);
-  if (reported === null) return textOf(answer);
+  if (reported === null) return comparableJson(answer);
   const value = reported.value === undefined ? 'any value' : shownValue(reported.value);
   return `${value}${reported.version === undefined || reported.version === null ? '' : ` (version ${reported.version})`}`;
 }

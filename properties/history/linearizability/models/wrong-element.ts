@@ -5,7 +5,7 @@
 import { groupBy } from '../../../map-entries.ts';
 import type { Operation } from '../../history.ts';
 import type { WrongElement } from '../history-rules.ts';
-import { shownValue, textOf } from './json-value.ts';
+import { shownValue, comparableJson } from './json-value.ts';
 import { shownElements } from './set-counted.ts';
 
 interface Request {
@@ -23,7 +23,7 @@ function before(failed: Operation, operations: readonly Operation[], f: string):
 }
 
 function byElement(operations: readonly Operation[]): ReadonlyMap<string, readonly Operation[]> {
-  return groupBy(operations, (o) => textOf(elementOf(o)));
+  return groupBy(operations, (o) => comparableJson(elementOf(o)));
 }
 
 export function alsoLost(elements: readonly unknown[]): string {
@@ -33,9 +33,9 @@ export function alsoLost(elements: readonly unknown[]): string {
 export function wrongInSet(operations: readonly Operation[], failed: Operation): WrongElement | null {
   const { f, value: asked } = requestOf(failed);
   if (f === 'contains' && failed.value === false)
-    return lostOfSet(operations, failed, (text) => text === textOf(asked));
+    return lostOfSet(operations, failed, (text) => text === comparableJson(asked));
   if (f !== 'read' || !Array.isArray(failed.value)) return null;
-  const shown = new Set(failed.value.map(textOf));
+  const shown = new Set(failed.value.map(comparableJson));
   return lostOfSet(operations, failed, (text) => !shown.has(text)) ?? extraOfSet(operations, failed);
 }
 
@@ -55,7 +55,7 @@ function lostOfSet(
   const lost = new Map<string, { readonly element: unknown; readonly proof: Operation }>();
   for (const proof of operations.filter((o) => precedes(o, failed))) {
     for (const element of heldAfter(proof)) {
-      const text = textOf(element);
+      const text = comparableJson(element);
       if (!lacks(text) || lost.has(text)) continue;
       if ((removes.get(text) ?? []).every((o) => precedes(o, proof))) lost.set(text, { element, proof });
     }
@@ -74,7 +74,7 @@ function lostOfSet(
 function extraOfSet(operations: readonly Operation[], failed: Operation): WrongElement | null {
   const adds = byElement(before(failed, operations, 'add'));
   const removes = byElement(before(failed, operations, 'remove').filter((o) => precedes(o, failed)));
-  for (const [text, copies] of groupBy(heldAfter(failed), textOf)) {
+  for (const [text, copies] of groupBy(heldAfter(failed), comparableJson)) {
     const name = shownValue(copies[0]);
     const added = adds.get(text);
     if (added === undefined)
@@ -104,10 +104,10 @@ export function lostOf(
     const puts = before(failed, operations, put);
     const takes = before(failed, operations, take);
     const isEmpty = failed.value === null;
-    const sources = byElement(puts).get(textOf(failed.value)) ?? [];
+    const sources = byElement(puts).get(comparableJson(failed.value)) ?? [];
     if (!isEmpty && (container !== 'queue' || sources.length === 0)) return null;
     const due = puts.filter((o) => (isEmpty ? [failed] : sources).every((later) => precedes(o, later)));
-    const taken = groupBy(takes, (o) => textOf(o.value));
+    const taken = groupBy(takes, (o) => comparableJson(o.value));
     const left = [...byElement(due)].flatMap(([text, copies]) => copies.slice(taken.get(text)?.length ?? 0));
     const unknown = takes.filter((o) => o.outcome !== 'ok');
     if (left.length <= unknown.length) return null;

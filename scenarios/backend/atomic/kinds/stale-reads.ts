@@ -8,7 +8,7 @@ import type { Race } from '../../../../properties/atomic/race.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { LeftOutLog } from '../plan/caps.ts';
 import { keyOfTrial, type Case, type Request, type Trial } from '../plan/trial.ts';
-import { textOf, textsOf } from '../requests/fields.ts';
+import { formatHttpRequest, textsOf } from '../requests/fields.ts';
 import { exampleOf, isSafe, type Operation, type Survey } from '../requests/operations.ts';
 import { distanceOf, otherEditOf, partnersOfOtherOperation } from '../requests/partners.ts';
 import * as cases from '../search/cases.ts';
@@ -168,10 +168,12 @@ function listed(writer: Operation, survey: Survey, leftOut: LeftOutLog): readonl
           .filter((rival) => !isSafe(rival) && distanceOf(request, rival, other) <= 0)
           .map((first) => ({ first, other })),
       );
-    const plain = [read, ...(textOf(edit) === textOf(request) ? [] : [edit])].map((first) => ({
-      first,
-      other: writer,
-    }));
+    const plain = [read, ...(formatHttpRequest(edit) === formatHttpRequest(request) ? [] : [edit])].map(
+      (first) => ({
+        first,
+        other: writer,
+      }),
+    );
     const own = [...plain, ...leftOut.take('readers', name, rivals)].map(({ first, other }) => ({
       ...cases.caseOf({ ...sample, request: first }, [request, read], [writer, other], survey),
       name,

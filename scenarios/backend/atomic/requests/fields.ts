@@ -120,7 +120,7 @@ export function routeOf(
 export function asksAgain(a: Request, b: Request): boolean {
   if (a.route !== b.route) return false;
   if (a.route.startsWith('DELETE ')) return a.http?.target === b.http?.target;
-  if (textOf(a) !== textOf(b)) return false;
+  if (formatHttpRequest(a) !== formatHttpRequest(b)) return false;
   // Without a user, only the steps of a request can show that it ends something.
   return a.route.startsWith('PUT ')
     ? usersOf(a, b) !== 'two'
@@ -139,7 +139,7 @@ export function putsSameTarget(a: Request, b: Request): boolean {
 }
 
 /** For people: the method, the target and the body. */
-export function textOf(request: Request): string {
+export function formatHttpRequest(request: Request): string {
   if (request.http === undefined) {
     const { f: _f, function: _function, ...argument } = request.op as { readonly [name: string]: unknown };
     return `${request.call}(${JSON.stringify(argument)})`;
@@ -247,5 +247,8 @@ function rewrittenJson(value: Json, name: string, rewrite: Rewrite): Json {
 
 /** The values of requests. They are no noise. */
 export function textsOf(requests: readonly Request[]): readonly string[] {
-  return requests.flatMap((request) => [textOf(request), ...[...fieldsOf(request).values()].map(String)]);
+  return requests.flatMap((request) => [
+    formatHttpRequest(request),
+    ...[...fieldsOf(request).values()].map(String),
+  ]);
 }

@@ -23,7 +23,7 @@ const SHORT_NUMBER = /^-?\d{1,9}$/;
 /** @returns places among `earlier` */
 export function neededCalls(earlier: readonly TracedCall[], last: TracedCall): ReadonlySet<number> {
   const calls = [...earlier, last].map((call) => {
-    const told = new Set([...wordsOf(call.sent), ...call.gave]);
+    const told = new Set([...tokensIn(call.sent), ...call.gave]);
     const used = new Set([...told, ...call.steps.flatMap(valuesOf)]);
     return {
       ...call,
@@ -74,9 +74,9 @@ export function neededCalls(earlier: readonly TracedCall[], last: TracedCall): R
 
 function valuesOf({ values, keys, facts }: Step): readonly string[] {
   const conditions = facts.touches?.flatMap(({ where }) => Object.values(where)) ?? [];
-  return wordsOf([...(keys.length > 0 ? keys.map(({ key }) => key) : values), ...conditions].join(' '));
+  return tokensIn([...(keys.length > 0 ? keys.map(({ key }) => key) : values), ...conditions].join(' '));
 }
 
-export function wordsOf(text: string): readonly string[] {
+export function tokensIn(text: string): readonly string[] {
   return text.match(/[\w-]+/g) ?? [];
 }

@@ -5,7 +5,7 @@ import { areasIn } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { serviceAt } from '../../../../properties/services/service-at.ts';
 import { definitionOf } from '../../../../sim/servers/index.ts';
-import { wordsOf } from '../requests/needed-calls.ts';
+import { tokensIn } from '../requests/needed-calls.ts';
 import { SIGN_HEADER } from '../../../programs/services/signing.ts';
 import type { TaskOf } from '../plan/task.ts';
 import { isBefore, type PlannedCall, type Request } from '../plan/trial.ts';
@@ -155,8 +155,8 @@ function withoutSteps(
 }
 
 function hasOneOf(codes: readonly string[], { request: { http } }: Exchange): boolean {
-  const words = ` ${wordsOf([http.target, http.body, ...http.headers.flat()].join(' ')).join(' ')} `;
-  return codes.some((code) => words.includes(` ${wordsOf(code).join(' ')} `));
+  const words = ` ${tokensIn([http.target, http.body, ...http.headers.flat()].join(' ')).join(' ')} `;
+  return codes.some((code) => words.includes(` ${tokensIn(code).join(' ')} `));
 }
 
 /**

@@ -8,7 +8,7 @@ import { isBeginningOfSerial } from '../../../../properties/atomic/tokens.ts';
 import type { TrialReport } from '../../../../properties/data/trial-report.ts';
 import { definitions } from '../../../../sim/servers/index.ts';
 import { WINNER, type Case, type Request } from '../plan/trial.ts';
-import { textOf, textsOf } from '../requests/fields.ts';
+import { formatHttpRequest, textsOf } from '../requests/fields.ts';
 import type { Operation, Sample, Survey } from '../requests/operations.ts';
 import { linksOf } from '../world/starts.ts';
 import type { Listed, Verdict } from './kind.ts';
@@ -130,7 +130,7 @@ export function passedIfLoggedIn(outcome: Outcome): Verdict {
 }
 
 export function shown(request: Request): Shown {
-  return { ...request, text: textOf(request) };
+  return { ...request, text: formatHttpRequest(request) };
 }
 
 /** The helpers of a client package begin with its name. */
@@ -148,13 +148,13 @@ export function toldAsPair(
   return requests.map((request, side) => ({
     name: 'AB'.charAt(side),
     remark: side === 0 ? '' : remark,
-    text: textOf(request),
+    text: formatHttpRequest(request),
     response: responseText(outcome, side),
   }));
 }
 
 export function toldAlone(request: Request): TrialReport['requests'] {
-  return [{ name: '', remark: '', text: textOf(request) }];
+  return [{ name: '', remark: '', text: formatHttpRequest(request) }];
 }
 
 export function isNew(key: string, seen: Set<string>): boolean {

@@ -8,7 +8,7 @@ import { areasIn, isWrite, type Step } from '../../../../properties/atomic/steps
 import type { Hold } from '../plan/trial.ts';
 import type { StepFault } from '../world/moves.ts';
 
-export interface Held {
+export interface HeldRequest {
   readonly hold: Hold;
   /**
    * False: nothing before it meets the other request's data. Then only the memory of one replica can race.
@@ -27,7 +27,7 @@ export function holdsOf(
   others: readonly Step[],
   roles: Roles,
   isAnywhere: boolean,
-): readonly Held[] {
+): readonly HeldRequest[] {
   const isData = (area: string): boolean => !roles.queues.includes(area) && isAmong(area, roles.read);
   const read = areasIn(others, 'reads').filter(isData);
   const written = areasIn(others, 'writes').filter(isData);
@@ -44,7 +44,7 @@ export function holdsOf(
         step.writes.length === 0),
   );
   const wanted = new Set([take, ...writes.filter((step) => step !== take).map(stepBefore)]);
-  const holds: Held[] = [];
+  const holds: HeldRequest[] = [];
   let hasMet = false;
   for (const step of steps) {
     if (step.canStop)

@@ -6,7 +6,7 @@ import { mayNameUser } from '../../../../properties/requests/name-hints.ts';
 import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
 import { timeless } from '../../../../properties/suspicions/writes.ts';
 import type { HeaderRoles } from '../plan/trial.ts';
-import { customHeadersOf, fieldsOf, textOf, USER, withFields } from '../requests/fields.ts';
+import { customHeadersOf, fieldsOf, formatHttpRequest, USER, withFields } from '../requests/fields.ts';
 import { isDigest, tokensIn } from '../requests/users.ts';
 import type { Lab, Script } from '../world/lab.ts';
 import { restore } from '../world/starts.ts';
@@ -51,7 +51,7 @@ function roleByValues(uses: readonly Use[], all: readonly Logged[]): keyof Heade
     );
   if (uses.slice(0, 1).some(isGiven)) return 'users';
   const values = new Set(uses.map(({ value }) => value)).size;
-  const contents = new Set(uses.map(({ logged }) => textOf(logged.request))).size;
+  const contents = new Set(uses.map(({ logged }) => formatHttpRequest(logged.request))).size;
   const isSignature =
     uses.every(({ value }) => isDigest(value)) && (values === uses.length || values === contents);
   if (isSignature || values === 1) return 'other';

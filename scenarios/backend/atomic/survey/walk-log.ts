@@ -7,7 +7,7 @@ import { beginWork } from '../../changed/work.ts';
 import { stepNameOf } from '../../recorded/operations.ts';
 import { isJourney } from '../../../programs/services/journeys/journey.ts';
 import { isAside } from '../../../programs/services/linked-calls.ts';
-import { wordsOf } from '../requests/needed-calls.ts';
+import { tokensIn } from '../requests/needed-calls.ts';
 import { keyOfPosition, type HeaderRoles, type Position, type Request } from '../plan/trial.ts';
 import { customHeadersOf, fieldsOf, routeOf, USER } from '../requests/fields.ts';
 import type { Instance } from '../requests/operations.ts';
@@ -74,7 +74,7 @@ export class WalkLog implements Visitor {
       asker: askerOf(walked),
       walked,
       hasWritten: walked.steps.some(({ commits, root }) => commits.length > 0 && root.kind !== 'timer'),
-      novel: new Set(wordsOf(sent).filter((word) => !this.#known.has(word))),
+      novel: new Set(tokensIn(sent).filter((word) => !this.#known.has(word))),
       saved: this.#saved,
     };
     this.#choose(logged);
@@ -195,7 +195,7 @@ export function uniqueFields(requests: readonly Logged[]): readonly string[] {
         !/^(-?[\d.]+|\d{4}-\d\d-\d\d.*)$/.test(String(fields.get(name))),
     );
     const isNovel = having.every(({ novel, fields }) =>
-      wordsOf(String(fields.get(name))).some((word) => novel.has(word)),
+      tokensIn(String(fields.get(name))).some((word) => novel.has(word)),
     );
     return (
       name !== USER &&

@@ -7,7 +7,7 @@ import { namedIdsIn } from '../../../../properties/requests/name-hints.ts';
 import { madeAt } from '../../../../properties/map-entries.ts';
 import type { Traffic } from '../../../../sim/steering.ts';
 import { WholeRequests } from '../../../../sim/wire/whole-requests.ts';
-import { wordsOf } from '../requests/needed-calls.ts';
+import { tokensIn } from '../requests/needed-calls.ts';
 import { isResending } from '../../../programs/services/resend.ts';
 import type { HttpRequest, Link } from '../plan/trial.ts';
 import type { SeenId } from '../requests/operations.ts';
@@ -111,7 +111,7 @@ export class Gate {
     const places = madeAt(this.#places, call, () => new Map());
     const named = new Set(names);
     let label = '';
-    for (const word of wordsOf(text)) {
+    for (const word of tokensIn(text)) {
       if (looksGenerated(word) || named.has(word)) {
         const nth = (this.#labels.get(label) ?? 0) + 1;
         const place = `${label} ${nth}`;

@@ -1,6 +1,6 @@
 /** Brings a world into the state in which a trial starts. */
 import type { Background } from '../../../../properties/atomic/roles.ts';
-import { wordsOf } from '../requests/needed-calls.ts';
+import { tokensIn } from '../requests/needed-calls.ts';
 import type { Case, Link, PlannedCall, Position, Request } from '../plan/trial.ts';
 import { isBefore, keyOfPosition } from '../plan/trial.ts';
 import type { SeenId } from '../requests/operations.ts';
@@ -86,7 +86,7 @@ export function linksOf(
   ids: readonly SeenId[],
   calls: number,
 ): readonly Link[] {
-  const words = new Set(wordsOf(JSON.stringify(requests)));
+  const words = new Set(tokensIn(JSON.stringify(requests)));
   return ids.flatMap(({ word, call, place }): Link[] =>
     call < calls && words.has(word) ? [[word, call, place]] : [],
   );

@@ -22,7 +22,7 @@ const aboutTables = new RegExp(String.raw`${JOB_PREFIX}\d|schema`);
 const listOf = (words: readonly string[]): string => new Intl.ListFormat('en-GB').format(words);
 
 /** What one try has seen, in one line. */
-export function wordsOf(tried: Tried): string {
+export function formatTry(tried: Tried): string {
   return tried.login === undefined ? (obstacleOf(tried) ?? successOf(tried)) : loginWords(tried.login);
 }
 

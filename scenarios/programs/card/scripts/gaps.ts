@@ -152,7 +152,7 @@ export interface GapWords {
   readonly sentence: string;
 }
 
-export function wordsOf(
+export function gapWords(
   gap: Gap,
   fault: ScriptFault,
   { scene, caller }: { readonly scene: Scene; readonly caller: number },

@@ -2,7 +2,7 @@
 import { stepKey } from '../../../../properties/card/step-keys.ts';
 import type { Stated } from '../options.ts';
 import type { Setting } from '../setting.ts';
-import { canHit, endsOf, gapsOf, lineOf, wordsOf, type Gap } from './gaps.ts';
+import { canHit, endsOf, gapsOf, lineOf, gapWords, type Gap } from './gaps.ts';
 import type { LearntScene } from './learn-scenes.ts';
 import { MAJORITY_FROM, outageRow, rowsByFault, scriptFaultsOf } from './rows.ts';
 import type { Scene, Script, ScriptFault } from './script.ts';
@@ -86,7 +86,7 @@ function atGap(
   { kind, readers = false }: Stated,
 ): ListedScript {
   const { scene, seed, fills } = learnt;
-  const { name, sentence } = wordsOf(gap, fault, learnt, kind, readers);
+  const { name, sentence } = gapWords(gap, fault, learnt, kind, readers);
   const { atUs, phase, kind: stepKind } = gap.step;
   const step = {
     atUs,

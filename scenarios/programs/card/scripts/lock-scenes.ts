@@ -4,7 +4,7 @@
  * victim has broken now lets in one holder too many. Times are in leases.
  */
 import { VICTIM } from '../../../../properties/card/run-facts.ts';
-import { askAsRival, BRIEF, callOf, fill, hasBegunWork, namesOf, visit, visitAsRival } from './rivals.ts';
+import { askAsRival, BRIEF, callOf, fill, hasBegunWork, lockNamesOf, visit, visitAsRival } from './rivals.ts';
 import {
   isLasting,
   QUEUE_LEASES,
@@ -75,7 +75,7 @@ export function* playLock(stage: Stage): Playing {
 }
 
 function* beVictim(stage: Stage, workUs: number, areRivalsInside: () => boolean): Playing {
-  const call = callOf(stage.script.scene.victim, namesOf(stage));
+  const call = callOf(stage.script.scene.victim, lockNamesOf(stage));
   const victim = stage.ask(VICTIM, { ...call, ...(stage.stated.reentrant === true && { nests: true }) });
   yield hasBegunWork(victim);
   yield { until: () => isHit(stage), forUs: workUs };
@@ -147,7 +147,7 @@ function* compete(stage: Stage, state: { areInside: boolean; readonly areNeeded:
   // The next caller may try only once in this time, so it waits until the victim has done its worst.
   yield { until: () => victim?.isOver !== false, forUs: timeOf(stage, 'oneMore') };
   yield { forUs: leases(stage, BRIEF) };
-  const haveEnded = namesOf(stage).map((name) => stage.beside(visitAsRival(stage, 'write', [name])));
+  const haveEnded = lockNamesOf(stage).map((name) => stage.beside(visitAsRival(stage, 'write', [name])));
   yield untilTime(stage, leaveUs);
   for (const holder of holders) holder.leave();
   yield { until: () => haveEnded.every((hasEnded) => hasEnded()) };
@@ -174,7 +174,7 @@ function* lastCalls(stage: Stage): Playing {
     if (holders === null)
       return stage.emit({ kind: 'cardStuck', goal: 'all-permits', waitedUs: stage.nowUs - sinceUs });
     // The victim's worker must get over the fault, too.
-    const hasEnded = stage.beside(visit(stage, stage.ask(VICTIM, callOf(other, namesOf(stage)))));
+    const hasEnded = stage.beside(visit(stage, stage.ask(VICTIM, callOf(other, lockNamesOf(stage)))));
     yield { forUs: leases(stage, APART) };
     for (const holder of holders) holder.leave();
     yield { until: hasEnded };
@@ -185,7 +185,7 @@ function* lastCalls(stage: Stage): Playing {
 
 /** Two callers must get their turns while the servers are away. The second needs the release of the first. */
 function* outage(stage: Stage): Playing {
-  yield* visit(stage, stage.ask(VICTIM, callOf('write', namesOf(stage))));
+  yield* visit(stage, stage.ask(VICTIM, callOf('write', lockNamesOf(stage))));
   yield { forUs: leases(stage, APART) };
   stage.watched = 'takes';
   stage.victimIsDue();

@@ -17,7 +17,7 @@ const STALE_MAX = 2;
 /** After this time without a holder, every lease has run out. */
 const IDLE = 1.1;
 
-export function namesOf({ stated }: Stage): readonly string[] {
+export function lockNamesOf({ stated }: Stage): readonly string[] {
   return stated.severalNames === true ? ['a', 'b'] : ['orders'];
 }
 
@@ -30,7 +30,11 @@ export function hasBegunWork(part: Part): Wait {
 }
 
 /** Asks on another worker than the victim's. Callers share a worker only if the permits need that. */
-export function* askAsRival(stage: Stage, mode: Mode, names = namesOf(stage).toReversed()): Playing<Part> {
+export function* askAsRival(
+  stage: Stage,
+  mode: Mode,
+  names = lockNamesOf(stage).toReversed(),
+): Playing<Part> {
   const { permits, workerHosts } = stage.setting;
   const workers = [...workerHosts.keys()].filter((worker) => worker !== VICTIM);
   const most = Math.ceil((permits + 1) / workers.length);

@@ -4,7 +4,7 @@
  */
 import type * as Acorn from 'acorn';
 import { createRequire } from 'node:module';
-import { textOf } from '../../../platform/source-map.ts';
+import { readSourceText } from '../../../platform/source-map.ts';
 
 /** Stands for a value that only running the file would show. */
 export const COMPUTED = Symbol('computed');
@@ -17,7 +17,7 @@ const known = new Map<string, unknown>();
 /** @returns undefined if there is no such file, and `COMPUTED` if it cannot be parsed */
 export function readConfig(file: string): unknown {
   if (!known.has(file)) {
-    const text = textOf(file);
+    const text = readSourceText(file);
     known.set(file, text === null ? undefined : dataIn(text, /\.[cm]?[jt]s$/.test(file)));
   }
   return known.get(file);

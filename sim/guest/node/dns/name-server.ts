@@ -20,7 +20,7 @@ export interface Patience {
 /** A type of records, or all. */
 export type Wanted = RecordType | 'ANY';
 /** An error code of Node, or what Node's library gets as the answer. */
-export type Found = { readonly error: string } | { readonly answer: readonly unknown[] };
+export type DnsResult = { readonly error: string } | { readonly answer: readonly unknown[] };
 
 /** Codes for the answers that name servers give instead of records. */
 const errors: { readonly [code: string]: string } = {
@@ -38,7 +38,7 @@ export function askServers(
   { timeoutMs, tries }: Patience,
   type: Wanted,
   name: string,
-  notify: (found: Found) => void,
+  notify: (found: DnsResult) => void,
 ): () => void {
   const id = timingOf(guest.ports).below(65_536);
   const port = guest.sockets.freePort();
@@ -54,7 +54,7 @@ export function askServers(
     alarm?.cancel();
     guest.sockets.bindDatagrams(port, null);
   };
-  const end = (found: Found): void => {
+  const end = (found: DnsResult): void => {
     stop();
     notify(found);
   };

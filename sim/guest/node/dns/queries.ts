@@ -10,7 +10,7 @@ import { framesIn, withStackOf } from '../../errors/stack.ts';
 import { isLocal } from '../../network/addresses.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Surroundings } from '../handles/handle.ts';
-import type { Found, Patience, Server, Wanted } from './name-server.ts';
+import type { DnsResult, Patience, Server, Wanted } from './name-server.ts';
 import { askServers } from './name-server.ts';
 
 /** The server that Docker gives its containers. */
@@ -78,14 +78,14 @@ export function makeNameQueries({ guest, code }: Surroundings): Binding {
 
     /** @param known answers for the hosts of the scenario; undefined: there is no such record */
     query(request: Query, type: Wanted, name: string, known: () => readonly unknown[] | undefined): number {
-      const notify = guest.bound((found: Found) => {
+      const notify = guest.bound((found: DnsResult) => {
         if (!this.#open.delete(request)) return;
         if ('error' in found) request.oncomplete(found.error);
         else request.oncomplete(null, ...found.answer);
       });
       nameCaller(request);
       if (this.#servers !== null) {
-        const later = (found: Found): void => guest.io(request, () => notify(found));
+        const later = (found: DnsResult): void => guest.io(request, () => notify(found));
         this.#open.set(request, askServers(guest, this.#servers, this.#patience, type, name, later));
         return 0;
       }

@@ -3,7 +3,7 @@ import { Buffer } from 'node:buffer';
 import { constants } from './constants.ts';
 import type { OpenFiles } from './open-files.ts';
 import type { Path } from './paths.ts';
-import { textOf } from './paths.ts';
+import { pathAsString } from './paths.ts';
 import { Problem } from './problems.ts';
 import type { Steps } from './steps.ts';
 import { call, callOpen, fsync, transfer } from './steps.ts';
@@ -83,7 +83,7 @@ export function makeContentCalls(around: Surroundings, filled: (bytes: Uint8Arra
 
     *copyFile(from: Path, to: Path, mode: unknown): Steps<void> {
       const isExclusive = (copyMode(mode) & constants.COPYFILE_EXCL) !== 0;
-      const [source, target] = [textOf(from), textOf(to)];
+      const [source, target] = [pathAsString(from), pathAsString(to)];
       const [fullSource, fullTarget] = [at(source), at(target)];
       const { O_RDONLY, O_WRONLY, O_CREAT, O_EXCL, O_TRUNC, S_IFMT } = constants;
       const copying = <T>(act: () => T): Steps<T> => transfer('copyfile', true, act, source, target);
@@ -125,7 +125,7 @@ export function makeContentCalls(around: Surroundings, filled: (bytes: Uint8Arra
 // The engine makes a hidden class for each new generator function. So no call and no boot makes these anew.
 
 function* open({ files, at, trace }: Surroundings, path: Path, flags: number, mode: number): Steps<number> {
-  const text = textOf(path);
+  const text = pathAsString(path);
   const full = at(text);
   const user = trace?.user;
   return yield* callOpen(() => files.open(full, flags, mode, user), text, flags);

@@ -4,7 +4,7 @@ import type { Surroundings } from './content.ts';
 import type { BindingFunction, Forms } from './forms.ts';
 import { entriesOf } from './names.ts';
 import type { Encoding, Path } from './paths.ts';
-import { inEncoding, textOf } from './paths.ts';
+import { inEncoding, pathAsString } from './paths.ts';
 import { Problem } from './problems.ts';
 import type { Steps } from './steps.ts';
 import { call } from './steps.ts';
@@ -40,7 +40,7 @@ export function makeFolders(
 
   /** @param path the one that an error names; undefined: nothing */
   const open = (path: Path, text?: string): Steps<DirHandle> => {
-    const full = at(textOf(path));
+    const full = at(pathAsString(path));
     const act = (): DirHandle => {
       if (volume.find(full).found.kind !== 'folder') throw new Problem('ENOTDIR');
       return new DirHandle(full);
@@ -48,7 +48,7 @@ export function makeFolders(
     return call('opendir', act, text);
   };
   return {
-    opendir: inAllForms(2, (path: Path) => open(path, textOf(path))),
+    opendir: inAllForms(2, (path: Path) => open(path, pathAsString(path))),
     opendirSync: inAllForms(1, (path: Path) => open(path)),
   };
 }

@@ -19,7 +19,7 @@ export interface Look {
   readonly path: string;
 }
 
-export interface Found {
+export interface GlobMatch {
   /** Relative to the root, unless its pattern is absolute. */
   readonly path: string;
   readonly kind: Kind;
@@ -31,21 +31,21 @@ export interface SearchOptions {
   readonly followSymlinks: boolean;
   readonly maxDepth: number;
   /** Whether it is neither a result nor entered. */
-  readonly isExcluded: (found: Found) => boolean;
+  readonly isExcluded: (found: GlobMatch) => boolean;
   /** Whether `**` passes over an entry. */
-  readonly isSkipped: (found: Found) => boolean;
+  readonly isSkipped: (found: GlobMatch) => boolean;
   /** Whether a folder is not entered. */
-  readonly isPruned: (found: Found) => boolean;
+  readonly isPruned: (found: GlobMatch) => boolean;
 }
 
-interface Visit extends Found {
+interface Visit extends GlobMatch {
   /** The parts of the patterns that are left to match below this path. */
   readonly rests: (readonly Part[])[];
   /** With `followSymlinks`: the real paths of the folders that lead here. */
   readonly above: readonly string[];
 }
 
-type Search<T = void> = Generator<Look | Found, T, unknown>;
+type Search<T = void> = Generator<Look | GlobMatch, T, unknown>;
 
 const isGlobstar = (part: Part | undefined): part is symbol => typeof part === 'symbol';
 
@@ -80,7 +80,7 @@ export class GlobSearch {
     const next = new Map<string, Visit>();
     const real = this.#options.followSymlinks ? yield* this.#look<string>('realpath', path) : null;
     const above = real === null ? [] : [...visit.above, real];
-    const enter = (found: Found, rest: readonly Part[]): void => {
+    const enter = (found: GlobMatch, rest: readonly Part[]): void => {
       if (this.#options.isExcluded(found) || this.#options.isPruned(found)) return;
       if (!next.has(found.path))
         next.set(found.path, { ...found, rests: [], above: found.path === path ? visit.above : above });
@@ -108,7 +108,7 @@ export class GlobSearch {
   *#byName(
     path: string,
     after: readonly Part[],
-    enter: (found: Found, rest: readonly Part[]) => void,
+    enter: (found: GlobMatch, rest: readonly Part[]) => void,
   ): Search {
     const kind = yield* this.#look<Stats>('lstat', path);
     if (kind === null) return;
@@ -118,9 +118,9 @@ export class GlobSearch {
   }
 
   *#byTest(
-    found: Found,
+    found: GlobMatch,
     rest: readonly Part[],
-    enter: (found: Found, rest: readonly Part[]) => void,
+    enter: (found: GlobMatch, rest: readonly Part[]) => void,
   ): Search {
     const [part, ...after] = rest as [Exclude<Part, string>, ...Part[]];
     const name = posix.basename(found.path);
@@ -130,12 +130,12 @@ export class GlobSearch {
     else if (after.length === 0) yield* this.#add(found);
   }
 
-  *#isFolder({ path, kind }: Found, followsLink: boolean): Search<boolean> {
+  *#isFolder({ path, kind }: GlobMatch, followsLink: boolean): Search<boolean> {
     const target = followsLink && kind.isSymbolicLink() ? yield* this.#look<Stats>('stat', path) : kind;
     return target?.isDirectory() === true;
   }
 
-  *#add({ path, kind }: Found): Search {
+  *#add({ path, kind }: GlobMatch): Search {
     if (this.#results.has(path) || this.#depthOf(path) > this.#options.maxDepth) return;
     if (this.#options.isExcluded({ path, kind })) return;
     this.#results.add(path);

@@ -6,7 +6,7 @@ import type * as Fs from 'node:fs';
 import { posix } from 'node:path';
 import { validators } from '../../engine/node-errors.ts';
 import { minimatch } from '../../engine/private-parts.ts';
-import type { Found, Kind, Look, Part } from './glob-search.ts';
+import type { GlobMatch, Kind, Look, Part } from './glob-search.ts';
 import { GlobSearch } from './glob-search.ts';
 
 interface Options {
@@ -77,7 +77,7 @@ function begin(around: Surroundings, pattern: unknown, options: Options = {}, is
   const { exclude, withFileTypes = false } = options;
   const cwd = options.cwd instanceof URL ? decodeURIComponent(options.cwd.pathname) : (options.cwd ?? '.');
   const root = posix.resolve(around.cwd(), cwd);
-  const matchOf = ({ path, kind }: Found): Match => {
+  const matchOf = ({ path, kind }: GlobMatch): Match => {
     if (!withFileTypes) return path;
     return direntOf(
       around.fs(),

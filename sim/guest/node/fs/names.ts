@@ -6,14 +6,14 @@ import type { Surroundings } from './content.ts';
 import type { Notes } from './notes.ts';
 import { newNotes } from './notes.ts';
 import type { Encoding, Path } from './paths.ts';
-import { inEncoding, textOf } from './paths.ts';
+import { inEncoding, pathAsString } from './paths.ts';
 import { Problem } from './problems.ts';
 import { fileSystemStats, statsOf, typeOf } from './stats.ts';
 import type { Steps } from './steps.ts';
 import { call } from './steps.ts';
 import { accessMode, descriptorOf } from './validity.ts';
 import type { Volume } from './volume.ts';
-import type { Found } from './walk.ts';
+import type { FoundEntry } from './walk.ts';
 
 type Stats = ReturnType<typeof statsOf>;
 
@@ -22,7 +22,7 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789'
 export function makeNameCalls({ volume, files, at, trace }: Surroundings, random: Random) {
   /** A system call for a path. */
   function* onPath<T>(name: string, path: Path, act: (full: string) => T): Steps<T> {
-    const text = textOf(path);
+    const text = pathAsString(path);
     const full = at(text);
     return yield* call(name, () => act(full), text);
   }
@@ -44,7 +44,7 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
     to: Path,
     act: (source: string, target: string) => void,
   ): Steps<void> {
-    const [source, target] = [textOf(from), textOf(to)];
+    const [source, target] = [pathAsString(from), pathAsString(to)];
     const [fullSource, fullTarget] = [at(source), at(target)];
     yield* call(name, () => act(fullSource, fullTarget), source, target);
   }
@@ -70,7 +70,7 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
       return throwIfNoEntry === false ? unlessMissing(name, path, act) : onPath(name, path, act);
     };
   /** Null if there is nothing. */
-  function quietly(path: string): Found | null {
+  function quietly(path: string): FoundEntry | null {
     try {
       return volume.locate(path).found;
     } catch (error) {
@@ -124,7 +124,7 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
    */
   function internalModuleStat(...given: unknown[]): number {
     // Some versions give the binding first.
-    const found = quietly(at(textOf(given.at(-1) as Path)));
+    const found = quietly(at(pathAsString(given.at(-1) as Path)));
     return found === null ? -2 : found.kind === 'folder' ? 1 : 0;
   }
 
@@ -172,7 +172,8 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
         const masked = permissions & ~volume.mask;
         if (recursive)
           return (
-            makeFolders(full === '' ? full : resolve(full), textOf(path), masked) ?? new Problem('EEXIST')
+            makeFolders(full === '' ? full : resolve(full), pathAsString(path), masked) ??
+            new Problem('EEXIST')
           );
         volume.makeFolder(volume.locate(full, false), masked);
         return undefined;
@@ -180,7 +181,7 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
       return first instanceof Problem ? undefined : first;
     },
     *mkdtemp(prefix: Path, encoding: Encoding): Steps<string | Buffer> {
-      const text = textOf(prefix);
+      const text = pathAsString(prefix);
       const path = text + Array.from({ length: 6 }, () => LETTERS[random.below(LETTERS.length)]).join('');
       const full = at(path);
       yield* call('mkdtemp', () => volume.makeFolder(volume.locate(full), 0o700), `${text}XXXXXX`);
@@ -209,7 +210,7 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
         volume.link(volume.find(source, false), volume.locate(target, false)),
       ),
     *symlink(to: Path, path: Path): Steps<void> {
-      const [target, text] = [textOf(to), textOf(path)];
+      const [target, text] = [pathAsString(to), pathAsString(path)];
       const full = at(text);
       const act = (): void => {
         if (target === '') throw new Problem('ENOENT');

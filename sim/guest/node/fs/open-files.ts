@@ -11,7 +11,7 @@ import { Problem } from './problems.ts';
 import type { FileTrace, User } from './trace.ts';
 import type { Volume } from './volume.ts';
 import { isInstalled } from './volume.ts';
-import type { Found } from './walk.ts';
+import type { FoundEntry } from './walk.ts';
 
 /** An fsync, synchronous or in the background. */
 export interface Sync {
@@ -24,7 +24,7 @@ export interface Sync {
 interface OpenFile {
   readonly path: string;
   readonly flags: number;
-  readonly found: Found;
+  readonly found: FoundEntry;
   /** null: a folder, or a file of the image. */
   readonly handle: FileHandle | null;
   position: number;
@@ -50,7 +50,13 @@ const FIRST = 20;
 /** Standard input, output and error. */
 const STANDARD = 3;
 const standard = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
-const terminal: Found = { kind: 'file', size: 0, id: 1, notes: newNotes('file', 0o620, 0), onDisk: true };
+const terminal: FoundEntry = {
+  kind: 'file',
+  size: 0,
+  id: 1,
+  notes: newNotes('file', 0o620, 0),
+  onDisk: true,
+};
 const { O_WRONLY, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_DIRECTORY, O_NOFOLLOW } = constants;
 
 export class OpenFiles {
@@ -229,7 +235,7 @@ export class OpenFiles {
   }
 
   /** The `stat` of an open file. */
-  look(descriptor: number): Found {
+  look(descriptor: number): FoundEntry {
     if (this.#inherited.get(descriptor) !== undefined) return terminal;
     const { found, handle } = this.#file(descriptor);
     return handle === null ? found : { ...found, size: this.#volume.disk.size(handle) };

@@ -12,7 +12,7 @@ export type Encoding = BufferEncoding | 'buffer' | null | undefined;
 const ODD = 0xdc00;
 const odd = /[\udc80-\udcff]/;
 
-export function textOf(path: Path): string {
+export function pathAsString(path: Path): string {
   if (typeof path === 'string') return path;
   const bytes = Buffer.from(path.buffer, path.byteOffset, path.byteLength);
   if (isUtf8(bytes)) return bytes.toString();

@@ -3,7 +3,7 @@
  */
 import { constants } from './constants.ts';
 import type { Kind } from './notes.ts';
-import type { Found } from './walk.ts';
+import type { FoundEntry } from './walk.ts';
 
 const FOLDER_BYTES = 4096;
 const BLOCK_BYTES = 4096;
@@ -12,7 +12,10 @@ const UNITS = 8;
 const USER = 1000;
 const DEVICE = 1;
 
-export function statsOf({ kind, size, id, notes }: Found, bigint: boolean): Float64Array | BigInt64Array {
+export function statsOf(
+  { kind, size, id, notes }: FoundEntry,
+  bigint: boolean,
+): Float64Array | BigInt64Array {
   const bytes = kind === 'folder' ? FOLDER_BYTES : kind === 'link' ? Buffer.byteLength(notes.target!) : size;
   const blocks = kind === 'link' ? 0 : Math.ceil(bytes / BLOCK_BYTES) * UNITS;
   const numbers = [

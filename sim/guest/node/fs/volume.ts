@@ -11,7 +11,7 @@ import type { Image } from './image.ts';
 import type { Kind, Notes } from './notes.ts';
 import { kindOfMode, newNotes } from './notes.ts';
 import { Problem } from './problems.ts';
-import type { Existing, Found, Place } from './walk.ts';
+import type { Existing, FoundEntry, Place } from './walk.ts';
 import { walk } from './walk.ts';
 
 const COPY_BYTES = 1 << 20;
@@ -171,7 +171,7 @@ export class Volume {
     return this.disk.entry(this.nameOf(path))!.notes as unknown as Notes;
   }
 
-  #look(path: string, covered: boolean): Found | null {
+  #look(path: string, covered: boolean): FoundEntry | null {
     const entry = this.disk.entry(this.nameOf(path));
     if (entry !== null) {
       const notes = entry.notes as unknown as Notes;
@@ -203,7 +203,7 @@ export class Volume {
     Object.assign(this.disk.entry(name)!.notes, this.#image.entry(path)!.notes);
   }
 
-  #copyUp(path: string, { size, notes }: Found): void {
+  #copyUp(path: string, { size, notes }: FoundEntry): void {
     this.#ownFolder(dirname(path));
     const name = this.nameOf(path);
     const file = this.disk.create(name);

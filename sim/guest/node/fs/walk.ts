@@ -7,7 +7,7 @@ import type { Kind, Notes } from './notes.ts';
 import { Problem } from './problems.ts';
 
 /** The file or folder at a path. */
-export interface Found {
+export interface FoundEntry {
   readonly kind: Kind;
   readonly size: number;
   readonly id: number;
@@ -18,14 +18,14 @@ export interface Found {
 /** The end of a path, after following links. */
 export interface Place {
   readonly path: string;
-  readonly found: Found | null;
+  readonly found: FoundEntry | null;
   /** The image's content here must not show, because a folder above was removed or replaced. */
   readonly covered: boolean;
 }
 
 /** A place with a file or folder. */
 export interface Existing extends Place {
-  readonly found: Found;
+  readonly found: FoundEntry;
 }
 
 const LINKS_MAX = 40;
@@ -37,7 +37,7 @@ const NAME_MAX = 255;
 export function walk(
   path: string,
   follows: boolean,
-  look: (path: string, covered: boolean) => Found | null,
+  look: (path: string, covered: boolean) => FoundEntry | null,
 ): Place {
   if (path === '') throw new Problem('ENOENT');
   if (path.length >= PATH_MAX) throw new Problem('ENAMETOOLONG');

@@ -5,11 +5,11 @@ import type { ActiveHandle } from '../../program/active-resources.ts';
 import type { Surroundings } from '../handles/handle.ts';
 import { Handle } from '../handles/handle.ts';
 import type { Encoding, Path } from './paths.ts';
-import { inEncoding, textOf } from './paths.ts';
+import { inEncoding, pathAsString } from './paths.ts';
 import { Problem } from './problems.ts';
 import { statsOf } from './stats.ts';
 import type { Volume } from './volume.ts';
-import type { Found } from './walk.ts';
+import type { FoundEntry } from './walk.ts';
 
 export interface Around {
   readonly volume: Volume;
@@ -53,7 +53,7 @@ export function makeFsEvent(around: Around): new () => object {
     }
     /** @returns the number of an error; 0: none */
     start(path: Path, isPersistent: boolean, _: boolean, encoding: Encoding): number {
-      const text = textOf(path);
+      const text = pathAsString(path);
       try {
         const found = volume.find(at(text));
         this.#end = volume.watches.add(found.path, (event, name) =>
@@ -86,7 +86,7 @@ export function makeStatWatcher(around: Around): new (bigint: boolean) => object
     readonly #emit = guest.bound((status: number, stats: Float64Array | BigInt64Array) =>
       this.onchange(status, stats),
     );
-    #last: Found | null = null;
+    #last: FoundEntry | null = null;
     /** 0: the file is there; null: it was not looked at yet. */
     #status: number | null = null;
     #next: Alarm | null = null;
@@ -96,7 +96,7 @@ export function makeStatWatcher(around: Around): new (bigint: boolean) => object
       this.#bigint = bigint;
     }
     start(path: Path, intervalMs: number): number {
-      const full = at(textOf(path));
+      const full = at(pathAsString(path));
       const look = (): void => {
         this.#look(full);
         if (this.initialized) this.#next = guest.timer(Math.max(1, intervalMs) * 1000, look);
@@ -111,7 +111,7 @@ export function makeStatWatcher(around: Around): new (bigint: boolean) => object
     }
 
     #look(path: string): void {
-      let found: Found | null = null;
+      let found: FoundEntry | null = null;
       let status = 0;
       try {
         const place = volume.find(path);
@@ -130,7 +130,7 @@ export function makeStatWatcher(around: Around): new (bigint: boolean) => object
       if (isNews) this.#emit(status, this.#both(found, last));
     }
     /** The new numbers, then the old ones. A file that is missing has zeros. */
-    #both(now: Found | null, before: Found | null): Float64Array | BigInt64Array {
+    #both(now: FoundEntry | null, before: FoundEntry | null): Float64Array | BigInt64Array {
       const bigint = this.#bigint;
       const [first, second] = [now, before].map((found) => (found === null ? [] : statsOf(found, bigint)));
       const both = bigint ? new BigInt64Array(2 * FIELDS) : new Float64Array(2 * FIELDS);
@@ -144,7 +144,7 @@ export function makeStatWatcher(around: Around): new (bigint: boolean) => object
 /** The number of fields of `stat`. */
 const FIELDS = 18;
 
-function isSame(one: Found, other: Found): boolean {
+function isSame(one: FoundEntry, other: FoundEntry): boolean {
   const [a, b] = [statsOf(one, false), statsOf(other, false)];
   // The time of the last access does not count.
   return a.every((value, i) => i === 10 || i === 11 || value === b[i]);

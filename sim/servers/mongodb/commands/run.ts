@@ -36,30 +36,30 @@ const signature = docOf({ hash: new Binary(Buffer.alloc(20)), keyId: 0n });
 
 export type Caller = Pick<Request, 'server' | 'client' | 'watcher' | 'giveWay'>;
 
-export function nameOf(command: Doc): string {
+export function commandNameOf(command: Doc): string {
   const [name = ''] = command.keys();
   return name;
 }
 
 export function isGreeting(command: Doc): boolean {
-  return Object.hasOwn(greetings, nameOf(command));
+  return Object.hasOwn(greetings, commandNameOf(command));
 }
 
 /** @returns the reply, also for an error */
 export async function replyTo(command: Doc, caller: Caller): Promise<Doc> {
-  const fields = new Fields(command, nameOf(command));
+  const fields = new Fields(command, commandNameOf(command));
   const { server } = caller;
   const isCounted = !isGreeting(command) && !awaitsChanges(command, server);
   if (isCounted) server.runningCommands += 1;
   try {
-    checkFields(nameOf(command), command);
+    checkFields(commandNameOf(command), command);
     const session = sessionOf(fields, server);
     const reply = await (session?.inTurn(() => runInSession(fields, caller, session)) ??
       run(fields, caller, null));
     // A write has the time at which it took effect.
     return new Map([...reply, ['ok', 1], ...timesOf(server), ...reply]);
   } catch (thrown) {
-    const error = asReply(thrown, nameOf(command));
+    const error = asReply(thrown, commandNameOf(command));
     const isTransient = fields.get('autocommit') === false && transient.includes(error.codeName);
     const reply = failed(error);
     caller.watcher?.ran(reply);
@@ -99,7 +99,7 @@ const SEARCHES = new Set(['find', 'aggregate', 'count', 'findAndModify']);
 
 async function run(fields: Fields, caller: Caller, session: Session | null): Promise<Doc> {
   const { store } = caller.server;
-  const name = nameOf(fields.all);
+  const name = commandNameOf(fields.all);
   const command = commandFor(fields, caller.server);
   if (fields.flag('apiStrict')) checkStable(name, fields);
   const inTransaction = session !== null && fields.get('autocommit') === false;
@@ -140,9 +140,10 @@ async function run(fields: Fields, caller: Caller, session: Session | null): Pro
 }
 
 function commandFor(fields: Fields, server: Server): Command {
-  const name = nameOf(fields.all);
+  const name = commandNameOf(fields.all);
   const stages = name === 'aggregate' ? fields.list('pipeline') : [];
-  const is = (stage: Value | undefined, wanted: string): boolean => isDoc(stage) && nameOf(stage) === wanted;
+  const is = (stage: Value | undefined, wanted: string): boolean =>
+    isDoc(stage) && commandNameOf(stage) === wanted;
   if (is(stages[0], '$changeStream')) return watch;
   if (is(stages.at(-1), '$merge')) return merge;
   if (name === 'getMore' && awaitsChanges(fields.all, server)) return moreChanges;

@@ -13,7 +13,7 @@ import { anyOrderOf } from './any-order.ts';
 import type { Request } from './request.ts';
 import { NOTHING } from './request.ts';
 
-export interface Found {
+export interface SelectedDocument {
   readonly id: number;
   readonly doc: Doc;
   readonly match: Match;
@@ -64,7 +64,7 @@ export class Selection {
   }
 
   /** Unless it must sort them, it finds each one when it is asked for, and so sees later writes. */
-  *found(): Generator<Found> {
+  *found(): Generator<SelectedDocument> {
     const { collection } = this;
     const { access } = this.#request;
     if (collection === undefined) return;
@@ -80,19 +80,22 @@ export class Selection {
     for (const { doc } of this.found()) yield doc;
   }
 
-  first(): Found | undefined {
+  first(): SelectedDocument | undefined {
     const [found] = this.found();
     return found;
   }
 
   /** The document as it is now, if it still matches. */
-  again(id: number): Found | undefined {
+  again(id: number): SelectedDocument | undefined {
     const doc = this.collection === undefined ? null : this.#request.access.read(this.collection, id);
     const match = doc === null ? null : this.matches(doc);
     return match === null ? undefined : { id, doc: doc!, match };
   }
 
-  *#matching(collection: Collection, candidates: Iterable<readonly [number, Doc]>): Generator<Found> {
+  *#matching(
+    collection: Collection,
+    candidates: Iterable<readonly [number, Doc]>,
+  ): Generator<SelectedDocument> {
     for (const [id, doc] of candidates) {
       if (collection.isDropped) throw new MongoError('QueryPlanKilled', 'collection dropped');
       const match = this.matches(doc);

@@ -14,7 +14,7 @@ import type { Doc, Value } from '../values/value.ts';
 import { depthOf, docOf, isArray, isDoc } from '../values/value.ts';
 import type { Request } from './request.ts';
 import { NOTHING, whenUnlocked } from './request.ts';
-import type { Found } from './selection.ts';
+import type { SelectedDocument } from './selection.ts';
 import { contextOf, Selection } from './selection.ts';
 import { checkValid } from './validation.ts';
 
@@ -186,7 +186,7 @@ class Changing {
     return { n, modified };
   }
 
-  #changeOne(found: Found | undefined): Result {
+  #changeOne(found: SelectedDocument | undefined): Result {
     if (found === undefined) return NONE;
     const { id, doc: before, match } = found;
     const doc = this.#update?.apply(before, match) ?? null;

@@ -2,7 +2,7 @@
 import type { RowLock, Statement } from '../../fixes.ts';
 import { shapeOf } from '../facts.ts';
 import type { Message } from '../protocol.ts';
-import { is, levelsOf, nameOf, queryOf, targetOf, treeOf } from './tree.ts';
+import { is, levelsOf, quotedName, queryOf, targetOf, treeOf } from './tree.ts';
 
 const AGGREGATE = /^(count|sum|min|max|avg|bool_and|bool_or|\w+_agg)$/;
 
@@ -17,7 +17,7 @@ export function rowLock(read: Statement, write: Statement): RowLock | null {
   const written = targetOf(treeOf(write.text))?.table.text;
   const { alias } = query.sources.find(({ table }) => table.text === written) ?? query.sources[0]!;
   // The server cannot lock the optional side of an outer join.
-  const clause = query.sources.length > 1 ? `FOR UPDATE OF ${nameOf(alias)}` : 'FOR UPDATE';
+  const clause = query.sources.length > 1 ? `FOR UPDATE OF ${quotedName(alias)}` : 'FOR UPDATE';
   return { shape: shapeOf(read.text), clause, statement: withClause(read.text, clause) };
 }
 

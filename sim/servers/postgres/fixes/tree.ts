@@ -135,7 +135,7 @@ export function sqlOf(nodes: Nodes, values: readonly string[] = []): string {
     if (kind === 'text') return quoted(text);
     if (kind === 'parameter') return quoted(values[Number(text) - 1] ?? '');
     if (is(node, ...OPERATORS, 'null')) return text.toUpperCase();
-    return [...(columns.includes(node) ? [] : path), node].map(nameOf).join('.');
+    return [...(columns.includes(node) ? [] : path), node].map(quotedName).join('.');
   };
   const isApart = (before: Node | undefined, node: Node): boolean =>
     before !== undefined &&
@@ -143,7 +143,7 @@ export function sqlOf(nodes: Nodes, values: readonly string[] = []): string {
   return nodes.map((node, i) => (isApart(nodes[i - 1], node) ? ' ' : '') + textOf(node)).join('');
 }
 
-export function nameOf({ kind, text }: Node): string {
+export function quotedName({ kind, text }: Node): string {
   return kind === 'name' ? `"${text.replaceAll('"', '""')}"` : text;
 }
 

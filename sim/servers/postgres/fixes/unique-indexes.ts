@@ -2,7 +2,7 @@
 import type { UniqueIndex } from '../../../store.ts';
 import { ruleOf, type IsConstant, type Statement } from '../../fixes.ts';
 import type { Node, Nodes, Query, Source } from './tree.ts';
-import { clauseOf, columnsIn, is, levelsOf, nameOf, queryOf, sqlOf, targetOf, treeOf } from './tree.ts';
+import { clauseOf, columnsIn, is, levelsOf, quotedName, queryOf, sqlOf, targetOf, treeOf } from './tree.ts';
 
 /** What one condition adds to an index. Without both, it adds nothing. */
 interface Part {
@@ -87,7 +87,7 @@ function indexOf(table: Node, conditions: readonly Nodes[], context: Context): U
     columns: keys.flatMap((key) => columnsIn(treeOf(key)).slice(0, 1)).map(({ text }) => text),
     equalFields: keys.flatMap((key) => fieldOfKey(key) ?? []),
     filterColumns: filters.flatMap((filter) => columnsIn(treeOf(filter))).map(({ text }) => text),
-    statement: `CREATE UNIQUE INDEX ON ${[...table.path, table].map(nameOf).join('.')}${rest};`,
+    statement: `CREATE UNIQUE INDEX ON ${[...table.path, table].map(quotedName).join('.')}${rest};`,
     error: ERROR,
   };
 }

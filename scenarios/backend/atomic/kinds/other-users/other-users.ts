@@ -12,7 +12,7 @@ import type { Asking, Judge, TrialKind } from '../../search/kind.ts';
 import * as pairs from '../../search/pairs.ts';
 import type { Lab, Script } from '../../world/lab.ts';
 import type { TrialRun } from '../../world/trial-run.ts';
-import { nameOf, sentBy, subjectsOfUsers, type UsersCase } from './user-cases.ts';
+import { otherUserTrialName, sentBy, subjectsOfUsers, type UsersCase } from './user-cases.ts';
 
 type UsersTrial = pairs.PairTrial<UsersCase>;
 
@@ -31,7 +31,7 @@ const LETTERS = ['A', 'B'];
 
 export const otherUsers: TrialKind<UsersTrial> = {
   id: 'other-users',
-  nameOf: (given) => nameOf(cases.requestOf(given, 0).route),
+  nameOf: (given) => otherUserTrialName(cases.requestOf(given, 0).route),
   cost: 2,
 
   list(survey, leftOut) {
@@ -207,7 +207,7 @@ function describe(
   const goesOn = write === undefined ? `${held} goes on` : `${own} writes`;
   return describeTwoSteps({
     rule: otherUsers.id,
-    name: nameOf(route),
+    name: otherUserTrialName(route),
     route,
     message: `Two users send ${[...new Set(given.parties.map((party) => party.route))].join(' and ')} at once, and ${own} ${what}.`,
     cause: (first) =>

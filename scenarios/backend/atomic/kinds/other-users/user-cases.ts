@@ -6,7 +6,7 @@ import { valuesOfBody, type UserFacts } from '../../../../../properties/atomic/o
 import { firstOfEach, madeAt } from '../../../../../properties/map-entries.ts';
 import type { LeftOutLog } from '../../plan/caps.ts';
 import { isBefore, type Case, type Request } from '../../plan/trial.ts';
-import { fieldsOf, textOf, USER, withFields } from '../../requests/fields.ts';
+import { fieldsOf, formatHttpRequest, USER, withFields } from '../../requests/fields.ts';
 import { byPosition, isSafe, type Instance, type Operation, type Survey } from '../../requests/operations.ts';
 import { PARTNER_NUMBER, removes, renewed } from '../../requests/partners.ts';
 import { accountOf, bodyOf, isLoginOf, userOf } from '../../requests/users.ts';
@@ -22,7 +22,7 @@ export interface UsersCase extends Case<Request>, Pick<UserFacts, 'known' | 'for
 /** After the likely pairs of requests. */
 const RANK = 4.2;
 
-export const nameOf = (route: string): string => nameOfPair(route, 'another user');
+export const otherUserTrialName = (route: string): string => nameOfPair(route, 'another user');
 
 /** Each user asks for their own thing. Or a stranger asks for the thing of its owner. */
 export function subjectsOfUsers(
@@ -49,7 +49,8 @@ export function subjectsOfUsers(
   const again = (request: Request): Request => renewed(request, operation, PARTNER_NUMBER);
   const asStranger = withFields(again(owner.request), new Map([[USER, userOf(stranger) ?? '']]));
   const known = [knownBy([stranger], [owner], survey), knownBy([owner], [stranger], survey)];
-  const isOwnThing = own.includes(stranger) && textOf(stranger.request) !== textOf(owner.request);
+  const isOwnThing =
+    own.includes(stranger) && formatHttpRequest(stranger.request) !== formatHttpRequest(owner.request);
   const both = [...(isOwnThing ? [again(stranger.request)] : []), asStranger].map((request): UsersCase => {
     const sample = {
       start: { ...owner.position, then: [] },
@@ -66,7 +67,10 @@ export function subjectsOfUsers(
   );
   const work = { rank: RANK, events: 2 * operation.events, trialsPerCase: 4, depth: 'case' } as const;
   return [
-    cases.listed(nameOf(operation.name), [...both, ...others], { ...work, firstCases: both.slice(0, 1) }),
+    cases.listed(otherUserTrialName(operation.name), [...both, ...others], {
+      ...work,
+      firstCases: both.slice(0, 1),
+    }),
   ];
 }
 
@@ -83,7 +87,7 @@ function withOtherRoutes(
   const host = owner?.request.http?.host;
   if (owner === undefined || host === undefined) return [];
   const replicas = survey.replicas?.find((hosts) => hosts.includes(host)) ?? [];
-  const name = nameOf(operation.name);
+  const name = otherUserTrialName(operation.name);
   const isOfStranger = (instance: Instance): boolean =>
     all.includes(instance) &&
     isBefore(instance.position, owner.position) &&

@@ -19,7 +19,7 @@ import type { Row } from '../../../../../properties/atomic/table.ts';
 import type { Request } from '../../plan/trial.ts';
 import { textsOf } from '../../requests/fields.ts';
 import * as cases from '../../search/cases.ts';
-import { holdsOf, type Held } from '../../search/holds.ts';
+import { holdsOf, type HeldRequest } from '../../search/holds.ts';
 import type { Asking, Judge, TrialKind, Verdict } from '../../search/kind.ts';
 import * as pairs from '../../search/pairs.ts';
 import { age } from '../../world/ticks.ts';
@@ -180,7 +180,7 @@ function* trialsOfCase(
     : holdsOf(ofOther, ofTick, roles, false).filter(({ meetsData }) => meetsData);
   const serial: TimerTrial = { ...plain, schedule: pairs.ordered(0, 1) };
   const isDoubled = isTwice && (yield* doubledIn(serial, forwards, judge)).length > 0;
-  const held = (own: TimerCase, holds: readonly Held[]): readonly TimerTrial[] =>
+  const held = (own: TimerCase, holds: readonly HeldRequest[]): readonly TimerTrial[] =>
     holds.map(({ hold }) => ({ ...plain, case: own, schedule: pairs.overlap(hold) }));
   // Each party gets its first holds before the other gets its later ones.
   return [

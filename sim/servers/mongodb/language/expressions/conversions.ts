@@ -16,7 +16,7 @@ import { dateAt } from './numbers.ts';
 import type { Operator, Operators } from './operator.ts';
 import { listed, named, strict } from './operator.ts';
 
-export function textOf(value: Value): string | undefined {
+export function valueAsString(value: Value): string | undefined {
   if (value instanceof Date) return value.toISOString();
   if (typeof value !== 'object' || isNumeric(value) || value instanceof ObjectId) return String(value);
   if (value instanceof Binary && value.sub_type === 4) return value.toUUID().toHexString();
@@ -50,7 +50,7 @@ function wholeOf(value: Value, bits: number): bigint | undefined {
 /** Each gives undefined for a value that it cannot convert. */
 const converters: Readonly<Record<string, (value: Value) => Maybe>> = {
   bool: isTrue,
-  string: textOf,
+  string: valueAsString,
   long: (value) => wholeOf(value, 64),
   int(value) {
     const whole = value instanceof Date ? undefined : wholeOf(value, 32);

@@ -8,7 +8,7 @@ import { docOf, int } from '../../values/value.ts';
 import type { Maybe } from '../fields.ts';
 import { fail } from '../fields.ts';
 import { regexOf } from '../regex.ts';
-import { textOf } from './conversions.ts';
+import { valueAsString } from './conversions.ts';
 import type { Operator, Operators } from './operator.ts';
 import { anyNumber, asInteger, asText, listed, mistyped, named, strict } from './operator.ts';
 
@@ -17,7 +17,7 @@ const whitespace =
 
 function coerced(value: Maybe): string {
   if (value == null) return '';
-  if (typeof value === 'string' || isNumeric(value) || value instanceof Date) return textOf(value)!;
+  if (typeof value === 'string' || isNumeric(value) || value instanceof Date) return valueAsString(value)!;
   return fail(16_007, `can't convert from BSON type ${typeOf(value)} to String`);
 }
 

@@ -11,21 +11,21 @@ import { entryOf, fail, firstName, isOperator, isTrue, split } from '../fields.t
 import { refuseIfReal } from '../refused.ts';
 import { compileSchema } from '../schema/schema.ts';
 import type { Context, Filter } from '../types.ts';
-import type { Found, Subject } from './subject.ts';
+import type { MatchedElement, Subject } from './subject.ts';
 import { some, someWhole } from './subject.ts';
 import { among, equalTo, like, matching, tests } from './tests.ts';
 
-type Clause = (doc: Doc, found: Found) => boolean;
+type Clause = (doc: Doc, found: MatchedElement) => boolean;
 type Condition = (subject: Subject) => boolean;
 
 const ranks = ['$elemMatch', '$eq', '$lte', '$lt', '$gt', '$gte', '$regex', '$mod', '$exists', '$in'];
 
-const unheeded = (): Found => ({ position: null });
+const unheeded = (): MatchedElement => ({ position: null });
 
 export function compileFilter(filter: Doc, context: Context): Filter {
   const clause = compileClauses(filter, context);
   return (doc) => {
-    const found: Found = { position: null };
+    const found: MatchedElement = { position: null };
     return clause(doc, found) ? found : null;
   };
 }

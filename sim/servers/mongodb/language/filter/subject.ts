@@ -5,7 +5,7 @@ import { isArray, isDoc } from '../../values/value.ts';
 import type { Maybe } from '../fields.ts';
 
 /** A search writes here which element has matched. */
-export interface Found {
+export interface MatchedElement {
   position: number | null;
 }
 
@@ -13,7 +13,7 @@ export interface Found {
 export interface Subject {
   readonly root: Value;
   readonly parts: readonly string[];
-  readonly found: Found;
+  readonly found: MatchedElement;
 }
 
 /** @returns whether it matches, or the index of its element that does */
