@@ -84,7 +84,7 @@ const shortTimeouts = [
 const plainFolders = [
   'properties/atomic',
   'properties/health',
-  'properties/suspicions',
+  'properties/warnings',
   'scenarios/backend/atomic',
   'scenarios/backend/discovered',
   'scenarios/backend/open-api',
@@ -194,10 +194,10 @@ const orders = {
     ['services'],
     ['notes'],
     ['health'],
-    ['suspicions'],
+    ['warnings'],
     ['atomic'],
   ],
-  reports: [['words'], ['story'], ['result'], ['terminal', 'trace'], ['ci', 'page'], ['programs']],
+  reports: [['words'], ['timeline'], ['result'], ['terminal', 'trace'], ['ci', 'page'], ['programs']],
   scenarios: [
     ['engine'],
     ['raft', 'programs'],
@@ -246,7 +246,7 @@ const orders = {
     ['list', 'trials'],
     ['fixes', 'script'],
   ],
-  'scenarios/raft': [['reaches'], ['replica'], ['catalogue'], ['bugs']],
+  'scenarios/raft': [['coverage-goals'], ['replica'], ['catalogue'], ['bugs']],
 };
 for (const name of foldersIn('sim/guest'))
   if (!orders['sim/guest'].flat().includes(name))

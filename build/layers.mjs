@@ -16,7 +16,7 @@ export const lowerLayers = {
   backends: [
     'properties/atomic',
     'properties/health',
-    'properties/suspicions',
+    'properties/warnings',
     'scenarios/backend',
     'scenarios/cli/backend',
     'scenarios/serve',

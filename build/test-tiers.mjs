@@ -27,7 +27,7 @@ export const dearTests = [
   'scenarios/engine/replay/reduce.test.ts',
   'scenarios/engine/replay/vitest-text.test.ts',
   'scenarios/engine/replay/what-if.test.ts',
-  'scenarios/engine/run/story.test.ts',
+  'scenarios/engine/run/timeline.test.ts',
   'scenarios/raft/replica/journal.test.ts',
   // Most tests of commands start processes, and many run programs.
   'scenarios/cli/',

@@ -34,7 +34,7 @@ export class RunCounters {
   /** Undefined: nothing was counted. */
   taken(): { [section: string]: { [key: string]: number } } | undefined {
     for (const checked of this.#judged) {
-      // reports/result/unjudged.ts reads these keys. The first space ends the id.
+      // reports/result/unchecked.ts reads these keys. The first space ends the id.
       this.count('judged', `${checked.property.replaceAll(' ', '\u00a0')} ${checked.things}`, checked.count);
       checked.count = 0;
     }

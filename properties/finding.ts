@@ -265,7 +265,7 @@ export function kindOfViolation({
   return rule === undefined ? property : `${property} ${JSON.stringify(rule)}`;
 }
 
-/** Tells a user what to do about a warning, which the code calls a suspicion. */
+/** Tells a user what to do about a warning, which the code calls a warning. */
 export interface WarningAdvice {
   /** The line to put into the scenario so that this warning becomes a violation. */
   readonly toRule: string;

@@ -2,7 +2,7 @@
 import { isError, isPromise } from '../core/text/realms.ts';
 import type { CustomObservation, KnownObservation, ObservationOf, Envelope } from '../core/observe.ts';
 import { evidence, violationOf, type Evidence, type Violation } from './finding.ts';
-import { checkedCount } from './judged.ts';
+import { checkedCount } from './checked-count.ts';
 import {
   badProperty,
   type Assumption,
@@ -177,7 +177,7 @@ function watchFold<S>(id: string, spec: FoldSpec<S>, context: WatchContext): Wat
       ? `observations of ${Object.keys(spec.on).join(' or ')}`
       : 'observations and final states',
   );
-  // A fold may wait for an observation that must never come. reports/result/unjudged.ts reads this key.
+  // A fold may wait for an observation that must never come. reports/result/unchecked.ts reads this key.
   if (spec.end === undefined) context.count('may-judge-nothing', id, 0);
   const states = new FoldStates(spec);
   /** For a state that all hosts share: the last change, and the last one by another host. */

@@ -5,7 +5,7 @@
  */
 import type { ObservationOf } from '../core/observe.ts';
 import { evidence, side } from './finding.ts';
-import { checkedCount } from './judged.ts';
+import { checkedCount } from './checked-count.ts';
 import { hostNamer } from './words.ts';
 import { journalFolder, topOf } from './per-group.ts';
 import type { Property, WatchContext } from './property.ts';
@@ -85,7 +85,7 @@ export const processAlive: Property = {
                 ? side('the assertion passes', `The program of ${name} checks this.`)
                 : side('no error', `The process of ${name} handles every event and returns.`),
             observed: side(reason, `The program of ${name} went no further.`),
-            // A story has one line for this, so the place comes before the reason.
+            // A timeline has one line for this, so the place comes before the reason.
             evidence: [evidence(o, e, did[how](reason, place === undefined ? '' : ` (${place})`))],
           });
         },

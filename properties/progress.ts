@@ -12,7 +12,7 @@
  */
 import type { Envelope } from '../core/observe.ts';
 import type { Violation } from './finding.ts';
-import { checkedCount } from './judged.ts';
+import { checkedCount } from './checked-count.ts';
 import { commitsSpread } from './liveness/catching-up.ts';
 import { watchEachMember } from './liveness/each-member.ts';
 import { HealedGroup } from './liveness/healed-group.ts';

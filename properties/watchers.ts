@@ -42,7 +42,7 @@ interface Audience {
 export class Watchers {
   /** The first violation of each property, in order of detection. */
   readonly findings: Finding[] = [];
-  /** The first suspicion of each kind, in order of detection. @internal */
+  /** The first warning of each kind, in order of detection. @internal */
   readonly suspicions = new Map<string, Warning>();
   /** @internal */
   readonly counters = new RunCounters();

@@ -38,11 +38,11 @@ export { healthy } from './backend/production/healthy.ts';
 export type { HealthCheckOption, HealthyOptions } from './backend/production/healthy.ts';
 export type { AtEndProperty } from './engine/author/at-end.ts';
 export { scenario } from './programs/scenario.ts';
-export { warnings as suspicions } from './backend/production/suspicions.ts';
+export { warnings as suspicions } from './backend/production/warnings.ts';
 export type {
   WarningOptions as SuspicionOptions,
   WarningRules as SuspicionRules,
-} from './backend/production/suspicions.ts';
+} from './backend/production/warnings.ts';
 export { production } from './backend/production/production.ts';
 export type { ProductionOptions } from './backend/production/production.ts';
 export { calls } from './programs/services/calls.ts';
@@ -130,18 +130,18 @@ export type { Counters, Counts } from '../reports/result/counters.ts';
 export type { Histogram } from '../reports/result/histogram.ts';
 export type { Measure, Measures } from '../reports/result/measures.ts';
 export type { FaultData, FaultData as FaultInForce } from '../reports/result/tally.ts';
-export type { Beside, Explanation, Wait } from '../reports/story/explanation.ts';
+export type { Beside, Explanation, Wait } from '../reports/timeline/explanation.ts';
 export type {
   Timeline as Story,
   TimelineRule as StoryRule,
   TimelineStep as StoryStep,
-} from '../reports/story/step.ts';
+} from '../reports/timeline/step.ts';
 export type { ToldDeviation } from '../sim/explore/witness.ts';
 export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/index.ts';
 export type { ConnectedPorts, ConnectedProcess, Connection } from '../sim/streams/connected-process.ts';
 export { exactly } from './engine/author/exactly.ts';
 export type { ExactFault, ExactMessage, ExactOperation, ExactRun } from './engine/author/exactly.ts';
-export type { CoverageGoal as Reach } from './engine/author/reach.ts';
+export type { CoverageGoal as Reach } from './engine/author/coverage-goal.ts';
 export type {
   Afterwards,
   Ask,
@@ -210,7 +210,7 @@ export type { BarrierOptions, CardOptions, ElectionOptions, LockOptions } from '
 export { serveScenario } from './serve/scenario.ts';
 export type { CatalogueEntry } from './raft/catalogue/index.ts';
 export { standardChaosLasting } from './raft/catalogue/standard-chaos.ts';
-export { builtInGoals as builtInReaches } from './raft/reaches/built-in.ts';
+export { builtInGoals as builtInReaches } from './raft/coverage-goals/built-in.ts';
 export { memberChanges } from './raft/replica/member-changes.ts';
 export type { MemberChangesOptions } from './raft/replica/member-changes.ts';
 export { replicaGroups } from './raft/replica/replica-groups-system.ts';

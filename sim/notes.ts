@@ -1,5 +1,5 @@
 /**
- * Lets a program say what it did, for properties and stories. Outside of a simulation, these functions do
+ * Lets a program say what it did, for properties and timelines. Outside of a simulation, these functions do
  * nothing. This file imports nothing, so it may be bundled, or copied into a project.
  *
  * ```ts

@@ -464,7 +464,7 @@ export class World {
    * @internal
    */
   cutPower(id: number): void {
-    // An event of its own, as a fault is: stories order by events.
+    // An event of its own, as a fault is: timelines order by events.
     this.begin(0, FAULT_START, id);
     this.takeDown(this.hosts[id] as Host, true);
     const { seq, now: at } = this;

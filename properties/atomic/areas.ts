@@ -4,7 +4,7 @@
  */
 import { nameOfKey, nameOfTable } from '../../core/text/shapes.ts';
 import { mayOnlyCompute } from '../requests/name-hints.ts';
-import { isWritingRoute } from '../suspicions/writes.ts';
+import { isWritingRoute } from '../warnings/writes.ts';
 
 /** A function of a database may use any table. */
 const ANY_TABLE = '?';

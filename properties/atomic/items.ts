@@ -2,7 +2,7 @@
 import type { Json } from '../../core/observe-requests.ts';
 import { isIdempotencyHeader } from '../../core/text/shapes.ts';
 import { firstOfEach } from '../map-entries.ts';
-import { idempotencyKeyOf } from '../suspicions/writes.ts';
+import { idempotencyKeyOf } from '../warnings/writes.ts';
 import { changesOutside, shownArea } from './areas.ts';
 import type { DataChange } from './outcome.ts';
 

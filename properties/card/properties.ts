@@ -1,6 +1,6 @@
 /** The properties of a report card: one for the mistakes of each column, and one for all limits. */
 import { CARD_LIMITS, cardProperties, type CardColumn } from '../data/card.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import type { Property, WatchContext } from '../property.ts';
 import { CardWatch } from './card-watch.ts';
 import type { CardRun } from './run-facts.ts';

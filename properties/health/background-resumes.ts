@@ -1,9 +1,9 @@
 /** Warns of background work that is not as in the baseline run, long after the faults are over. */
 import { side } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import { firstOfEach } from '../map-entries.ts';
 import type { Property } from '../property.ts';
-import { reporter, type WarningMatch, type WarningRules } from './suspicion-rules.ts';
+import { reporter, type WarningMatch, type WarningRules } from './warning-rules.ts';
 import { seconds } from '../words.ts';
 import { Activity, type Difference } from '../services/activity.ts';
 import { healthCheck, wholeSeconds } from './check.ts';

@@ -1,7 +1,7 @@
 /** Finds calls that still hang long after the faults are over. */
 import { shownCall } from '../../core/text/call-names.ts';
 import { side } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import type { Property } from '../property.ts';
 import { hostNamer, seconds } from '../words.ts';
 import { Calls, type StartedCall } from '../services/calls.ts';

@@ -4,7 +4,7 @@ import { entryOf } from '../process-alive.ts';
 import type { Handlers, WatchContext } from '../property.ts';
 import { hostNamer, seconds } from '../words.ts';
 import { howToAllow, serviceOf } from './check.ts';
-import { FaultExcuses } from './weather.ts';
+import { FaultExcuses } from './fault-excuses.ts';
 
 /** @param sigterms the last signal that each host got */
 export function closesEarly(

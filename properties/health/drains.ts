@@ -3,13 +3,13 @@ import type { Envelope } from '../../core/observe.ts';
 import { entryOf } from '../process-alive.ts';
 import { factsOfRequest } from '../requests/facts.ts';
 import { side } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import type { Property } from '../property.ts';
-import { reporter, type WarningRules } from './suspicion-rules.ts';
+import { reporter, type WarningRules } from './warning-rules.ts';
 import { hostNamer } from '../words.ts';
 import { requestLine } from '../services/calls.ts';
 import { healthCheck, serviceOf } from './check.ts';
-import { FaultExcuses } from './weather.ts';
+import { FaultExcuses } from './fault-excuses.ts';
 
 /** A slower route may be a long poll, which a shutdown is right to end. */
 const QUICK_US = 1_000_000;

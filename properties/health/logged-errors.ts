@@ -1,12 +1,12 @@
 /** Warns of an error that a service prints again and again, without a fault or long after the faults. */
 import { side, type Violation } from '../finding.ts';
 import type { Property, WatchContext } from '../property.ts';
-import { reporter, type WarningRules } from './suspicion-rules.ts';
+import { reporter, type WarningRules } from './warning-rules.ts';
 import { seconds } from '../words.ts';
 import { Calls } from '../services/calls.ts';
 import { healthCheck, wholeSeconds } from './check.ts';
 import { ErrorLog, type PrintedError } from '../services/error-log.ts';
-import { isStarting, FaultExcuses } from './weather.ts';
+import { isStarting, FaultExcuses } from './fault-excuses.ts';
 
 const TIMES_LEAST = 5;
 

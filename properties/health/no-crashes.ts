@@ -1,10 +1,10 @@
 /** Finds crashes that a restart hides. Without a restart, `process-alive` reports them. */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { evidence, side, type Violation } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import { entryOf } from '../process-alive.ts';
 import type { Handlers, OwnHandler, Property, WatchContext } from '../property.ts';
-import { reporter, type WarningMatch, type WarningRules } from './suspicion-rules.ts';
+import { reporter, type WarningMatch, type WarningRules } from './warning-rules.ts';
 import { hostNamer } from '../words.ts';
 import { exceptedBy, healthCheck, howToAllow, serviceOf, type Exceptions } from './check.ts';
 import { FailedStarts, type FailedStart } from './failed-starts.ts';

@@ -10,7 +10,7 @@ import { RequestIndex } from '../services/request-index.ts';
 import { Calls, type EndedCall, type Trouble } from '../services/calls.ts';
 import { exceptedBy, healthCheck, howToAllow, checkedBy, type Exceptions } from './check.ts';
 import { Symptoms } from './symptoms.ts';
-import { isStarting, FaultExcuses } from './weather.ts';
+import { isStarting, FaultExcuses } from './fault-excuses.ts';
 
 const id = 'no-errors';
 /** One lost packet can exceed a shorter time limit. */

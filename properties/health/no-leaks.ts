@@ -94,7 +94,7 @@ export function noLeaks(options: Exceptions): Property {
   };
 }
 
-/** The story shows the first round in which it grew, with one call that added to it. */
+/** The timeline shows the first round in which it grew, with one call that added to it. */
 function reported(
   { held, counts }: Series,
   rounds: readonly Rest[],

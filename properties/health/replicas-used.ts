@@ -1,8 +1,8 @@
 /** Suspects a sender that never takes a replica back after the faults are over. */
 import { side } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import type { Property } from '../property.ts';
-import { reporter, type WarningRules } from './suspicion-rules.ts';
+import { reporter, type WarningRules } from './warning-rules.ts';
 import { hostNamer } from '../words.ts';
 import { healthCheck, wholeSeconds } from './check.ts';
 import { Rotations, type Spread } from '../services/rotations.ts';

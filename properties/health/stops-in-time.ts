@@ -1,13 +1,13 @@
 /** Finds programs that outlast their grace time after SIGTERM. */
 import type { ObservationOf } from '../../core/observe.ts';
 import { evidence, side, type Evidence } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import { entryOf } from '../process-alive.ts';
 import type { Property, WatchContext } from '../property.ts';
 import { hostNamer } from '../words.ts';
 import { exceptedBy, healthCheck, howToAllow, serviceOf, wholeSeconds, type Exceptions } from './check.ts';
 import { closesEarly } from './closes-early.ts';
-import { FaultExcuses } from './weather.ts';
+import { FaultExcuses } from './fault-excuses.ts';
 
 /** Exceptions are services. */
 export function stopsInTime(options: Exceptions): Property {

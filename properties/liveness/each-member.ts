@@ -1,7 +1,7 @@
 /** The rules of `progress` for each single member of a group of the built-in replica. */
 import type { Envelope } from '../../core/observe.ts';
 import type { Violation } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import type { Watch, WatchContext } from '../property.ts';
 import { membersApply } from './catching-up.ts';
 import type { HealedGroup } from './healed-group.ts';

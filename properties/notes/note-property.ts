@@ -58,7 +58,7 @@ export class NoteRun {
 
   constructor({ id, judges, needs }: NoteSpec, context: WatchContext) {
     this.context = context;
-    // reports/result/unjudged.ts reads these keys.
+    // reports/result/unchecked.ts reads these keys.
     this.#counter = `${id} ${judges}`;
     context.count('judged', this.#counter, 0);
     for (const names of needs) context.count('needed-notes', `${id} ${[names].flat().join('|')}`, 0);

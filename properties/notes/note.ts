@@ -36,7 +36,7 @@ export interface Named {
 
 const usualIds = ['job', 'id'];
 const usualKeys = ['key', 'group', 'lock'];
-/** In `About`, these are numbers of the run, by which stories find no value. */
+/** In `About`, these are numbers of the run, by which timelines find no value. */
 const reserved = new Set(['group', 'term', 'entry', 'session', 'request', 'operation']);
 
 /** The key of notes that have none. */

@@ -6,7 +6,7 @@
  */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { evidence, side, type Evidence } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import type { Property } from '../property.ts';
 import { hostNamer } from '../words.ts';
 

@@ -12,7 +12,7 @@
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { evidence, side } from '../finding.ts';
 import type { Evidence, Violation } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import type { CheckedCount, Property, Watch, WatchContext } from '../property.ts';
 import { hostNamer } from '../words.ts';
 import { isRuledOut, isSameRoles, leadsTowards, mayContinue, membersIn } from './change-history.ts';

@@ -4,7 +4,7 @@
  * because the entry is on its way, so this property checks the rule itself.
  */
 import { side } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import type { Property } from '../property.ts';
 import { hostNamer } from '../words.ts';
 import { Members } from './members.ts';

@@ -18,7 +18,7 @@
  */
 import { side, type Evidence } from '../finding.ts';
 import type { Envelope } from '../../core/observe.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import { journalFolder } from '../per-group.ts';
 import { hostNamer } from '../words.ts';
 import { LogBook, type NodeLog } from './log-book.ts';

@@ -6,7 +6,7 @@
  */
 import { evidence, side, type Violation } from '../finding.ts';
 import type { EntryKind, Envelope, ObservationOf } from '../../core/observe.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import { hostNamer } from '../words.ts';
 import type { Property } from '../property.ts';
 

@@ -5,7 +5,7 @@
  */
 import { evidence, side, type Evidence, type Violation } from '../finding.ts';
 import { reworded } from '../former-messages.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import { madeAt } from '../map-entries.ts';
 import { hostNamer } from '../words.ts';
 import { followRaft, type Fail } from './heard/follow-raft.ts';

@@ -14,7 +14,7 @@
 import type { Envelope } from '../../core/observe.ts';
 import { evidence, side } from '../finding.ts';
 import type { Evidence } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import type { Property, ReplicaTimings, Watch, WatchContext } from '../property.ts';
 import { hostNamer, seconds } from '../words.ts';
 import { defaultTimings, timingsOf } from './timings.ts';

@@ -8,7 +8,7 @@
  */
 import { contentWords } from '../../core/text/protocol-words.ts';
 import { evidence, side, type Violation } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import { hostNamer } from '../words.ts';
 import { followRaft } from './heard/follow-raft.ts';
 import { LogBook } from './log-book.ts';

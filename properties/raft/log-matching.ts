@@ -6,7 +6,7 @@
 import type { Envelope } from '../../core/observe.ts';
 import { contentWords } from '../../core/text/protocol-words.ts';
 import { evidence, side, type Evidence, type Violation } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import { firstOfEach } from '../map-entries.ts';
 import { hostNamer } from '../words.ts';
 import { FirstEntries, type SeenEntry } from './first-entries.ts';

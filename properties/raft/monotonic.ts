@@ -8,7 +8,7 @@
  */
 import type { Envelope } from '../../core/observe.ts';
 import { side, type About } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import { hostNamer } from '../words.ts';
 import type { Property } from '../property.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { Envelope } from '../../core/observe.ts';
 import { side } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import type { Property } from '../property.ts';
 import { hostNamer } from '../words.ts';
 import { Leaderships } from './leaderships.ts';

@@ -11,7 +11,7 @@ import type { EntryKind, Envelope } from '../../core/observe.ts';
 import { contentWords } from '../../core/text/protocol-words.ts';
 import { evidence, side, type Evidence, type Violation } from '../finding.ts';
 import { float64Table, float64With, int32Table, int32With } from '../growing-table.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import { madeAt } from '../map-entries.ts';
 import { hostNamer } from '../words.ts';
 import { followRaft } from './heard/follow-raft.ts';

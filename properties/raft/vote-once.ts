@@ -4,7 +4,7 @@
  * that it had sent could vote a second time: that is a violation already.
  */
 import { evidence, side, type Evidence, type Violation } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import { hostNamer } from '../words.ts';
 import { followRaft } from './heard/follow-raft.ts';
 import { noteEvidence, type Noted } from './noted/notes.ts';

@@ -4,7 +4,7 @@
  */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { side } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import type { Property } from '../property.ts';
 import { hostNamer, seconds } from '../words.ts';
 import { reportedAtEnd } from './reported-at-end.ts';

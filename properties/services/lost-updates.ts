@@ -5,7 +5,7 @@
 import type { RequestFacts } from '../../core/observe-requests.ts';
 import { idOfCall } from '../../core/text/causes.ts';
 import type { Violation } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import { badProperty } from '../property.ts';
 import type { Property, WatchContext } from '../property.ts';
 import { KeyUpdates } from './key-updates.ts';

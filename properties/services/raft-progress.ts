@@ -4,7 +4,7 @@
  * counts from when even such a wait must be over.
  */
 import { evidence, type Evidence } from '../finding.ts';
-import { checkedCount } from '../judged.ts';
+import { checkedCount } from '../checked-count.ts';
 import type { Property } from '../property.ts';
 
 /** A client emits this when its write after the faults has been acknowledged. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { KnownObservation, Observation } from '../../core/observe.ts';
 import { statingFacts } from '../../sim/servers/notes.test-support.ts';
 import { StepLog } from '../atomic/steps.ts';
-import { CallLog } from '../suspicions/call-log.ts';
+import { CallLog } from '../warnings/call-log.ts';
 import type { StepTaken } from './steps.ts';
 import { Steps } from './steps.ts';
 

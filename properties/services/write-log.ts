@@ -1,6 +1,6 @@
 /**
  * Follows the notes of a run, and knows what each request wrote and when that was committed. The steps of
- * faults, the steps of trials and the calls of suspicions are views on it.
+ * faults, the steps of trials and the calls of warnings are views on it.
  */
 import type { Cause, ResultFacts } from '../../core/observe-requests.ts';
 import type { Envelope, KnownObservation, ObservationOf } from '../../core/observe.ts';

@@ -3,14 +3,14 @@
  * deciding step, or else at the check that failed, or else where the scenario is defined
  * (https://docs.github.com/actions/reference/workflow-commands-for-github-actions).
  */
-import { uncheckedIn } from '../result/unjudged.ts';
-import { notesToAdd } from '../terminal/unjudged-lines.ts';
+import { uncheckedIn } from '../result/unchecked.ts';
+import { notesToAdd } from '../terminal/unchecked-lines.ts';
 import { replayCommand } from '../words/commands.ts';
 import { counted, exact } from '../words/figures.ts';
 import { headingOf, isFailedAssertion } from '../words/heading.ts';
 import { commandsForCheckout, decidingStep, placeOfViolation, type InRepository } from './for-checkout.ts';
 import { shrunkSentence } from '../words/shrunk-words.ts';
-import { ignoredFor } from '../result/suspicions.ts';
+import { ignoredFor } from '../result/warnings.ts';
 import { cellsByKind, coverageOf } from '../result/matrix.ts';
 import { isSkipped } from '../result/selection.ts';
 import { shownRun, type CampaignTally, type ScenarioTally, type Trouble } from '../result/tally.ts';

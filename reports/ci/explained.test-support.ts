@@ -1,7 +1,7 @@
 /** A failed assertion in a run of programs, with hand-made results of experiments. */
 import type { Finding } from '../../properties/finding.ts';
-import type { Explanation } from '../story/explanation.ts';
-import type { Timeline } from '../story/step.ts';
+import type { Explanation } from '../timeline/explanation.ts';
+import type { Timeline } from '../timeline/step.ts';
 
 export const hostNames = ['redis', 'shop', 'client-1'];
 

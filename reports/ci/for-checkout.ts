@@ -6,8 +6,8 @@ import { stackFrame, thrownAt } from '../result/places.ts';
 import { goOnCommand, rerunCommand } from '../words/commands.ts';
 import { instant, label } from '../words/figures.ts';
 import type { CampaignTally, ExplainedViolation, ViolationKind } from '../result/tally.ts';
-import { timelineSentence } from '../story/step.ts';
-import { whatMatters } from '../story/what-matters.ts';
+import { timelineSentence } from '../timeline/step.ts';
+import { whatMatters } from '../timeline/what-matters.ts';
 import { style } from '../words/style.ts';
 import { formatKind } from '../terminal/why.ts';
 

@@ -4,7 +4,7 @@
  * trusted are errors; a property that judged nothing, or was always switched off, is skipped. There
  * is a failure or an error exactly where the verdict is not "held".
  */
-import { notesToAdd } from '../terminal/unjudged-lines.ts';
+import { notesToAdd } from '../terminal/unchecked-lines.ts';
 import { boundedKind } from './bounded-violation.ts';
 import { asItIs, formatForCheckout, type InRepository } from './for-checkout.ts';
 import { counted, exact } from '../words/figures.ts';
@@ -15,7 +15,7 @@ import { isPartial } from '../result/selection.ts';
 import { campaignHash, shownRun } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble } from '../result/tally.ts';
 import { formatSelection } from '../terminal/selection-lines.ts';
-import { formatWarningKind } from '../terminal/suspicions.ts';
+import { formatWarningKind } from '../terminal/warnings.ts';
 import { style } from '../words/style.ts';
 import { cut } from '../words/visible-text.ts';
 import { element } from './xml.ts';
@@ -152,7 +152,7 @@ const first = (all: readonly string[]): string[] =>
     ? [...all]
     : [...all.slice(0, listedMax), `… and ${exact(all.length - listedMax)} more`];
 
-/** A suspicion fails nothing, so it is the output of a case that passed. */
+/** A warning fails nothing, so it is the output of a case that passed. */
 function warningCases(tally: ScenarioTally): Case[] {
   return (tally.suspicions ?? []).map((kind) => ({
     name: ['suspicion', kind.finding.property, kind.finding.rule, kind.subject].filter(Boolean).join(': '),

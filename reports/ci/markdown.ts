@@ -14,7 +14,7 @@ import { headingOf } from '../words/heading.ts';
 import { style } from '../words/style.ts';
 import { campaignHash, shownRun } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../result/tally.ts';
-import { formatWarnings } from '../terminal/suspicions.ts';
+import { formatWarnings } from '../terminal/warnings.ts';
 import { formatFigures, formatHeader, formatTroubles, verdictSentence } from '../terminal/terminal.ts';
 import { verdictOf, type Verdict } from '../result/verdict.ts';
 import { cut } from '../words/visible-text.ts';
@@ -27,7 +27,7 @@ const tailBytes = 6_000;
 const maxRows = 50;
 const maxColumns = 10;
 const maxBlock = 6_000;
-/** A story of programs is longer, and has both runs, what waits and the condition after it. */
+/** A timeline of programs is longer, and has both runs, what waits and the condition after it. */
 const maxBlockOfPrograms = 16_000;
 const maxLine = 400;
 const maxNamed = 10;

@@ -5,7 +5,7 @@
 import { causeOf, commandOf, findingsOf, fingerprintsOf, type ListedFinding } from '../result/findings.ts';
 import { formatPlace, type CodePlace } from '../result/places.ts';
 import { shownRun, type CampaignTally, type ScenarioTally } from '../result/tally.ts';
-import { uncheckedIn } from '../result/unjudged.ts';
+import { uncheckedIn } from '../result/unchecked.ts';
 import { rerunCommand } from '../words/commands.ts';
 import { cut, plainJson, visible } from '../words/visible-text.ts';
 import type { InRepository } from './for-checkout.ts';

@@ -8,7 +8,7 @@ import { instant } from '../words/figures.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { ExplainedViolation } from '../result/tally.ts';
 import { oneLine } from '../words/visible-text.ts';
-import type { StepArrow, TimelineStep } from '../story/step.ts';
+import type { StepArrow, TimelineStep } from '../timeline/step.ts';
 
 export const maxMessages = 12;
 export const maxCharacters = 1_900;

@@ -12,9 +12,9 @@ import type { BarrierHistory } from '../../properties/run/barrier-history.ts';
 import type { HostSpan } from '../../properties/run/host-states.ts';
 import type { LockHistory } from '../../properties/run/lock-history.ts';
 import type { RoleSpan } from '../../properties/run/roles.ts';
-import type { CheckedProperty } from '../result/unjudged.ts';
-import type { Explanation } from '../story/explanation.ts';
-import type { Timeline } from '../story/step.ts';
+import type { CheckedProperty } from '../result/unchecked.ts';
+import type { Explanation } from '../timeline/explanation.ts';
+import type { Timeline } from '../timeline/step.ts';
 
 /** Rises when an older page could not be drawn from newer data, or the other way round. */
 export const runPageSchemaVersion = 1;
@@ -34,8 +34,8 @@ export interface RunPage {
   /** Advice for the user, if transactions that overlap are the cause. */
   readonly isolation?: string;
   /**
-   * By step of the story, its place in `timeline.events`; -1 where it is none (a fault that was a step of no
-   * host).
+   * By step of the timeline, its place in `timeline.events`; -1 where it is none (a fault that was a step of
+   * no host).
    */
   readonly storyEvents: readonly number[];
   readonly timeline: Lanes;
@@ -89,7 +89,7 @@ export interface ServiceRequest {
   readonly toUs: number | null;
   /** Whether the answer arrived. */
   readonly wasHeard: boolean;
-  /** The step of the story that tells it. */
+  /** The step of the timeline that tells it. */
   readonly step: number | null;
   /** How often it was sent, one after another, with the same answer. */
   readonly times: number;
@@ -174,7 +174,7 @@ export interface ConflictSide {
   readonly reason: string;
   readonly atUs: number;
   readonly node: number | null;
-  /** The step of the story that tells it; null where none does. */
+  /** The step of the timeline that tells it; null where none does. */
   readonly step: number | null;
   /** Index of the log; null where there is none. */
   readonly entry: number | null;
@@ -182,7 +182,7 @@ export interface ConflictSide {
 
 export interface Lanes {
   /**
-   * Within it every event and message is there; outside, those of the causal past and of the story, and
+   * Within it every event and message is there; outside, those of the causal past and of the timeline, and
    * `density`.
    */
   readonly window: TimeWindow;
@@ -463,7 +463,7 @@ export interface Reseeded {
      */
     readonly undecided: number;
   }[];
-  /** The step of the story from which on every reseeded run breaks; null where there is none. */
+  /** The step of the timeline from which on every reseeded run breaks; null where there is none. */
   readonly inevitableStep: number | null;
   readonly inevitableUs: number | null;
 }

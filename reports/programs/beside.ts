@@ -1,10 +1,10 @@
 /** A failing run beside one that holds, from where they part. */
-import type { Beside } from '../story/explanation.ts';
-import type { Timeline } from '../story/step.ts';
+import type { Beside } from '../timeline/explanation.ts';
+import type { Timeline } from '../timeline/step.ts';
 import { foldRepeats } from './fold.ts';
 import { joinAnswers, joinToFaults, withoutEchoes } from './join.ts';
 import { timeless, type Line } from './log/line.ts';
-import { saysNothing, type ProgramTimeline } from './program-story.ts';
+import { saysNothing, type ProgramTimeline } from './program-timeline.ts';
 import type { IsPinned, Row } from './rows.ts';
 import { stepOf } from './steps.ts';
 

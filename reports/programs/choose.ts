@@ -1,10 +1,10 @@
-/** Chooses the rows of a story if there are too many even after folding. */
+/** Chooses the rows of a timeline if there are too many even after folding. */
 import { changesData, sharesData } from './data.ts';
 import type { Focus } from './focus.ts';
 import type { Landmarks } from './landmarks.ts';
 import type { EntryKind } from './log/entry.ts';
 import type { IsPinned, Row } from './rows.ts';
-import { fileAndLine } from '../story/step.ts';
+import { fileAndLine } from '../timeline/step.ts';
 
 /** The points of a row besides the worth of its kind and the bonuses in `scoreOf`. */
 const points = {

@@ -5,7 +5,7 @@ import { wayTo } from '../../properties/requests/plumbing.ts';
 import { citesRaftMessages, type Finding } from '../../properties/finding.ts';
 import { plumbingOf, requestsOf, type Request } from '../../properties/requests/requests.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
-import type { PlacedMistake } from '../story/step.ts';
+import type { PlacedMistake } from '../timeline/step.ts';
 import { inSource } from './log/asking-lines.ts';
 import { notedIn } from './log/noted.ts';
 import { sendingLines } from './log/raft-messages.ts';

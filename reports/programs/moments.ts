@@ -5,10 +5,10 @@
 import { bySubprocess } from '../../core/text/subprocess.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
-import { fileAndLine } from '../story/step.ts';
+import { fileAndLine } from '../timeline/step.ts';
 import { ellipsized } from '../../core/text/cut-apart.ts';
 import { inOrderOfRun, loopMin, timeless, type Line } from './log/line.ts';
-import { saysNothing } from './program-story.ts';
+import { saysNothing } from './program-timeline.ts';
 import { requestWords } from './request-words.ts';
 import type { Letters } from './steps.ts';
 

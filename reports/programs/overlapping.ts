@@ -1,14 +1,14 @@
-/** The transactions of a story that overlap, and how their mistake is told. */
+/** The transactions of a timeline that overlap, and how their mistake is told. */
 import type { ObservationOf } from '../../core/observe.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import type { Request } from '../../properties/requests/requests.ts';
 import { requestsOf } from '../../properties/requests/requests.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import { transactionsOf, type Transaction } from '../../properties/requests/transactions.ts';
-import type { Timeline } from '../story/step.ts';
+import type { Timeline } from '../timeline/step.ts';
 import { requestWords } from './request-words.ts';
 
-/** Transactions that begin like one of the story, and run at the same time as another one of them. */
+/** Transactions that begin like one of the timeline, and run at the same time as another one of them. */
 export function overlappingIn(record: RunRecord, timeline: Timeline): readonly Transaction[] {
   const { steps, observations } = record;
   const told = new Set(timeline.map(({ seq, node }) => `${seq} ${node}`));

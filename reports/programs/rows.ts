@@ -1,4 +1,4 @@
-/** The rows of a story: lines of a log, into which others were joined or folded. */
+/** The rows of a timeline: lines of a log, into which others were joined or folded. */
 import type { Line } from './log/line.ts';
 
 /** A line that may stand for several. */

@@ -1,7 +1,7 @@
-/** Turns rows of a log into the steps of a story. */
+/** Turns rows of a log into the steps of a timeline. */
 import { bySubprocess } from '../../core/text/subprocess.ts';
 import { oneLine } from '../words/observation-words.ts';
-import { programSentenceMax, type TimelineRule, type TimelineStep } from '../story/step.ts';
+import { programSentenceMax, type TimelineRule, type TimelineStep } from '../timeline/step.ts';
 import { ellipsized } from '../../core/text/cut-apart.ts';
 import type { EntryKind } from './log/entry.ts';
 import type { Line } from './log/line.ts';

@@ -4,7 +4,7 @@ import { kindOfViolation, type Finding } from '../../properties/finding.ts';
 import { replayCommand, replayCommands } from '../words/commands.ts';
 import { harmOf, harms, type Harm } from './harm.ts';
 import { mistakeOf, type CodePlace } from './places.ts';
-import { ignoredFor, type WarningKind } from './suspicions.ts';
+import { ignoredFor, type WarningKind } from './warnings.ts';
 import { shownRun, type CampaignTally, type ScenarioTally, type ViolationKind } from './tally.ts';
 
 interface Listed {

@@ -1,6 +1,6 @@
 /** The sentences in this file are those of releases 0.1 to 0.7. Do not change them to today's wording. */
 import { expect, test } from 'vitest';
-import type { TimelineStep } from '../story/step.ts';
+import type { TimelineStep } from '../timeline/step.ts';
 import { campaign, lostEntry, outcome } from './campaign.test-support.ts';
 import { untriedLines } from '../terminal/trial-lines.ts';
 import { runWithFacts, timelinesWithFacts } from './former-sentences.ts';

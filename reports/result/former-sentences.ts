@@ -7,7 +7,7 @@
  * you reword a sentence.
  */
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
-import type { DispensableParts, StepArrow, Timeline, TimelineStep } from '../story/step.ts';
+import type { DispensableParts, StepArrow, Timeline, TimelineStep } from '../timeline/step.ts';
 
 /**
  * `answered shop: GET price → 100`, `got from client-1, sent at 3.148 s: POST /pay`,

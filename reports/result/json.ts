@@ -9,7 +9,7 @@ import type { RunDocument, Unwritten } from './result.ts';
 import { resultSchemaVersion } from './schema-versions.ts';
 import type { CampaignTally, ExplainedViolation, ScenarioTally, Trouble, ViolationKind } from './tally.ts';
 import { campaignHash, shownRun } from './tally.ts';
-import { uncheckedIn } from './unjudged.ts';
+import { uncheckedIn } from './unchecked.ts';
 import { verdictOf } from './verdict.ts';
 import { causeOf, commandOf, findingsOf, fingerprintsOf, type ListedFinding } from './findings.ts';
 import { isCovered } from './left-to-try.ts';

@@ -4,7 +4,7 @@
  */
 import { isSkipped } from './selection.ts';
 import { coverageChecked, missedIn, untriedIn, type ScenarioTally, type ViolationKind } from './tally.ts';
-import { checkedIn, uncheckedIn, type CheckedProperty } from './unjudged.ts';
+import { checkedIn, uncheckedIn, type CheckedProperty } from './unchecked.ts';
 
 interface Violated {
   readonly state: 'violated';

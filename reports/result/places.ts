@@ -1,7 +1,7 @@
 /** Decides which lines of the user's code a finding points at. */
 import type { Mistake } from '../../properties/data/mistake.ts';
 import type { Finding } from '../../properties/finding.ts';
-import type { TimelineStep } from '../story/step.ts';
+import type { TimelineStep } from '../timeline/step.ts';
 
 /** A line in a file of the user. */
 export interface CodePlace {

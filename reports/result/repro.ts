@@ -6,7 +6,7 @@
 import { z } from 'zod';
 import { isOfFormerRelease, timelinesWithFacts } from './former-sentences.ts';
 import { reproSchemaVersion } from './schema-versions.ts';
-import { explanation, timeline } from './story.ts';
+import { explanation, timeline } from './timeline.ts';
 import { readVersioned } from './versioned-json.ts';
 
 const whole = z.int();

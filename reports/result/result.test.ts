@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { campaign, lostEntry, outcome } from './campaign.test-support.ts';
-import type { TimelineStep } from '../story/step.ts';
+import type { TimelineStep } from '../timeline/step.ts';
 import { fromRunDocument, toRunDocument } from './json.ts';
 import { readResult, runDocument } from './result.ts';
 import { verdictOf } from './verdict.ts';

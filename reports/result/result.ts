@@ -10,7 +10,7 @@ import { isOfFormerRelease, runWithFacts } from './former-sentences.ts';
 import { binCount } from './histogram.ts';
 import { byMeasure } from './measures.ts';
 import { resultSchemaVersion } from './schema-versions.ts';
-import { explanation, timeline } from './story.ts';
+import { explanation, timeline } from './timeline.ts';
 import { maxSlowest, noCounts, type CountData } from './tally.ts';
 import { exitCodes } from './exit-codes.ts';
 import type { Verdict } from './verdict.ts';
@@ -174,7 +174,7 @@ const named = <T>(value: z.ZodType<T>) =>
     .transform((entries): { [name: string]: T } => Object.fromEntries(entries));
 const byName = named(count);
 
-/** A kind of suspicion, as its lowest seed shows it. `seeds`: how many show it. */
+/** A kind of warning, as its lowest seed shows it. `seeds`: how many show it. */
 const warning = violationRun.pick({ seed: true, servers: true, hostNames: true, finding: true }).extend({
   seeds: count,
   subject: z.string().optional(),
@@ -302,7 +302,7 @@ const scenario = z.strictObject({
   notJudged: z.array(z.strictObject({ property: z.string(), why: z.string() })).optional(),
   /** The passing run that reports show. */
   sample: z.strictObject({ seed, hash, rank: count }).optional(),
-  /** Suspicions change no verdict. */
+  /** Warnings change no verdict. */
   suspicions: z.array(warning).optional(),
   /** Why no operation succeeded, in the lowest seed that knows. */
   unserved: z.strictObject({ seed, why: z.string() }).optional(),

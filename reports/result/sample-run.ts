@@ -1,6 +1,6 @@
 /** Chooses the passing run that the report of a scenario shows, in any order of seeds and shards. */
 import type { ScenarioTally, SeedOutcome } from './tally.ts';
-import { checkedIn } from './unjudged.ts';
+import { checkedIn } from './unchecked.ts';
 
 export interface SampleRun {
   readonly seed: number;

@@ -5,8 +5,8 @@
 import type { CardLayout, SeenLimit } from '../../properties/data/card.ts';
 import { kindOfViolation, type Finding, type Warning } from '../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
-import type { Explanation } from '../story/explanation.ts';
-import type { Timeline, TimelineCalls } from '../story/step.ts';
+import type { Explanation } from '../timeline/explanation.ts';
+import type { Timeline, TimelineCalls } from '../timeline/step.ts';
 import type { FailingRun, ScenarioTest } from '../words/commands.ts';
 import { counted } from '../words/figures.ts';
 import type { ShrunkFrom } from '../words/shrunk-words.ts';
@@ -18,10 +18,10 @@ import { addCounters, ignoredIn, type Counters } from './counters.ts';
 import { addMeasures, emptyMeasures, type Measures } from './measures.ts';
 import { betterSample, sampleOf, type SampleRun } from './sample-run.ts';
 import { isPartial, type Selection } from './selection.ts';
-import { addWarnings, type WarningKind } from './suspicions.ts';
+import { addWarnings, type WarningKind } from './warnings.ts';
 import type { CodePlace } from './places.ts';
 import { mayLackMessages, undecodedIn, whyTooFewWrites } from './raft-messages.ts';
-import { uncheckedGroups, unnotedRoles } from './unjudged.ts';
+import { uncheckedGroups, unnotedRoles } from './unchecked.ts';
 import { whyNothingWritten } from './writes.ts';
 
 /** A fault in force around a violation; `toUs` is Infinity while it lasts. */
@@ -90,14 +90,14 @@ export interface SeedOutcome extends Readonly<
   readonly unserved?: string;
   readonly inForce: readonly FaultData[];
   readonly lastEvents: readonly EventData[];
-  /** The story of the first finding, if its run could be recorded. */
+  /** The timeline of the first finding, if its run could be recorded. */
   readonly story?: Timeline | undefined;
   /** The results of experiments, if a repro has kept them. */
   readonly explanation?: Explanation | undefined;
   /** Advice for the user, if transactions that overlap are the cause. */
   readonly isolation?: string | undefined;
   /**
-   * The story of a run of programs is about these operations of clients.
+   * The timeline of a run of programs is about these operations of clients.
    * @internal
    */
   readonly calls?: TimelineCalls | undefined;
@@ -110,9 +110,9 @@ export interface ExplainedViolation extends RunHosts, FailingRun {
   readonly finding: Finding;
   readonly inForce: readonly FaultData[];
   readonly lastEvents: readonly EventData[];
-  /** The story. If a run has several findings, only the first one has it. */
+  /** The timeline. If a run has several findings, only the first one has it. */
   readonly story?: Timeline | undefined;
-  /** The story of a run of programs is about these operations of clients. */
+  /** The timeline of a run of programs is about these operations of clients. */
   readonly calls?: TimelineCalls | undefined;
   /** Advice for the user, if transactions that overlap are the cause. */
   readonly isolation?: string | undefined;
@@ -507,7 +507,7 @@ export function addTally(
   into.suspicions = withoutViolated(into.suspicions, into.kinds);
 }
 
-/** A suspicion says nothing new if a violation has its rule, and its subject or its function. */
+/** A warning says nothing new if a violation has its rule, and its subject or its function. */
 function withoutViolated(
   warnings: ScenarioTally['suspicions'],
   kinds: readonly ViolationKind[],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Explanation } from '../story/explanation.ts';
+import type { Explanation } from '../timeline/explanation.ts';
 import { formatExplanation } from './explanation.ts';
 
 const step = (number: number, at: number, text: string) =>

@@ -1,11 +1,11 @@
 /** Prints the results of experiments: both runs side by side, what still waits, and the condition. */
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
-import type { Beside, Explanation, Wait } from '../story/explanation.ts';
-import { placesOf, timelineSentence, type Timeline, type TimelineStep } from '../story/step.ts';
+import type { Beside, Explanation, Wait } from '../timeline/explanation.ts';
+import { placesOf, timelineSentence, type Timeline, type TimelineStep } from '../timeline/step.ts';
 import { columns, counted, exact, hanging, instant, label, wrap } from '../words/figures.ts';
 import { ellipsized } from '../../core/text/cut-apart.ts';
 
-/** The story has the failing steps in full, so their column is the narrower one. */
+/** The timeline has the failing steps in full, so their column is the narrower one. */
 const failingWidth = 33;
 const holdingWidth = columns - failingWidth - 7;
 const failingLinesMax = 3;

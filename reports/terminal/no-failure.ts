@@ -6,7 +6,7 @@ import { findingsOf } from '../result/findings.ts';
 import { isSelectionCovered, leftToTry } from '../result/left-to-try.ts';
 import { isPartial, isSkipped } from '../result/selection.ts';
 import { idleIn, type CampaignTally } from '../result/tally.ts';
-import { unexpectedlyUnchecked, uncheckedGroups } from '../result/unjudged.ts';
+import { unexpectedlyUnchecked, uncheckedGroups } from '../result/unchecked.ts';
 import { uncalledChecks } from '../result/verdict.ts';
 import { counted, exact } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';

@@ -1,7 +1,7 @@
 /** The lines of the summary about `record()` and `sometimes()`. */
 import type { Counts } from '../result/counters.ts';
 import type { ScenarioTally } from '../result/tally.ts';
-import { unexpectedlyUnchecked } from '../result/unjudged.ts';
+import { unexpectedlyUnchecked } from '../result/unchecked.ts';
 import { exact } from '../words/figures.ts';
 import { oneLine } from '../words/observation-words.ts';
 

@@ -6,7 +6,7 @@ import { columns, label, wrap } from '../words/figures.ts';
 import type { Style } from '../words/style.ts';
 import { oneLine } from '../words/visible-text.ts';
 import { formatProtocolFailure, screenLines } from './protocol-failure.ts';
-import { formatWarnings } from './suspicions.ts';
+import { formatWarnings } from './warnings.ts';
 import { formatLostRepros, formatOpen, formatScenario, formatTroubles } from './terminal.ts';
 import { hashLine, paint, verdictSentence } from './terminal.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { campaign, lostEntry, outcome } from '../result/campaign.test-support.ts';
-import type { TimelineStep } from '../story/step.ts';
+import type { TimelineStep } from '../timeline/step.ts';
 import { style } from '../words/style.ts';
 import { formatProtocolEnd } from './protocol-end.ts';
 import { formatProtocolFailure } from './protocol-failure.ts';

@@ -4,7 +4,7 @@
  * proof and steps of the timeline are left out. `why.ts` has the long form, which `--verbose` prints.
  */
 import type { ExplainedViolation } from '../result/tally.ts';
-import { timelineSentence, type TimelineStep } from '../story/step.ts';
+import { timelineSentence, type TimelineStep } from '../timeline/step.ts';
 import { sidesOf } from '../words/about-words.ts';
 import { faultOnHosts } from '../words/fault-words.ts';
 import { columns, counted, hanging, instant, label, wrap } from '../words/figures.ts';

@@ -12,7 +12,7 @@ import {
   WITHIN_ONE_HOST,
 } from '../result/raft-messages.ts';
 import type { ScenarioTally } from '../result/tally.ts';
-import { checkedIn, uncheckedIn } from '../result/unjudged.ts';
+import { checkedIn, uncheckedIn } from '../result/unchecked.ts';
 import { counted, exact } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
 

@@ -23,16 +23,16 @@ import {
 } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble, ViolationKind } from '../result/tally.ts';
 import { isPartial } from '../result/selection.ts';
-import { unexpectedlyUnchecked, uncheckedGroups } from '../result/unjudged.ts';
+import { unexpectedlyUnchecked, uncheckedGroups } from '../result/unchecked.ts';
 import { lacksRuns, uncalledChecks, verdictOf } from '../result/verdict.ts';
 import { whyNothingWritten } from '../result/writes.ts';
 import { formatUncalled } from '../words/uncalled-checks.ts';
 import { busiestSentences } from './computed-lines.ts';
 import { counterLines, warningsOf } from './counter-lines.ts';
 import { formatSelections } from './selection-lines.ts';
-import { formatWarnings } from './suspicions.ts';
+import { formatWarnings } from './warnings.ts';
 import { hasTrials } from './trial-lines.ts';
-import { formatAllUnchecked } from './unjudged-lines.ts';
+import { formatAllUnchecked } from './unchecked-lines.ts';
 import { someSeeds, formatKind } from './why.ts';
 import { injectedFaults } from './injected-faults.ts';
 import { noFailureTitle, whatIsLeft } from './no-failure.ts';
@@ -192,7 +192,7 @@ export function formatViolations(campaign: CampaignTally, style: Style, known?: 
   return kinds.flatMap(({ kind, runs }) => [...formatKind(kind, runs, style), '']);
 }
 
-/** Suspicions, what could not be trusted, then the summary. */
+/** Warnings, what could not be trusted, then the summary. */
 export function formatEnd(campaign: CampaignTally, style: Style, traces = false): string[] {
   const rest = [...formatTroubles(campaign, style, traces), ...formatLostRepros(campaign)];
   const suspicions = campaign.scenarios.flatMap((tally) => formatWarnings(tally, style));

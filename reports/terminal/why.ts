@@ -1,6 +1,6 @@
 /**
- * A violation told: the sentence, the observations that conflict, the faults in force, the story of what led
- * to it, and the command that runs it again.
+ * A violation told: the sentence, the observations that conflict, the faults in force, the timeline of what
+ * led to it, and the command that runs it again.
  */
 import { isEditLine } from '../../properties/data/edit-line.ts';
 import { wayLines, wholeLinesOf } from '../../properties/data/trial-report.ts';
@@ -8,7 +8,7 @@ import type { Evidence, Finding } from '../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { EventData, ExplainedViolation, FaultData, ViolationKind } from '../result/tally.ts';
 import { shownRun } from '../result/tally.ts';
-import { placesOf, timelineSentence } from '../story/step.ts';
+import { placesOf, timelineSentence } from '../timeline/step.ts';
 import { sidesOf } from '../words/about-words.ts';
 import { goOnCommand, replayCommands } from '../words/commands.ts';
 import { eventText } from '../words/event-text.ts';
@@ -82,7 +82,7 @@ export function evidenceLines(evidence: readonly Evidence[], run: RunHosts): str
 
 /**
  * All below the heading.
- * @param more lines after the story
+ * @param more lines after the timeline
  * @param next the last lines
  * @param code the lines of the program, if the caller can read its files
  */
@@ -143,7 +143,7 @@ export function replayHere(violation: ExplainedViolation): string[] {
   ];
 }
 
-/** The run of a finding with a subject gets its story only in a replay. */
+/** The run of a finding with a subject gets its timeline only in a replay. */
 function isUntold({ finding, story: timeline }: ExplainedViolation): boolean {
   return finding.subject !== undefined && timeline === undefined;
 }
@@ -216,7 +216,7 @@ function faultWords({ fault, hosts, fromUs, toUs }: FaultData, run: RunHosts): s
   return `${faultOnHosts(fault, hosts, run)}, ${span}`;
 }
 
-/** The story; where there is none, the last events of the hosts involved. */
+/** The timeline; where there is none, the last events of the hosts involved. */
 function whatLed(violation: ExplainedViolation): string[] {
   const { story: timeline = [], lastEvents } = violation;
   if (timeline.length === 0) return before(lastEvents, violation);

@@ -17,7 +17,7 @@ import { nobody, spansOf, type Track } from './chrome-tracks.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import { shortValue } from '../words/observation-words.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
-import { conflictOf } from '../story/conflict.ts';
+import { conflictOf } from '../timeline/conflict.ts';
 import type { Finding } from '../../properties/finding.ts';
 
 export const messagesDrawnMax = 200_000;

@@ -17,7 +17,7 @@ import { hostName } from '../../properties/run/hosts.ts';
 import { oneLine, formatObservation } from '../words/observation-words.ts';
 import { observationsOf, type RunRecord } from '../../properties/run/run-record.ts';
 import { stepText } from '../words/step-words.ts';
-import { conflictOf } from '../story/conflict.ts';
+import { conflictOf } from '../timeline/conflict.ts';
 import type { Finding } from '../../properties/finding.ts';
 
 /** The regular expression that reads the log, in ShiViz' syntax (and JavaScript's). */

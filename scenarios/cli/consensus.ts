@@ -1,4 +1,4 @@
-/** `stormglass consensus`: tells a one-minute story from a real run. */
+/** `stormglass consensus`: tells a one-minute timeline from a real run. */
 import { columns, counted, wrap } from '../../reports/words/figures.ts';
 import type { Style } from '../../reports/words/style.ts';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
@@ -66,7 +66,7 @@ function verdictOf(result: SeedResult, properties: readonly string[], paint: Sty
 }
 
 /**
- * Runs a seed and prints its story.
+ * Runs a seed and prints its timeline.
  * @param bug id of a planted bug to add, or `undefined`
  * @returns 0 if everything held, 1 after a violation
  * @throws InputError `UNKNOWN_BUG`

@@ -8,7 +8,7 @@ import { builtInFaults } from '../../sim/nemesis/built-in.ts';
 import { restCutOff } from '../../sim/nemesis/partitions.ts';
 import { bugs } from '../raft/bugs/all.ts';
 import { catalogue } from '../raft/catalogue/index.ts';
-import { builtInGoals } from '../raft/reaches/built-in.ts';
+import { builtInGoals } from '../raft/coverage-goals/built-in.ts';
 import { coordinationSelectors } from '../raft/replica/coordination-selectors.ts';
 import { raftSelectors } from '../raft/replica/raft-selectors.ts';
 

@@ -1,7 +1,7 @@
 /** `stormglass run`: runs a campaign. */
 import type { Repro } from '../../reports/result/repro.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
-import type { Explained } from '../../reports/story/explanation.ts';
+import type { Explained } from '../../reports/timeline/explanation.ts';
 import type { Search } from '../../reports/terminal/smaller-run.ts';
 import { formatHeader } from '../../reports/terminal/terminal.ts';
 import { interruptedSearch, shareOf } from '../../reports/words/shrunk-words.ts';

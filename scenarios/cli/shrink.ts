@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { Repro } from '../../reports/result/repro.ts';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
-import type { Explained } from '../../reports/story/explanation.ts';
+import type { Explained } from '../../reports/timeline/explanation.ts';
 import { noFix } from '../../reports/terminal/replay-answer.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
 import { shellWord } from '../../reports/words/commands.ts';

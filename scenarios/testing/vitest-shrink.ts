@@ -1,6 +1,6 @@
 /** Shrinks the violation that a test found, and explains it by experiments, in the test's own thread. */
 import type { ExplainedViolation } from '../../reports/result/tally.ts';
-import type { Explained } from '../../reports/story/explanation.ts';
+import type { Explained } from '../../reports/timeline/explanation.ts';
 import { planOf } from '../engine/author/plan-parts.ts';
 import { traitsOf } from '../engine/author/runtime-of.ts';
 import type { Scenario } from '../engine/author/scenario.ts';

@@ -10,7 +10,7 @@ import type { ServerFixes } from './fixes.ts';
 export interface ServerDefinition<Request = unknown> {
   /** The name of its folder, and of the function that scenarios call. */
   readonly name: string;
-  /** Missing: it speaks HTTP, or stories show only its bytes. */
+  /** Missing: it speaks HTTP, or timelines show only its bytes. */
   readonly protocol?: Protocol<Request>;
   /** Programs may pass each other messages through it, which the checkers of Raft then read there. */
   readonly broker?: Broker;
@@ -39,7 +39,7 @@ export interface ServerDefinition<Request = unknown> {
   readonly detection?: Detection;
   /** Missing: a script for real servers can neither hold its requests nor read its data. */
   readonly script?: ScriptFacts;
-  /** The server passes requests on. Stories follow them through it, as through any program. */
+  /** The server passes requests on. Timelines follow them through it, as through any program. */
   readonly isProxy?: boolean;
   /** For the report card of a lock that is kept there. @param argv the arguments of its program */
   lockFacts?(argv: readonly string[]): LockFacts;

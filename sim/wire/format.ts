@@ -1,4 +1,4 @@
-/** Describes the data that programs send over connections, for traces and stories. */
+/** Describes the data that programs send over connections, for traces and timelines. */
 import { formatHttp } from './http.ts';
 import { formatHttp2 } from './http2.ts';
 import type { NamedProtocol } from './protocol.ts';

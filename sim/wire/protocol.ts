@@ -25,7 +25,7 @@ export interface Protocol<Request = unknown> {
   format(data: Uint8Array, isClient: boolean): string | null;
   /**
    * Only for a protocol whose drivers exchange messages that the server reports to no tracer, such as a
-   * handshake: puts a chunk into words for stories. Empty: the chunk says nothing.
+   * handshake: puts a chunk into words for timelines. Empty: the chunk says nothing.
    */
   formatUnreported?(data: Uint8Array, isClient: boolean): string;
   describe(request: Request): DescribedRequest;
@@ -33,7 +33,7 @@ export interface Protocol<Request = unknown> {
   describeResult?(request: Request, done: string, touched: number | undefined): ResultFacts;
   /** Default: the response is an error if its text begins with `error `, and has no other facts. */
   describeAnswer?(request: Request, text: string): AnswerFacts;
-  /** Matches the lines of its drivers that set timers to watch the server. Stories leave those out. */
+  /** Matches the lines of its drivers that set timers to watch the server. Timelines leave those out. */
   readonly monitorLines?: RegExp;
 }
 

@@ -3,7 +3,7 @@
  * only a recorded history, so it also judges real processes.
  */
 import { side, type Evidence, type Violation } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import { HistoryRecorder, isEndOfSession, type Operation, type RecordedOperation } from '../history.ts';
 import { recordInto } from '../history-handlers.ts';
 import type { Property, Watch, WatchContext } from '../../property.ts';

@@ -4,7 +4,7 @@
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import type { Property } from '../../property.ts';
 import { LogOrder } from '../coordination/log-order.ts';
 import { seen, type SeenKind } from '../coordination/seen.ts';

@@ -4,7 +4,7 @@
  */
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import type { Property } from '../../property.ts';
 import { hostNamer } from '../../words.ts';
 import { ChangeBook, entryEvidence, type LockEntry } from './change-book.ts';

@@ -1,6 +1,6 @@
 /** A listing is a linearizable read of many keys: it shows them all as they were at one index of the log. */
 import { evidence, side } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import type { Property } from '../../property.ts';
 import { hostNamer } from '../../words.ts';
 import { ChangeBook, entryEvidence, type KeyEntry } from './change-book.ts';

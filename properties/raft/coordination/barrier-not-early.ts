@@ -4,7 +4,7 @@
  */
 import { actorName } from '../../../core/text/protocol-words.ts';
 import { evidence, side, type Violation } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import { hostNamer, seconds } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { Arrivals, type EarlyRelease } from '../noted/arrivals.ts';

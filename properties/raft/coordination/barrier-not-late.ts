@@ -3,7 +3,7 @@
  * trips it.
  */
 import { evidence, side } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import type { Property } from '../../property.ts';
 import { BarrierStates, mayTrip } from './barrier-states.ts';
 import { aboutBarrier, generationOf } from './barrier-words.ts';

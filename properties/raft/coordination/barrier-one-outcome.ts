@@ -1,7 +1,7 @@
 /** A generation ends once: it trips or it breaks, and every participant that arrived is told the same. */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import { hostNamer } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { aboutBarrier, generationOf } from './barrier-words.ts';

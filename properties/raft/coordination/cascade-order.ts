@@ -1,6 +1,6 @@
 /** A barrier can have a parent. Participants of the child pass only after those of the parent. */
 import { evidence, side } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import { hostNamer } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { BarrierStates } from './barrier-states.ts';

@@ -6,7 +6,7 @@
  */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Side, type Violation } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import type { Property } from '../../property.ts';
 import { LogOrder } from './log-order.ts';
 

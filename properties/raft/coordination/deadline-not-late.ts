@@ -5,7 +5,7 @@
  */
 import { evidence, side } from '../../finding.ts';
 import type { About, Evidence } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import type { Property } from '../../property.ts';
 import { hostNamer, seconds } from '../../words.ts';
 import { appendEvidence, LateDeadlines } from './late-deadlines.ts';

@@ -11,7 +11,7 @@
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
 import { int32Table, int32With } from '../../growing-table.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import type { Property } from '../../property.ts';
 import { hostNamer } from '../../words.ts';
 import { seen, type SeenKind } from './seen.ts';

@@ -3,7 +3,7 @@
  * 2016; Burrows 2006, section 2.4). That works only if the tokens of a lock rise with every grant.
  */
 import { side, type Evidence, type Violation } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import type { Property } from '../../property.ts';
 import { hostNamer, seconds } from '../../words.ts';
 import { holderOf } from '../noted/holder-findings.ts';

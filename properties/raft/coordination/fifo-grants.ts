@@ -3,7 +3,7 @@
  * entry that frees a lock also grants it where requests wait. A waiter that is dropped silently shows when a
  * later one is granted.
  */
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import { madeAt } from '../../map-entries.ts';
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';

@@ -5,7 +5,7 @@
  * from when it sent its request.
  */
 import { evidence, side } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import type { Property } from '../../property.ts';
 import { seconds } from '../../words.ts';
 import { leaseEvidence, type Lease } from './lock-words.ts';

@@ -3,7 +3,7 @@
  * says when that is late.
  */
 import { side } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import type { Property } from '../../property.ts';
 import { hostNamer, seconds } from '../../words.ts';
 import { appendEvidence, LateDeadlines } from './late-deadlines.ts';

@@ -5,7 +5,7 @@
  */
 import type { MachineLimit } from '../../../core/observe.ts';
 import { evidence } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import type { Answer, Fields, Limit } from './limits-answers.ts';
 import { AskedLimit, longest, time } from './limits-asked.ts';

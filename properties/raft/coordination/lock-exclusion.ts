@@ -4,7 +4,7 @@
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import type { Property } from '../../property.ts';
 import { Holders } from '../noted/holders.ts';
 import { grantEvidence } from './lock-words.ts';

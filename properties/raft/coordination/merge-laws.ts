@@ -4,7 +4,7 @@
  * for replicas.
  */
 import { evidence, side } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import type { Property } from '../../property.ts';
 import { LogOrder } from './log-order.ts';
 

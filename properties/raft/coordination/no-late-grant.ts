@@ -7,7 +7,7 @@
  */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import { madeAt } from '../../map-entries.ts';
 import type { Property } from '../../property.ts';
 import { grantEvidence } from './lock-words.ts';

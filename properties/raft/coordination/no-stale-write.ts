@@ -5,7 +5,7 @@
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence, type Violation } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import { hostNamer, seconds } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { noteEvidence, onNotes, report, withHint } from '../noted/notes.ts';

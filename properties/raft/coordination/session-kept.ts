@@ -3,7 +3,7 @@
  * renewal from the leader, so an expiry is a violation only if the run shows another cause.
  */
 import { evidence, side, type Evidence } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import { inOrder } from '../../liveness/rule.ts';
 import type { Handlers, Property } from '../../property.ts';
 import { hostNamer, seconds } from '../../words.ts';

@@ -5,7 +5,7 @@
  */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import { hostNamer, seconds } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { seen, type Seen } from './seen.ts';

@@ -1,6 +1,6 @@
 /** A client that renews its lock knows its own deadline: it starts no work after it. */
 import { evidence, side, type Evidence } from '../../finding.ts';
-import { checkedCount } from '../../judged.ts';
+import { checkedCount } from '../../checked-count.ts';
 import { hostNamer, seconds } from '../../words.ts';
 import type { Property } from '../../property.ts';
 import { howItEnded } from './lock-words.ts';

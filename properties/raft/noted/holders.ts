@@ -106,7 +106,7 @@ export class Holders implements Watch {
     all.add(own);
     this.#innerReleases.acquired(grant);
     if (grant.at < own.claimedUntilUs) this.#judged.count += 1;
-    // reports/result/unjudged.ts explains with this count why no grant was checked.
+    // reports/result/unchecked.ts explains with this count why no grant was checked.
     else this.#context.count('noted-after-lease', 'lock-exclusion');
     const others = [...all].filter((one) => one !== own);
     const readers = others.filter((one) => one.grant.shared === true);

@@ -1,5 +1,5 @@
 /** The keys of the page: one table, asked once for each key that is pressed. */
-import { moveStep } from './story.ts';
+import { moveStep } from './timeline.ts';
 import { hasSlice, type ViewStore } from './view.ts';
 
 /** The event that asks `#lanes` to zoom: in (1), out (-1), all (0). */

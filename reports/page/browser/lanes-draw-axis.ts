@@ -1,6 +1,6 @@
 /**
- * Draws everything around the lanes: the story's numbers, gaps or the time axis, folds, the cursor, and the
- * fixed column of labels.
+ * Draws everything around the lanes: the timeline's numbers, gaps or the time axis, folds, the cursor, and
+ * the fixed column of labels.
  */
 import { scaleLinear } from 'd3-scale';
 import { exact, instant } from '../../words/figures.ts';
@@ -12,7 +12,7 @@ import { drawDensity } from './lanes-draw-messages.ts';
 import type { Pen } from './lanes-pen.ts';
 import { dimmed, laneStrength, type Scene } from './lanes-scene.ts';
 
-/** How far apart numbers of the story stand at least, px. */
+/** How far apart numbers of the timeline stand at least, px. */
 const numberPx = 19;
 
 interface StepMark {
@@ -22,7 +22,7 @@ interface StepMark {
   readonly violation: boolean;
 }
 
-/** Where each step of the story stands; one of no host stands at its time. */
+/** Where each step of the timeline stands; one of no host stands at its time. */
 export function stepMarks({ page, scale, conflict }: Scene): readonly StepMark[] {
   const { events } = page.timeline;
   return page.story.map(({ number, at }, i) => {
@@ -88,7 +88,7 @@ export function drawVeil(pen: Pen, scene: Scene): void {
   ctx.globalAlpha = 1;
 }
 
-/** Above the lanes: numbers of the story, gaps or time. Needs the whole width, labels too. */
+/** Above the lanes: numbers of the timeline, gaps or time. Needs the whole width, labels too. */
 export function drawHeader(pen: Pen, scene: Scene): void {
   const { palette } = pen;
   pen.ctx.fillStyle = palette.bg;

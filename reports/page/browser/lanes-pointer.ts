@@ -7,7 +7,7 @@ const eventPx = 7;
 const linePx = 4;
 
 /**
- * The mark at a place of the canvas; null where there is none. Steps of the story go first, then events of
+ * The mark at a place of the canvas; null where there is none. Steps of the timeline go first, then events of
  * the lane, messages, operations, and the lanes of objects.
  */
 export function markAt(scene: Scene, x: number, y: number): string | null {

@@ -45,7 +45,7 @@ export interface Scene {
   /** Place of the event that the verdict is about; -1 where nothing was violated. */
   readonly conflict: number;
   readonly hits: Hit[];
-  /** Dots of the story and of the cursor by host: no label of its lane runs under them. */
+  /** Dots of the timeline and of the cursor by host: no label of its lane runs under them. */
   readonly dots: ReadonlyMap<number, readonly MarkRoom[]>;
   /** Where labels and signs stand that no other label may cover: from, height, to; px of the lanes. */
   readonly taken: Taken[];

@@ -127,7 +127,7 @@ class Lanes {
     this.#ask();
   }
 
-  /** A search may bring lanes of objects that the story does not name. */
+  /** A search may bring lanes of objects that the timeline does not name. */
   #choose(filter: string): void {
     const { page } = this.#store;
     const choice = chooseLanes(page, laneFilter(page, filter)?.words ?? []);

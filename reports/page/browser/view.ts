@@ -1,5 +1,5 @@
 /**
- * The state of the page. One cursor drives story, lanes, state and URL. All parts read and change it here,
+ * The state of the page. One cursor drives timeline, lanes, state and URL. All parts read and change it here,
  * and are called after each change.
  */
 import { eventOfStep } from '../lanes/moment.ts';
@@ -8,7 +8,7 @@ import type { RunPage } from '../run-page.ts';
 export interface View {
   /** Where the cursor is: a place in `timeline.events`. */
   readonly event: number;
-  /** The step of the story at the cursor, from 1; 0 where the cursor is on none. */
+  /** The step of the timeline at the cursor, from 1; 0 where the cursor is on none. */
   readonly step: number;
   readonly scale: 'causal' | 'time';
   /** Only the causal past of the cursor at full strength. */

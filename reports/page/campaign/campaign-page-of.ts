@@ -1,6 +1,6 @@
 /** Makes the page of a campaign from its tally. */
 import { sum } from 'd3-array';
-import { notesToAdd } from '../../terminal/unjudged-lines.ts';
+import { notesToAdd } from '../../terminal/unchecked-lines.ts';
 import { comparisonsOf } from '../../result/card/comparison.ts';
 import { shownCard } from '../../result/card/shown-card.ts';
 import { seedCommand, shellWord } from '../../words/commands.ts';
@@ -9,7 +9,7 @@ import { campaignHash, coverageChecked, missedNotes, slowestOf } from '../../res
 import type { CampaignTally, ScenarioTally, Trouble } from '../../result/tally.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import { distributionsOf } from './campaign-distributions.ts';
-import { checkedTotals } from './campaign-judged.ts';
+import { checkedTotals } from './campaign-checked.ts';
 import { kindsOf, type RunPages } from './campaign-kinds.ts';
 import { matrixOf } from './campaign-matrix.ts';
 import type {

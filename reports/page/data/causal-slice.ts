@@ -1,16 +1,16 @@
 /**
  * The causal slice: the few dozen steps of the causal past that a person needs to see how one thing led to
- * the other. The steps of the story; the way by which each came about, message by message back to who began
- * it; what else weighs most by the rules of stories; and the first answer that the violation led to.
+ * the other. The steps of the timeline; the way by which each came about, message by message back to who
+ * began it; what else weighs most by the rules of timelines; and the first answer that the violation led to.
  * Heartbeats are not in it.
  */
-import { weigh } from '../../story/rules.ts';
-import { isRoutine } from '../../story/messages.ts';
+import { weigh } from '../../timeline/rules.ts';
+import { isRoutine } from '../../timeline/messages.ts';
 import type { PageSources } from './page-sources.ts';
 
 /** Steps of a slice at most: more columns do not fit on a screen. */
 export const sliceMax = 60;
-/** Less important events are only used if they are in the story or on its paths. */
+/** Less important events are only used if they are in the timeline or on its paths. */
 const weightMin = 44;
 /** Up to how many steps such others are added: a slice of a few dozen is read, of more it is searched. */
 const othersUpTo = 44;

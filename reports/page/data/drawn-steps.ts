@@ -4,7 +4,7 @@
  * is room; the others are counted.
  */
 import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';
-import { isRoutine } from '../../story/messages.ts';
+import { isRoutine } from '../../timeline/messages.ts';
 import type { PageSources } from './page-sources.ts';
 import type { Density, TimeWindow } from '../run-page.ts';
 

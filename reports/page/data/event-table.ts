@@ -1,7 +1,7 @@
 /** The events and messages of a page, as columns, of those steps of the record that are drawn. */
 import type { Observation } from '../../../core/observe.ts';
 import { observationsOf } from '../../../properties/run/run-record.ts';
-import { isRoutine } from '../../story/messages.ts';
+import { isRoutine } from '../../timeline/messages.ts';
 import { formatObservation, shortValue } from '../../words/observation-words.ts';
 import { stepText } from '../../words/step-words.ts';
 import { cut } from '../../words/visible-text.ts';
@@ -12,7 +12,7 @@ import type { PageSources } from './page-sources.ts';
 import { Places } from './places.ts';
 
 /**
- * Events that have words beside those of the slice and the story: the last ones up to the violation, and
+ * Events that have words beside those of the slice and the timeline: the last ones up to the violation, and
  * those after it.
  */
 const textsMax = 3_000;

@@ -3,15 +3,15 @@
  */
 import { causalPast, causesOf } from '../../../properties/run/causality.ts';
 import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';
-import { conflictOf, subjectOf, type TimelineSources, type Subject } from '../../story/conflict.ts';
-import type { Timeline } from '../../story/step.ts';
+import { conflictOf, subjectOf, type TimelineSources, type Subject } from '../../timeline/conflict.ts';
+import type { Timeline } from '../../timeline/step.ts';
 import type { Finding } from '../../../properties/finding.ts';
 
 export interface PageSources extends Omit<TimelineSources, 'subject'> {
   readonly finding: Finding | null;
   readonly story: Timeline;
   readonly subject: Subject | null;
-  /** The steps of the story, in its order; -1 where a step is none of a host, or is not recorded. */
+  /** The steps of the timeline, in its order; -1 where a step is none of a host, or is not recorded. */
   readonly storySteps: readonly number[];
 }
 

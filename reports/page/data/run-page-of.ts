@@ -7,9 +7,9 @@ import { askedOperations } from '../../../properties/run/operations.ts';
 import { roleSpans } from '../../../properties/run/roles.ts';
 import { observationsOf, type RunRecord } from '../../../properties/run/run-record.ts';
 import { transitionsOf } from '../../../properties/run/transitions.ts';
-import { checkedIn, uncheckedGroups, uncheckedIn, type CountedRuns } from '../../result/unjudged.ts';
-import type { Explanation } from '../../story/explanation.ts';
-import type { Timeline } from '../../story/step.ts';
+import { checkedIn, uncheckedGroups, uncheckedIn, type CountedRuns } from '../../result/unchecked.ts';
+import type { Explanation } from '../../timeline/explanation.ts';
+import type { Timeline } from '../../timeline/step.ts';
 import { counted, exact } from '../../words/figures.ts';
 import { assertionOf } from '../../words/heading.ts';
 import type {

@@ -1,7 +1,7 @@
 /** Renders the results of experiments: the condition, both runs side by side, and what still waits. */
 import { hostName } from '../../../properties/run/hosts.ts';
-import type { Explanation, Wait } from '../../story/explanation.ts';
-import { placesOf, type Timeline, type TimelineStep } from '../../story/step.ts';
+import type { Explanation, Wait } from '../../timeline/explanation.ts';
+import { placesOf, type Timeline, type TimelineStep } from '../../timeline/step.ts';
 import { counted, exact } from '../../words/figures.ts';
 import { cut } from '../../words/visible-text.ts';
 import type { RunPage } from '../run-page.ts';
@@ -9,7 +9,7 @@ import { html, type Html } from './html.ts';
 import { ring } from './marks-html.ts';
 import { otherAnswer } from './other-answer.ts';
 import { rich, type TokenColours } from './rich-text.ts';
-import { linkOf, markOf, sentence, stepTextHtml } from './story-html.ts';
+import { linkOf, markOf, sentence, stepTextHtml } from './timeline-html.ts';
 
 const textMax = 2_000;
 const noTokens: TokenColours = new Map();

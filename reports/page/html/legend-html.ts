@@ -1,8 +1,8 @@
-/** Explains keys and marks: a short legend under the story, and a dialog with all keys. */
+/** Explains keys and marks: a short legend under the timeline, and a dialog with all keys. */
 import { html, type Html } from './html.ts';
 import { pairsHtml } from './parts-html.ts';
 
-/** All keys, with what they do. The first six stand under the story. */
+/** All keys, with what they do. The first six stand under the timeline. */
 export const keyMeanings: readonly { readonly keys: readonly string[]; readonly does: string }[] = [
   { keys: ['↑', '↓'], does: 'step' },
   { keys: ['←', '→'], does: 'event' },

@@ -1,5 +1,5 @@
 /** Finds the words in which two runs answer the same request differently. */
-import type { Timeline, TimelineStep } from '../../story/step.ts';
+import type { Timeline, TimelineStep } from '../../timeline/step.ts';
 
 const arrow = ' → ';
 

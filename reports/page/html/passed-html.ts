@@ -1,6 +1,6 @@
 /** The page of a passing run has no timeline of a violation. It lists the faults, and what was judged. */
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
-import type { CheckedProperty } from '../../result/unjudged.ts';
+import type { CheckedProperty } from '../../result/unchecked.ts';
 import { exact, instant } from '../../words/figures.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import type { FaultSpan, RunPage } from '../run-page.ts';

@@ -1,8 +1,8 @@
 /**
- * The run of the picture `run-light.png`, in the parts that the top and the story are made of: one event a
+ * The run of the picture `run-light.png`, in the parts that the top and the timeline are made of: one event a
  * step, and what led to what.
  */
-import type { Timeline } from '../../story/step.ts';
+import type { Timeline } from '../../timeline/step.ts';
 import { runPageSchemaVersion } from '../run-page.ts';
 import type { ConflictPair, RunPage, Lanes } from '../run-page.ts';
 

@@ -1,6 +1,6 @@
 /**
  * The page of a run as one HTML file. What scripts later redraw is in it already, so that it tells verdict,
- * story and command without them.
+ * timeline and command without them.
  */
 import { oneLine } from '../../words/visible-text.ts';
 import { besideHtml, waitsHtml } from './explanation-html.ts';
@@ -15,7 +15,7 @@ import { isOfPrograms, type RunPage } from '../run-page.ts';
 import { stateAt, stopBefore } from '../state/state-at.ts';
 import { serviceHtml } from './service-html.ts';
 import { stateHtml } from './state-html.ts';
-import { timelineHtml } from './story-html.ts';
+import { timelineHtml } from './timeline-html.ts';
 import { runBarHtml, topHtml } from './top-html.ts';
 import { inevitableHtml, whatIfHtml } from './what-if-html.ts';
 

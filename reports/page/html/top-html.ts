@@ -9,7 +9,7 @@ import { conditionHtml } from './explanation-html.ts';
 import { html, type Html, type HtmlValue } from './html.ts';
 import { copyMark, heldMark, ring, undecidedMark, violationMark } from './marks-html.ts';
 import { barHtml, pairsHtml } from './parts-html.ts';
-import { linkOf } from './story-html.ts';
+import { linkOf } from './timeline-html.ts';
 import { rich, tokenColours, type TokenColours } from './rich-text.ts';
 import { trialHtml } from './trial-html.ts';
 import type { ConflictSide, RunPage } from '../run-page.ts';

@@ -25,7 +25,7 @@ type Reached = Reseeded['instants'][number];
 interface Instant extends Reached {
   /** Every reseeded run breaks from here on. */
   readonly inevitable: boolean;
-  /** Step of the story at this event; 0: none. */
+  /** Step of the timeline at this event; 0: none. */
   readonly step: number;
   readonly href: string;
 }
@@ -131,8 +131,8 @@ function instantsOf(page: RunPage, { instants, runs }: Reseeded): readonly Insta
 }
 
 /**
- * By its step; where no step of the story is left when it had become inevitable, by the instant. Never, only
- * where runs held to the last.
+ * By its step; where no step of the timeline is left when it had become inevitable, by the instant. Never,
+ * only where runs held to the last.
  */
 function headingOf({ inevitableStep, runs }: Reseeded, instants: readonly Instant[]): string {
   if (inevitableStep !== null) return `Inevitable from step ${inevitableStep}`;

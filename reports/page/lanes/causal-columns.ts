@@ -42,7 +42,7 @@ export interface ShownSlice {
 
 /**
  * Picks what is shown of the slice: all where it is asked for or the slice is short, else the nearest of the
- * conflict. Steps of the story are always there: the page steers by them.
+ * conflict. Steps of the timeline are always there: the page steers by them.
  * @param conflict place of the event that the verdict is about
  */
 export function shownSlice(
@@ -66,7 +66,7 @@ export function shownSlice(
 }
 
 /**
- * The visible part of a slice. The conflict is the last step of the story, or the end of the slice if that
+ * The visible part of a slice. The conflict is the last step of the timeline, or the end of the slice if that
  * step has no host.
  */
 export function shownOf({ storyEvents, timeline: { slice } }: RunPage, all: boolean): ShownSlice {

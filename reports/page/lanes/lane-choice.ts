@@ -1,7 +1,7 @@
 /**
- * Which lanes there are, and in what order: a page shows what its story is about, not all that a run had.
+ * Which lanes there are, and in what order: a page shows what its timeline is about, not all that a run had.
  * Nodes are ordered so that the partition in view is one straight wall; of more than nine nodes those of the
- * story stay, and the rest share one lane of density.
+ * timeline stay, and the rest share one lane of density.
  */
 import { hostName } from '../../../properties/run/hosts.ts';
 import { shownOf } from './causal-columns.ts';
@@ -37,8 +37,8 @@ export interface LaneChoice {
 
 /**
  * Chooses lanes.
- * @param wanted words of the search: a host or an object of such a name has a lane even where the story does
- *   not name it
+ * @param wanted words of the search: a host or an object of such a name has a lane even where the timeline
+ *   does not name it
  */
 export function chooseLanes(page: RunPage, wanted: readonly string[] = []): LaneChoice {
   const { timeline, about } = page;
@@ -89,7 +89,7 @@ function cutAt({ timeline, about }: RunPage, host: number, fromUs: number, toUs:
   );
 }
 
-/** How much each host has to do with it: steps of the story, then events of the slice. */
+/** How much each host has to do with it: steps of the timeline, then events of the slice. */
 function hostWeights({ timeline, storyEvents, about }: RunPage): Float64Array {
   const weights = new Float64Array(about.hosts);
   const add = (event: number, weight: number) => {

@@ -23,7 +23,9 @@ export function labelsWidth(width: number, { about }: Pick<RunPage, 'about'>): n
   const names = Array.from({ length: about.hosts }, (_, host) => hostName(host, about).length);
   return Math.min(labels.most, Math.max(labels.least, labels.letter * Math.max(...names) + labels.gap));
 }
-/** The rows above the lanes: numbers of the story, then gaps (or the axis of time) down to the axis line. */
+/**
+ * The rows above the lanes: numbers of the timeline, then gaps (or the axis of time) down to the axis line.
+ */
 export const timelineRow = { middle: 11, height: 22 } as const;
 export const gapRow = { middle: 37, axis: 48 } as const;
 const lanesTop = 54;

@@ -37,7 +37,7 @@ export function lanesList(
     </ul>`;
 }
 
-/** The cursor's new position in a line: the step of the story, or else the event. */
+/** The cursor's new position in a line: the step of the timeline, or else the event. */
 export function formatCursor(page: RunPage, index: EventIndex, event: number, step: number): string {
   const story = page.story[step - 1];
   if (story === undefined) return formatEvent(page, index, event);

@@ -134,7 +134,7 @@ function objectLine({ timeline }: RunPage, { kind, name }: NamedMark, atUs: numb
   return `${now.text}${now.token > 0 ? ` under ◆${now.token}` : ''} since ${instant(now.fromUs)}, entry ${now.entry}`;
 }
 
-/** How a link to an event reads: its step of the story where it is one. */
+/** How a link to an event reads: its step of the timeline where it is one. */
 function stepName({ storyEvents, timeline, about }: RunPage, event: number): string {
   const step = storyEvents.indexOf(event) + 1;
   const host = hostName(timeline.events.host[event]!, about);

@@ -9,13 +9,13 @@ import { selectionOf, selectionText } from './selection.ts';
 export interface Moment {
   /** A place in `timeline.events`. */
   readonly event: number;
-  /** A step of the story, from 1; 0: none. */
+  /** A step of the timeline, from 1; 0: none. */
   readonly step: number;
   /** See `selection.ts`; null: nothing. */
   readonly selected: string | null;
 }
 
-/** Where a page opens: on the violation; on the last event where there is no story. */
+/** Where a page opens: on the violation; on the last event where there is no timeline. */
 export function openingMoment(page: RunPage): Moment {
   const { story, timeline } = page;
   if (story.length > 0) return { event: eventOfStep(page, story.length), step: story.length, selected: null };
@@ -50,7 +50,7 @@ export function fragmentOf(page: RunPage, moment: Moment): string {
 }
 
 /**
- * The moment that a fragment names; null where it names none. A step of the story at that very time goes
+ * The moment that a fragment names; null where it names none. A step of the timeline at that very time goes
  * before other events.
  */
 export function momentOf(page: RunPage, fragment: string): Moment | null {

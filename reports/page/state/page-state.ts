@@ -4,7 +4,7 @@
  * it.
  *
  * It is the state after the event. A value that changed stands beside what it was at the stop before: the
- * step of the story, or the event of the slice, from which a person comes there.
+ * step of the timeline, or the event of the slice, from which a person comes there.
  */
 import type { Holding } from '../../../properties/run/lock-history.ts';
 import type { BarrierLane, KeyLane, LockLane } from '../run-page.ts';

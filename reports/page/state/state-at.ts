@@ -28,8 +28,8 @@ const indexes = new WeakMap<RunPage, PageIndex>();
 /**
  * The state after an event.
  * @param event place in `timeline.events`
- * @param since place of the event that values are compared with: by default the step of the story, or of the
- *   slice, before it, where it is one itself
+ * @param since place of the event that values are compared with: by default the step of the timeline, or of
+ *   the slice, before it, where it is one itself
  * @param chosen group of replicas; by default the one that the verdict is about, else the first
  */
 export function stateAt(
@@ -61,15 +61,15 @@ export function stateAt(
 }
 
 /**
- * The event that a person came from: the story's step before it, else the slice's, else the event before. -1
- * where there is none.
- * @param step of the story, where the cursor is on one: it may share its event with the step before, if no
+ * The event that a person came from: the timeline's step before it, else the slice's, else the event before.
+ * -1 where there is none.
+ * @param step of the timeline, where the cursor is on one: it may share its event with the step before, if no
  *   host did it
  */
 export function stopBefore(page: RunPage, event: number, step = 0): number {
   if (step > 1) return eventOfStep(page, step - 1);
   const { storyEvents, timeline } = page;
-  // A fault that the story begins with changed nothing of what is shown.
+  // A fault that the timeline begins with changed nothing of what is shown.
   if (step === 1 && storyEvents[0]! < 0) return event;
   for (const stops of [storyEvents, timeline.slice]) {
     if (stops.includes(event)) return Math.max(-1, ...stops.filter((one) => one < event));

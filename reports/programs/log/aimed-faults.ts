@@ -3,7 +3,7 @@ import type { ObservationOf } from '../../../core/observe.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { requestsOf, type Request } from '../../../properties/requests/requests.ts';
 import type { RecordedFault, RunRecord } from '../../../properties/run/run-record.ts';
-import { fileAndLine } from '../../story/step.ts';
+import { fileAndLine } from '../../timeline/step.ts';
 import { requestWords } from '../request-words.ts';
 import { pauseWordsOf } from './statements.ts';
 import { askingLinesOf } from './asking-lines.ts';

@@ -7,7 +7,7 @@ import { causeWithId } from '../../../core/text/causes.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { instant, preciseDuration } from '../../words/figures.ts';
 import { formatObservation } from '../../words/observation-words.ts';
-import { fileAndLine } from '../../story/step.ts';
+import { fileAndLine } from '../../timeline/step.ts';
 import type { Entry } from './entry.ts';
 import { notedIn, whenAndWho, whyAndWhere } from './noted.ts';
 

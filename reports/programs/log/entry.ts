@@ -1,7 +1,7 @@
-/** One line in the log of a recorded run of programs. Stories choose their steps from these. */
+/** One line in the log of a recorded run of programs. Timelines choose their steps from these. */
 import type { RaftMessage } from '../../../core/observe-messages.ts';
 import type { ProtocolNote } from '../../../core/observe-notes.ts';
-import type { DispensableParts, StepArrow } from '../../story/step.ts';
+import type { DispensableParts, StepArrow } from '../../timeline/step.ts';
 
 export type EntryKind =
   /** A fault of the plan began or ended. */

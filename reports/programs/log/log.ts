@@ -4,7 +4,7 @@ import { hostName } from '../../../properties/run/hosts.ts';
 import type { Request } from '../../../properties/requests/requests.ts';
 import { requestsOf, wholeText } from '../../../properties/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { type ConflictStep, conflictOf, stepsOfEvidence } from '../../story/conflict.ts';
+import { type ConflictStep, conflictOf, stepsOfEvidence } from '../../timeline/conflict.ts';
 import { askingLinesOf } from './asking-lines.ts';
 import { connectionEntries } from './connections.ts';
 import { detailEntries } from './details.ts';

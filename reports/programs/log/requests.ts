@@ -7,7 +7,7 @@ import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { instant, preciseDuration } from '../../words/figures.ts';
 import { oneLine } from '../../words/observation-words.ts';
 import { ellipsized } from '../../../core/text/cut-apart.ts';
-import type { DispensableParts } from '../../story/step.ts';
+import type { DispensableParts } from '../../timeline/step.ts';
 import { answerOf, requestWords } from '../request-words.ts';
 import { described, type Described, type Draft } from './line.ts';
 import { askerName } from './processes.ts';

@@ -12,11 +12,11 @@ export interface Stopped {
   /** The step in which it stopped first, and the index of that note in `record.observations`. */
   readonly step: number;
   readonly observed: number;
-  /** The story says: `took its snapshot, and gave way to other statements`. Null if a fault tells that. */
+  /** The timeline says: `took its snapshot, and gave way to other statements`. Null if a fault tells that. */
   readonly how: string | null;
   /** A sentence without its full stop about the first change of its data that another statement made. */
   readonly meanwhile?: string;
-  /** The request of that change, if a story must show it. */
+  /** The request of that change, if a timeline must show it. */
   readonly rival?: string;
 }
 
@@ -41,7 +41,7 @@ export function pauseWordsOf({ facts }: Request): PauseWords {
 }
 
 /**
- * Whether a story shows it when it ends. A plain read that found nothing stands at its snapshot. One with
+ * Whether a timeline shows it when it ends. A plain read that found nothing stands at its snapshot. One with
  * rows stands at its end, beside the change that it missed.
  */
 export function actsAtEnd(request: Request): boolean {

@@ -16,7 +16,7 @@ export function withProgramParts(page: RunPage, record: RunRecord): RunPage {
   return { ...page, timeline: { ...page.timeline, faults }, ...(services !== null && { services }) };
 }
 
-/** The sentences that stories of programs have for faults, by event and episode. */
+/** The sentences that timelines of programs have for faults, by event and episode. */
 function labelsOf(record: RunRecord): ReadonlyMap<string, string> {
   return new Map(
     faultEntries(record).flatMap(({ seq, host, text, fault }) => {

@@ -5,7 +5,7 @@ import { serviceWork } from './service-work.ts';
 
 const long = 'k'.repeat(300);
 
-/** Two calls of which the story tells the second one, which waits for a lock. */
+/** Two calls of which the timeline tells the second one, which waits for a lock. */
 function payments(): NonNullable<ReturnType<typeof serviceWork>> {
   const run = new RecordedServices('redis', 'shop', 'client');
   run.ask('client', 'shop', 'POST /pay/1', { cause: run.call({ f: 'pay', order: 1 }), answer: '200 OK' });

@@ -9,8 +9,8 @@ import type { Request } from '../../../properties/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { tasksOf, type Task } from '../../../properties/requests/tasks.ts';
 import { answerOf, requestWords } from '../request-words.ts';
-import { toldRequests } from '../told-requests.ts';
-import type { Timeline } from '../../story/step.ts';
+import { toldRequests } from '../timeline-requests.ts';
+import type { Timeline } from '../../timeline/step.ts';
 import { formatOperation } from '../../words/observation-words.ts';
 import type { ServiceCall, ServiceRequest, ServiceWork } from '../../page/run-page.ts';
 import { changesOf } from './data-changes.ts';
@@ -20,7 +20,7 @@ const requestsMax = 40;
 const linesMax = 40;
 const textMax = 2_000;
 
-/** Null if the run has no programs, or the story none of their requests. */
+/** Null if the run has no programs, or the timeline none of their requests. */
 export function serviceWork(record: RunRecord, timeline: Timeline): ServiceWork | null {
   if (record.ofPrograms !== true) return null;
   const all = tasksOf(record);

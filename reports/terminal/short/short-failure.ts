@@ -12,7 +12,7 @@ import {
   raftKeyStepsMax,
   timelineSentence,
   type TimelineStep,
-} from '../../story/step.ts';
+} from '../../timeline/step.ts';
 import { replayCommands } from '../../words/commands.ts';
 import { instant } from '../../words/figures.ts';
 import { headingOf } from '../../words/heading.ts';

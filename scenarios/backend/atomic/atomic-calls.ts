@@ -3,7 +3,7 @@ import type { Property } from '../../../properties/property.ts';
 import type { Planner } from '../../programs/schedule/experiments.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Steerer } from '../../programs/runtime/steerer.ts';
-import { halfDoneExceptions } from '../production/suspicions.ts';
+import { halfDoneExceptions } from '../production/warnings.ts';
 import { trialExperiment } from './experiment.ts';
 import { tryFixes } from './fixes/try-fixes.ts';
 import { LeftOutLog } from './plan/caps.ts';

@@ -8,7 +8,7 @@ import { requestsOf } from '../../../properties/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { Calls, functionOf } from '../../../properties/services/calls.ts';
 import { rotationsIn } from '../../../properties/services/rotations.ts';
-import { learnHabits, type Habits, type Observed } from '../../../properties/suspicions/habits.ts';
+import { learnHabits, type Habits, type Observed } from '../../../properties/warnings/habits.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { baselineCallsOf, type BaselineCalls } from './baseline-calls.ts';
 import { baselineStepsOf, type BaselineStep } from './baseline-steps.ts';

@@ -5,7 +5,7 @@ import { firstOfEach } from '../../../properties/map-entries.ts';
 import { requestsOf, type Request } from '../../../properties/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { StepTaken } from '../../../properties/services/steps.ts';
-import { fileAndLine } from '../../../reports/story/step.ts';
+import { fileAndLine } from '../../../reports/timeline/step.ts';
 import { wordsOfStep } from '../../../sim/request-match.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { stepsOf } from '../../programs/runtime/request-triggers.ts';

@@ -16,8 +16,8 @@ import { lostUpdates } from '../../../properties/services/lost-updates.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { laterCalls } from './later-plan.ts';
-import type { WarningOptions, WarningRules } from './suspicions.ts';
-import { checkedRules, warnings } from './suspicions.ts';
+import type { WarningOptions, WarningRules } from './warnings.ts';
+import { checkedRules, warnings } from './warnings.ts';
 
 /** `false` switches a check off. In its exceptions, `*` stands for any text. */
 export type HealthCheckOption = boolean | { readonly except?: readonly string[] };

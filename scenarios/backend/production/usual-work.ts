@@ -8,7 +8,7 @@ import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { Activity, keyOf, requestName, type WorkName } from '../../../properties/services/activity.ts';
 import type { BackgroundWork, Baseline } from '../../../properties/baseline.ts';
 import { ErrorLog } from '../../../properties/services/error-log.ts';
-import { isStarting } from '../../../properties/health/weather.ts';
+import { isStarting } from '../../../properties/health/fault-excuses.ts';
 import { runsUserCode, serviceNameAt } from '../../../properties/services/service-at.ts';
 import { eventOf, notesOf, replayNotes, type PlacedNote } from './notes-of-run.ts';
 

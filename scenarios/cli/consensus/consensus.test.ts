@@ -26,7 +26,7 @@ function reported(seed: number, change: (play: Scenario) => Scenario = (play) =>
   return { lines, chapters: narrator.chapters, observed, result };
 }
 
-/** The kinds of observations that a story may describe. */
+/** The kinds of observations that a timeline may describe. */
 const lineKinds = [
   ...['campaigned', 'voted', 'leaderElected', 'steppedDown', 'logTruncated', 'entryAppended', 'committed'],
   ...['snapshotTaken', 'snapshotRestored', 'crashed', 'recovered', 'completed', 'paused', 'resumed'],

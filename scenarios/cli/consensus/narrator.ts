@@ -1,11 +1,13 @@
-/** Tells a run as a story in chapters. Each line describes one observation, and keeps a reference to it. */
+/**
+ * Tells a run as a timeline in chapters. Each line describes one observation, and keeps a reference to it.
+ */
 import type { Envelope, KnownObservation, ObservationOf } from '../../../core/observe.ts';
 import { HostStates } from '../../../properties/run/host-states.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { Leaders } from '../../../properties/run/leaders.ts';
 import { Locks } from '../../../properties/run/locks.ts';
 import { LogOrder } from '../../../properties/run/log-order.ts';
-import type { CoverageGoal } from '../../engine/author/reach.ts';
+import type { CoverageGoal } from '../../engine/author/coverage-goal.ts';
 import { cues } from './script.ts';
 
 export interface Line {

@@ -11,7 +11,7 @@ import { scenario } from '../../engine/author/define.ts';
 import { LAST_CREATION, LAST_GENERATION, LAST_TOKEN } from '../../engine/author/last-read.ts';
 import { replica } from '../../raft/replica/replica-system.ts';
 import type { ClientPlan, PlannedOperation, Scenario } from '../../engine/author/scenario.ts';
-import type { CoverageGoal } from '../../engine/author/reach.ts';
+import type { CoverageGoal } from '../../engine/author/coverage-goal.ts';
 
 /** Start of each chapter, in ms of virtual time. */
 export const cues = {

@@ -9,7 +9,7 @@ import { formatCodeFrame } from '../../../reports/terminal/short/code-frame.ts';
 import { formatFindingList, formatUnseen } from '../../../reports/terminal/short/finding-list.ts';
 import { formatFixes } from '../../../reports/terminal/short/fixes.ts';
 import { formatCode } from '../../../reports/terminal/short/short-failure.ts';
-import { formatWarningKind } from '../../../reports/terminal/suspicions.ts';
+import { formatWarningKind } from '../../../reports/terminal/warnings.ts';
 import { formatKind } from '../../../reports/terminal/why.ts';
 import { shellWord } from '../../../reports/words/commands.ts';
 import { hanging, label } from '../../../reports/words/figures.ts';

@@ -1,7 +1,7 @@
 /** What `npm start` prints. Each step names the command with which a user can repeat it. */
 import { sum } from 'd3-array';
 import type { CampaignTally, ExplainedViolation } from '../../../reports/result/tally.ts';
-import { checkedIn } from '../../../reports/result/unjudged.ts';
+import { checkedIn } from '../../../reports/result/unchecked.ts';
 import { columns, exact, wrap } from '../../../reports/words/figures.ts';
 import type { Style } from '../../../reports/words/style.ts';
 

@@ -16,7 +16,7 @@ export interface Command {
   readonly isMended?: boolean;
 }
 
-/** A violation or a suspicion. */
+/** A violation or a warning. */
 export interface Seen {
   readonly seed: number;
   readonly message: string;

@@ -1,4 +1,6 @@
-/** Searches the story that the terminal shows for a line of a fixed function, or of its caller or callee. */
+/**
+ * Searches the timeline that the terminal shows for a line of a fixed function, or of its caller or callee.
+ */
 import type { Fix, Role } from './fixes.ts';
 
 export interface NamedLine {

@@ -19,7 +19,7 @@ export interface Row {
   readonly bad: Outcome;
   /** Undefined: it has no release, or was not run. */
   readonly mended?: Outcome | undefined;
-  /** The line near the fix that the story of the shrunk run names. */
+  /** The line near the fix that the timeline of the shrunk run names. */
   readonly named?: NamedLine | undefined;
 }
 

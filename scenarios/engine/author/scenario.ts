@@ -14,7 +14,7 @@ import type { Words } from '../../../sim/distributions.ts';
 import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../../sim/faults.ts';
 import type { MessageTap } from '../../../sim/message-tap.ts';
 import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
-import type { CoverageGoal } from './reach.ts';
+import type { CoverageGoal } from './coverage-goal.ts';
 import type { RuntimeHolder } from './runtime-of.ts';
 
 /** A fixed number, or a range [min, max] from which each seed draws. */

@@ -53,11 +53,13 @@ export interface CampaignWatch {
   onFinding?(scenario: number, run: FoundViolation, hasTimeline: boolean): void;
   /** `untilCovered` has found the number of seeds of this shard. */
   onSeedCount?(count: number): void;
-  /** The first violation of the campaign has its story. Reports can show it while other seeds still run. */
+  /**
+   * The first violation of the campaign has its timeline. Reports can show it while other seeds still run.
+   */
   onFirstStory?(kind: ViolationKind): void;
   /**
-   * All seeds of a scenario have ended; called in the order of the scenarios, and not before the story of an
-   * earlier violation.
+   * All seeds of a scenario have ended; called in the order of the scenarios, and not before the timeline of
+   * an earlier violation.
    */
   onScenario?(tally: ScenarioTally): void;
   /**

@@ -4,7 +4,7 @@
  */
 import { kindOfWarning, requestsIn, type WarningLines } from '../../../properties/finding.ts';
 import { placesOf } from '../../../reports/result/places.ts';
-import type { WarningKind } from '../../../reports/result/suspicions.ts';
+import type { WarningKind } from '../../../reports/result/warnings.ts';
 import { addLedTo, type ScenarioTally, type ViolationKind } from '../../../reports/result/tally.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { statusTo, type CampaignOptions, type CampaignWatch } from './campaign-options.ts';

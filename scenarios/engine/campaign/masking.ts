@@ -4,7 +4,7 @@ import { masked } from '../secrets/mask.ts';
 import type { Reply, Request } from './worker-messages.ts';
 import type { RunWorker } from './worker-thread.ts';
 
-/** The findings as the workers sent them. A story needs the real values to find its steps. */
+/** The findings as the workers sent them. A timeline needs the real values to find its steps. */
 const originals = new WeakMap<Finding, Finding>();
 
 export function masking(worker: RunWorker): RunWorker {

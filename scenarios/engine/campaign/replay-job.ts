@@ -21,7 +21,7 @@ import type { WorkerTools } from './worker-service.ts';
 
 /** Events in one message of a trace. Sending them one by one would cost more than the run. */
 const eventsPerBatch = 512;
-/** Each story of a suspicion costs a run. */
+/** Each timeline of a warning costs a run. */
 const warningsToldMax = 5;
 
 /** The defaults of the optional fields suit synchronous processes. */
@@ -87,7 +87,7 @@ export function replayJob(
     ...(warnings.length > 0 && { suspicions: [...(own.suspicions ?? []), ...warnings] }),
   };
   const [finding] = ran.findings;
-  // The run for the story is not traced.
+  // The run for the timeline is not traced.
   const needsTimeline = request.trace && finding !== undefined;
   const told = needsTimeline ? { ...ran, ...explainSeed(scenario, seed, finding, options) } : ran;
   const result =

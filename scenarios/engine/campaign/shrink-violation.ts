@@ -2,7 +2,7 @@
  * Shrinks a failing run in a worker, with limits of time. The smallest run so far is kept whole, whatever
  * happens to the worker.
  */
-import type { TimelineCalls } from '../../../reports/story/step.ts';
+import type { TimelineCalls } from '../../../reports/timeline/step.ts';
 import type { SeedCount } from '../shrink/other-seeds.ts';
 import type { ShrinkAnswer, SmallerRun } from '../shrink/shrink-repro.ts';
 import { askOtherSeeds } from './other-seeds.ts';
@@ -26,7 +26,7 @@ interface ShrinkTask extends FoundRun {
   readonly isNew?: boolean;
   /** As in `ShrinkOptions`. */
   readonly otherSeeds?: readonly number[];
-  /** The operations of clients that its story is about. */
+  /** The operations of clients that its timeline is about. */
   readonly calls?: TimelineCalls | undefined;
   readonly watchdogMs: number;
   readonly onSmaller?: (smaller: SmallerRun) => void;
@@ -116,7 +116,7 @@ export async function shrinkViolation(
   }
 }
 
-/** The smallest run so far, run once more in a new worker for its story. */
+/** The smallest run so far, run once more in a new worker for its timeline. */
 async function reported(
   task: ShrinkTask,
   smallest: SmallerRun,

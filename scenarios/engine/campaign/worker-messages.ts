@@ -6,8 +6,8 @@ import type { Finding, Warning, WarningLines } from '../../../properties/finding
 import type { RecordedOperation } from '../../../properties/history/history.ts';
 import type { RunPage } from '../../../reports/page/run-page.ts';
 import type { BusiestFunction } from '../../../reports/result/tally.ts';
-import type { Explained } from '../../../reports/story/explanation.ts';
-import type { TimelineCalls } from '../../../reports/story/step.ts';
+import type { Explained } from '../../../reports/timeline/explanation.ts';
+import type { TimelineCalls } from '../../../reports/timeline/step.ts';
 import type { Deviation } from '../../../sim/explore/schedule.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import type { Bounds } from '../explore/bounds.ts';
@@ -64,8 +64,8 @@ export type Reply = Messages[keyof Messages]['reply'];
 type TestbedRequest =
   | { readonly type: 'describe'; readonly sources: readonly Source[] }
   /**
-   * Without a story. `verify`: run the seed twice more in lockstep. `locate`: report each event, to find one
-   * that does not end; slower.
+   * Without a timeline. `verify`: run the seed twice more in lockstep. `locate`: report each event, to find
+   * one that does not end; slower.
    */
   | {
       readonly type: 'run';
@@ -145,7 +145,7 @@ type TestbedRequest =
       /** The violation has just been found. */
       readonly isNew?: boolean | undefined;
       readonly otherSeeds?: readonly number[] | undefined;
-      /** The operations of clients that its story is about, if it has been told. */
+      /** The operations of clients that its timeline is about, if it has been told. */
       readonly calls?: TimelineCalls | undefined;
     })
   /** Runs the same faults and operations with other seeds. A `seed-begins` message comes before each run. */
@@ -161,7 +161,7 @@ type TestbedRequest =
       readonly bounds: Partial<Bounds>;
       readonly schedules: readonly (readonly Deviation[])[];
     }
-  /** Runs one of them again for its story. */
+  /** Runs one of them again for its timeline. */
   | {
       readonly type: 'explain';
       readonly ref: ScenarioRef;
@@ -177,7 +177,7 @@ type TestbedRequest =
 
 type TestbedReply =
   | { readonly type: 'described'; readonly scenarios: readonly ScenarioDescription[] }
-  /** `plan`: only after a violation or a suspicion. `difference`: between two runs in lockstep, in words. */
+  /** `plan`: only after a violation or a warning. `difference`: between two runs in lockstep, in words. */
   | {
       readonly type: 'ran';
       readonly result: SeedResult;
@@ -193,7 +193,7 @@ type TestbedReply =
       readonly whatIf?: WhatIfQuestion | undefined;
       /** Sentences about expressions of `print` that have no value. */
       readonly notPrinted?: readonly string[] | undefined;
-      /** A replay also says what led to each of its first suspicions. */
+      /** A replay also says what led to each of its first warnings. */
       readonly suspected?: readonly LedTo[] | undefined;
       /** The `atEnd()` functions that the plan does not call. */
       readonly uncalled?: readonly string[] | undefined;

@@ -87,7 +87,7 @@ export class Explorer {
     return { digest, possible, violatedUs, difference, switchedOff };
   }
 
-  /** Runs a schedule again for its story. */
+  /** Runs a schedule again for its timeline. */
   explain({ deviations, untilUs }: FoundSchedule): Violating {
     const { world, ...rest } = withDeviations(this.plan, deviations);
     const plan = { ...rest, world: { ...world, phases: { ...world.phases, weatherUs: untilUs } } };

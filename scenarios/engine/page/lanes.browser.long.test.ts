@@ -66,9 +66,9 @@ function longSlice(): RunPage {
 }
 
 /**
- * Dots, numbers and a cross where labels would stand: the story has three steps within a millisecond, c0 asks
- * and n0 leads where steps stand, and a message is lost in the middle of a wall. Of the barrier two more join
- * before anybody arrives.
+ * Dots, numbers and a cross where labels would stand: the timeline has three steps within a millisecond, c0
+ * asks and n0 leads where steps stand, and a message is lost in the middle of a wall. Of the barrier two more
+ * join before anybody arrives.
  */
 const crowded = lanesPage({
   servers: 3,

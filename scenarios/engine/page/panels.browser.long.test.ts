@@ -80,7 +80,7 @@ describe.skipIf(whySkipped !== '')(`panels in Chromium${whySkipped}`, () => {
     await page.keyboard.press('ArrowLeft');
     await expect.poll(scrolled).toBeLessThan(before);
     expect(await fragmentOf(page)).toBe('');
-    // Down it has nothing to scroll: there the story moves.
+    // Down it has nothing to scroll: there the timeline moves.
     await page.keyboard.press('ArrowUp');
     expect(await page.locator('.step.current').getAttribute('data-step')).toBe('11');
     expect(await page.evaluate('document.activeElement.className')).toBe('state-scroll');

@@ -77,7 +77,7 @@ describe.each(planted.map(([property]) => property))('the page of a violated %s'
   });
 });
 
-/** The place of the last step of the story: the violation. */
+/** The place of the last step of the timeline: the violation. */
 function violation({ storyEvents }: RunPage): number {
   return storyEvents.findLast((event) => event >= 0)!;
 }

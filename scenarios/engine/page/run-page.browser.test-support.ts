@@ -26,7 +26,7 @@ beforeAll(() => {
   fileOf('zombie', plantedPage('no-stale-write', 'no-fence', 'zombie-holder', 1).page);
 });
 
-/** The step that the story marks, and the moment in the address. */
+/** The step that the timeline marks, and the moment in the address. */
 export async function shown(page: Page): Promise<{ step: string | null; hash: string }> {
   const current = page.locator('.step.current');
   const step = (await current.count()) === 0 ? null : await current.getAttribute('data-step');

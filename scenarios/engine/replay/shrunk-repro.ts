@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { hostName, hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import type { ExplainedViolation } from '../../../reports/result/tally.ts';
-import type { Explained } from '../../../reports/story/explanation.ts';
+import type { Explained } from '../../../reports/timeline/explanation.ts';
 import type { RunSize, ShrunkFrom } from '../../../reports/words/shrunk-words.ts';
 import { plainJson } from '../../../reports/words/visible-text.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
@@ -75,7 +75,7 @@ export function shrunkViolation(
   };
 }
 
-/** Collects what a run itself tells of a violation. The story is that of the first one. */
+/** Collects what a run itself tells of a violation. The timeline is that of the first one. */
 export function violationOf(
   {
     scenario,

@@ -20,7 +20,7 @@ import type { Finding } from '../../../properties/finding.ts';
 import type { Property } from '../../../properties/property.ts';
 import { countWhile, type StepColumns } from '../../../properties/run/run-record.ts';
 import type { Reseeded, WhatIf, WithoutFault } from '../../../reports/page/run-page.ts';
-import type { Timeline } from '../../../reports/story/step.ts';
+import type { Timeline } from '../../../reports/timeline/step.ts';
 import { instant } from '../../../reports/words/figures.ts';
 import { planLengthUs, type Decision, type Episode, type Resolution } from '../../../sim/plan.ts';
 import type { ReseedAt } from '../../../sim/world.ts';
@@ -93,7 +93,7 @@ export interface WhatIfQuestion {
   /** The runs of `without` first, then `runs` for each of `instants`. */
   readonly tasks: readonly WhatIfRun[];
   readonly without: readonly { readonly episode: number; readonly fault: string; readonly fromUs: number }[];
-  /** `step`: step of the story, from 1; 0: none. */
+  /** `step`: step of the timeline, from 1; 0: none. */
   readonly instants: readonly { readonly seq: number; readonly atUs: number; readonly step: number }[];
   readonly runs: number;
   /** Whether every second run from an instant has no faults from then on. */
@@ -132,8 +132,8 @@ export function askWhatIf(
   // A finding during the run ends it there.
   const atEnd = result.virtualUs >= lengthUs && !ofHistory;
   const reported = timeline.at(-1) ?? finding;
-  // A server that stopped receiving may have done nothing for a long time, so its story can end long before
-  // the violation.
+  // A server that stopped receiving may have done nothing for a long time, so its timeline can end long
+  // before the violation.
   const isShownWhole = reported.at >= (finding.evidence.at(-1)?.at ?? finding.at);
   const conflict = atEnd || ofHistory || isShownWhole ? reported : finding;
   const foundUs = ofHistory ? conflict.at : finding.at;
@@ -212,7 +212,7 @@ interface Instant {
   readonly step: number;
 }
 
-/** Instants before the violation: steps of the story, and events in the widest gaps between them. */
+/** Instants before the violation: steps of the timeline, and events in the widest gaps between them. */
 function instantsOf(
   { atUs, seq }: WhatIfSubject,
   timeline: Timeline,

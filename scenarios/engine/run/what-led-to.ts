@@ -3,8 +3,8 @@
  * most runs have no violation. The repetition is exact, because the plan and the seed decide everything.
  */
 import type { Finding } from '../../../properties/finding.ts';
-import type { Timeline, TimelineCalls } from '../../../reports/story/step.ts';
-import { buildTimeline } from '../../../reports/story/story.ts';
+import type { Timeline, TimelineCalls } from '../../../reports/timeline/step.ts';
+import { buildTimeline } from '../../../reports/timeline/timeline.ts';
 import { plainCodec } from '../../../sim/digest.ts';
 import { linksCut } from '../../../sim/nemesis/partitions.ts';
 import { knownFaults } from '../author/faults.ts';
@@ -24,7 +24,7 @@ export interface LedTo {
   /** The last events of each host involved. */
   readonly lastEvents: readonly TracedEvent[];
   readonly story: Timeline;
-  /** The story of a run of programs is about these operations of clients. */
+  /** The timeline of a run of programs is about these operations of clients. */
   readonly calls?: TimelineCalls | undefined;
   /** Advice, if transactions that overlap are the cause. */
   readonly isolation?: string;

@@ -1,4 +1,6 @@
-/** Finds secrets in texts. A text may have only a piece of one, because logs and stories cut long values. */
+/**
+ * Finds secrets in texts. A text may have only a piece of one, because logs and timelines cut long values.
+ */
 import type { SecretForm } from './forms.ts';
 import { isPlainWords } from './parts.ts';
 

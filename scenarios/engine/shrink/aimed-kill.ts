@@ -2,7 +2,7 @@
  * A crash often does its harm only between two events, which are microseconds apart. In a smaller run they
  * have other times, so the crash is tried after each event of its host.
  */
-import type { Kill } from '../../../reports/story/step.ts';
+import type { Kill } from '../../../reports/timeline/step.ts';
 import type { Episode } from '../../../sim/plan.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { runSeed } from '../run/run-seed.ts';

@@ -1,5 +1,5 @@
 /** Shrinks the run of a repro, after checking that it still shows its violation. */
-import type { TimelineCalls } from '../../../reports/story/step.ts';
+import type { TimelineCalls } from '../../../reports/timeline/step.ts';
 import type { RunSize } from '../../../reports/words/shrunk-words.ts';
 import { traitsOf } from '../author/runtime-of.ts';
 import type { Scenario } from '../author/scenario.ts';
@@ -24,7 +24,7 @@ export type ShrinkAnswer =
   | {
       readonly answer: 'shrunk';
       readonly smallest: SmallerRun;
-      /** The result of the smallest run, with its story. */
+      /** The result of the smallest run, with its timeline. */
       readonly result: SeedResult;
       /** Nothing more can be removed; else a limit ended the search. */
       readonly isSmallest: boolean;
@@ -42,7 +42,7 @@ export interface ShrinkReproOptions extends Pick<ShrinkOptions, 'isLate' | 'othe
    * The run has just been found, and need not be compared with itself first: for programs, that takes long.
    */
   readonly isNew?: boolean;
-  /** The operations of clients that the story of the violation is about; undefined: not known yet. */
+  /** The operations of clients that the timeline of the violation is about; undefined: not known yet. */
   readonly calls?: TimelineCalls | undefined;
   readonly onSmaller: (smaller: SmallerRun) => void;
   readonly onProgress: () => void;
@@ -89,7 +89,7 @@ export function shrinkRepro(
   if (late !== null) return late;
   const smallest = { run: shrunk.shown.run, before, after: sizeWithOptions(scenario, shrunk.shown) };
   const { isSmallest, limit, runs } = shrunk;
-  // One event may break several properties, and a run tells the story of the first.
+  // One event may break several properties, and a run tells the timeline of the first.
   const alone = watching(scenario, sought.property);
   const result = runSeed(alone, smallest.run.plan.world.seed, { ...smallest.run, onProgress });
   if (result.findings.length === 0) {

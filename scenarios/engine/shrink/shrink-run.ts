@@ -8,7 +8,7 @@
  * Work is limited by events, which gives the same result on every machine. A command may also limit the
  * processor time (`--shrink-time`). If that ends the search, the result depends on the machine.
  */
-import type { TimelineCalls } from '../../../reports/story/step.ts';
+import type { TimelineCalls } from '../../../reports/timeline/step.ts';
 import { calmNetwork } from '../author/exactly.ts';
 import { faultsOf, leastOf, startOf, withWorld } from '../author/plan-parts.ts';
 import { traitsOf } from '../author/runtime-of.ts';
@@ -53,7 +53,7 @@ const fewOperations = [1, 2, 4, 8, 16, 32];
 const largeOperations = [1, 2];
 /** Runs with few operations are short, so many random numbers can be tried. */
 const patienceWithFew = 3;
-/** So many crashes of the story are tried alone. */
+/** So many crashes of the timeline are tried alone. */
 const killsMax = 2;
 /** Idle times are cut down to one of these, in microseconds. */
 const pausesUs = [10_000, 300_000, 1_500_000];
@@ -69,7 +69,7 @@ const otherSeedsMax = 12;
 export interface ShrinkOptions {
   /** Most events of all runs together, as `workOf` counts them. A long run of programs gets more. */
   readonly eventsMax?: number;
-  /** The operations of clients that the story of the violation is about, by id. They are tried first. */
+  /** The operations of clients that the timeline of the violation is about, by id. They are tried first. */
   readonly calls?: TimelineCalls | undefined;
   /**
    * Further seeds of the campaign with this violation. In a Raft, one of them may have a shorter way to it.
@@ -145,7 +145,7 @@ class Shrinking {
     if (!isSlow) this.#shrinkWhileAimed();
     this.#pinFaults(isSlow);
     this.#step(0, failuresMax, () => this.#fewerLaterCalls());
-    // Without their stages, the calls have other ids than in the story.
+    // Without their stages, the calls have other ids than in the timeline.
     const triesFew = isSlow && (hasStages || !this.#needsTimeline || !this.#keepCallsOfTimeline());
     if (this.#isLong) this.#keepExcerpt();
     if (triesFew) this.#keepFewOperations();
@@ -440,7 +440,7 @@ class Shrinking {
   }
 
   /**
-   * The calls that the story is about are often all that the violation needs. Otherwise it may have taken
+   * The calls that the timeline is about are often all that the violation needs. Otherwise it may have taken
    * many to come that far: then a few with large numbers may do.
    */
   #keepCallsOfTimeline(): boolean {

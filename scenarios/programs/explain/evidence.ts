@@ -25,7 +25,7 @@ export interface Evidence {
   readonly outside: Count;
 }
 
-/** The result of an experiment. Its sentences need the letters of the story, which is built from it. */
+/** The result of an experiment. Its sentences need the letters of the timeline, which is built from it. */
 export interface Result {
   readonly outcome: 'condition' | 'no-race' | 'none';
   readonly sentences: (letters: Letters) => readonly string[];

@@ -3,7 +3,7 @@ import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect } from 'vitest';
-import { timelineSentence } from '../../../reports/story/step.ts';
+import { timelineSentence } from '../../../reports/timeline/step.ts';
 import type { ExactRun } from '../../index.ts';
 import { atEnd, calls, crashes, exactly, pauses, scenario, services, stub } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';

@@ -1,8 +1,8 @@
 /** Explains the violation of a run of programs by repeating the run with one thing changed. */
-import type { Explained, Explanation, Wait } from '../../../reports/story/explanation.ts';
+import type { Explained, Explanation, Wait } from '../../../reports/timeline/explanation.ts';
 import { besideOf } from '../../../reports/programs/beside.ts';
 import type { Line } from '../../../reports/programs/log/line.ts';
-import { programTimeline } from '../../../reports/programs/program-story.ts';
+import { programTimeline } from '../../../reports/programs/program-timeline.ts';
 import { counted, exact } from '../../../reports/words/figures.ts';
 import { traitsOf } from '../../engine/author/runtime-of.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';

@@ -1,6 +1,6 @@
 /** Runs the experiments on a violation in a worker. What is known is kept, whatever ends them. */
 import { isOfOwnRaft, wasHeard } from '../../../reports/result/raft-messages.ts';
-import type { Explained } from '../../../reports/story/explanation.ts';
+import type { Explained } from '../../../reports/timeline/explanation.ts';
 import { FEW_FAULTS } from '../../engine/shrink/limits.ts';
 import { orLost, unexpected } from '../../engine/campaign/replies.ts';
 import type { ShrunkRun } from '../../engine/replay/shrunk-repro.ts';

@@ -28,7 +28,7 @@ import {
   wholeStubSwitches,
 } from './switches.ts';
 
-/** If there are more calls than this, only those in the focus of the story are moved. */
+/** If there are more calls than this, only those in the focus of the timeline are moved. */
 const callsMax = 4;
 
 /** Null if no change removes the violation. @throws OutOfRuns */

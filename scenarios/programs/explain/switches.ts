@@ -5,7 +5,7 @@ import { hostName } from '../../../properties/run/hosts.ts';
 import type { RecordedFault } from '../../../properties/run/run-record.ts';
 import type { Line } from '../../../reports/programs/log/line.ts';
 import { requestWords } from '../../../reports/programs/request-words.ts';
-import { fileAndLine } from '../../../reports/story/step.ts';
+import { fileAndLine } from '../../../reports/timeline/step.ts';
 import { instant, preciseDuration } from '../../../reports/words/figures.ts';
 import { faultsOf } from '../../engine/author/plan-parts.ts';
 import { withoutFaults } from '../../engine/replay/rerun.ts';

@@ -2,7 +2,7 @@
 import type { Line } from '../../../reports/programs/log/line.ts';
 import { formatMoment, type Moment } from '../../../reports/programs/moments.ts';
 import type { Letters } from '../../../reports/programs/steps.ts';
-import { fileAndLine } from '../../../reports/story/step.ts';
+import { fileAndLine } from '../../../reports/timeline/step.ts';
 import { preciseDuration } from '../../../reports/words/figures.ts';
 import type { Edge } from './bisect.ts';
 

@@ -1,5 +1,5 @@
 /** The jobs of a worker for scenarios of programs. Those that are not here are the testbed's. */
-import type { Explained } from '../../../reports/story/explanation.ts';
+import type { Explained } from '../../../reports/timeline/explanation.ts';
 import { seedEpoch } from '../../engine/author/draw-plan.ts';
 import { planOf } from '../../engine/author/plan-parts.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';

@@ -1,8 +1,8 @@
 /** Collects the data for the page of a run, which may be one of programs. */
 import { logOf } from '../../../reports/programs/log/log.ts';
 import { withProgramParts } from '../../../reports/programs/page/program-page.ts';
-import { programTimeline } from '../../../reports/programs/program-story.ts';
-import { conflictOf } from '../../../reports/story/conflict.ts';
+import { programTimeline } from '../../../reports/programs/program-timeline.ts';
+import { conflictOf } from '../../../reports/timeline/conflict.ts';
 import {
   pageOfRun,
   type MadePage,

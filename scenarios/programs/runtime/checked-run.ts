@@ -123,7 +123,7 @@ function countersOf({ scenario, plan }: Run, count: Count): readonly Counter[] {
   const mixes = hasTrials ? [] : ((mixed?.mixes ?? []) as readonly Mix[]);
   for (const name of system.addons ?? []) count('addons', name);
   for (const text of installationOf(system).warningsBefore?.() ?? []) count('set-up-warnings', text);
-  // reports/result/unjudged.ts compares these roles with the notes.
+  // reports/result/unchecked.ts compares these roles with the notes.
   const roles = plan.world.episodes.flatMap(({ target }) => selectorOf(target) ?? []);
   if (system.services !== undefined) for (const role of roles) count('aimed-at', role);
   return [

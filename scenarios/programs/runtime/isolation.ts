@@ -8,7 +8,7 @@ import type { Finding } from '../../../properties/finding.ts';
 import { requestsOf, type Request } from '../../../properties/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { isolationAdvice, overlappingIn } from '../../../reports/programs/overlapping.ts';
-import type { Timeline } from '../../../reports/story/step.ts';
+import type { Timeline } from '../../../reports/timeline/step.ts';
 import { undoLatePatches } from '../../../sim/guest/index.ts';
 import { withOverrides, type ServerOverrides } from '../../../sim/servers/index.ts';
 

@@ -2,9 +2,9 @@
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import { requestsIn, type Finding } from '../../../properties/finding.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { callsOfTimeline } from '../../../reports/programs/calls-of-story.ts';
+import { callsOfTimeline } from '../../../reports/programs/calls-of-timeline.ts';
 import { logOf } from '../../../reports/programs/log/log.ts';
-import { programTimeline } from '../../../reports/programs/program-story.ts';
+import { programTimeline } from '../../../reports/programs/program-timeline.ts';
 import { completeErrors } from '../../../sim/guest/index.ts';
 import type { RunOptions } from '../../engine/run/run-contract.ts';
 import type { RunRecorder } from '../../engine/run/run-recorder.ts';
@@ -66,7 +66,7 @@ function recordUpTo(run: Run, finding: Finding, last: LastEvents): RunRecord {
   // No evidence is left, so the rest of the run takes no stacks.
   windows = new StackWindows([]);
   runWhile(() => world.events < finding.seq);
-  // The story is built before the tracing ends, and needs the lines that threw.
+  // The timeline is built before the tracing ends, and needs the lines that threw.
   completeErrors();
   const recordOf = (one: RunRecorder): RunRecord => one.record(scenario.name, plan.world.seed, plan.world);
   const cut = recordOf(beginning);

@@ -1,7 +1,7 @@
 /**
  * Finds the value that an assertion's sentence names. A finding says what it is about, and errors can carry
  * that too. But most users' assertions are plain sentences: `order 7 was charged twice`. If a client passed
- * that value in a call, the finding gets `about: { order: 7 }` here, so that a story can find the events
+ * that value in a call, the finding gets `about: { order: 7 }` here, so that a timeline can find the events
  * about it.
  */
 import type { About, Finding } from '../../../properties/finding.ts';

@@ -1,4 +1,4 @@
-import { timelineSentence } from '../../../reports/story/step.ts';
+import { timelineSentence } from '../../../reports/timeline/step.ts';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
 import type { BalancerOptions } from '../../index.ts';
 import { balancer, calls, scenario, services, slowLinks } from '../../index.ts';

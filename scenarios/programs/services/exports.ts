@@ -1,6 +1,6 @@
 /**
  * Lets clients call the exports of a service on its host. A call is a request of HTTP, so that faults,
- * stories and checks treat it as any other. Arguments and results are JSON.
+ * timelines and checks treat it as any other. Arguments and results are JSON.
  */
 import type * as Http from 'node:http';
 import { formatError } from '../../../core/text/errors.ts';

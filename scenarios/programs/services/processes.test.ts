@@ -1,9 +1,9 @@
-/** Services with child processes: the option `commands`, faults and stories. */
+/** Services with child processes: the option `commands`, faults and timelines. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { timelineSentence } from '../../../reports/story/step.ts';
+import { timelineSentence } from '../../../reports/timeline/step.ts';
 import type { Scenario } from '../../index.ts';
 import { atEnd, calls, childKills, crashes, pauses, scenario, services } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';

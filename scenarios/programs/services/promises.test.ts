@@ -1,6 +1,6 @@
 import assert from 'node:assert';
 import { describe, expect, test } from 'vitest';
-import { uncheckedIn } from '../../../reports/result/unjudged.ts';
+import { uncheckedIn } from '../../../reports/result/unchecked.ts';
 import type { ExactFault, Property } from '../../index.ts';
 import {
   allDone,

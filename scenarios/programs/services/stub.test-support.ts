@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
-import { timelineSentence } from '../../../reports/story/step.ts';
+import { timelineSentence } from '../../../reports/timeline/step.ts';
 import { atEnd, calls, crashes, scenario } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';

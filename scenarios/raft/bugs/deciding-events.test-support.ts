@@ -1,4 +1,4 @@
-/** By run: a step without which a reader of the story could not name the mistake. */
+/** By run: a step without which a reader of the timeline could not name the mistake. */
 export const decidingEvents = new Map([
   ['election-safety stale-vote-counted lossy-and-slow 46', /^n2 heard from n0: voteReply term 4 refused$/],
   [

@@ -1,10 +1,10 @@
 /**
- * Runs a planted bug until a property sees it, and compares what the terminal, the story and the page say
+ * Runs a planted bug until a property sees it, and compares what the terminal, the timeline and the page say
  * about that run. A run takes seconds, so everything that is tested about it is tested here.
  */
 import { expect, test } from 'vitest';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { timelineSentence } from '../../../reports/story/step.ts';
+import { timelineSentence } from '../../../reports/timeline/step.ts';
 import { formatViolation } from '../../../reports/terminal/why.ts';
 import { style } from '../../../reports/words/style.ts';
 import { expectNamed, plantedPage } from '../../engine/page/planted-page.test-support.ts';
@@ -54,14 +54,14 @@ export function testPlantedRuns(runs: readonly KnownRun[]): void {
   );
 }
 
-/** With the deciding event in the story, a reader can name the mistake without knowing the code. */
+/** With the deciding event in the timeline, a reader can name the mistake without knowing the code. */
 function expectDecidingEvent({ page, record }: PlantedPage, deciding: RegExp | undefined): void {
   const timeline = page.story.map((step) => timelineSentence(step, record));
   expect(timeline.length).toBeLessThanOrEqual(12);
   if (deciding !== undefined) expect(timeline).toContainEqual(expect.stringMatching(deciding));
 }
 
-/** Terminal, story and page name the same operation: the one that the checker found no place for. */
+/** Terminal, timeline and page name the same operation: the one that the checker found no place for. */
 function expectOneOperation({ page, record, finding }: PlantedPage): void {
   const { operation, observed } = finding.wrongAnswer!;
   const answered = record.observations.findLast(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { CoverageGoal } from '../../engine/author/reach.ts';
+import type { CoverageGoal } from '../../engine/author/coverage-goal.ts';
 import { scenario } from '../../engine/author/define.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { replica } from '../replica/replica-system.ts';

@@ -47,7 +47,7 @@ import { checkReplicaOptions, drawRules } from './replica-numbers.ts';
 import { ProtocolTap } from './protocol-tap.ts';
 import { ReplicaTap } from './replica-tap.ts';
 // Scenarios of the replica name these.
-import '../reaches/built-in.ts';
+import '../coverage-goals/built-in.ts';
 
 /** Replaces parts of the replica, to plant a bug. */
 export interface ReplicaParts {

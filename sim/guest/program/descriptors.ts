@@ -12,7 +12,7 @@ export interface Device {
   hold(): () => void;
 }
 
-/** `log`: its lines appear in the story of a run. */
+/** `log`: its lines appear in the timeline of a run. */
 export type Target = SharedSocket | Device | 'log';
 
 const nothing = new Uint8Array();

@@ -11,7 +11,7 @@ export interface BalancerHost {
   readonly stageOf: (replica: string, lateMs: number) => Stage;
   /** Tells the checks that a replica has refused a request within that time. */
   readonly noteClosedEarly: (replica: string, request: string, lateMs: number) => void;
-  /** Stories and checks know nothing of the connections that `work` opens. */
+  /** Timelines and checks know nothing of the connections that `work` opens. */
   readonly untraced: <T>(work: () => T) => T;
 }
 

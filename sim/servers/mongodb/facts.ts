@@ -1,4 +1,4 @@
-/** States what commands and their results mean to checkers and stories. */
+/** States what commands and their results mean to checkers and timelines. */
 import type {
   FieldAccess,
   PauseWords,
@@ -107,7 +107,7 @@ export function describeResult(command: ParsedCommand, done: string, places = 0)
   const label = merge === undefined ? `${collection}.${method}` : `$merge into ${merge.into}`;
   const writes =
     hasWritten && target !== null ? [{ kind: kindOfWrite(method), target, label, hasChanged }] : [];
-  // A read never pauses, so stories need not know that it was a query.
+  // A read never pauses, so timelines need not know that it was a query.
   return { status: STATUSES.get(done) ?? 'done', hasChanged, isEmpty, isQuery: false, stops: places, writes };
 }
 

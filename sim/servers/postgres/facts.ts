@@ -1,5 +1,5 @@
 /**
- * States what statements and their results mean to checkers and stories. Only this file, `sql.ts` and
+ * States what statements and their results mean to checkers and timelines. Only this file, `sql.ts` and
  * `fixes/` read SQL for its meaning.
  */
 import type {

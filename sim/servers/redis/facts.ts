@@ -1,4 +1,4 @@
-/** States what commands and replies mean to checkers and stories. */
+/** States what commands and replies mean to checkers and timelines. */
 import { createHash } from 'node:crypto';
 import type { AnswerFacts, ChangeFacts, RequestFacts } from '../../../core/observe-requests.ts';
 import { shapeOfKey, shortShape } from '../../../core/text/shapes.ts';

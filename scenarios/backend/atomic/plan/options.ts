@@ -55,7 +55,7 @@ export interface Settings {
   readonly exceptsSubject: (name: string, requests: readonly Pick<Request, 'route' | 'call'>[]) => boolean;
   /** @param data as in `Mistake` */
   readonly exceptsFinding: (name: string, data: readonly string[]) => boolean;
-  /** Whether the suspicion `halfDone` excepts this function, or one of the areas that it writes. */
+  /** Whether the warning `halfDone` excepts this function, or one of the areas that it writes. */
   readonly mayBeHalfDone: (call: string, areas: readonly string[]) => boolean;
   readonly exceptsData: (name: string) => boolean;
   readonly comparesBody: (request: Request) => boolean;
@@ -97,7 +97,7 @@ export function checkOptions(options: AtomicCallsOptions): void {
   }
 }
 
-/** @param halfDone the exceptions of the suspicion `halfDone`, which also hold here */
+/** @param halfDone the exceptions of the warning `halfDone`, which also hold here */
 export function settingsOf(
   { except = [], bodies = false, rule = false, skip = [], effort = 1 }: AtomicCallsOptions,
   halfDone: readonly string[],

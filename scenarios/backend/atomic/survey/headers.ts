@@ -4,7 +4,7 @@ import { responseIn } from '../../../../properties/atomic/outcome.ts';
 import type { Background } from '../../../../properties/atomic/roles.ts';
 import { mayNameUser } from '../../../../properties/requests/name-hints.ts';
 import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
-import { timeless } from '../../../../properties/suspicions/writes.ts';
+import { timeless } from '../../../../properties/warnings/writes.ts';
 import type { HeaderRoles } from '../plan/trial.ts';
 import { customHeadersOf, fieldsOf, formatHttpRequest, USER, withFields } from '../requests/fields.ts';
 import { isDigest, tokensIn } from '../requests/users.ts';

@@ -17,7 +17,7 @@ import { steadyReplica, steadyWorld } from '../../../raft/catalogue/standard-cha
 import { replica } from '../../../raft/replica/replica-system.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 import type { Scenario } from '../../../engine/author/scenario.ts';
-import type { CoverageGoal } from '../../../engine/author/reach.ts';
+import type { CoverageGoal } from '../../../engine/author/coverage-goal.ts';
 import { breathe } from '../section.ts';
 import type { Distribution, Measured, Measuring } from '../section.ts';
 import { binned, longSpreadOf } from '../spread.ts';

@@ -5,7 +5,7 @@ import * as exported from '../../../../properties/index.ts';
 import type { Property } from '../../../../properties/property.ts';
 import { atomicCalls } from '../../../backend/atomic/atomic-calls.ts';
 import { healthy } from '../../../backend/production/healthy.ts';
-import { warnings } from '../../../backend/production/suspicions.ts';
+import { warnings } from '../../../backend/production/warnings.ts';
 import { root } from '../../../cli/installed-package.test-support.ts';
 import type { Scenario } from '../../../engine/author/scenario.ts';
 import { barrierScenario, electionScenario, lockScenario } from '../../../programs/card/card-scenario.ts';

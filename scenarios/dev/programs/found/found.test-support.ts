@@ -1,4 +1,4 @@
-import { timelineSentence } from '../../../../reports/story/step.ts';
+import { timelineSentence } from '../../../../reports/timeline/step.ts';
 import { formatViolation } from '../../../../reports/terminal/why.ts';
 import { style } from '../../../../reports/words/style.ts';
 import { explainRun } from '../../../programs/explain/explain-run.ts';

@@ -6,7 +6,7 @@ import { logOf } from '../../../../reports/programs/log/log.ts';
 import { joinAnswers } from '../../../../reports/programs/join.ts';
 import { foldAlike, foldRepeats } from '../../../../reports/programs/fold.ts';
 import { stepOf } from '../../../../reports/programs/steps.ts';
-import type { Timeline } from '../../../../reports/story/step.ts';
+import type { Timeline } from '../../../../reports/timeline/step.ts';
 import type { Scenario } from '../../../engine/author/scenario.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import type { RunOptions } from '../../../engine/run/run-contract.ts';

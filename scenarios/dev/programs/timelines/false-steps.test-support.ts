@@ -3,7 +3,7 @@
  * what to whom, when, and whether it arrived.
  */
 import { hostName, type RunHosts } from '../../../../properties/run/hosts.ts';
-import { timelineSentence, type TimelineStep } from '../../../../reports/story/step.ts';
+import { timelineSentence, type TimelineStep } from '../../../../reports/timeline/step.ts';
 import type { Fault, Moment, Stream, Trace, Write } from './trace.test-support.ts';
 
 /** A step mentions a delay if it is longer than this. */

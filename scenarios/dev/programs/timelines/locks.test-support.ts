@@ -1,6 +1,6 @@
 /** Stages a broken lock: a third program releases it while the first holds it, and the second then gets it. */
 import { join } from 'node:path';
-import { timelineSentence } from '../../../../reports/story/step.ts';
+import { timelineSentence } from '../../../../reports/timeline/step.ts';
 import { inMacrotask, lockProperties, runSeed, scenario, services } from '../../../index.ts';
 import { projectWith } from './project.test-support.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { textsIn } from '../../../../properties/former-messages.ts';
-import { timelineSentence } from '../../../../reports/story/step.ts';
+import { timelineSentence } from '../../../../reports/timeline/step.ts';
 import {
   atMostHolders,
   inMacrotask,

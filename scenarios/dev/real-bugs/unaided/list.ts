@@ -13,7 +13,7 @@ export interface UnaidedBug {
    * The versions that have the fix, or `MENDED=1` if the program avoids the bug. Missing: there is neither.
    */
   readonly mended?: Versions | 'MENDED=1' | undefined;
-  /** The message of the violation or suspicion. It is missing if the bug is not found. */
+  /** The message of the violation or warning. It is missing if the bug is not found. */
   readonly symptom?: RegExp | undefined;
   /** The CPU time for the search. */
   readonly budgetSeconds: number;

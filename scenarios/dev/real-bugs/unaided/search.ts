@@ -25,7 +25,7 @@ function runnerOf(bug: UnaidedBug, version: string, versions: Versions, stop: Ab
   };
 }
 
-/** `--fail-fast` would stop at another violation, and not at a suspicion. So seeds run in growing batches. */
+/** `--fail-fast` would stop at another violation, and not at a warning. So seeds run in growing batches. */
 export async function searchBad(bug: UnaidedBug, seedsMax: number, stop: AbortSignal): Promise<Search> {
   const run = runnerOf(bug, 'bad', bug.bad, stop);
   let [seeds, cpuSeconds] = [0, 0];

@@ -1,6 +1,6 @@
 /** The finders of waits share ranks, the signs of health, and words for lines of code. */
 import { causeWithId } from '../../../../core/text/causes.ts';
-import type { Wait } from '../../../../reports/story/explanation.ts';
+import type { Wait } from '../../../../reports/timeline/explanation.ts';
 import type { CodeLine, OpenPromise, Origin } from '../../../../sim/guest/index.ts';
 import { crashAfter, type Look } from './look.ts';
 
@@ -9,7 +9,7 @@ export const ranks = ['lost', 'holdsUp', 'leak', 'hangs', 'atCrash', 'unanswered
 
 export interface Candidate extends Wait {
   readonly rank: (typeof ranks)[number];
-  /** If its beginning is a step of the story: the words of that step, and the work that waits. */
+  /** If its beginning is a step of the timeline: the words of that step, and the work that waits. */
   readonly began?: { readonly text: string; readonly cause: string } | undefined;
   /** No line of the program waits for it. */
   readonly isOfPackage?: boolean;

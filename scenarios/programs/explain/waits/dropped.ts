@@ -3,7 +3,7 @@
  * several points, and the next run looks only between the two points where the promise went away.
  */
 import { hostName } from '../../../../properties/run/hosts.ts';
-import type { Wait } from '../../../../reports/story/explanation.ts';
+import type { Wait } from '../../../../reports/timeline/explanation.ts';
 import { instant } from '../../../../reports/words/figures.ts';
 import {
   canStep,

@@ -1,6 +1,6 @@
 /** Repeats a failing run of programs, and lists what still waits at its violation. */
 import type { Finding } from '../../../../properties/finding.ts';
-import type { Wait } from '../../../../reports/story/explanation.ts';
+import type { Wait } from '../../../../reports/timeline/explanation.ts';
 import type { Line } from '../../../../reports/programs/log/line.ts';
 import type { Scenario } from '../../../engine/author/scenario.ts';
 import type { Pinned } from '../../../engine/replay/repro-fit.ts';
@@ -24,7 +24,7 @@ const DROPS_MAX = 2;
 export interface WaitsFound {
   /** The most telling first. */
   readonly waits: readonly Wait[];
-  /** The story shows these steps. */
+  /** The timeline shows these steps. */
   readonly steps: readonly Line[];
   readonly runs: number;
   /** False if `runsMax` ended the search. */

@@ -1,4 +1,4 @@
-/** A promise that never settles is a step of the story, and so is the event that dropped it. */
+/** A promise that never settles is a step of the timeline, and so is the event that dropped it. */
 import type { Line } from '../../../../reports/programs/log/line.ts';
 import { strandsOf } from '../../../../reports/programs/log/strands.ts';
 import { exact } from '../../../../reports/words/figures.ts';

@@ -1,4 +1,4 @@
-/** `process.stdout` and `process.stderr`. Each whole line appears in the story of a run. */
+/** `process.stdout` and `process.stderr`. Each whole line appears in the timeline of a run. */
 import { Writable } from 'node:stream';
 import type { Guest } from '../../program/guest.ts';
 import { perBoot } from '../../program/per-boot.ts';

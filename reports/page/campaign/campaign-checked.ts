@@ -1,0 +1,22 @@
+/** Adds up how much each property has judged. The matrix has no room for the units and the reasons. */
+import { groups, sum } from 'd3-array';
+import type { ScenarioTally } from '../../result/tally.ts';
+import { checkedIn, uncheckedIn } from '../../result/unchecked.ts';
+import { exact } from '../../words/figures.ts';
+import type { CheckedTotal } from './campaign-page.ts';
+
+/** @param order the properties, as the matrix has them */
+export function checkedTotals(
+  scenarios: readonly ScenarioTally[],
+  order: readonly string[],
+): readonly CheckedTotal[] {
+  const unchecked = scenarios.flatMap(uncheckedIn);
+  return groups(scenarios.flatMap(checkedIn), ({ property }) => property)
+    .sort(([a], [b]) => order.indexOf(a) - order.indexOf(b))
+    .flatMap(([property, all]): CheckedTotal[] => {
+      const count = sum(all, (one) => one.count);
+      if (count > 0) return [{ property, isJudged: true, text: `${all[0]!.things}: ${exact(count)}` }];
+      const why = unchecked.find((one) => one.property === property)?.why;
+      return why === undefined ? [] : [{ property, isJudged: false, text: `not checked. ${why}` }];
+    });
+}

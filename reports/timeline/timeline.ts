@@ -1,0 +1,417 @@
+/**
+ * The timeline of a violation: five to twelve steps from the causal past of the observations that conflict,
+ * each as a sentence, in the order of the run. Terminal, JUnit, Markdown and pages show the same steps with
+ * the same numbers.
+ *
+ * All steps happened before the conflict in the sense of `causality.ts`, so they may have led to it. Faults
+ * of the plan come from outside, and are added. `rules.ts` decides which steps matter.
+ */
+import { ellipsized } from '../../core/text/cut-apart.ts';
+import type { Observation } from '../../core/observe.ts';
+import { causalPast, causesOf } from '../../properties/run/causality.ts';
+import { hostName } from '../../properties/run/hosts.ts';
+import { oneLine, formatObservation, shortValue } from '../words/observation-words.ts';
+import { observationText } from '../words/step-words.ts';
+import { countWhile, observationsOf, type RunRecord } from '../../properties/run/run-record.ts';
+import { deciders } from './deciders.ts';
+import { conflictOf, subjectOf, type ConflictStep, type TimelineSources } from './conflict.ts';
+import { followValue } from './follow-value.ts';
+import { eventWords, heard, isRoutine, senderOf, sentInVain } from './messages.ts';
+import { outOfOrder } from './out-of-order.ts';
+import { faded, ruleMax, weigh, weightMin, type Candidate, type StepWords } from './rules.ts';
+import { since } from './since.ts';
+import { refusedCandidacy } from './standstill/refused-candidacy.ts';
+import { standstill } from './standstill/standstill.ts';
+import {
+  ownSentenceMax,
+  ownStepsMax,
+  sentenceMax,
+  timelineStepsMax,
+  timelineStepsMin,
+  type StepArrow,
+  type Timeline,
+  type TimelineRule,
+} from './step.ts';
+import { timersBetween } from './timers.ts';
+import { describe, type Evidence, type Finding } from '../../properties/finding.ts';
+import { faultOnHosts } from '../words/fault-words.ts';
+
+/** A fault that ended this long before the conflict still counts as in force. */
+const faultLingersUs = 2_000_000;
+
+/**
+ * Tells the timeline of a finding of synchronous processes. It is empty only if nothing was recorded.
+ * @param record the run up to the violation, or beyond it
+ */
+export function buildTimeline(record: RunRecord, finding: Finding): Timeline {
+  const conflict = conflictOf(record, finding);
+  if (conflict.length === 0) return [];
+  const causes = causesOf(record);
+  const past = causalPast(causes, [
+    ...conflict.map((one) => one.step),
+    ...lastSteps(record, conflict, finding),
+  ]);
+  const subject = subjectOf(record, conflict, finding);
+  const sources = { record, causes, past, conflict, subject };
+  const inVain = standstill(sources, finding);
+  const conflicts = conflictCandidates(record, conflict, inVain.length > 0 ? finding : null);
+  const reported = [...didBefore(sources), ...conflicts, ...inVain];
+  // Where all stand still, it does not matter what else clients do.
+  const matters = ({ step }: Candidate): boolean =>
+    inVain.length === 0 || record.steps.host[step]! < record.servers;
+  const isOwn = finding.heardKinds !== undefined;
+  const found = [
+    ...[...observed(sources), ...sentInVain(sources)].filter(matters),
+    ...heard(sources),
+    ...followValue(sources, finding),
+    ...(isOwn ? outOfOrder(sources) : []),
+    ...since(sources),
+    ...timersBetween(sources),
+    ...(isWaiting(conflict) && inVain.length === 0 ? refusedCandidacy(record, conflict.at(-1)!.step) : []),
+  ].filter(({ step }) => !reported.some((one) => one.step === step));
+  const faults = faultsInForce(sources, finding);
+  const before = reported.length + faults.length;
+  const room = (isOwn ? ownStepsMax : timelineStepsMax) - before;
+  const chosen = [...reported, ...choose(record, strongest(found), before, room)];
+  const filled = [...chosen, ...near(sources, chosen)];
+  return inOrder(record, filled, faults, isOwn ? ownSentenceMax : sentenceMax);
+}
+
+/**
+ * The last steps of the servers of the conflict, if the run ended with the violation. Their state at that
+ * time belongs to the conflict, even if no message had reported it.
+ */
+function lastSteps(record: RunRecord, conflict: readonly ConflictStep[], finding: Finding): number[] {
+  const { steps, servers } = record;
+  const last = conflict.at(-1)!.step;
+  if (steps.seq[last] !== finding.seq) return [];
+  const hosts = new Set(conflict.map(({ step }) => steps.host[step]!).filter((host) => host < servers));
+  const found: number[] = [];
+  for (let step = last; step >= 0 && hosts.size > 0; step -= 1)
+    if (hosts.delete(steps.host[step]!)) found.push(step);
+  return found;
+}
+
+/** Whether the conflict is about an operation without an answer. */
+function isWaiting(conflict: readonly ConflictStep[]): boolean {
+  const last = conflict.findLast(({ observation }) => observation !== null);
+  const { kind, outcome } = (last?.observation ?? {}) as { kind?: unknown; outcome?: unknown };
+  return kind === 'invoked' || (kind === 'completed' && outcome === 'info');
+}
+
+/**
+ * Earlier transitions of the object in the last step of the conflict, for example the arrival that tripped
+ * the barrier.
+ */
+function didBefore({ record, conflict, subject }: TimelineSources): Candidate[] {
+  const { step, observation: reported } = conflict.at(-1)!;
+  const observed = observationsOf(record, step).map(({ observation }) => observation);
+  return observed
+    .slice(0, Math.max(0, reported === null ? 0 : observed.indexOf(reported)))
+    .flatMap((observation) => {
+      const weighed = weigh(observation, true, subject);
+      if (weighed?.rule !== 'object') return [];
+      return [{ ...weighed, step, text: formatObservation(observation, record) }];
+    })
+    .slice(-didBeforeMax);
+}
+
+const didBeforeMax = 2;
+
+/**
+ * The steps of the conflict. If there are too many, the first one and the last ones.
+ * @param stuck the finding, if it is about a group that made no more progress
+ */
+function conflictCandidates(
+  record: RunRecord,
+  conflict: readonly ConflictStep[],
+  stuck: Finding | null,
+): Candidate[] {
+  const [first, ...rest] = conflict;
+  const kept = first === undefined ? [] : [first, ...rest.slice(-(ruleMax.conflict - 1))];
+  return kept.map((one) => ({
+    step: one.step,
+    rule: 'conflict',
+    weight: 100,
+    ...conflictWords(record, one, stuck),
+  }));
+}
+
+/** The text of the finding if it has its own for this evidence, otherwise that of the observation. */
+function conflictWords(
+  record: RunRecord,
+  { step, evidence, observation }: ConflictStep,
+  stuck: Finding | null,
+): StepWords {
+  if (observation === null) {
+    if (evidence?.at === record.steps.at[step]) return { text: evidence!.text };
+    if (stuck === null || evidence === null) return eventWords(record, step);
+    // The evidence is later than the host's last step. That of a waiting client says "still" itself.
+    return { text: stuck.rule === 'left-behind' ? `still ${evidence.text}` : evidence.text };
+  }
+  const by = deciders(record, step, observation);
+  if (evidence === null)
+    return observationWords(record, step, observation, formatObservation(observation, record) + by);
+  if (evidence.operation !== undefined && evidence.observation === undefined)
+    return operationWords(record, step, observation, evidence);
+  if (evidence.text !== describe(observation)) return { text: evidence.text + by };
+  return observationWords(record, step, observation, formatObservation(observation, record) + by);
+}
+
+/** Adds the arrow of the response if the observation is the successful end of a client's operation. */
+function observationWords(
+  record: RunRecord,
+  step: number,
+  observation: Observation,
+  text: string,
+): StepWords {
+  if (!isSuccess(observation)) return { text };
+  return withResponse(record, step, text, shortValue((observation as { value?: unknown }).value));
+}
+
+function isSuccess(observation: Observation): boolean {
+  return observation.kind === 'completed' && (observation as { outcome?: unknown }).outcome === 'ok';
+}
+
+function withResponse(record: RunRecord, step: number, text: string, response: string): StepWords {
+  const from = senderOf(record, step);
+  if (from === undefined) return { text };
+  return { text, arrow: { from, to: record.steps.host[step]!, kind: 'response', text: response } };
+}
+
+/** A request or an answer of a client. The finding describes successful answers. */
+function operationWords(
+  record: RunRecord,
+  step: number,
+  observation: Observation,
+  { text }: Evidence,
+): StepWords {
+  return isSuccess(observation)
+    ? withResponse(record, step, `was answered: ${text}`, text)
+    : { text: observationText(record, step, observation) };
+}
+
+/**
+ * Applies the rules about observations. Every replica reports a transition when it applies the entry, and
+ * only the first report counts.
+ */
+function observed({ record, causes, past, conflict, subject }: TimelineSources): Candidate[] {
+  const { steps, observations } = record;
+  const from = steps.at[conflict[0]!.step]!;
+  const last = steps.host[conflict.at(-1)!.step]!;
+  const first = new Set<string>();
+  const found: Candidate[] = [];
+  const leaders = new Map<number, Candidate>();
+  const changes: Candidate[] = [];
+  let granted: Candidate | null = null;
+  for (const { step, observation } of observations) {
+    if (past[step] !== 1) continue;
+    const mine = subject.hosts.has(steps.host[step]!);
+    const weighed = weigh(observation, mine, subject);
+    // The first boot of a host does not matter.
+    if (weighed === null || (observation.kind === 'started' && causes.previous[step]! < 0)) continue;
+    if (weighed.rule === 'object') {
+      const same = JSON.stringify(observation);
+      if (first.has(same)) continue;
+      first.add(same);
+    }
+    const { rule } = weighed;
+    const beforeUs = from - steps.at[step]!;
+    const weight =
+      weighed.weight - faded(observation, steps.host[step] === last ? beforeUs : Math.max(0, beforeUs));
+    const candidate = { rule, weight, step, ...sentence(record, step, observation, rule) };
+    if (observation.kind === 'leaderElected') {
+      leaders.set(anybody, candidate);
+      if (mine) leaders.set(steps.host[step]!, candidate);
+    }
+    if (changesOwner.test(observation.kind) && weighed.rule === 'object') changes.push(candidate);
+    if (observation.kind === 'lockGranted' && weighed.rule === 'object') granted = candidate;
+    found.push(candidate);
+  }
+  return [
+    ...found,
+    ...changes.slice(-changesMax).map((one, i) => raised(one, 78 + i)),
+    // The last grant shows the holder.
+    ...(granted === null ? [] : [raised(granted, 90)]),
+    ...[...leaders].map(([host, one]) => raised(one, host === anybody ? 67 : 60)),
+  ];
+}
+
+/**
+ * Transitions that change the holder of a lock or the generation of a barrier. The last ones before the
+ * conflict show the state that it is about.
+ */
+const changesOwner = /^(lock(Granted|Freed)|barrier(Tripped|Broken|Moved))$/;
+/** Two, because the last one may belong to the conflict itself. */
+const changesMax = 2;
+
+/** The key for the last leader on any host, in a table by host. */
+const anybody = -1;
+
+function raised(candidate: Candidate, weight: number): Candidate {
+  return { ...candidate, weight: Math.max(candidate.weight, weight) };
+}
+
+/** An observation in words, with the message that caused it. */
+function sentence(record: RunRecord, step: number, observation: Observation, rule: TimelineRule): StepWords {
+  const { steps, messages } = record;
+  const text = observationText(record, step, observation);
+  const message = steps.message[step]!;
+  const leading = (observation as { leading?: unknown }).leading === true;
+  if (message < 0 || leading || (rule !== 'entry' && rule !== 'election'))
+    return observationWords(record, step, observation, text);
+  const sender = hostName(steps.host[messages.step[message]!]!, record);
+  return { text: `${text}, on ${messages.label[message]!} from ${sender}`, action: text };
+}
+
+function strongest(found: readonly Candidate[]): Candidate[] {
+  const byStep = new Map<number, Candidate>();
+  for (const one of found) {
+    const known = byStep.get(one.step);
+    if (known === undefined || one.weight > known.weight) byStep.set(one.step, one);
+  }
+  return [...byStep.values()];
+}
+
+/**
+ * Chooses the steps with the greatest weights, and the latest of equal ones. Each rule has a maximum. Steps
+ * that matter little only fill a timeline up to five.
+ * @param reported the number of steps that the timeline has already
+ */
+function choose(
+  record: RunRecord,
+  candidates: readonly Candidate[],
+  reported: number,
+  room: number,
+): Candidate[] {
+  const chosen: Candidate[] = [];
+  const used = new Map<TimelineRule, number>();
+  const said = new Set<string>();
+  for (const one of [...candidates].sort((a, b) => b.weight - a.weight || b.step - a.step)) {
+    if (chosen.length >= room) break;
+    if (one.weight < weightMin && reported + chosen.length >= timelineStepsMin) break;
+    const before = used.get(one.rule) ?? 0;
+    // A repeated text says nothing new, for example a write that was refused twenty times.
+    const words = `${record.steps.host[one.step]!} ${one.text}`;
+    if (before >= ruleMax[one.rule] || said.has(words)) continue;
+    used.set(one.rule, before + 1);
+    said.add(words);
+    chosen.push(one);
+  }
+  return chosen;
+}
+
+/** The rule `near`: fills a timeline up to five steps. */
+function near({ record, past, conflict }: TimelineSources, chosen: readonly Candidate[]): Candidate[] {
+  const { steps, messages } = record;
+  const missing = timelineStepsMin - chosen.length;
+  if (missing <= 0) return [];
+  const taken = new Set(chosen.map((one) => one.step));
+  const found: Candidate[] = [];
+  for (const quiet of [false, true]) {
+    for (let step = conflict.at(-1)!.step; step >= 0 && found.length < missing; step -= 1) {
+      if (past[step] !== 1 || taken.has(step)) continue;
+      const message = steps.message[step]!;
+      if (!quiet && (message < 0 || isRoutine(messages.label[message]!))) continue;
+      taken.add(step);
+      found.push({ rule: 'near', weight: 0, step, ...eventWords(record, step) });
+    }
+  }
+  return found;
+}
+
+/**
+ * The last faults in force around the conflict, if possible those that affect its hosts. Crashes are steps of
+ * their hosts already.
+ */
+function faultsInForce(
+  { record, conflict, subject }: TimelineSources,
+  { lastsToEnd, at }: Finding,
+): TimelineFault[] {
+  const { steps, faults } = record;
+  const from = steps.at[conflict[0]!.step]!;
+  const until = lastsToEnd === true ? at : steps.at[conflict.at(-1)!.step]!;
+  const isStep = (seq: number): boolean =>
+    steps.seq[countWhile(steps.seq.length, (step) => steps.seq[step]! < seq)] === seq;
+  const around = faults.filter(
+    (fault) => fault.fromUs <= until && fault.toUs >= Math.min(from, until - faultLingersUs),
+  );
+  // No step after the conflict is shown, so a later fault needs a step of its own.
+  const outside = around.filter(({ seq }) => !isStep(seq) || seq > steps.seq[conflict.at(-1)!.step]!);
+  const concerned = outside.filter((fault) => fault.hosts.some((one) => subject.hosts.has(one)));
+  return (concerned.length > 0 ? concerned : outside)
+    .slice(-ruleMax.fault)
+    .map(({ fault, hosts, seq, fromUs }) => ({
+      seq,
+      at: fromUs,
+      text: `A fault began: ${faultOnHosts(fault, hosts, record)}`,
+    }));
+}
+
+interface TimelineFault {
+  readonly seq: number;
+  readonly at: number;
+  readonly text: string;
+}
+
+function inOrder(
+  record: RunRecord,
+  chosen: readonly Candidate[],
+  faults: readonly TimelineFault[],
+  lengthMax: number,
+): Timeline {
+  const { steps, messages } = record;
+  const reported = chosen.map((candidate) => {
+    const { step, text, rule } = candidate;
+    const node = steps.host[step]!;
+    const message = steps.message[step]!;
+    const sent = messages.step[message];
+    const length = lengthMax - hostName(node, record).length - 1;
+    const arrow = arrowOf(record, candidate, length);
+    return {
+      seq: steps.seq[step]!,
+      at: steps.at[step]!,
+      node,
+      text: cut(text, length),
+      rule,
+      ...(sent !== undefined && {
+        message: { from: steps.host[sent]!, label: messages.label[message]!, seq: steps.seq[sent]! },
+      }),
+      ...(arrow !== undefined && { arrow }),
+    };
+  });
+  const outside = faults.map((fault) => ({
+    ...fault,
+    text: cut(fault.text, lengthMax),
+    node: null,
+    rule: 'fault' as const,
+  }));
+  return [...reported, ...outside]
+    .sort((a, b) => a.seq - b.seq || (a.node ?? -1) - (b.node ?? -1))
+    .map((one, i) => ({ number: i + 1, ...one }));
+}
+
+/**
+ * A step that describes no message still gets an arrow if a message caused it, which then reads
+ * `append → appended entry 8`. Hosts with names run programs, whose messages are steps of their own.
+ * @param length the step's text is cut at this length, and the arrow's text ends at the same word
+ */
+function arrowOf(
+  record: RunRecord,
+  { step, text, arrow, action = text }: Candidate,
+  length: number,
+): StepArrow | undefined {
+  if (arrow !== undefined) {
+    const opening = text.length - arrow.text.length;
+    return { ...arrow, text: cut(arrow.text, Math.max(1, length - opening)) };
+  }
+  const from = senderOf(record, step);
+  if (from === undefined || record.hostNames !== undefined) return undefined;
+  const { steps, messages } = record;
+  const label = messages.label[steps.message[step]!]!;
+  return { from, to: steps.host[step]!, kind: 'request', text: `${label} → ${cut(action, length)}` };
+}
+
+function cut(text: string, length: number): string {
+  return ellipsized(oneLine(text).replaceAll(/\s+/g, ' '), length);
+}
