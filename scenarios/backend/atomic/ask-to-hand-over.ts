@@ -1,4 +1,4 @@
-/** Asks a worker for the script or the test of a trial. */
+/** For `show --emit`: asks a worker thread to turn a finding into a script or a regression test. */
 import { unexpected } from '../../engine/campaign/replies.ts';
 import type { ScenarioRef } from '../../engine/project/scenario-ref.ts';
 import type { Status } from '../../engine/run/phases.ts';

@@ -1,4 +1,4 @@
-/** `atomicCalls()`: finds races and half-done requests, with the application as its own model. */
+/** `atomicCalls()`: finds races and partial writes, by comparing with what the backend does undisturbed. */
 import type { Property } from '../../../properties/property.ts';
 import type { Planner } from '../../programs/schedule/experiments.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';

@@ -1,4 +1,4 @@
-/** The trials of a scenario as an experiment for the seeds. */
+/** Connects `atomicCalls()` to a campaign: turns a seed into the plan for one batch of its race tests. */
 import { isDeepStrictEqual } from 'node:util';
 import { addCounters } from '../../../reports/result/counters.ts';
 import type { Experiment, PlanContext } from '../../programs/schedule/experiments.ts';

@@ -1,4 +1,4 @@
-/** Gives the world of each task its script. */
+/** Starts the generator that controls one simulation of `atomicCalls()`, as the task in its plan demands. */
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { runFixTask, type FixTask } from './fixes/fix-world.ts';

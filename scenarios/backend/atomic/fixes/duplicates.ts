@@ -1,6 +1,6 @@
 /**
- * Tries to make two rows that an index forbids, one request after the other. A world with the index and a
- * world without it make the same tries. If they differ, the index refuses what the application allows.
+ * Checks that a unique index, proposed as the fix of a race, refuses nothing that the application allows. It
+ * tries to create duplicate rows one request at a time, with the index and without it.
  */
 import { areaOfTable } from '../../../../properties/atomic/areas.ts';
 import { leavesOf } from '../../../../properties/atomic/items.ts';

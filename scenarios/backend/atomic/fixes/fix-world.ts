@@ -1,4 +1,4 @@
-/** The script of a world that has a fix, or that shows what happens without one. */
+/** For `show --try-fixes`: controls one simulation that repeats a race, with a proposed fix or without it. */
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import { functionOf } from '../../../../properties/services/calls.ts';

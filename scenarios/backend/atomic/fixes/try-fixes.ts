@@ -1,4 +1,4 @@
-/** Tries the candidates of a race, each in worlds of its own, and puts their verdicts into words. */
+/** `show --try-fixes`: tests each proposed fix of a race, such as a unique index, and words the verdicts. */
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import type { Fix, Fixes } from '../../../../properties/data/fixes.ts';
 import { cut } from '../../../../properties/data/trial-report.ts';

@@ -1,4 +1,4 @@
-/** Asks for the trials of a race, with a fix and without it, and judges whether the fix helps. */
+/** Decides whether a proposed fix removes a race and still lets the requests succeed. */
 import {
   causedSteps,
   hasSucceeded,

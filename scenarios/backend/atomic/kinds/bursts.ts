@@ -1,4 +1,4 @@
-/** A few equal requests at once on one replica must all be counted, as by a rate limiter. */
+/** Tests that a counter, such as a rate limiter's, misses none of several equal requests sent at once. */
 import { common } from '../../../../properties/atomic/areas.ts';
 import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';
 import { lostCounts } from '../../../../properties/atomic/lost-counts.ts';

@@ -1,4 +1,4 @@
-/** Two transactions that take their locks in different orders must not fail their callers. */
+/** Tests for deadlocks: two transactions that take locks in opposite orders must not fail their callers. */
 import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';
 import { nameIn, type Outcome, type OwnedStep } from '../../../../properties/atomic/outcome.ts';
 import { isDeadlock } from '../../../../properties/atomic/steps.ts';

@@ -1,4 +1,4 @@
-/** One request with a fault at one of its steps must do all or nothing. */
+/** Tests for partial writes: a request that a crash or a lost response interrupts must do all or nothing. */
 import assert from 'node:assert';
 import { judgeHalfDone, partsOf, type HalfDone } from '../../../../properties/atomic/all-or-nothing.ts';
 import { risingIn } from '../../../../properties/atomic/counters.ts';

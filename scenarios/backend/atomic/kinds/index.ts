@@ -1,3 +1,4 @@
+/** The list of all kinds of tests that `atomicCalls()` makes, such as races, partial writes and deadlocks. */
 import assert from 'node:assert';
 import { bursts } from './bursts.ts';
 import { deadlocks } from './deadlocks.ts';

@@ -1,4 +1,4 @@
-/** A request races with the work that it starts: its jobs, its callbacks, and its own branches. */
+/** Tests whether a request races with work that it starts itself: jobs, callbacks and parallel branches. */
 import { ascending } from 'd3-array';
 import { common } from '../../../../properties/atomic/areas.ts';
 import { describeTwoSteps, nameOfPair, type Described } from '../../../../properties/atomic/findings.ts';

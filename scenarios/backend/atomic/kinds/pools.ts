@@ -1,4 +1,4 @@
-/** Requests that hold one connection of a pool and ask for another must not use up that pool. */
+/** Tests whether requests that hold one pooled connection and wait for a second can exhaust the pool. */
 import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { isCallbackOf, isOwn, isSameFunction, type Frame } from '../../../../properties/requests/plumbing.ts';

@@ -1,4 +1,4 @@
-/** After two requests at once, a read must show on each replica what it shows after some order of the two. */
+/** Tests for stale caches: after two overlapping requests, each replica's reads must fit a serial order. */
 import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
 import { common } from '../../../../properties/atomic/areas.ts';
 import { describeTwoSteps, nameOfPair } from '../../../../properties/atomic/findings.ts';

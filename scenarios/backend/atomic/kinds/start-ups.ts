@@ -1,4 +1,4 @@
-/** Two programs that start at once must leave the data that they leave one after the other. */
+/** Tests that two programs which start at once, and may both migrate, leave the same data as in sequence. */
 import { common, isAmong, isExternalService } from '../../../../properties/atomic/areas.ts';
 import { describeTwoSteps, nameOfPair, unreadWords } from '../../../../properties/atomic/findings.ts';
 import { nameIn, type Outcome, type Side } from '../../../../properties/atomic/outcome.ts';

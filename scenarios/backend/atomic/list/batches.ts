@@ -1,6 +1,6 @@
 /**
- * Ranks the subjects of all kinds, and cuts their list into batches for the seeds. The list goes wide first:
- * each subject gets its most promising trial. Then each gets all its cases.
+ * Ranks the tests of `atomicCalls()`, and cuts the list into one batch for each seed. The list is breadth
+ * first: each pair of routes gets its most promising trial before any pair gets all of them.
  */
 import { sum } from 'd3-array';
 import { SEED_EVENTS } from '../../../programs/schedule/deal.ts';

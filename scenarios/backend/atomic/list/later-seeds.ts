@@ -1,6 +1,6 @@
 /**
- * Gives seeds to the routes that only a longer search finds. They come after the first trial of each known
- * pair, so that no early finding waits for that search.
+ * Reserves seeds for the routes that only a longer search of `discovered()` makes work. They come after the
+ * first trial of each known pair of routes, so that no early finding waits for that search.
  */
 
 /** The seeds of the later routes, by their places among the seeds of trials. */

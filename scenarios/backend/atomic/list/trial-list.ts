@@ -1,4 +1,4 @@
-/** The trials of one survey, in batches for the seeds. */
+/** Holds the ranked race tests of `atomicCalls()`, and decides which batch of them each seed runs. */
 import { NEVER_SUCCEEDED, type Counters } from '../../../../reports/result/counters.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { Only } from '../../../programs/schedule/selection.ts';

@@ -1,4 +1,4 @@
-/** For `run --changed`: which functions and tables the parties of trials use. */
+/** For `run --changed`: which functions and tables each request, timer or start-up in a race test uses. */
 import { shownArea } from '../../../../properties/atomic/areas.ts';
 import type { Actor, Mark, Usage } from '../../../programs/schedule/selection.ts';
 import { ANY_TABLE, functionsOf } from '../../../programs/schedule/selection.ts';

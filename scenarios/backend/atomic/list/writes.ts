@@ -1,4 +1,4 @@
-/** Says which writes work, in the counters that `reports/result/writes.ts` reads. */
+/** Counts which writing routes work and which are refused, for the summary (`reports/result/writes.ts`). */
 import { isRoute } from '../../../../core/text/call-names.ts';
 import { zeroCounts, type Counters } from '../../../../reports/result/counters.ts';
 import { mayWrite, type Survey } from '../requests/operations.ts';

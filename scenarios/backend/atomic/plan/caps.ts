@@ -1,4 +1,4 @@
-/** The caps on the work of `atomicCalls()`, and the one record of all that it has left out. */
+/** The limits on the work of `atomicCalls()`, and the log of skipped work that the summary prints. */
 import type { LeftOut } from '../../../../properties/atomic/left-out.ts';
 import type { Counters } from '../../../../reports/result/counters.ts';
 

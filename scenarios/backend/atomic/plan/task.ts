@@ -1,4 +1,4 @@
-/** The plans of the worlds that `atomicCalls()` steers. */
+/** The part of a plan that tells a simulation of `atomicCalls()` its task, such as to run one trial. */
 import type { Roles } from '../../../../properties/atomic/roles.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { LeftOutEntry } from './caps.ts';

@@ -1,4 +1,4 @@
-/** Chooses second requests whose arguments meet those of a first one. */
+/** Given a request A, proposes requests B that may race with it, such as the same booking by another user. */
 import assert from 'node:assert';
 import { mayIdentify, mayRemove } from '../../../../properties/requests/name-hints.ts';
 import { firstOfEach, madeAt } from '../../../../properties/map-entries.ts';

@@ -1,4 +1,4 @@
-/** Tells which values belong to which user of the walk. So a request can change sides, or log in again. */
+/** Tracks which tokens and ids belong to which user, to resend a request as another user or log in again. */
 import { least } from 'd3-array';
 import { leavesOf } from '../../../../properties/atomic/items.ts';
 import { mayIdentify, mayLogIn, mayNameAccount } from '../../../../properties/requests/name-hints.ts';

@@ -1,4 +1,4 @@
-/** The calls of a walk by their places, and which of them need which. */
+/** Indexes the calls of the set-up sequence (the *walk*), and finds the earlier calls that each one needs. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import { withNeeded } from '../../../programs/services/references.ts';
 import type { PlannedCall } from '../plan/trial.ts';

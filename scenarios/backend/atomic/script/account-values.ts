@@ -1,4 +1,4 @@
-/** Tells which values of a request belong to an account that the script asks for. They become variables. */
+/** For `show --emit script`: finds an existing account's values in a request, which become env variables. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import { leavesOf } from '../../../../properties/atomic/items.ts';
 import { madeAt } from '../../../../properties/map-entries.ts';

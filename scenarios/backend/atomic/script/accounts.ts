@@ -1,6 +1,6 @@
 /**
- * A script can neither edit a database nor read a mail. So it asks for each account that the walk has made in
- * such a way, and begins with its login.
+ * A script from `show --emit script` can neither edit a database nor read mail. So it asks its user for each
+ * account that the simulation set up in such a way, and begins with that account's login.
  */
 import { editsIn, isAside, isSharedEdit } from '../../../programs/services/linked-calls.ts';
 import { referencesIn } from '../../../programs/services/references.ts';

@@ -1,4 +1,4 @@
-/** Finds the dates that a search has made up. A real server has another day, so the script moves them. */
+/** For `show --emit script`: finds dates made up for the simulated clock, which the script must shift. */
 import type { PlannedCall } from '../plan/trial.ts';
 
 export interface MadeUpDates {

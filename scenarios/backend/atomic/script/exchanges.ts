@@ -1,4 +1,4 @@
-/** Records all requests of the clients with their responses, from the first login on. */
+/** For `show --emit script`: records the clients' HTTP requests and responses, from the first login on. */
 import { areasIn } from '../../../../properties/atomic/steps.ts';
 import { madeAt } from '../../../../properties/map-entries.ts';
 import type { Traffic } from '../../../../sim/steering.ts';

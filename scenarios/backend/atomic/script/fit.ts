@@ -1,4 +1,4 @@
-/** Tries the guesses of a template in the simulation, until its request does what the recorded one did. */
+/** For `show --emit script`: tries placeholders in a request, until it has the effect of the recorded one. */
 import { areasIn } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { isSafe } from '../requests/operations.ts';

@@ -1,4 +1,4 @@
-/** Chooses requests that a script may need beside those of its repro, from the survey. */
+/** For `show --emit script`: chooses requests beyond the repro's, such as reads that show the race's harm. */
 import { common } from '../../../../properties/atomic/areas.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { exampleOf, mayWrite, type Operation, type Survey } from '../requests/operations.ts';

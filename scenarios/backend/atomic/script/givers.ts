@@ -1,4 +1,4 @@
-/** Guesses which earlier response has given a value of a request. */
+/** For `show --emit script`: guesses which earlier response supplied a value of a request, such as an id. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import { opened } from '../../../../properties/atomic/items.ts';
 import { isTime, looksGenerated } from '../../../../properties/atomic/tokens.ts';

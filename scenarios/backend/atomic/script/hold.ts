@@ -1,4 +1,4 @@
-/** Names the statement at which a script holds A. */
+/** For `show --emit script`: chooses the statement at which the script's database proxy pauses request A. */
 import type { Outcome, OwnedStep } from '../../../../properties/atomic/outcome.ts';
 import type { Readable } from './reads.ts';
 import { shapeOf } from './parts/values.mjs';

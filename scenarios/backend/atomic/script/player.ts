@@ -1,4 +1,4 @@
-/** Sends templates in a simulated world, as a script sends them to real servers. */
+/** Sends request templates in the simulation, as the script of `show --emit script` will to real servers. */
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { crash } from '../../../../sim/nemesis/crashes.ts';
 import { RESTART_MS } from '../plan/task.ts';

@@ -1,4 +1,4 @@
-/** The steps of a race, as the data at the top of its script. */
+/** For `show --emit script`: builds the data at the top of the script, such as its requests and reads. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
 import { counted } from '../../../../reports/words/figures.ts';

@@ -1,4 +1,4 @@
-/** The build puts the texts in place of this module (`build.mjs`), because the package has no sources. */
+/** Reads a source file that `show --emit script` copies. In the package, `build.mjs` inlines such files. */
 import { readFileSync } from 'node:fs';
 
 /** @param file its path in the repository */

@@ -1,4 +1,4 @@
-/** Chooses the reads that tell the overlap from both orders: routes if they can, or else queries. */
+/** For `show --emit script`: chooses the routes or queries whose results show whether the race happened. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import { common } from '../../../../properties/atomic/areas.ts';
 import { isLog } from '../../../../properties/atomic/bookkeeping.ts';

@@ -1,6 +1,6 @@
 /**
- * Finds the steps of a script in one simulated world. Real servers cannot put data back. So each run of a
- * script must make its own state, and the rehearsal proves that it does.
+ * For `show --emit script`: finds the requests that reproduce a race, by rehearsing them in a simulation.
+ * Real servers cannot restore their data, so each run of the script must create the state that it needs.
  */
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';

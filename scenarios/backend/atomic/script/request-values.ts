@@ -1,4 +1,4 @@
-/** Finds the values in the texts of a request, with their places. Those texts need not be written anew. */
+/** For `show --emit script`: locates the values in a request's URL, headers and body, to replace them. */
 import { isUtf8 } from 'node:buffer';
 import type { HttpRequest } from '../plan/trial.ts';
 

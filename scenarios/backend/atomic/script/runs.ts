@@ -1,4 +1,4 @@
-/** Makes the runs of a script in a simulated world: both orders, and the overlap. */
+/** For `show --emit script`: simulates the script's two requests in both serial orders, and overlapped. */
 import type { DataChange, Outcome } from '../../../../properties/atomic/outcome.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { PairTrial } from '../search/pairs.ts';

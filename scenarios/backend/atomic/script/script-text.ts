@@ -1,4 +1,4 @@
-/** Joins the steps of a race and the parts that they need into one file. */
+/** For `show --emit script`: joins the data of a race and the code that it needs into one standalone file. */
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { literal } from '../../../engine/replay/vitest-text.ts';
 import type { ScriptRace } from './race-data.ts';

@@ -1,4 +1,4 @@
-/** The world that plans a script: it records the requests of a repro, and then rehearses them. */
+/** Controls the simulation behind `show --emit script`: records a repro's requests, then rehearses them. */
 import assert from 'node:assert';
 import type { Json } from '../../../../core/observe-requests.ts';
 import { areasIn } from '../../../../properties/atomic/steps.ts';

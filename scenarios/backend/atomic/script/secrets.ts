@@ -1,4 +1,4 @@
-/** The secrets of the requests of a script, as `record` would find them. */
+/** For `show --emit script`: recognizes passwords and tokens in requests, to keep them out of the script. */
 import { masked } from '../../../engine/secrets/mask.ts';
 import { isPassword, secrecyOf, type Secrecy } from '../../../engine/secrets/secrecy.ts';
 import { hasNameAmong, credentialsIn } from '../../recorded/credentials.ts';

@@ -1,4 +1,4 @@
-/** Turns a recorded request into a template, with placeholders for live ids, new names and credentials. */
+/** For `show --emit script`: puts placeholders into a recorded request, for ids, names and secrets. */
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import { isTime } from '../../../../properties/atomic/tokens.ts';
 import { groupBy, madeAt } from '../../../../properties/map-entries.ts';

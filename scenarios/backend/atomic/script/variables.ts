@@ -1,4 +1,4 @@
-/** The values that a script reads from its environment. */
+/** Names the environment variables, such as `RACE_PASSWORD`, that a script of `show --emit script` reads. */
 import type { Account } from './accounts.ts';
 
 /** A credential, or another value of an account. */

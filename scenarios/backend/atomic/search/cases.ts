@@ -1,4 +1,4 @@
-/** Helpers for the kinds of trials whose parties are requests. */
+/** Helpers for the tests of `atomicCalls()` whose participants are requests: to list, check and show them. */
 import assert from 'node:assert';
 import { responseText, type Shown } from '../../../../properties/atomic/findings.ts';
 import { textsIn } from '../../../../properties/atomic/items.ts';

@@ -1,4 +1,4 @@
-/** Chooses the steps at which a trial holds a request, or hits it with a fault. */
+/** Chooses the steps, such as SQL statements, at which a race test pauses a request or injects a fault. */
 import { partsOf, pushesOf } from '../../../../properties/atomic/all-or-nothing.ts';
 import { common, isAmong } from '../../../../properties/atomic/areas.ts';
 import type { Outcome, OwnedStep, StepName } from '../../../../properties/atomic/outcome.ts';

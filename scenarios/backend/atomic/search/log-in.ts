@@ -1,4 +1,4 @@
-/** A login may expire when the clocks move. */
+/** Logs a user in again during a race test, because tokens may expire when the test moves the clocks. */
 import type { Resent } from '../../../programs/services/resend.ts';
 import type { Request } from '../plan/trial.ts';
 import { withNewTokens, type Login } from '../requests/users.ts';

@@ -1,4 +1,4 @@
-/** What the kinds of trials with two parties share: their schedules, and their references. */
+/** Shared by race tests with two participants: overlapped and serial schedules, and their comparison. */
 import type { Outcome, Side } from '../../../../properties/atomic/outcome.ts';
 import { judgeRace, type Order, type Race, type RaceFacts } from '../../../../properties/atomic/race.ts';
 import { isOfOldRepro } from '../../../../properties/atomic/roles.ts';

@@ -1,4 +1,4 @@
-/** The one search of all kinds: each case of a subject gets its trials, under one budget. */
+/** The loop that all tests of `atomicCalls()` share: it runs their trials in a budget, and notes failures. */
 import { requestsIn, type Subject, type Trial } from '../plan/trial.ts';
 import type { Settings } from '../plan/options.ts';
 import type { Asking, Checked, Judge, Progress, Search, Suspect, TrialKind } from './kind.ts';

@@ -1,4 +1,4 @@
-/** Finds the values that a program itself puts into its reads, as in `kind = 'welcome'`. */
+/** Finds the constants that a program itself puts into its queries, as in `kind = 'welcome'`. */
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { looksRandom } from '../../../engine/secrets/signs.ts';

@@ -1,4 +1,4 @@
-/** Finds out what the custom headers of the walk are for. */
+/** Learns whether a custom HTTP header identifies the user, for example by resending with another value. */
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import { responseIn } from '../../../../properties/atomic/outcome.ts';
 import type { Background } from '../../../../properties/atomic/roles.ts';

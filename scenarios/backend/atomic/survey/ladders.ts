@@ -1,7 +1,4 @@
-/**
- * Finds the limits of a system. Races show where the order of two requests matters: at the last seat, or the
- * last piece in stock. So a ladder repeats a request until it is refused.
- */
+/** Repeats a request until it is refused (a *ladder*), because races show at limits such as the last seat. */
 import assert from 'node:assert';
 import { isAmong } from '../../../../properties/atomic/areas.ts';
 import { Runs } from '../../../../properties/atomic/noise.ts';

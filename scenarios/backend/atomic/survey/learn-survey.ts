@@ -1,6 +1,6 @@
 /**
- * Learns what `atomicCalls()` must know of a scenario. Each pass through the list has a walk of its own, with
- * a fixed seed. So each worker and each shard gets the same list.
+ * Runs the survey, in which `atomicCalls()` learns what each route reads and writes. Each pass through the
+ * race tests has a survey with a fixed seed, so that all workers and shards get the same list of tests.
  */
 import { functionOf } from '../../../../properties/services/calls.ts';
 import type { Counters } from '../../../../reports/result/counters.ts';

@@ -1,4 +1,4 @@
-/** Chooses the operations that may have a limit, and the script that looks for those on restored data. */
+/** Chooses the routes that may have a limit, such as the last seat, and searches for each of those limits. */
 import { common } from '../../../../properties/atomic/areas.ts';
 import { itemsOf } from '../../../../properties/atomic/items.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';

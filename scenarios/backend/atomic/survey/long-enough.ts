@@ -1,6 +1,6 @@
 /**
- * Sizes the walk by its requests. A plan cannot know how many a function makes, so the survey ends its walk
- * early, and all other worlds make only those calls.
+ * Decides when the set-up sequence of `atomicCalls()` (the *walk*) is long enough. A plan cannot know how
+ * many requests a call makes, so the survey stops early, and later simulations stop at the same call.
  */
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/services/calls.ts';

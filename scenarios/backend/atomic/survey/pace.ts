@@ -1,4 +1,4 @@
-/** Decides which background work belongs to a request, and how long a trial must wait for it. */
+/** Decides which background work a request causes, and how long a race test must wait for it to finish. */
 import { pairs } from 'd3-array';
 import { common } from '../../../../properties/atomic/areas.ts';
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';

@@ -1,4 +1,4 @@
-/** The map of values: the columns and keys that each field of an operation reaches. */
+/** Learns which columns and keys each field of a request ends up in, so that their names need not match. */
 import { nameOfTable } from '../../../../core/text/shapes.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';

@@ -1,4 +1,4 @@
-/** Sends requests of the walk again, each from the state before it. */
+/** For the survey of `atomicCalls()`: resends requests on restored data, to see what they read and write. */
 import { responseIn, type Outcome, type OwnedStep } from '../../../../properties/atomic/outcome.ts';
 import type { Background } from '../../../../properties/atomic/roles.ts';
 import { areasIn, withAll, type Step } from '../../../../properties/atomic/steps.ts';

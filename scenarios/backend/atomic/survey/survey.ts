@@ -1,7 +1,7 @@
 /**
- * The script of the survey. It makes the walk, watches the idle system, and then sends chosen requests again
- * from their states. So it learns what each operation reads and writes, which jobs it causes, and whether
- * restored data is enough to repeat it.
+ * The survey, in which `atomicCalls()` learns a backend. It makes the workload's calls one after another,
+ * watches the idle system, and resends chosen requests on restored data. That shows what each route reads and
+ * writes, which jobs it causes, and whether restoring the data is enough to repeat it.
  */
 import { common, isAmong, shownArea } from '../../../../properties/atomic/areas.ts';
 import { isLog } from '../../../../properties/atomic/bookkeeping.ts';

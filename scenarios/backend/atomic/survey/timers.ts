@@ -1,4 +1,4 @@
-/** Finds the timers and cron jobs that send steps, and learns when they tick. It moves the clocks far. */
+/** Finds the timers and cron jobs that send requests, and moves the clocks to learn when they tick. */
 import { areasIn, namesOfSteps, type Step } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { OwnTimer } from '../../../../sim/steering.ts';

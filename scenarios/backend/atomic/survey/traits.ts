@@ -1,4 +1,4 @@
-/** Reads from the steps of an operation which further kinds of trials it needs. */
+/** Infers from a route's statements which further tests it needs, such as those for deadlocks. */
 import { pairs } from 'd3-array';
 import { common } from '../../../../properties/atomic/areas.ts';
 import type { Roles } from '../../../../properties/atomic/roles.ts';

@@ -1,4 +1,4 @@
-/** Keeps the requests of the survey's walk, and the states before those that may become samples. */
+/** Records the requests of the survey's set-up sequence, and saves the data before those worth resending. */
 import { isRoute, shownCall } from '../../../../core/text/call-names.ts';
 import { leavesOf } from '../../../../properties/atomic/items.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';

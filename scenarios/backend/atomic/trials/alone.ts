@@ -1,4 +1,4 @@
-/** The script of a world that sends each request of a trial alone. */
+/** Sends each request of a race alone, to learn which routes must keep working in its regression test. */
 import { causedSteps, hasSucceeded } from '../../../../properties/atomic/outcome.ts';
 import { areasIn } from '../../../../properties/atomic/steps.ts';
 import type { TaskOf, WorkingRoute } from '../plan/task.ts';

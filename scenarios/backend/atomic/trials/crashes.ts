@@ -1,6 +1,6 @@
 /**
- * Turns the crashes in trials into findings. A crash does not end its trial, so it hides no race and no
- * partial write. As with those, only a fresh world can show it.
+ * Turns a crash of a program during a race test into a finding, once a fresh simulation confirms it. A crash
+ * does not end its trial, so it hides no race and no partial write.
  */
 import { evidence, type Finding, type Violation } from '../../../../properties/finding.ts';
 import { healthCheck, howToAllow } from '../../../../properties/health/check.ts';

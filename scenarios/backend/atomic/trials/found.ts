@@ -1,4 +1,4 @@
-/** Turns the verdict of a fresh run into a violation or a warning. */
+/** Turns a confirmed failure of a race test into a violation or a warning, unless it is accepted. */
 import { keyOfMistake, type Described } from '../../../../properties/atomic/findings.ts';
 import { withEditLine } from '../../../../properties/data/edit-line.ts';
 import type { Finding, Warning } from '../../../../properties/finding.ts';

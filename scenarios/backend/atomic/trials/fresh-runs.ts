@@ -1,4 +1,4 @@
-/** Makes the fresh worlds of a seed or a repro, and gives their trials a verdict. */
+/** Runs a trial of `atomicCalls()` in fresh simulations for a verdict, because restored data can mislead. */
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { OwnRun } from '../../../engine/run/run-contract.ts';

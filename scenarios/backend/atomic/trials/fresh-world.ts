@@ -1,6 +1,6 @@
 /**
- * The script of a fresh world: the walk up to one state, and one trial. The memory of the programs is as new
- * there, so only such a trial makes a finding. Its references may follow in the same world.
+ * Runs one trial of `atomicCalls()` on newly started programs, after the set-up calls. Restoring data does
+ * not reset a program's memory, so only such a trial makes a finding. The runs to compare with may follow.
  */
 import { partsOf } from '../../../../properties/atomic/all-or-nothing.ts';
 import { itemsOf } from '../../../../properties/atomic/items.ts';

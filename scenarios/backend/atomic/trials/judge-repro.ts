@@ -1,4 +1,4 @@
-/** Judges the one trial of a repro. */
+/** Replays the one trial in a repro of `atomicCalls()`, and checks whether it still fails. */
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
 import type { RunSteered, SteeredRun } from '../../../programs/runtime/steerer.ts';

@@ -1,4 +1,4 @@
-/** Confirms the suspects of a seed's world, and tries what that world has left. */
+/** Finishes a seed of `atomicCalls()`: confirms its failed trials in fresh simulations, and runs the rest. */
 import assert from 'node:assert';
 import { keyOfMistake } from '../../../../properties/atomic/findings.ts';
 import type { Finding, Warning } from '../../../../properties/finding.ts';

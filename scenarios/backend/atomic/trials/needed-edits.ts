@@ -1,4 +1,7 @@
-/** Tells which edits of accounts the requests of a trial need. */
+/**
+ * `discovered()` may edit an account directly in the database, for example to make it an admin. This file
+ * finds the edits on which the requests of a race test depend, so that its finding can mention them.
+ */
 import { least } from 'd3-array';
 import { withEditLine } from '../../../../properties/data/edit-line.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';

@@ -1,4 +1,4 @@
-/** One trial on restored data. The programs keep running, and so keep their memory. */
+/** Runs one trial of `atomicCalls()` on restored data. The programs keep running, and keep their memory. */
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Trial } from '../plan/trial.ts';

@@ -1,4 +1,4 @@
-/** The script of a seed: it makes the walk once, and then puts only the data back for each trial. */
+/** Runs a seed's race tests in one simulation: it sets up once, and restores only the data for each trial. */
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import { namesOfSteps } from '../../../../properties/atomic/steps.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';

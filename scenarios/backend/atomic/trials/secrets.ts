@@ -1,4 +1,4 @@
-/** The secrets that the requests of a trial carry. A report masks them, and a test must keep them. */
+/** Finds the credentials in a race's requests. Reports mask them, but a generated test has to keep them. */
 import { masked } from '../../../engine/secrets/mask.ts';
 import { isPlainWords } from '../../../engine/secrets/parts.ts';
 import { credentialsIn, variableName } from '../../recorded/credentials.ts';

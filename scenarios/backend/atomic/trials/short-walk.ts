@@ -1,4 +1,4 @@
-/** Leaves out the calls of the walk that a trial does not depend on. */
+/** Drops the set-up calls that a race test does not seem to need, so that confirming it takes less time. */
 import { causedSteps, type Outcome } from '../../../../properties/atomic/outcome.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { neededCalls, type TracedCall } from '../requests/needed-calls.ts';

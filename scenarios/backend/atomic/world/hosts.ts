@@ -1,4 +1,4 @@
-/** Says what each host of a world is. */
+/** Tells race tests the role of each simulated host: client, user's program, database or outside service. */
 import assert from 'node:assert';
 import type { HostRole } from '../../../../properties/atomic/steps.ts';
 import { serviceAt } from '../../../../properties/services/service-at.ts';

@@ -1,6 +1,6 @@
 /**
- * Runs a script beside a world. The script is a generator: it yields what it waits for, and goes on between
- * two events. It makes the calls of all clients.
+ * The harness in which a generator function (a `Script`) controls a simulation and makes all clients' calls.
+ * The generator yields what it waits for, and is resumed between two events.
  */
 import assert from 'node:assert';
 import type { Envelope, KnownObservation, Observation } from '../../../../core/observe.ts';

@@ -1,4 +1,4 @@
-/** Decides what a response has told its caller. */
+/** Classifies a response of HTTP, gRPC, GraphQL or a client's function as succeeded, refused or failed. */
 import type { Response } from '../../../../properties/atomic/outcome.ts';
 import { errorResult, listedError, saysNo } from '../../../programs/services/graphql-errors.ts';
 import type { Resent } from '../../../programs/services/resend.ts';

@@ -1,4 +1,4 @@
-/** The search for a walk that a workload of routes brings with it, as `Workload.searchRoutes`. */
+/** The type of `Workload.searchRoutes`, by which `openApi()` finds working requests for `atomicCalls()`. */
 import type { Counters } from '../../../../reports/result/counters.ts';
 import type { ScenarioPlan, System, Workload } from '../../../engine/author/scenario.ts';
 import type { PlannedCall } from '../plan/trial.ts';

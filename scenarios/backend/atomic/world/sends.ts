@@ -1,6 +1,6 @@
 /**
- * Lets a trial delay a step before its server has it. Only the server knows what a step is, so the sender's
- * data gets a name of its own: its beginning, without the words that have digits.
+ * Lets a race test delay a statement or request before it reaches its server. Only the server parses it, so
+ * the bytes in flight are recognized by their beginning, without the words that have digits.
  */
 import type { OwnedStep, StepName } from '../../../../properties/atomic/outcome.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';

@@ -1,4 +1,4 @@
-/** Brings a world into the state in which a trial starts. */
+/** Prepares the starting state of a race test: makes its set-up calls, and saves or restores the data. */
 import type { Background } from '../../../../properties/atomic/roles.ts';
 import { tokensIn } from '../requests/needed-calls.ts';
 import type { Case, Link, PlannedCall, Position, Request } from '../plan/trial.ts';

@@ -1,4 +1,4 @@
-/** Makes a timer or a cron job tick when a trial wants it to. Its key must be closed. */
+/** Makes a timer or a cron job, which `timers.ts` holds back, tick at the moment that a race test chooses. */
 import { nextRunMs } from '../../../../sim/wire/cron.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Slots, Ticking } from '../plan/trial.ts';

@@ -1,4 +1,4 @@
-/** Knows the timers that programs have set by themselves, and keeps chosen ones from running. */
+/** Tracks the timers that programs set by themselves, and holds chosen ones back during a race test. */
 import { mayHaveBeen } from '../../../../properties/data/former-lines.ts';
 import type { OwnTimer, TimerWatch } from '../../../../sim/steering.ts';
 

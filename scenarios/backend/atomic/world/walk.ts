@@ -1,6 +1,6 @@
 /**
- * The walk makes calls of the workload one after another. It depends on nothing that a run has learnt, so
- * every world of a scenario reaches the same states with the same ids.
+ * The *walk* is the set-up sequence of `atomicCalls()`: calls of the workload, made one after another. It
+ * depends on nothing that a run has learnt, so every simulation reaches the same states with the same ids.
  */
 import { shuffler } from 'd3-array';
 import type { Json } from '../../../../core/observe-requests.ts';

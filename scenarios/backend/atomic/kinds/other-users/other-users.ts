@@ -1,4 +1,4 @@
-/** Two users ask one replica at once. Neither may get the data or the rights of the other. */
+/** Tests that of two users who call one replica at once, neither gets the other's data or rights. */
 import { describeTwoSteps, type Described } from '../../../../../properties/atomic/findings.ts';
 import type { Leak, UserFacts } from '../../../../../properties/atomic/other-users.ts';
 import { foreignWriteIn, isDenied, leakIn } from '../../../../../properties/atomic/other-users.ts';

@@ -1,4 +1,4 @@
-/** Chooses the requests of other users that each route meets. */
+/** Chooses the requests of other users to overlap with each route, to find data that leaks between users. */
 import { sort } from 'd3-array';
 import { common } from '../../../../../properties/atomic/areas.ts';
 import { nameOfPair } from '../../../../../properties/atomic/findings.ts';

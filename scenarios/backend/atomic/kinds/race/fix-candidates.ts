@@ -1,4 +1,4 @@
-/** Finds the fixes that fit the steps of a race and the rows that it has written. It needs no world. */
+/** Proposes fixes for a race, such as a unique index or a row lock, from its statements and written rows. */
 import { common } from '../../../../../properties/atomic/areas.ts';
 import type { Described } from '../../../../../properties/atomic/findings.ts';
 import { causedSteps, type Outcome, type OwnedStep } from '../../../../../properties/atomic/outcome.ts';

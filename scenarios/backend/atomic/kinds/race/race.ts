@@ -1,4 +1,4 @@
-/** Two requests at once must do what they do one after the other, in some order. */
+/** The basic race test: two overlapping requests must have the effect of one of their serial orders. */
 import { common } from '../../../../../properties/atomic/areas.ts';
 import { isOfTicks } from '../../../../../properties/atomic/doubled-ticks.ts';
 import { dataOfRace, describeRace, nameOfPair } from '../../../../../properties/atomic/findings.ts';

@@ -1,4 +1,4 @@
-/** Reads from the steps of one request which transaction each is in. */
+/** Works out which database transaction each statement of a request belongs to. */
 import type { Step } from '../../../../../properties/atomic/steps.ts';
 
 /** The step that has begun its transaction. Null: it is in none. @param own the steps of its request */

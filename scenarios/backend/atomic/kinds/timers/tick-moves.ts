@@ -1,4 +1,4 @@
-/** The moves of a trial in which a timer ticks, or a scheduled job runs. */
+/** Lists the actions of a race test in which one participant is a timer's tick or a scheduled job. */
 import { partsOf } from '../../../../../properties/atomic/all-or-nothing.ts';
 import { common } from '../../../../../properties/atomic/areas.ts';
 import type { Response, Side } from '../../../../../properties/atomic/outcome.ts';

@@ -1,6 +1,4 @@
-/**
- * Chooses the requests, the states and the ages of the data with which each timer or scheduled job is tried.
- */
+/** Chooses the requests to race against each timer or scheduled job, and the state and age of the data. */
 import { common, isExternalService, shownArea } from '../../../../../properties/atomic/areas.ts';
 import { nameOfPair } from '../../../../../properties/atomic/findings.ts';
 import type { Side } from '../../../../../properties/atomic/outcome.ts';

@@ -1,4 +1,4 @@
-/** A timer, a cron job or a scheduled job races with requests, and with the tick of another replica. */
+/** Tests whether a timer or a scheduled job races with requests, or with itself on another replica. */
 import { partsOf } from '../../../../../properties/atomic/all-or-nothing.ts';
 import { common, isAmong, isExternalService } from '../../../../../properties/atomic/areas.ts';
 import { doubledByTicks, fieldsOfReplicas } from '../../../../../properties/atomic/doubled-ticks.ts';
