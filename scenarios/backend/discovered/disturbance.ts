@@ -1,7 +1,7 @@
 /**
- * Decides whether the watchers have changed what a program does. A request that has failed under them is sent
- * again to the unwatched program. If it fares otherwise there, the fresh start may be the reason, too. So the
- * same requests then go to a fresh watched program, and only a difference between these two worlds counts.
+ * Checks whether the instrumentation of `discovered()` (its *watchers*) has made a request fail, by resending
+ * it to an unwatched program. If the result differs, the restart may be the reason. So the request also goes
+ * to a restarted watched program, and only a difference between these two counts.
  */
 import { STATUS_CODES } from 'node:http';
 import { isSafe } from './play/recipe.ts';

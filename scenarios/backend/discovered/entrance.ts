@@ -1,4 +1,4 @@
-/** Decides where requests go. */
+/** Chooses the program that `discovered()` explores, and the base URL to which it sends its requests. */
 import type { ServiceFacts } from '../../../sim/faults.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';

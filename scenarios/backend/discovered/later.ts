@@ -1,4 +1,4 @@
-/** The first search has a limit, so that trials begin soon. Later seeds search for the other writes. */
+/** Gives later seeds a longer search for working requests. The first is short, so that tests begin soon. */
 import { zeroCounts, type Counters } from '../../../reports/result/counters.ts';
 import { exact } from '../../../reports/words/figures.ts';
 import type { Workload } from '../../engine/author/scenario.ts';

@@ -1,4 +1,4 @@
-/** Learns the routes of a program, and which requests of them work. */
+/** The start of `discovered()`'s learning: lists a program's routes, and finds a working request for each. */
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import type { Learner } from '../../programs/extensions.ts';

@@ -1,4 +1,4 @@
-/** Makes the calls of a load from the walk. Each sends one route, after the requests that this one needs. */
+/** Generates the clients' calls for `discovered()`. Each tests one route, after the requests it needs. */
 import { least } from 'd3-array';
 import { groupBy } from '../../../properties/map-entries.ts';
 import type { CallContext, CallFields } from '../../programs/services/calls.ts';

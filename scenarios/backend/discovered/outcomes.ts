@@ -1,4 +1,4 @@
-/** What the learning has found, as plain data that the cache keeps. */
+/** What `discovered()` has learnt, as plain data for the cache: which routes work, and why others do not. */
 import type { Sent } from './play/call-log.ts';
 import type { Lack } from './play/player.ts';
 import { isSafe, type Book } from './play/recipe.ts';

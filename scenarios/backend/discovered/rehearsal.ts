@@ -1,4 +1,4 @@
-/** Makes the walk: each route that the search knows, by two users, on the unwatched program. */
+/** Replays the requests that `discovered()` found on the uninstrumented program, and keeps what works. */
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { showProgress } from '../../engine/run/phases.ts';
 import type { Script } from '../atomic/world/lab.ts';

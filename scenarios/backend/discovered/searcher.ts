@@ -1,7 +1,7 @@
 /**
- * Runs a search in two worlds. The first watches the programs, and searches. The second makes the walk on the
- * programs as they are, and keeps only what works there. If the watchers turn out to disturb the programs
- * (`disturbance.ts`), both steps are repeated with fewer watchers, and at last with none.
+ * Runs the search for working requests in two simulations. The first instruments (*watches*) the programs,
+ * and searches. The second replays the result on unchanged programs, and keeps what works there. If watching
+ * disturbs the programs (`disturbance.ts`), both are repeated with fewer watchers, and at last with none.
  */
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { System } from '../../engine/author/scenario.ts';

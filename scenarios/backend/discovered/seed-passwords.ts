@@ -1,4 +1,4 @@
-/** The texts in the scripts of the set-up that may be the password of an account which they make. */
+/** Collects the string literals in a project's set-up scripts that may be passwords of seeded accounts. */
 import { firstOfEach } from '../../../properties/map-entries.ts';
 import { literalAt, noteEnvFile } from '../../../sim/platform/env-files.ts';
 import { readSourceText } from '../../../sim/platform/source-map.ts';

@@ -1,4 +1,4 @@
-/** Describes a request of the search, so that its owner could send the same. */
+/** Formats a request that `discovered()` has tried, so that the user can understand and repeat it. */
 import { bodyOf, urlOf } from '../../programs/services/http-calls.ts';
 import { isAside, isPreparation } from '../../programs/services/linked-calls.ts';
 import { singular } from '../../programs/services/response-values.ts';

@@ -1,4 +1,4 @@
-/** Tells the owner which writes work, why the others do not, and how to help. */
+/** The summary of `discovered()`: which writing routes work, why others do not, and how the user can help. */
 import { zeroCounts, type Counters } from '../../../reports/result/counters.ts';
 import { refusalKey } from '../../../reports/result/refusals.ts';
 import { refusalLines } from '../../../reports/terminal/refusal-lines.ts';

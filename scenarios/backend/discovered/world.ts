@@ -1,4 +1,4 @@
-/** Runs a script beside the system, in a world without faults. */
+/** Runs a generator that controls the clients, in a simulation without faults, for the search of requests. */
 import type { Property } from '../../../properties/property.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { scenario } from '../../programs/scenario.ts';

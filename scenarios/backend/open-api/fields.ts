@@ -1,4 +1,4 @@
-/** Decides which fields the object of a request has. */
+/** Decides which fields of an OpenAPI object schema a generated request sends. */
 import { listOf, type ApiDocument, type Part } from './document.ts';
 
 type Field = readonly [name: string, schema: unknown];

@@ -1,4 +1,4 @@
-/** Names the schema of a field, so that fields of other names can share their values. */
+/** Names the type of an OpenAPI field, so that fields with the same type and other names can share values. */
 import type { Limits } from '../../programs/services/same-values.ts';
 import { isPart, listOf, type ApiDocument, type Part } from './document.ts';
 

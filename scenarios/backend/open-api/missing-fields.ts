@@ -1,4 +1,4 @@
-/** A framework may list a route, and not know the fields of its body. A second document gives those. */
+/** The option `fieldsFrom` of `openApi()`: takes request bodies that a document lacks from a second one. */
 import type { ApiDocument, Part } from './document.ts';
 import { isPart, refuse } from './document.ts';
 import { routesOf, type Route } from './routes.ts';

@@ -1,4 +1,4 @@
-/** Gets a document that a service offers, in a run of its own: without faults, and with a fixed seed. */
+/** Fetches the OpenAPI document that a service serves, in a run of its own without faults. */
 import type { Finding } from '../../../properties/finding.ts';
 import { NOT_READY } from '../../../reports/result/tally.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';

@@ -1,4 +1,4 @@
-/** Draws the request of one call of a route. */
+/** Generates a random request for one route of an OpenAPI document. */
 import type { HttpCall } from '../../programs/services/http-calls.ts';
 import { ownersOf } from '../../programs/services/known-values.ts';
 import { inQuery, type Pair } from '../../programs/services/query-styles.ts';

@@ -1,4 +1,4 @@
-/** The routes of a document, in one form for OpenAPI 2 and 3. */
+/** Lists the routes of an OpenAPI document, in one form for versions 2 and 3. */
 import type { QueryStyle } from '../../programs/services/query-styles.ts';
 import type { ApiDocument, Part } from './document.ts';
 import { isPart, listOf } from './document.ts';

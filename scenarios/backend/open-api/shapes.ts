@@ -1,4 +1,4 @@
-/** Describes a route of a document for the search of requests that work. */
+/** Converts an OpenAPI route to the form that the search for working requests (`../discovered/`) takes. */
 import type { Json } from '../../../core/observe-requests.ts';
 import { firstOfEach } from '../../../properties/map-entries.ts';
 import type { Route as SearchedRoute } from '../discovered/play/recipe.ts';

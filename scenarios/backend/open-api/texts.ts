@@ -1,4 +1,4 @@
-/** Draws texts that a service is likely to accept. Most documents leave out formats, so names count, too. */
+/** Generates strings that a service is likely to accept, by a field's format or, failing that, its name. */
 import type { Words } from '../../../sim/distributions.ts';
 import { streamOf } from '../../../sim/random.ts';
 import type { Part } from './document.ts';

@@ -1,6 +1,6 @@
 /**
- * Draws values for the schemas of one request. Real documents omit rules that their services check, so
- * requests differ in style: with or without optional fields, and with or without the examples.
+ * Generates random values for the OpenAPI schemas of one request. Real documents omit rules that their
+ * services check, so requests differ in style: with or without optional fields, and with or without examples.
  */
 import type { Words } from '../../../sim/distributions.ts';
 import type { CallContext } from '../../programs/services/calls.ts';

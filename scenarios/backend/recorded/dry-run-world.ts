@@ -1,4 +1,4 @@
-/** Sends the requests of a dry run in a world of their own, without faults, and with a fixed seed. */
+/** Sends the requests of a recording's dry run, in a simulation without faults and with a fixed seed. */
 import type { Property } from '../../../properties/property.ts';
 import { NOT_READY } from '../../../reports/result/tally.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';

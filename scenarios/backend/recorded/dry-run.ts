@@ -1,6 +1,6 @@
 /**
- * Tries each journey without faults, and corrects the guesses about it. It only asks for requests and gets
- * their responses; `dry-run-world.ts` sends them.
+ * Tries each journey (a short sequence of recorded requests) without faults, and corrects the guesses about
+ * its values. It only asks for requests and gets their responses; `dry-run-world.ts` sends them.
  */
 import { madeAt } from '../../../properties/map-entries.ts';
 import type { Words } from '../../../sim/distributions.ts';

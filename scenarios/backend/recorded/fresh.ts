@@ -1,4 +1,4 @@
-/** Finds the values that a client chose, and guesses which must differ in each call. */
+/** Finds recorded values that the client chose, such as a new user's name, and must vary in each replay. */
 import { group, min, rollup } from 'd3-array';
 import { isIdempotencyHeader } from '../../../core/text/shapes.ts';
 import type { Words } from '../../../sim/distributions.ts';

@@ -1,4 +1,4 @@
-/** Puts a request or a response together from the parts that tools keep in different places. */
+/** Assembles a request or a response from a HAR entry, whose parts each tool stores in different places. */
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { z } from 'zod';

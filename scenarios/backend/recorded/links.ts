@@ -1,4 +1,4 @@
-/** Finds the values in requests that earlier responses gave. */
+/** Finds the values in recorded requests that earlier responses gave, so that a replay uses the live ones. */
 import { group, sort } from 'd3-array';
 import { madeAt } from '../../../properties/map-entries.ts';
 import { looksRandom } from '../../engine/secrets/signs.ts';

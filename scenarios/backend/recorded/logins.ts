@@ -1,4 +1,4 @@
-/** Finds passwords by their use, in any language: the free text of a login that does not name the account. */
+/** Finds passwords in a recording by how logins use them, so that field names in any language work. */
 import { isIdName, isPassword } from '../../engine/secrets/secrecy.ts';
 import { fieldsOf, type Field } from '../../programs/services/journeys/fields.ts';
 import { variableOf } from '../../programs/services/signing.ts';

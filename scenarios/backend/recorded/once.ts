@@ -1,4 +1,4 @@
-/** Decides what to do with the writes that cannot be repeated: make them once in each run, or drop them. */
+/** Decides whether recorded writes that cannot be repeated are made once in each run, or dropped. */
 import { sum } from 'd3-array';
 import type { Failure, Verdict } from './dry-run.ts';
 import { needsOf, withNeeds, type Script } from './script.ts';

@@ -1,4 +1,4 @@
-/** A workload that replays the journeys of a HAR file. */
+/** `recorded()`: a workload that replays a HAR file, split into short sequences of requests (*journeys*). */
 import { inspect } from 'node:util';
 import { sum } from 'd3-array';
 import { zeroCounts, type Counters } from '../../../reports/result/counters.ts';

@@ -1,4 +1,4 @@
-/** Lists the ways in which a header may sign a body, and tries secrets against it. */
+/** Lists the ways in which a header may sign a webhook's body, and tests which secret gives the signature. */
 import { isIdempotencyHeader } from '../../../core/text/shapes.ts';
 import type { Header } from '../../programs/services/journeys/fields.ts';
 import { hmacOf, SIGN_HEADER, type Signature } from '../../programs/services/signing.ts';

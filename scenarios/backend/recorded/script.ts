@@ -1,4 +1,4 @@
-/** The steps of a recording, with the guesses about them that a dry run may correct. */
+/** Holds the requests of a recording, with the guesses about their values that a dry run may correct. */
 import { group } from 'd3-array';
 import { fieldsOf } from '../../programs/services/journeys/fields.ts';
 import { fieldKey, type JourneyStep, type Link } from '../../programs/services/journeys/journey.ts';

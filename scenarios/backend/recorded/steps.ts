@@ -1,4 +1,4 @@
-/** Turns the requests of a recording into steps, which know what they take from earlier ones. */
+/** Turns recorded requests into replayable steps, which know the values that they take from earlier ones. */
 import { isPassword } from '../../engine/secrets/secrecy.ts';
 import { fieldsOf, type Field, type Message } from '../../programs/services/journeys/fields.ts';
 import {

@@ -1,4 +1,4 @@
-/** Says in the summary of a campaign what is left of a recording, and why. */
+/** Tells in a campaign's summary which recorded requests can be replayed, and why the others were dropped. */
 import { basename } from 'node:path';
 import { group } from 'd3-array';
 import { zeroCounts, type Counters } from '../../../reports/result/counters.ts';

@@ -1,7 +1,4 @@
-/**
- * Says which thing a short id belongs to, from the names around it. In a new database the first row of each
- * table has the id 1, so the value says nothing.
- */
+/** Guesses from nearby names which kind of record a recorded id means, since every table has an id 1. */
 import type { Field } from '../../programs/services/journeys/fields.ts';
 import { singular, thingNamesIn } from '../../programs/services/response-values.ts';
 

@@ -1,4 +1,4 @@
-/** Plans the calls that go past the application: to an account in its database, and to a mailbox. */
+/** Plans the calls of `discovered()` that bypass the API: editing an account's row, and reading a mailbox. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import type { Column } from '../../../../sim/store.ts';
 import type { ClientEdit } from '../../../programs/services/edit-row.ts';

@@ -1,4 +1,4 @@
-/** What the databases and the models say about tables and columns. */
+/** The tables and columns that `discovered()` knows, from the databases' schemas and the program's models. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import type { DataChange } from '../../../../properties/atomic/outcome.ts';
 import type { Column as StoredColumn, Table as StoredTable } from '../../../../sim/store.ts';

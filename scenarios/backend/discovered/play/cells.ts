@@ -1,4 +1,4 @@
-/** Lists the values in results and in rows. The same value in both links a request with a column. */
+/** Flattens responses and rows into single values. A value in both links a request with a column. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import type { DataChange } from '../../../../properties/atomic/outcome.ts';
 import type { Place } from '../watch/observed.ts';

@@ -1,4 +1,4 @@
-/** Makes up values. Texts differ from each other, so that each can be found again in statements and rows. */
+/** Makes up values for request fields. Texts differ, so that each can be traced in statements and rows. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import { streamOf } from '../../../../sim/random.ts';
 import { matching } from '../../../programs/services/patterns.ts';

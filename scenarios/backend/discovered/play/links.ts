@@ -1,4 +1,4 @@
-/** Finds where a client has seen a stored value, so that a request names it as a real client could. */
+/** Finds where a client has seen a stored value, such as an id, so that later requests can use it. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import type { EditCall } from '../../../programs/services/linked-calls.ts';
 import { claimsOf, type Reference } from '../../../programs/services/references.ts';

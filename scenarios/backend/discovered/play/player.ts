@@ -1,4 +1,4 @@
-/** Turns recipes into calls. It first makes what a request needs: a session, rows, and earlier results. */
+/** Sends a request for `discovered()`, after creating what it needs: a login, rows and earlier results. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import { common, shownArea } from '../../../../properties/atomic/areas.ts';
 import type { Script } from '../../atomic/world/lab.ts';

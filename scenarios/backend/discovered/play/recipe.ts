@@ -1,4 +1,7 @@
-/** The search learns how to make a working request of each route. All of that is plain data. */
+/**
+ * The plain data in which `discovered()` keeps what it learns. A *recipe* says how to make a working request
+ * of one route: as which user, after which other requests, and with which fields.
+ */
 import type { Json } from '../../../../core/observe-requests.ts';
 import type { QueryStyle } from '../../../programs/services/query-styles.ts';
 import type { Place, SeenRoute, Shape } from '../watch/observed.ts';

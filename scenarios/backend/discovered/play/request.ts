@@ -1,4 +1,4 @@
-/** Puts the planned values of a request together. */
+/** Assembles an HTTP request for `discovered()` from the values that were planned for its fields. */
 import type { HttpCall, Joined } from '../../../programs/services/http-calls.ts';
 import {
   LOGIN_VALUES,

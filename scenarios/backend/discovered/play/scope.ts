@@ -1,4 +1,4 @@
-/** The calls whose things a request may use. */
+/** Tracks which earlier calls a request may take ids from, so that each user works on their own data. */
 import { madeAt } from '../../../../properties/map-entries.ts';
 import type { Call } from './call-log.ts';
 import type { Side } from './recipe.ts';

@@ -1,4 +1,4 @@
-/** Ways to log in where nobody can sign up: an account of the owner or of the set-up, or a new row. */
+/** Ways for `discovered()` to log in without a sign-up: with a given, a seeded or an inserted account. */
 import { createHash } from 'node:crypto';
 import type { Json } from '../../../../core/observe-requests.ts';
 import type { Catalog, Column } from '../play/catalog.ts';

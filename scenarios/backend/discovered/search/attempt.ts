@@ -1,4 +1,4 @@
-/** Sends one request to the watched program, undoes it, and says all that it has shown. */
+/** Sends one request to the instrumented program, collects what the program did, and restores the data. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { serviceAt } from '../../../../properties/services/service-at.ts';

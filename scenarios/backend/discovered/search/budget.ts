@@ -1,4 +1,4 @@
-/** Decides how long the search for one route goes on. */
+/** Limits the attempts that `discovered()` spends on finding a working request for one route. */
 import { countAt } from '../../../../properties/map-entries.ts';
 import { isSafe, type Route } from '../play/recipe.ts';
 import type { Attempt } from './attempt.ts';

@@ -1,6 +1,6 @@
 /**
- * The search for one route. It tries one change at a time, and keeps it if the request gets further. When no
- * change helps any more, it returns to earlier attempts that took another way (`branches.ts`).
+ * Finds a working request for one route by hill climbing: it tries one change at a time, and keeps it if the
+ * request gets further. When no change helps, it returns to attempts that took another way (`branches.ts`).
  */
 import assert from 'node:assert';
 import type { Script } from '../../atomic/world/lab.ts';

@@ -1,4 +1,4 @@
-/** Reads a refusal in any language: only the names of fields and their values count in it. */
+/** Finds the fields that an error response blames. Only names and values count, so any language works. */
 import { stripVTControlCharacters } from 'node:util';
 import type { Json } from '../../../../core/observe-requests.ts';
 import type { Sent } from '../play/call-log.ts';

@@ -1,4 +1,4 @@
-/** Recognizes a refused request that may be a login. */
+/** Recognizes a refused request that may be a login (a *door*): the program looked up one of its fields. */
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { Catalog } from '../play/catalog.ts';
 import { tableOf } from '../play/cells.ts';

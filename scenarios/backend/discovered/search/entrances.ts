@@ -1,4 +1,4 @@
-/** Decides which requests are tried as logins, and keeps those that are. */
+/** Decides which routes and accounts `discovered()` tries as logins, and keeps those that work. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import type { Script } from '../../atomic/world/lab.ts';
 import { setsCookies } from '../play/call-log.ts';

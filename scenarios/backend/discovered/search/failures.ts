@@ -1,4 +1,4 @@
-/** Keeps the requests that have failed during a search, so that they can be sent again without watchers. */
+/** Keeps the requests that failed under instrumentation, to check later whether they also fail without it. */
 import { madeAt } from '../../../../properties/map-entries.ts';
 import type { Book, Recipe, Role, Route } from '../play/recipe.ts';
 import type { Attempt } from './attempt.ts';

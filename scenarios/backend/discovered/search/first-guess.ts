@@ -1,4 +1,4 @@
-/** Chooses the first value for a field. Only here do names count, and only for what is tried first. */
+/** Guesses the first value to try for a request field, for example an order's id for a field `orderId`. */
 import { shownArea } from '../../../../properties/atomic/areas.ts';
 import { wordsInName } from '../../../programs/services/known-values.ts';
 import { LOGIN_VALUES } from '../../../programs/services/linked-calls.ts';

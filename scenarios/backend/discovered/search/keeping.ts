@@ -1,4 +1,4 @@
-/** Decides whether a change of a recipe stays. */
+/** Decides whether the search for a working request keeps its latest change, or goes back. */
 import { isWithin } from '../play/recipe.ts';
 import { isUnwelcome, type Attempt } from './attempt.ts';
 import type { Change } from './changes/change.ts';

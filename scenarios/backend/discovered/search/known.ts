@@ -1,4 +1,4 @@
-/** The map of values: what a request that has succeeded has put where, and what it has got. */
+/** Records what a successful request has stored and returned, so that other routes can use those values. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import { areasIn } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';

@@ -1,4 +1,4 @@
-/** Decides when a search ends. A limit in time would give each machine another result. */
+/** Ends the search of `discovered()` by its count of requests, since a time limit would differ by machine. */
 
 export interface Standing {
   readonly requests: number;

@@ -1,4 +1,4 @@
-/** Which rows the routes that do not work are waiting for, and which other route would make them. */
+/** Works out which missing row keeps a route from working, and which other route would create that row. */
 import { shownArea } from '../../../../properties/atomic/areas.ts';
 import type { Catalog } from '../play/catalog.ts';
 import { plainName, tableOf } from '../play/cells.ts';

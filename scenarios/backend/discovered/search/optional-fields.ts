@@ -1,4 +1,4 @@
-/** Guesses values for the fields that a working request can do without. Races hide behind them, too. */
+/** Guesses values for the optional fields of a working request, because their code may race, too. */
 import type { Field, Known } from '../play/recipe.ts';
 import type { Place } from '../watch/observed.ts';
 import type { Attempt } from './attempt.ts';

@@ -1,4 +1,4 @@
-/** Decides whether a request has come further than another one. It reads no language for that. */
+/** Decides which of two requests got further in the program, whatever the language of its errors. */
 import { sum } from 'd3-array';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { madeAt } from '../../../../properties/map-entries.ts';

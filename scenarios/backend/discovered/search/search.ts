@@ -1,4 +1,4 @@
-/** The search as a whole: it gives each route its turns, and keeps what works in the book. */
+/** The main loop of the search for working requests: gives each route its turns, and records what works. */
 import { firstOfEach, madeAt } from '../../../../properties/map-entries.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import { ScenarioError } from '../../../engine/input/scenario-error.ts';

@@ -1,4 +1,4 @@
-/** Reads and joins the shapes of a request. */
+/** Looks up and merges *shapes*, the simplified JSON Schemas that describe the fields of a request. */
 import { isWithin, keyOf } from '../play/recipe.ts';
 import type { Place, Shape } from '../watch/observed.ts';
 

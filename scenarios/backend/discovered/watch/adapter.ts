@@ -1,4 +1,4 @@
-/** An adapter knows one package. It changes the package's modules when a watched program loads them. */
+/** An adapter patches one npm package as it loads, so that `discovered()` sees its routes or validations. */
 import type { Guest } from '../../../../sim/guest/index.ts';
 import type { SeenModel, SeenRoute } from './observed.ts';
 import { safely } from './patch.ts';

@@ -1,4 +1,4 @@
-/** All packages that are known. */
+/** The adapters of all web frameworks and validators that `discovered()` can observe. */
 import type { Adapter } from './adapter.ts';
 import { errors } from './frameworks/errors.ts';
 import { express } from './frameworks/express.ts';

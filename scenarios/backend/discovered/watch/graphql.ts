@@ -1,4 +1,4 @@
-/** The operations of a server of GraphQL, from its answer to an introspection. */
+/** Lists the queries and mutations of a GraphQL server as routes, from its response to an introspection. */
 import type { SeenRoute, Shape } from './observed.ts';
 import { safely } from './patch.ts';
 import { formatNamed, objectOf, oneOf } from './validators/shapes.ts';

@@ -1,4 +1,4 @@
-/** All that a watched program shows. It is plain data. */
+/** What `discovered()` observes in an instrumented program, as plain data: routes, schemas, reads, errors. */
 import type { Json } from '../../../../core/observe-requests.ts';
 
 /**

@@ -1,4 +1,4 @@
-/** The functions that instrumented text calls. Each but `compare` and `called` returns its first argument. */
+/** The probes that instrumented code calls. Each but `compare` and `called` returns its first argument. */
 import { types } from 'node:util';
 import { isWorkOfTimer } from '../../../../sim/guest/index.ts';
 import { ProbeTime } from './probe-time.ts';

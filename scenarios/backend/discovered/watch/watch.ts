@@ -1,4 +1,4 @@
-/** Watches the application while a search sends it one request at a time. */
+/** Instruments an application, so that `discovered()` can list its routes and see what each request does. */
 import { currentGuest, errorText, type Guest, type Watcher, watchWith } from '../../../../sim/guest/index.ts';
 import { Boot } from './adapter.ts';
 import { adapters } from './adapters.ts';

@@ -1,4 +1,4 @@
-/** Tries the other requests that a shape allows. The program may refuse the first one for its state. */
+/** Proposes other valid variants of a refused request, such as another enum value or no optional fields. */
 import { FILE, UPLOADS } from '../../../../programs/services/uploads.ts';
 import { withFields, type Field } from '../../play/recipe.ts';
 import type { Place } from '../../watch/observed.ts';

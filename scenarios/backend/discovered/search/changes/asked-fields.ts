@@ -1,4 +1,4 @@
-/** Adds the fields that the program reads, and those that its validators demand. */
+/** Proposes to add the fields to a request that the program has read, or that its validators demand. */
 import { firstOfEach } from '../../../../../properties/map-entries.ts';
 import { fieldOf, isSame, plainName, tableOf, type Cell } from '../../play/cells.ts';
 import { isWithin, keyOf, nameAt, type Field } from '../../play/recipe.ts';

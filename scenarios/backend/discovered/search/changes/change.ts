@@ -1,4 +1,4 @@
-/** A change of a recipe that the search may try. */
+/** One change to a request, such as a new value for a field, that the search for working requests may try. */
 import {
   keyOf,
   withFields,

@@ -1,4 +1,4 @@
-/** Gives a field the value or the form that the program's own code has compared it with. */
+/** Proposes values that the code compared a field with: `'card'` after `body.method === 'card'` has run. */
 import { isDistinct, isSame, mayBeSecret, plainName } from '../../play/cells.ts';
 import { keyOf, nameAt, type Field, type Fresh, type Source } from '../../play/recipe.ts';
 import type { Comparison, Operand, Shape } from '../../watch/observed.ts';

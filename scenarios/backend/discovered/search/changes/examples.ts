@@ -1,4 +1,4 @@
-/** Tries what a document gives as examples. It often omits rules that its examples follow. */
+/** Proposes the examples of an OpenAPI document as values. They often follow rules that its schemas omit. */
 import { isSame } from '../../play/cells.ts';
 import type { Field } from '../../play/recipe.ts';
 import type { Place, Shape } from '../../watch/observed.ts';

@@ -1,4 +1,4 @@
-/** Tries other forms of values, where nothing says which one the program wants. */
+/** Proposes other types and formats for a refused field, when nothing shows which one the program wants. */
 import { firstOfEach } from '../../../../../properties/map-entries.ts';
 import { fieldOf } from '../../play/cells.ts';
 import { isWithin, keyOf, nameAt, type Field, type Fresh, type Source } from '../../play/recipe.ts';

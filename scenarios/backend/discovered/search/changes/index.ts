@@ -1,4 +1,4 @@
-/** The changes to try after an attempt, the most promising first. */
+/** Lists the changes to try on a request that does not work yet, the most promising first. */
 import { isSame } from '../../play/cells.ts';
 import { isSafe, keyOf, type Field } from '../../play/recipe.ts';
 import { failsValidation, isUnwelcome, lookupsOfFields, type Attempt } from '../attempt.ts';

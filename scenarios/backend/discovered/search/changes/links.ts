@@ -1,4 +1,4 @@
-/** Gives a field the value of a row, or of an earlier result. */
+/** Proposes to fill a request field from an existing row or an earlier response, as with a product's id. */
 import { common } from '../../../../../properties/atomic/areas.ts';
 import { areasIn } from '../../../../../properties/atomic/steps.ts';
 import { singular } from '../../../../programs/services/response-values.ts';

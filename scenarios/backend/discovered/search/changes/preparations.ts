@@ -1,4 +1,4 @@
-/** Lets other requests go first, which write what a refused one has read. */
+/** Proposes requests to send before a refused one, such as filling the cart before a checkout. */
 import { isAmong } from '../../../../../properties/atomic/areas.ts';
 import { areasIn } from '../../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../../properties/map-entries.ts';

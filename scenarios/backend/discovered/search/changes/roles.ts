@@ -1,4 +1,4 @@
-/** Sends a request as another kind of user: a known one, or one that a request or an edit makes. */
+/** Proposes to send a request as another kind of user, such as an admin, who may first have to be created. */
 import type { Json } from '../../../../../core/observe-requests.ts';
 import { firstOfEach } from '../../../../../properties/map-entries.ts';
 import { isSharedEdit } from '../../../../programs/services/linked-calls.ts';

@@ -1,6 +1,6 @@
 /**
- * Gives a request the values that its supplier was given. A transfer needs the place and the product of a
- * receipt, and no column shows that if the stock is under a key.
+ * Proposes for a request the values of an earlier one that prepared it. A stock transfer needs the place and
+ * the product of a goods receipt, and no column shows that if the stock is stored under a key.
  */
 import type { Step } from '../../../../../properties/atomic/steps.ts';
 import { isDistinct, plainName } from '../../play/cells.ts';

@@ -1,4 +1,4 @@
-/** Express 4 and 5, and so NestJS. */
+/** Lets `discovered()` list the routes and observe the requests of Express 4 and 5, and so of NestJS. */
 import type { Adapter, Boot, Listed } from '../adapter.ts';
 import { after, type AnyFunction, wrap, wrapped } from '../patch.ts';
 import { ALL, joined } from './paths.ts';

@@ -1,4 +1,4 @@
-/** Fastify 3 and later, through its own hooks. */
+/** Lets `discovered()` list the routes and observe the requests of Fastify 3 and later, through its hooks. */
 import type { Adapter, Boot, Listed } from '../adapter.ts';
 import { type AnyFunction, safely, wrap, wrapped } from '../patch.ts';
 import { shapeOfParts } from '../validators/any-schema.ts';

@@ -1,4 +1,4 @@
-/** hapi 17 and later. */
+/** Lets `discovered()` list the routes and observe the requests of hapi 17 and later. */
 import type { Adapter, Listed } from '../adapter.ts';
 import { after, wrap } from '../patch.ts';
 import { shapeOfParts } from '../validators/any-schema.ts';

@@ -1,4 +1,4 @@
-/** Hono 4. */
+/** Lets `discovered()` list the routes and observe the requests of Hono 4. */
 import type { Adapter, Listed } from '../adapter.ts';
 import { after, type AnyFunction, changeable, settled, wrap } from '../patch.ts';
 import { watchWebHeaders } from './http.ts';

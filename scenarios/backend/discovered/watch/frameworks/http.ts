@@ -1,4 +1,4 @@
-/** Node's own server, on which all frameworks stand. */
+/** Patches `node:http`, so that `discovered()` sees which headers a program reads, in any framework. */
 import type * as Http from 'node:http';
 import type { Adapter, Boot } from '../adapter.ts';
 import { after } from '../patch.ts';

@@ -1,4 +1,4 @@
-/** Koa, with @koa/router or koa-router, and koa-mount. */
+/** Lets `discovered()` list the routes and observe the requests of Koa, with its routers and koa-mount. */
 import type { Adapter, Boot, Listed } from '../adapter.ts';
 import { after, type AnyFunction, safely, wrapGetter, wrapped } from '../patch.ts';
 import { ALL, joined } from './paths.ts';

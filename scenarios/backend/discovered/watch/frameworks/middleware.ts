@@ -1,4 +1,4 @@
-/** Middleware that gives uploads and cookies to a handler. */
+/** Patches multer, cookie-parser and the like, to show `discovered()` which files and cookies are read. */
 import type { Adapter } from '../adapter.ts';
 import { after, type AnyFunction, wrap, wrapped } from '../patch.ts';
 import { ANY_FILE } from '../request/standard-names.ts';

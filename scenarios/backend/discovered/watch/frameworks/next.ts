@@ -1,4 +1,4 @@
-/** The API routes of Next.js. It loads a route only for its first request, so they come from its build. */
+/** Lists the API routes of Next.js from its build, because it loads a route only at its first request. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Adapter, Listed } from '../adapter.ts';

@@ -1,4 +1,4 @@
-/** Gives the routes of all frameworks one spelling. */
+/** Normalizes the route paths of all frameworks to one spelling: `/users/:id` becomes `/users/{id}`. */
 import type { Listed } from '../adapter.ts';
 import type { SeenRoute, SeenRouter } from '../observed.ts';
 

@@ -1,4 +1,4 @@
-/** Probes that tell which functions and branches run, and which errors are made, thrown and caught. */
+/** Inserts probes that report which functions and branches run, and which errors arise or are caught. */
 import type { AnyNode, BlockStatement, IfStatement } from 'acorn';
 import { type File, type Parents, pass, probe } from './file.ts';
 import { isConstructed } from './members.ts';

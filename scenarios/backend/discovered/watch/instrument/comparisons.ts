@@ -1,4 +1,4 @@
-/** Probes for operators, `switch` and conversions. Methods such as `includes` are in `members.ts`. */
+/** Inserts probes that report a program's comparisons and conversions. `members.ts` covers method calls. */
 import type { AnyNode, BinaryExpression, SwitchStatement } from 'acorn';
 import { bare, type File, literal, type Parents, pass, probe } from './file.ts';
 

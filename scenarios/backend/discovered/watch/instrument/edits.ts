@@ -1,4 +1,4 @@
-/** Changes of a text that keep the numbers of its lines. */
+/** Applies insertions and replacements to source code without shifting its line numbers. */
 
 interface Range {
   readonly start: number;

@@ -1,4 +1,4 @@
-/** What the rules of the instrumenter share. */
+/** The source file that is being instrumented, and helpers that insert calls of probes into it. */
 import type { AnyNode } from 'acorn';
 import { PROBES } from '../../../../../sim/guest/index.ts';
 import type { Probes } from '../probes.ts';

@@ -1,4 +1,4 @@
-/** Adds probes to the text of one of the program's own files. */
+/** Instruments a source file with probes, which tell `discovered()` what the code reads and compares. */
 import type * as Acorn from 'acorn';
 import { createRequire } from 'node:module';
 import { probeBlocks } from './blocks.ts';

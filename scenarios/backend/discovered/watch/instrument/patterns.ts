@@ -1,4 +1,4 @@
-/** Probes for destructuring. */
+/** Inserts probes that report the fields which a program destructures, as in `const { email } = req.body`. */
 import type { AnyNode, Function as AnyFunction, Pattern } from 'acorn';
 import type { Taken } from '../probes.ts';
 import { type File, literal, pass, probe } from './file.ts';

@@ -1,4 +1,4 @@
-/** Turns the operators and methods of the program's own code into comparisons. */
+/** Records what a program compares a request's values with, as in `['card', 'cash'].includes(method)`. */
 import { types } from 'node:util';
 import { proxyTargets } from '../../../../../sim/guest/index.ts';
 import type { Comparison, Operand } from '../observed.ts';

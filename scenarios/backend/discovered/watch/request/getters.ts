@@ -1,4 +1,4 @@
-/** The program's own code asks one of the web's classes for a value: `url.searchParams.get('page')`. */
+/** Records the request fields that a program reads through getters, as in `url.searchParams.get('page')`. */
 import { types } from 'node:util';
 import { isObject, isProxy, peek } from '../values.ts';
 import type { Notes } from './notes.ts';

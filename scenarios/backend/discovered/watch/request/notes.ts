@@ -1,4 +1,4 @@
-/** Collects what programs do for one request. */
+/** Collects what instrumented programs read, compare, validate and throw while they handle one request. */
 import type { Comparison, Expected, Observed, Place, Validation } from '../observed.ts';
 import { childOf, type Part, Sent } from './sent.ts';
 import { ANY_FILE, isStandardHeader } from './standard-names.ts';

@@ -1,4 +1,4 @@
-/** Proxies around the parts of a request. They see reads by any code, also by packages. */
+/** Wraps a request's body, query and headers in proxies, which see all reads, even those of packages. */
 import { proxyTargets } from '../../../../../sim/guest/index.ts';
 import { entriesOf, isObject } from '../values.ts';
 import type { Notes } from './notes.ts';

@@ -1,4 +1,4 @@
-/** What it means when the program's own code reads a property. It also reads copies, which are no proxies. */
+/** Decides whether a property read in the program's code reads a request field, also through a plain copy. */
 import { isObject, peek } from '../values.ts';
 import type { Notes } from './notes.ts';
 import { type Part, partNames } from './sent.ts';

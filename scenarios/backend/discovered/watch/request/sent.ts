@@ -1,4 +1,4 @@
-/** The values of a request, and where a value of the program has come from. */
+/** Traces an object or a value in the program back to the part of the request that it came from. */
 import type { Json } from '../../../../../core/observe-requests.ts';
 import type { Expected, Place } from '../observed.ts';
 import { entriesOf, isObject, peek } from '../values.ts';

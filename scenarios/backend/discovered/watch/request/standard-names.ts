@@ -1,4 +1,4 @@
-/** Names that are read of every request or every object, whatever the route needs. */
+/** Lists the headers and properties that code reads whatever the route, so that they count as no field. */
 
 const headers = new RegExp(
   `^(?:${[

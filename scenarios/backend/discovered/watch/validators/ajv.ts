@@ -1,4 +1,4 @@
-/** Ajv 6 and 8, and so the validation of Fastify. */
+/** Lets `discovered()` see the schemas and failures of Ajv 6 and 8, and so of Fastify's validation. */
 import type { Adapter } from '../adapter.ts';
 import { type AnyFunction, wrap, wrapped } from '../patch.ts';
 import { checked, type Steps } from './checked.ts';

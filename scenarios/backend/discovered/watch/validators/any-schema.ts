@@ -1,4 +1,4 @@
-/** The shapes of the schemas that a route names. A framework takes those of several validators. */
+/** Converts a route's schemas, whether of zod, yup, Joi or JSON Schema, to `Shape`, our common format. */
 import type { SeenRoute, Shape } from '../observed.ts';
 import { safely } from '../patch.ts';
 import { isObject } from '../values.ts';

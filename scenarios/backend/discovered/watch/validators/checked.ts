@@ -1,4 +1,4 @@
-/** Notes one call of a validator, if it checks a part of the request. */
+/** Records the schema and the rejected fields of a validator's call, if it checks a part of the request. */
 import type { Place, Shape, Validation } from '../observed.ts';
 import { settled } from '../patch.ts';
 import type { Notes } from '../request/notes.ts';

@@ -1,4 +1,4 @@
-/** class-validator with class-transformer, as NestJS uses them. */
+/** Lets `discovered()` see the rules of class-validator and class-transformer, as NestJS uses them. */
 import type { Adapter, Boot } from '../adapter.ts';
 import type { Shape } from '../observed.ts';
 import { after, safely, wrap } from '../patch.ts';

@@ -1,4 +1,4 @@
-/** express-validator 6 and 7. Each chain is a validation of its own. */
+/** Lets `discovered()` see the rules of express-validator 6 and 7. Each chain counts as one validation. */
 import type { Adapter } from '../adapter.ts';
 import type { Shape } from '../observed.ts';
 import { after, settled, wrap } from '../patch.ts';

@@ -1,4 +1,4 @@
-/** Joi 16 and later, and so celebrate. A schema describes itself. */
+/** Lets `discovered()` see the schemas and failures of Joi 16 and later, and so of celebrate. */
 import type { Adapter } from '../adapter.ts';
 import type { Shape } from '../observed.ts';
 import { wrap } from '../patch.ts';

@@ -1,4 +1,4 @@
-/** The shape of a JSON Schema. */
+/** Converts a JSON Schema to a `Shape`, the subset from which `discovered()` generates valid values. */
 import type { Shape } from '../observed.ts';
 import { type Fields, isObject } from '../values.ts';
 import {

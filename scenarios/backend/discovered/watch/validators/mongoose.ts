@@ -1,4 +1,4 @@
-/** The models of Mongoose, and the paths that they refuse. */
+/** Lets `discovered()` see the models of Mongoose, and the fields that they reject. */
 import type { Adapter } from '../adapter.ts';
 import type { SeenModel, Shape } from '../observed.ts';
 import { after, safely } from '../patch.ts';

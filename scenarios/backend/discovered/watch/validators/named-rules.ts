@@ -1,4 +1,4 @@
-/** The rules of validator.js, whose names class-validator and express-validator both use. */
+/** Converts the rules of validator.js, which class-validator and express-validator both use, to a `Shape`. */
 import type { Shape } from '../observed.ts';
 import { isObject } from '../values.ts';
 import {

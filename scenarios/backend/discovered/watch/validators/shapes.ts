@@ -1,4 +1,4 @@
-/** Builds and joins shapes. */
+/** Builds and merges *shapes*, the simplified JSON Schemas to which all validators' schemas are converted. */
 import { types } from 'node:util';
 import type { Json } from '../../../../../core/observe-requests.ts';
 import type { Format, Shape } from '../observed.ts';

@@ -1,4 +1,4 @@
-/** yup 0.29 and later. A schema describes itself. */
+/** Lets `discovered()` see the schemas and failures of yup 0.29 and later. */
 import type { Adapter } from '../adapter.ts';
 import type { Shape } from '../observed.ts';
 import { wrap } from '../patch.ts';

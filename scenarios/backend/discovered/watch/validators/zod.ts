@@ -1,4 +1,4 @@
-/** The calls of zod 3 and 4. */
+/** Patches the parse functions of zod 3 and 4, so that `discovered()` sees their schemas and failures. */
 import type { Adapter } from '../adapter.ts';
 import { after, type AnyFunction, changeable, wrap, wrapped } from '../patch.ts';
 import type { Notes } from '../request/notes.ts';

@@ -1,4 +1,4 @@
-/** The shape of a schema of zod 3. */
+/** Converts a schema of zod 3 to a `Shape`, from which `discovered()` generates valid values. */
 import type { Shape } from '../observed.ts';
 import {
   atLeast,
