@@ -1,4 +1,4 @@
-/** The jobs of a worker that knows all layers. Those that are not here are the jobs of programs. */
+/** The jobs that a worker thread does for backends, such as trying fixes or selecting for `run --changed`. */
 import { serialize } from 'node:v8';
 import type { Fixes } from '../../properties/data/fixes.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';

@@ -1,4 +1,4 @@
-/** Says what has changed in a file, as far as its name and its two texts show that. */
+/** For `run --changed`: classifies the change of one file, from its name and its old and new text. */
 import { shownPath } from '../../engine/input/shown-path.ts';
 import { changedParts, partsOf, type Part } from './functions.ts';
 import { CODE, SQL, type ChangedFile } from './git.ts';

@@ -1,4 +1,4 @@
-/** Decides what a change selects. In doubt, it selects all. */
+/** For `run --changed`: decides which race and fault tests a change can affect. In doubt, it selects all. */
 import { formatChangedPart } from '../../../reports/result/selection.ts';
 import { ANY_TABLE, type Actor, type Usage } from '../../programs/schedule/selection.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';

@@ -1,4 +1,4 @@
-/** Lists the functions of a file, and finds those that differ from an earlier version. */
+/** For `run --changed`: lists the functions of a file, and finds those that differ from its old version. */
 import { readSyntax } from '../../../sim/guest/index.ts';
 
 /** The fields of Babel's nodes that are needed here. */

@@ -1,4 +1,4 @@
-/** Asks Git which files have changed. */
+/** For `run --changed`: asks Git which files have changed, and checks out a copy of the old commit. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, symlinkSync } from 'node:fs';
 import { posix } from 'node:path';

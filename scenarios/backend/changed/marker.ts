@@ -1,4 +1,4 @@
-/** Marks the functions of changed files in the code that runs, and notes for which work each one runs. */
+/** For `run --changed`: instruments the functions of changed files, to record which operations run each. */
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';

@@ -1,4 +1,4 @@
-/** A scenario whose seeds try only what is selected. */
+/** For `run --changed`: wraps a scenario, so that its seeds skip the tests that no change can affect. */
 import { deserialize } from 'node:v8';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Only } from '../../programs/schedule/selection.ts';

@@ -1,4 +1,4 @@
-/** Runs the set-up of the old commit. A worker of its own does that, and is stopped afterwards. */
+/** For `run --changed`: gets the old commit's database schema, by running its set-up in its own worker. */
 import { realFolder, moveRealFolder, realPath, isIn } from '../../../sim/platform/real-paths.ts';
 import type { SchemaLine } from '../../../sim/store.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';

@@ -1,4 +1,4 @@
-/** Finds out which experiments of a scenario the changes select. It makes runs, so a worker calls it. */
+/** For `run --changed`: selects the race and fault tests to run. It makes runs, so a worker calls it. */
 import { heartbeat, ownWork } from '../../../sim/heartbeat.ts';
 import { realPath } from '../../../sim/platform/real-paths.ts';
 import type { Reason, Selection } from '../../../reports/result/selection.ts';

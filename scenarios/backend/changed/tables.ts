@@ -1,4 +1,4 @@
-/** Compares what two set-ups leave in the databases. */
+/** For `run --changed`: compares the databases after the old and the new set-up, to find changed tables. */
 import { basename, dirname } from 'node:path';
 import { nameOfTable } from '../../../core/text/shapes.ts';
 import { leavesOf, valuesIn } from '../../../properties/atomic/items.ts';

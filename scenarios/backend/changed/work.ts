@@ -1,4 +1,4 @@
-/** A run says which work it is at, so that the marks of functions can be attributed. No run depends on it. */
+/** For `run --changed`: holds the name of the current operation, for `marker.ts`. No run depends on it. */
 
 /** The work until a run names another one. */
 export const START = 'start';

@@ -1,4 +1,4 @@
-/** The packages that get a stand-in, and the native addons that a try may load. */
+/** For `init app`: the native addons that work in a simulation, and the packages that get a stub. */
 import { installedFor, packagesOf } from '../../programs/project/manifest.ts';
 import type { Reading } from './read-app.ts';
 

@@ -1,4 +1,4 @@
-/** Points the variables of an application at the hosts of the scenario. */
+/** For `init app`: rewrites variables such as `DATABASE_URL` to point at the scenario's simulated hosts. */
 import type { Variables } from '../../programs/project/env-files.ts';
 import { schemeOf, serverAmong, serverOfUrl, signsOf } from './server-kinds.ts';
 import { commandWords, type Server } from './servers.ts';

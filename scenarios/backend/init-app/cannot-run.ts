@@ -1,4 +1,4 @@
-/** Tells from the files alone that an application cannot run, so that nobody waits for its tries. */
+/** Lets `init app` refuse at once a project that cannot be simulated, such as one that needs Bun. */
 import type { Signs } from '../../../sim/servers/index.ts';
 import type { Variables } from '../../programs/project/env-files.ts';
 import { packagesOf } from '../../programs/project/manifest.ts';

@@ -1,4 +1,4 @@
-/** Decides how the application reads its `.env`, for which the example stands in. */
+/** For `init app`: decides how the project parses `.env`, such as whether it expands `${NAME}`. */
 import type { Container } from '../../programs/project/compose.ts';
 import type { Grammar } from '../../programs/project/env-files.ts';
 import { packagesOf, type Manifest } from '../../programs/project/manifest.ts';

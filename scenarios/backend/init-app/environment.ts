@@ -1,4 +1,4 @@
-/** Gives the variables their values for a run: the addresses of its hosts, and no secret. */
+/** For `init app`: builds the programs' environment, with simulated addresses and made-up secrets. */
 import { isSecretName } from '../../engine/secrets/signs.ts';
 import { isAddress, local, pointAtHosts, urlOf, urlParts, type Self } from './addresses.ts';
 import type { Guess } from './app.ts';

@@ -1,4 +1,4 @@
-/** Knows a value by its form, and makes up another one of that form. Private files give only forms. */
+/** Makes up a value in the format of a given one, so that no private env value gets into a scenario. */
 import { posix } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { globExpression } from '../../engine/project/glob.ts';

@@ -1,4 +1,4 @@
-/** The variables of the first try: those of the project's files, and a few that its code names. */
+/** The environment variables with which `init app` first starts a program, from its files and its code. */
 import { zoneNamed } from '../../../sim/guest/index.ts';
 import { isSecretName } from '../../engine/secrets/signs.ts';
 import { isAddress, local } from './addresses.ts';

@@ -1,4 +1,4 @@
-/** An image may give a file of settings another name: `COPY config.docker.json config.json`. */
+/** For `init app`: a preload that repeats a Dockerfile's renames, such as `COPY docker.json config.json`. */
 import { posix } from 'node:path';
 import type { Copy } from '../../programs/project/dockerfile.ts';
 import { quote } from '../../programs/project/literals.ts';

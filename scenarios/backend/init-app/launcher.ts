@@ -1,4 +1,4 @@
-/** Makes the programs of a scenario from the steps of commands: their files, arguments and variables. */
+/** For `init app`: turns a parsed command into a program of the scenario: file, arguments and variables. */
 import { pointAtHosts, type Self } from './addresses.ts';
 import type { AppProgram, Forwarded, Guess } from './app.ts';
 import type { Copy } from '../../programs/project/dockerfile.ts';

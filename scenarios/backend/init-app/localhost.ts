@@ -1,4 +1,4 @@
-/** A preload for applications whose code fixes an address, so that no variable changes it. */
+/** For `init app`: a preload that redirects hard-coded addresses, such as localhost, to simulated servers. */
 import type { Forwarded } from './app.ts';
 import { list, object, quote } from '../../programs/project/literals.ts';
 import type { Server } from './servers.ts';

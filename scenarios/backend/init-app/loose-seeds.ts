@@ -1,4 +1,4 @@
-/** Finds scripts that may add first rows, although no command of the project names them. */
+/** For `init app`: finds scripts that may seed the database, although no command of the project runs them. */
 import { posix } from 'node:path';
 import type { Sources } from './sources.ts';
 

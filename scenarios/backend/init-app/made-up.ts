@@ -1,4 +1,4 @@
-/** Values that pass the usual checks of keys and passwords. They are the same in every project. */
+/** Fake keys and passwords for generated scenarios. They pass the usual checks, and are never random. */
 import { checkPrimeSync, createHash, createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
 import { keyPrefix } from '../../engine/secrets/signs.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Leads all mail to the simulated server. Code often fixes the provider, its port or TLS, so that no variable
- * can do that. And it makes its transport only in a request, which no try may reach.
+ * For `init app`: redirects all mail to the simulated server. Code often hard-codes the provider, its port or
+ * TLS, so no variable can do that. And it may connect only in a request that `init app` never sends.
  */
 import type { App, AppFile } from './app.ts';
 import { quote } from '../../programs/project/literals.ts';

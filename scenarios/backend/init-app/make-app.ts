@@ -1,4 +1,4 @@
-/** Decides what the scenario of one guess has. */
+/** For `init app`: turns one guess about how a project starts into the servers and programs of a scenario. */
 import { posix } from 'node:path';
 import { projectNode } from '../../programs/project/project-node.ts';
 import { findStandIns, isUsed } from './addons.ts';

@@ -1,4 +1,4 @@
-/** Lists what may give the database its tables and its first rows. Names only decide the order. */
+/** For `init app`: lists the migrations and seed scripts that may set up the database. */
 import { posix } from 'node:path';
 import { z } from 'zod';
 import type { SetUpPart } from './app.ts';

@@ -1,4 +1,4 @@
-/** Says what an application may need and its scenario lacks, and what to do. */
+/** The hints that `init app` gives about what the generated scenario may lack, and how to add it. */
 import { posix } from 'node:path';
 import type { Container } from '../../programs/project/compose.ts';
 import type { Variables } from '../../programs/project/env-files.ts';

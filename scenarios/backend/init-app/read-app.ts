@@ -1,4 +1,4 @@
-/** Reads a project. Its files give only candidates, and the tries choose among them. */
+/** For `init app`: reads a project's files into candidates, among which attempts to start it then choose. */
 import { isEnvFile } from '../../../sim/platform/env-files.ts';
 import { chooseCompose } from './choose-compose.ts';
 import type { Container } from '../../programs/project/compose.ts';

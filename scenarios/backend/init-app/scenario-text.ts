@@ -1,4 +1,4 @@
-/** The text of an application's scenario. */
+/** Generates the source code of the scenario file that `init app` writes. */
 import { posix } from 'node:path';
 import type { App, AppProgram, AppServer } from './app.ts';
 import { fields, indented, key, list, object, quote } from '../../programs/project/literals.ts';

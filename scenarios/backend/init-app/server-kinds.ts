@@ -1,4 +1,4 @@
-/** How images, packages, addresses and names of variables tell which server is meant. */
+/** For `init app`: tells which server a Docker image, an npm package, a URL or a variable stands for. */
 import type { Detection, Signs } from '../../../sim/servers/index.ts';
 import { definitions } from '../../../sim/servers/index.ts';
 import type { Container } from '../../programs/project/compose.ts';

@@ -1,4 +1,4 @@
-/** Makes the options of a server from its container, and says what is left out. */
+/** For `init app`: derives a simulated server's options from its container, and notes what is left out. */
 import type { Argument, ServerOptions } from '../../../sim/servers/index.ts';
 import type { Launcher } from './launcher.ts';
 import { imageName } from './server-kinds.ts';

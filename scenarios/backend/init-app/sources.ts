@@ -1,4 +1,4 @@
-/** Hints from the text of the application's source files. A hint may be missing, so none is required. */
+/** Searches a project's source for hints, such as the variables that it reads. Any hint may be missing. */
 import type { Project } from '../../programs/project/project.ts';
 
 const maxFiles = 5_000;

@@ -1,4 +1,4 @@
-/** Files that stand in for packages which cannot run, are too slow, or would keep the clients out. */
+/** The stubs that `init app` writes for packages that cannot run, are too slow, or would block clients. */
 
 const argon2 = `// A mock of argon2 and @node-rs/argon2. Its hashes are compatible with theirs.
 // New hashes have the lowest cost, because each seed makes many. Never use this file in production.

@@ -1,4 +1,4 @@
-/** Gives each outside address in the variables a `stub()`, or says why it has none. */
+/** For `init app`: gives each outside API that a variable names a `stub()`, or says why it has none. */
 import { hostVariable, local, urlParts } from './addresses.ts';
 import type { AppStub, Values } from './app.ts';
 import { isMadeUpAddress } from './forms.ts';

@@ -1,4 +1,4 @@
-/** Makes a run with given faults, and lists the requests that follow each of them. */
+/** Makes a run with given faults, and lists the requests that follow each, such as retries and reconnects. */
 import assert from 'node:assert';
 import type { Envelope, KnownObservation } from '../../../core/observe.ts';
 import { factsOfRequest } from '../../../properties/requests/facts.ts';

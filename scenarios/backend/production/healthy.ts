@@ -1,4 +1,4 @@
-/** The checks that need no knowledge of the programs. */
+/** `healthy()`: the checks that any backend should pass, such as no hangs, no crashes and no leaks. */
 import { inspect } from 'node:util';
 import type { Property } from '../../../properties/property.ts';
 import { backgroundResumes } from '../../../properties/health/background-resumes.ts';

@@ -1,6 +1,6 @@
 /**
- * Lets the clients rest for just as long as a program keeps an idle connection. With short delays, a request
- * then crosses the end of its connection. Calls at random times hardly ever meet that moment.
+ * Lets the clients pause for just as long as a program keeps an idle connection open. A request then races
+ * with the closing of its connection, a moment that calls at random times hardly ever hit.
  */
 import type { Random } from '../../../core/ports.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';

@@ -1,4 +1,4 @@
-/** Decides which pairs share a run, for both forms of the sweep. */
+/** Groups the tests of the fault sweep into runs, so that a crash cannot hide the damage of another fault. */
 import type { Pair } from './pairs.ts';
 
 /** Programs start in this time. */

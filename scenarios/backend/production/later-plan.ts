@@ -1,4 +1,4 @@
-/** Plans the clients' calls after the healing: tries of each function, and rounds that show leaks. */
+/** Plans the calls after the fault phase, which show whether each function works again, and find leaks. */
 import assert from 'node:assert';
 import { group, sum } from 'd3-array';
 import type { Baseline } from '../../../properties/baseline.ts';

@@ -1,4 +1,4 @@
-/** More calls of a client than its plan has. */
+/** Generates more calls for a client than its plan has, for rare functions and for after the fault phase. */
 import { inUtc } from '../../../sim/platform/utc.ts';
 import { streamOf } from '../../../sim/random.ts';
 import type { PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';

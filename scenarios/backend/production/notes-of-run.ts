@@ -1,3 +1,4 @@
+/** Reads the observations of a recorded run, so that checks can learn from the baseline run afterwards. */
 import assert from 'node:assert';
 import type { CustomObservation, Envelope, KnownObservation } from '../../../core/observe.ts';
 import type { Handlers } from '../../../properties/property.ts';

@@ -1,4 +1,4 @@
-/** Counts the pairs of a step and a fault that a run has tried. */
+/** Counts the fault tests that a run has made. Each is a *pair* of a step, such as `COMMIT`, and a fault. */
 import assert from 'node:assert';
 import type { Count, Counter } from '../../../properties/counters.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';

@@ -1,4 +1,4 @@
-/** The pairs of a step and a fault that the sweep tries, and the episode of each. */
+/** Lists the tests of the fault sweep: *pairs* of a step and a fault, such as `COMMIT` and a crash. */
 import type { Fault } from '../../../sim/faults.ts';
 import {
   callerLeaves,

@@ -1,4 +1,4 @@
-/** Draws the runs that need no list: those with only short delays, and those with random faults. */
+/** Plans the runs of `production()` outside the fault sweep: those with short delays or random faults. */
 import assert from 'node:assert';
 import { oneOf } from '../../../sim/distributions.ts';
 import type { DrawContext } from '../../../sim/faults.ts';

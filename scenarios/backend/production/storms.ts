@@ -1,4 +1,4 @@
-/** The faults of `production()` that come at random times, and which of them share a run. */
+/** The random faults (*storms*) of `production()`, and the sets of them (*themes*) that share a run. */
 import type { Random } from '../../../core/ports.ts';
 import { oneOf } from '../../../sim/distributions.ts';
 import type { DrawContext, Fault, Nemesis, ServiceFacts } from '../../../sim/faults.ts';

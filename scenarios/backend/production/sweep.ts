@@ -1,6 +1,6 @@
 /**
- * Decides what each run of the sweep tries. The first runs try each pair alone, and a second fault during
- * each recovery. Later passes combine pairs, or try single ones again.
+ * Decides what each run of the fault sweep tries. The first runs aim one fault at one step at a time, and add
+ * a second fault during each recovery. Later runs combine such fault tests, or repeat single ones.
  */
 import assert from 'node:assert';
 import type { DrawContext, ServiceFacts } from '../../../sim/faults.ts';

@@ -1,6 +1,6 @@
 /**
- * Deals the pairs to runs with the usual load. Each pair has a fixed time, in which its step is likely to
- * come. Many follow one another, so that a run pays for its start only once.
+ * Distributes the tests of the fault sweep over runs with the usual load. Each fault gets a fixed period, in
+ * which its step is likely to occur. A run has many in a row, so that it pays for its start only once.
  */
 import type { Random } from '../../../core/ports.ts';
 import { oneOf } from '../../../sim/distributions.ts';

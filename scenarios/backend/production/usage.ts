@@ -1,4 +1,4 @@
-/** For `run --changed`: which functions and tables the calls of the baseline run use, and their pairs. */
+/** For `run --changed`: which functions and tables the baseline run's calls use, to select fault tests. */
 import assert from 'node:assert';
 import { group } from 'd3-array';
 import type { Cause } from '../../../core/observe-requests.ts';

@@ -1,4 +1,4 @@
-/** Learns from the baseline run what services do by themselves, and which of their requests last. */
+/** Learns from the baseline run what services do in the background, and which requests are long-lived. */
 import assert from 'node:assert';
 import { group, pairs } from 'd3-array';
 import { firstOfEach } from '../../../properties/map-entries.ts';

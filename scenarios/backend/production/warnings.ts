@@ -1,4 +1,4 @@
-/** The warnings of `healthy()`: they learn from the baseline run, and judge other runs by that. */
+/** Sets up the warnings of `healthy()` for partial writes, repeated effects and amplified requests. */
 import { checkedCount } from '../../../properties/checked-count.ts';
 import type { Handler, Property, Watch, WatchContext } from '../../../properties/property.ts';
 import { findAmplified } from '../../../properties/warnings/amplified.ts';

@@ -1,6 +1,6 @@
 /**
- * In development, a program may drop its tables at each start, and make them anew. A second replica or a
- * restart would then wipe the data of a run.
+ * Helps `init app` with a program that drops and recreates its tables at each start, as some do in
+ * development. A second replica or a restart would then wipe the data of a run.
  */
 import type { Guess } from '../app.ts';
 import { withValues } from './repair.ts';

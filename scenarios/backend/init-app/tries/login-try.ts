@@ -1,6 +1,6 @@
 /**
- * Lets the search of `discovered()` log in. A program uses many variables only after a right password, such
- * as the key and the lifetime of its tokens, and no fixed request gets that far.
+ * For `init app`: tries to log in, with the search of `discovered()`. A program uses many variables only
+ * after a correct password, such as the key of its tokens, and no fixed request gets that far.
  */
 import { CannotRun } from '../../../../sim/cannot-run.ts';
 import { watchingVariables } from '../../../../sim/guest/index.ts';

@@ -1,4 +1,4 @@
-/** Tries a login, and changes the variables that may keep it from working. */
+/** For `init app`: tries to log in to the application, and changes the variables that may prevent that. */
 import type { SeenLogin } from '../../../programs/try-start/contract.ts';
 import { isAddress } from '../addresses.ts';
 import type { Variables } from '../../../programs/project/env-files.ts';

@@ -1,4 +1,4 @@
-/** Turns an `App` into the order for one try. It must mean the same as the text of the scenario. */
+/** For `init app`: describes one attempt to start an `App`. It must match the generated scenario's text. */
 import { join } from 'node:path';
 import type { TriedProgram, TryOrder } from '../../../programs/try-start/contract.ts';
 import type { App, AppProgram } from '../app.ts';

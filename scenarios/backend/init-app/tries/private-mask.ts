@@ -1,4 +1,4 @@
-/** A try hides env files, but a program may get the same values from another file, and print them. */
+/** Masks private env values in the output of `init app`, as a program may get them elsewhere and log them. */
 import { SecretFinder } from '../../../engine/secrets/finder.ts';
 import { formsIn } from '../../../engine/secrets/forms.ts';
 import { maskOf, withMasks } from '../../../engine/secrets/mask.ts';

@@ -1,4 +1,4 @@
-/** Changes one thing at a time, and keeps each change with which the program gets further. */
+/** Repairs a scenario that does not start: changes one thing at a time, and keeps each change that helps. */
 import { workingAddons } from '../addons.ts';
 import { urlParts } from '../addresses.ts';
 import type { Guess } from '../app.ts';

@@ -1,4 +1,4 @@
-/** The last lines of `init app`: what the best try has seen, or its error and the line to edit. */
+/** The last lines of `init app`: how far the application has started, or its error and the line to edit. */
 import { counted } from '../../../../reports/words/figures.ts';
 import { isAdviceForEnding } from '../../../../sim/guest/index.ts';
 import type { SeenLogin } from '../../../programs/try-start/contract.ts';

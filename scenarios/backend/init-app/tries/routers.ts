@@ -1,6 +1,6 @@
 /**
- * Watches only the routers of a try. The probes of a whole `Watch` would show in the program's errors, which
- * the owner reads: `$stormglassProbes.called(...).start is not a function`.
+ * Lists a program's routes for `init app`, without the full instrumentation of a `Watch`. Its probes would
+ * show in errors that the user reads: `$stormglassProbes.called(...).start is not a function`.
  */
 import { watchWith, type Guest, type Watcher } from '../../../../sim/guest/index.ts';
 import { Boot } from '../../discovered/watch/adapter.ts';

@@ -1,4 +1,4 @@
-/** Finds a scenario that starts: the program, its set-up, what it can do without, and its login. */
+/** The main search of `init app`: finds a start command, a database set-up, servers and a login that work. */
 import type { Guess } from '../app.ts';
 import { makeApp } from '../make-app.ts';
 import type { StartCandidate } from '../read-app.ts';

@@ -1,4 +1,4 @@
-/** Finds the set-up: the candidates that leave the tables which the program asks for, and then first rows. */
+/** For `init app`: tries migrations until the program has its tables, and then scripts that seed them. */
 import type { SetUpPart } from '../app.ts';
 import { setUpCandidates } from '../migrations.ts';
 import { ormTables } from '../orm-tables.ts';

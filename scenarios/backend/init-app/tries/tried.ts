@@ -1,4 +1,4 @@
-/** Says how far a try has come. */
+/** Rates how far an attempt of `init app` to start the application has come, and says what stopped it. */
 import { PRINTED_LAST } from '../../../../sim/guest/index.ts';
 import { causeIn } from '../../../programs/services/failed-start.ts';
 import type { SeenProgram, TryResult } from '../../../programs/try-start/contract.ts';

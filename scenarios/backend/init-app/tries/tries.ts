@@ -1,4 +1,4 @@
-/** Runs the tries of one command, within its budget. */
+/** Runs the attempts (*tries*) of `init app` to start an application, and limits their number and time. */
 import { packageUrl } from '../../../engine/input/source-place.ts';
 import type { LoginOrder, SeenLogin, TryResult } from '../../../programs/try-start/contract.ts';
 import { usedSeconds, type TryThread } from '../../../programs/try-start/try-thread.ts';

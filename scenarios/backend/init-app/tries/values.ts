@@ -1,4 +1,4 @@
-/** The values that a variable may get in the next tries. */
+/** Lists the values that `init app` tries next for an environment variable that may have caused a failure. */
 import { LISTENED_ON_PORT } from '../../../../sim/guest/index.ts';
 import { isSecretName } from '../../../engine/secrets/signs.ts';
 import { hostVariable, isAddress } from '../addresses.ts';

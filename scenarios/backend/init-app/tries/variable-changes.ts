@@ -1,4 +1,4 @@
-/** Finds the variables that a failure points to. */
+/** For `init app`: finds the environment variables that a failed start points to, and proposes new values. */
 import { isAddress, urlParts } from '../addresses.ts';
 import type { Variables } from '../../../programs/project/env-files.ts';
 import type { Reading } from '../read-app.ts';

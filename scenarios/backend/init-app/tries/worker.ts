@@ -1,4 +1,4 @@
-/** The thread of the tries. It keeps compiled files and started databases from one try to the next. */
+/** The thread in which `init app` starts applications. It reuses compiled files and started databases. */
 import { parentPort } from 'node:worker_threads';
 import type { TryOrder, TryResult } from '../../../programs/try-start/contract.ts';
 import { tryLogin } from './login-try.ts';

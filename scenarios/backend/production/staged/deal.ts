@@ -1,4 +1,4 @@
-/** Deals the pairs and the recoveries of a large system to runs whose load has stages. */
+/** Splits a large fault sweep into runs of *stages*. A stage makes only the calls that its fault needs. */
 import { group, sum } from 'd3-array';
 import type { BaselineCalls } from '../baseline-calls.ts';
 import type { BaselineStep } from '../baseline-steps.ts';

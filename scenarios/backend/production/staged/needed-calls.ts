@@ -1,4 +1,4 @@
-/** Decides which calls lead to a step, and which show that the system has recovered. */
+/** Chooses the calls that reach the step at which a fault is aimed, and those that check the recovery. */
 import assert from 'node:assert';
 import { greatest, mean, rollup } from 'd3-array';
 import type { Random } from '../../../../core/ports.ts';

@@ -1,4 +1,4 @@
-/** Turns stages into a plan. The workload gives each call its arguments. */
+/** Turns the stages of a fault sweep, each a fault with the calls that reach it, into the plan of a run. */
 import assert from 'node:assert';
 import { group, mean, rollup, sum } from 'd3-array';
 import { functionOf } from '../../../../properties/services/calls.ts';

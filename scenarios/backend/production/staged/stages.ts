@@ -1,4 +1,4 @@
-/** Lists the stages of a run: for each pair the calls that lead to its step, and then a check. */
+/** Lists the stages of one run of the fault sweep: the calls that trigger each fault, and then a check. */
 import assert from 'node:assert';
 import type { BaselineCall } from '../baseline-calls.ts';
 import { START_US } from '../in-runs.ts';
