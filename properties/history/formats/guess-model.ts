@@ -4,7 +4,8 @@
  */
 import { madeAt } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
-import type { ModelName } from '../linearizability/models-by-name.ts';
+import type { AnswerKind, Clues } from '../linearizability/history-rules.ts';
+import { modelNamed, modelNames, type ModelName } from '../linearizability/models-by-name.ts';
 import { TransactionClues } from '../linearizability/models/transaction-steps.ts';
 
 /** The models that fit the operations of a history. */
@@ -14,71 +15,6 @@ export interface FittingModels {
   /** Whether there are too few kinds of operations to exclude other objects. */
   readonly isOpen: boolean;
 }
-
-/** The shape of a response, which tells objects apart. `versioned` is an object with a `version`. */
-type AnswerKind = 'number' | 'boolean' | 'null' | 'list' | 'versioned' | 'other';
-
-/** The operations of a history. */
-interface Seen {
-  /** Whether a completed operation of that name had such an answer. */
-  answered(name: string, how: (answer: AnswerKind) => boolean): boolean;
-  /** Whether an operation has that field. */
-  has(field: string): boolean;
-}
-
-interface Kind {
-  readonly model: ModelName;
-  /** All operations of the history must have one of these names. */
-  readonly names: readonly string[];
-  /** A further condition, for models with the same names of operations. */
-  readonly if?: (seen: Seen) => boolean;
-}
-
-const registers = ['read', 'write', 'cas'];
-const locks = ['acquire', 'release'];
-
-const kinds: readonly Kind[] = [
-  // The registers of this package answer {value, version}.
-  {
-    model: 'register',
-    names: ['get', 'put', 'delete', 'cas'],
-    if: (seen) => showsVersions(seen, ['get', 'put']) || seen.has('version'),
-  },
-  { model: 'cas-register', names: registers, if: (seen) => !showsVersions(seen, registers) },
-  { model: 'versioned-register', names: registers, if: (seen) => showsVersions(seen, registers) },
-  {
-    model: 'kv',
-    names: ['get', 'put', 'append'],
-    if: (seen) => !showsVersions(seen, ['get', 'put']) && !seen.has('version'),
-  },
-  {
-    model: 'counter',
-    names: ['read', 'add', 'addAndGet'],
-    if: (seen) =>
-      !seen.answered('read', (answer) => answer !== 'number') &&
-      !seen.answered('add', (answer) => answer === 'boolean'),
-  },
-  {
-    model: 'set',
-    names: ['add', 'remove', 'contains', 'read'],
-    if: (seen) => !seen.answered('read', (answer) => answer !== 'list'),
-  },
-  { model: 'transactions', names: ['txn'] },
-  { model: 'queue', names: ['enqueue', 'dequeue'] },
-  { model: 'unordered-queue', names: ['enqueue', 'dequeue'] },
-  { model: 'stack', names: ['push', 'pop'] },
-  { model: 'leased-lock', names: [...locks, 'renew'], if: (seen) => seen.has('leaseUs') },
-  {
-    model: 'fenced-mutex',
-    names: locks,
-    if: (seen) => isLock(seen) && seen.answered('acquire', (answer) => answer === 'number'),
-  },
-  // An operation that names a client besides its process belongs to a lock with an owner.
-  { model: 'mutex', names: locks, if: (seen) => answersWhether(seen) && !seen.has('client') },
-  { model: 'owned-mutex', names: locks, if: answersWhether },
-  { model: 'reentrant-mutex', names: locks, if: answersWhether },
-  { model: 'semaphore', names: locks, if: (seen) => answersWhether(seen) || seen.has('permits') },
-];
 
 /** Collects what decides the model, from any number of operations in any order, in little memory. */
 export class ModelClues {
@@ -112,13 +48,11 @@ export class ModelClues {
   fitting(): FittingModels {
     if (this.#transactions.areTransactions) return { models: ['transactions'], isOpen: false };
     if (this.#hasNameless) return { models: [], isOpen: true };
-    const seen: Seen = {
+    const clues: Clues = {
       answered: (name, how) => [...(this.#answers.get(name) ?? [])].some(how),
       has: (field) => this.#fields.has(field),
     };
-    const models = this.#withTheseNames()
-      .filter((kind) => kind.if?.(seen) ?? true)
-      .map(({ model }) => model);
+    const models = this.#withTheseNames().filter((model) => modelNamed(model).fitsClues?.(clues) ?? true);
     const shows = models.some((name) => name === 'register' || name === 'versioned-register');
     // Every object can be read.
     const onlyReads = [...this.#answers.keys()].every((name) => name === 'read' || name === 'get');
@@ -132,9 +66,13 @@ export class ModelClues {
     );
   }
 
-  #withTheseNames(): readonly Kind[] {
+  /** A model that declares no operations is never guessed. */
+  #withTheseNames(): readonly ModelName[] {
     const names = [...this.#answers.keys()];
-    return kinds.filter((kind) => names.every((name) => kind.names.includes(name)));
+    return modelNames.filter((model) => {
+      const { operationKinds } = modelNamed(model);
+      return operationKinds !== undefined && names.every((name) => Object.hasOwn(operationKinds, name));
+    });
   }
 }
 
@@ -159,19 +97,4 @@ function kindOfAnswer(value: unknown): AnswerKind {
   if (Array.isArray(value)) return 'list';
   if (typeof value === 'object') return 'version' in value ? 'versioned' : 'other';
   return typeof value === 'number' ? 'number' : typeof value === 'boolean' ? 'boolean' : 'other';
-}
-
-function showsVersions(seen: Seen, names: readonly string[]): boolean {
-  return names.some((name) => seen.answered(name, (answer) => answer === 'versioned'));
-}
-
-/** Excludes the lock of this package, whose model needs the length of sessions. */
-function isLock(seen: Seen): boolean {
-  return !seen.has('lock') && !seen.has('leaseUs') && !seen.has('permits');
-}
-
-/** Whether locks answer only whether they did it, or nothing. */
-function answersWhether(seen: Seen): boolean {
-  const isMore = (answer: AnswerKind): boolean => answer !== 'null' && answer !== 'boolean';
-  return isLock(seen) && !locks.some((name) => seen.answered(name, isMore));
 }

@@ -4,26 +4,18 @@
  */
 import type { Outcome } from '../../../core/observe.ts';
 import type { NamedOp } from './meaning.ts';
-import { answersDone } from './operation-names.ts';
+import { answersDone, given, operationsOfKind } from './operation-names.ts';
 
 /** By operation: the fields of its request. */
 const asks: { readonly [f: string]: readonly string[] } = {
-  write: ['value'],
-  put: ['value'],
-  append: ['value'],
-  add: ['value'],
-  addAndGet: ['value'],
-  remove: ['value'],
-  contains: ['value'],
-  enqueue: ['value'],
-  push: ['value'],
+  ...Object.fromEntries([...given].map((f) => [f, ['value']])),
   cas: ['from', 'to'],
   txn: ['ops'],
 };
 /** For versioned registers, whose cas compares versions. */
 const versionedCas = ['version', 'value'];
 /** Operations that exist only for their answer. */
-const answers = new Set(['read', 'get', 'dequeue', 'pop', 'contains', 'addAndGet']);
+const answers = operationsOfKind('read', 'query');
 /** Models with their own format of answers. */
 const ownAnswers = new Set(['register', 'siblings', 'lock', 'barrier']);
 

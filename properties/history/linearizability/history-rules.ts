@@ -5,6 +5,10 @@ import type { Operation } from '../history.ts';
 export interface HistoryRules<State, Op, Value> {
   /** Whether an operation of a mixed history belongs to this model. Default: yes. */
   handles?(op: Op): boolean;
+  /** For a built-in model: its operations. Files are read, and their model is guessed, by them. @internal */
+  readonly operationKinds?: OperationKinds;
+  /** Tells a built-in model from others whose operations have the same names. Default: it fits. @internal */
+  fitsClues?(clues: Clues): boolean;
   /**
    * Called once with the whole history, before it is split by key. It may add to the operations what `step`
    * needs beyond the request (the session, the time of invocation). It may also turn one operation into
@@ -29,6 +33,33 @@ export interface HistoryRules<State, Op, Value> {
   readonly firstValue?: FirstValueRules<State, Op, Value>;
   /** For collections: the element that makes the response of `failed` wrong, if it is certain. @internal */
   wrongElement?(operations: readonly Operation[], failed: Operation): WrongElement | null;
+}
+
+/**
+ * What the `:value` of an event means in Jepsen's formats. A file is read before its model is known, so a
+ * name must have the same kind in all models.
+ * @internal
+ */
+export type OperationKind =
+  | 'read' // It has no argument, and returns a value of the object.
+  | 'write' // The value is its argument, and its answer does not matter.
+  | 'update' // Like a write, but it may answer a sum or the previous value, which may equal the argument.
+  | 'query' // The value is its argument, and Jepsen's tests answer `[argument, result]`.
+  | 'attempt' // It answers whether it took effect. If the answer repeats the request, it did.
+  | 'other'; // The value has no general meaning, as in `delete` or `txn`.
+
+/** By the name of the operation, which is its field `f`. @internal */
+export type OperationKinds = { readonly [f: string]: OperationKind };
+
+/** The shape of a response. `versioned` is an object with a `version`. @internal */
+export type AnswerKind = 'number' | 'boolean' | 'null' | 'list' | 'versioned' | 'other';
+
+/** What the operations of a history reveal about their object. @internal */
+export interface Clues {
+  /** Whether a completed operation of that name had such an answer. */
+  answered(name: string, how: (answer: AnswerKind) => boolean): boolean;
+  /** Whether an operation has that field. */
+  has(field: string): boolean;
 }
 
 /** For objects that may hold a value before the recording begins. */

@@ -1,6 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { modelNamed, modelNames, UnknownModel } from './models-by-name.ts';
 
+describe('the operations that the built-in models declare', () => {
+  test('are missing only in the models that are never guessed', () => {
+    const undeclared = modelNames.filter((name) => modelNamed(name).operationKinds === undefined);
+    expect(undeclared).toEqual(['siblings', 'lock', 'barrier', 'etcd']);
+  });
+
+  test('have one kind for each name, because a file is read before its model is known', () => {
+    const declared = modelNames.flatMap((name) => Object.entries(modelNamed(name).operationKinds ?? {}));
+    const kinds = new Map(declared);
+    expect(declared.filter(([f, kind]) => kinds.get(f) !== kind)).toEqual([]);
+  });
+});
+
 describe('a model by its name', () => {
   test('exists for every listed name; siblings count as registers', () => {
     expect(modelNames).toHaveLength(20);

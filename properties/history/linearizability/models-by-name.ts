@@ -22,7 +22,7 @@ import { transactions } from './models/transactions.ts';
 import { unorderedQueue } from './models/unordered-queue.ts';
 import { versionedRegister } from './models/versioned-register.ts';
 
-/** The built-in models by name. */
+/** The built-in models by name. If several fit a history, the first of them is the guess. */
 export const builtInModels = {
   // The objects of the replicated state machine of this package.
   register,

@@ -5,7 +5,15 @@
 import { withProvedReaches } from '../bad-model.ts';
 import type { Model } from '../model.ts';
 import { isSameValue, nameOfValue, shownAs, shownValue } from './json-value.ts';
-import { asked, demandWritten, isOneOf, keyOf, wellFormed, type Keyed } from './keyed.ts';
+import {
+  asked,
+  demandWritten,
+  keyOf,
+  showsVersions,
+  wellFormed,
+  withOperations,
+  type Keyed,
+} from './keyed.ts';
 
 /** A request to a `cas-register`. */
 export type CasRegisterOp = Keyed &
@@ -28,7 +36,8 @@ export const casRegister: Model<CasRegisterState, CasRegisterOp, CasRegisterValu
   name: 'cas-register',
   init: () => ({ value: null }),
   key: keyOf,
-  handles: isOneOf('read', 'write', 'cas'),
+  ...withOperations({ read: 'read', write: 'write', cas: 'attempt' }),
+  fitsClues: (clues) => !showsVersions(clues, 'read', 'write', 'cas'),
   prepare: (operations) => wellFormed(casRegister, operations, demandWritten),
 
   step(state, op, value) {

@@ -4,21 +4,30 @@
  */
 import type { Model } from '../model.ts';
 import { canonical, shownValue } from './json-value.ts';
-import { asked, demandValue, isOneOf, type Keyed, keyOf, wellFormed } from './keyed.ts';
+import { asked, demandValue, keyOf, wellFormed, withOperations, type Keyed } from './keyed.ts';
 
 type Moving = Keyed & { readonly f: string; readonly value?: unknown };
-type Shared = 'name' | 'key' | 'handles' | 'prepare' | 'readOnly' | 'hindsight' | 'describe';
+type Shared =
+  | 'name'
+  | 'key'
+  | 'operationKinds'
+  | 'handles'
+  | 'prepare'
+  | 'readOnly'
+  | 'hindsight'
+  | 'describe';
 
 export function container<Op extends Keyed & { readonly f: string }>(
   name: string,
   put: Op['f'],
   take: Op['f'],
 ): Required<Pick<Model<unknown, Op, unknown>, Shared>> {
-  const handles = isOneOf(put, take);
+  const { operationKinds, handles } = withOperations({ [put]: 'write', [take]: 'read' });
   const valueIn = (op: Moving): unknown => (op.f === put ? op.value : undefined);
   return {
     name,
     key: keyOf,
+    operationKinds,
     handles,
     prepare: (operations) =>
       wellFormed<Moving>({ name, handles }, operations, (op) =>

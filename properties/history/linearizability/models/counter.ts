@@ -3,7 +3,7 @@
  * negative.
  */
 import type { Model } from '../model.ts';
-import { asked, isOneOf, keyOf, wellFormed, type Keyed } from './keyed.ts';
+import { asked, keyOf, wellFormed, withOperations, type Keyed } from './keyed.ts';
 
 /** Amounts are integers. */
 export type CounterOp = Keyed &
@@ -17,7 +17,10 @@ export const counter: Model<number, CounterOp, CounterValue> = {
   name: 'counter',
   init: () => 0,
   key: keyOf,
-  handles: isOneOf('read', 'add', 'addAndGet'),
+  ...withOperations({ read: 'read', add: 'update', addAndGet: 'query' }),
+  fitsClues: (clues) =>
+    !clues.answered('read', (answer) => answer !== 'number') &&
+    !clues.answered('add', (answer) => answer === 'boolean'),
   prepare: (operations) =>
     wellFormed(counter, operations, (op) =>
       op.f === 'read' || Number.isSafeInteger(op.value) ? null : 'The amount `value` is a whole number.',

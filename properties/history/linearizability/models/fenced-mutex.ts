@@ -9,7 +9,7 @@
  */
 import type { Model } from '../model.ts';
 import { answered, asked } from './keyed.ts';
-import { clientOf, nameOfClient, ownedLock, type Owned } from './owned.ts';
+import { clientOf, isPlainLock, nameOfClient, ownedLock, type Owned } from './owned.ts';
 
 /** A request to a `fenced-mutex`. */
 export type FencedMutexOp = Owned & { readonly f: 'acquire' | 'release' };
@@ -26,6 +26,7 @@ export interface FencedMutexState {
 /** A lock that gives each holder a greater token. */
 export const fencedMutex: Model<FencedMutexState, FencedMutexOp, FencedMutexValue> = {
   ...ownedLock<FencedMutexOp>('fenced-mutex'),
+  fitsClues: (clues) => isPlainLock(clues) && clues.answered('acquire', (answer) => answer === 'number'),
   init: () => ({ owner: null, last: 0 }),
 
   step(state, op, value) {

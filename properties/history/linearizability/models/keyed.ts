@@ -3,6 +3,7 @@
  * one kind, distinguished by key.
  */
 import type { Operation } from '../../history.ts';
+import type { Clues, OperationKinds } from '../history-rules.ts';
 
 /** The object's key. Absent if there is only one object. */
 export interface Keyed {
@@ -14,16 +15,25 @@ export function keyOf(op: Keyed): string | number | null {
   return op.key ?? null;
 }
 
-/** A test for operations of these names. */
-export function isOneOf(...names: readonly string[]): (op: unknown) => boolean {
+/** Declares the operations of a model. Spread the result into the model. */
+export function withOperations(operationKinds: OperationKinds): {
+  readonly operationKinds: OperationKinds;
+  readonly handles: (op: unknown) => boolean;
+} {
   // Called twice for each operation. A few comparisons are several times faster than a lookup in an array or
   // a set.
-  const [a, b, c, ...others] = names;
-  return (op) => {
+  const [a, b, c, ...others] = Object.keys(operationKinds);
+  const handles = (op: unknown): boolean => {
     if (typeof op !== 'object' || op === null) return false;
     const { f } = op as { readonly f?: string };
     return f !== undefined && (f === a || f === b || f === c || others.includes(f));
   };
+  return { operationKinds, handles };
+}
+
+/** Whether an operation with one of these names has answered an object with a `version`. */
+export function showsVersions(clues: Clues, ...names: readonly string[]): boolean {
+  return names.some((name) => clues.answered(name, (answer) => answer === 'versioned'));
 }
 
 /** The operation as readable text: `get k7`, or `get` without a key. */

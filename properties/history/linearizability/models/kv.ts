@@ -4,7 +4,7 @@
  */
 import type { Model } from '../model.ts';
 import { shownValue, comparableJson } from './json-value.ts';
-import { asked, isOneOf, keyOf, wellFormed, type Keyed } from './keyed.ts';
+import { asked, keyOf, showsVersions, wellFormed, withOperations, type Keyed } from './keyed.ts';
 import { foreseeTexts, type Ahead } from './kv-ahead.ts';
 
 /** A request to a `kv` store. */
@@ -35,7 +35,8 @@ export const kv: Model<KvState, KvOp, KvValue> = {
   name: 'kv',
   init: () => '',
   key: keyOf,
-  handles: isOneOf('get', 'put', 'append'),
+  ...withOperations({ get: 'read', put: 'write', append: 'write' }),
+  fitsClues: (clues) => !showsVersions(clues, 'get', 'put') && !clues.has('version'),
   prepare: (operations) =>
     wellFormed(kv, operations, (op) =>
       op.f === 'get' || typeof op.value === 'string' ? null : 'The written `value` must be a string.',

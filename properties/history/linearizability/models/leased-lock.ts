@@ -13,7 +13,7 @@
 import { badOption } from '../../../../core/text/bad-option.ts';
 import type { Operation } from '../../history.ts';
 import type { Model } from '../model.ts';
-import { answered, asked, isOneOf, keyOf, wellFormed } from './keyed.ts';
+import { answered, asked, keyOf, wellFormed, withOperations } from './keyed.ts';
 import { lengthOf } from '../times.ts';
 import { clientOf, demandClient, nameOfClient, withClients, type Owned } from './owned.ts';
 
@@ -71,12 +71,18 @@ function leased(
   leaseUs: number | null,
   acquireRenews: boolean,
 ): Model<LeasedLockState, LeasedLockOp, boolean> {
-  const handles = isOneOf('acquire', 'renew', 'release');
+  const { operationKinds, handles } = withOperations({
+    acquire: 'attempt',
+    renew: 'attempt',
+    release: 'attempt',
+  });
   const model: Model<LeasedLockState, LeasedLockOp, boolean> = {
     name: 'leased-lock',
     init: () => ({ owner: null, sinceUs: -Infinity, endsUs: -Infinity }),
     key: keyOf,
+    operationKinds,
     handles,
+    fitsClues: (clues) => clues.has('leaseUs'),
     // The operations around an operation limit the time at which it took effect.
     needsWhole: true,
     prepare: (operations) =>

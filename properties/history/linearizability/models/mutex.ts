@@ -4,7 +4,8 @@
  */
 import { withProvedReaches } from '../bad-model.ts';
 import type { Model } from '../model.ts';
-import { answered, asked, isOneOf, keyOf, wellFormed, type Keyed } from './keyed.ts';
+import { answered, asked, keyOf, wellFormed, withOperations, type Keyed } from './keyed.ts';
+import { answersWhether } from './owned.ts';
 
 /** A request to a `mutex`. */
 export type MutexOp = Keyed & { readonly f: 'acquire' | 'release' };
@@ -14,7 +15,9 @@ export const mutex: Model<boolean, MutexOp, boolean> = withProvedReaches({
   name: 'mutex',
   init: () => false,
   key: keyOf,
-  handles: isOneOf('acquire', 'release'),
+  ...withOperations({ acquire: 'attempt', release: 'attempt' }),
+  // An operation that names a client besides its process belongs to a lock with an owner.
+  fitsClues: (clues) => answersWhether(clues) && !clues.has('client'),
   prepare: (operations) => wellFormed(mutex, operations),
 
   step(held, op, value) {

@@ -1,7 +1,8 @@
 /** Locks with an owner: each operation belongs to a client, and only the owner may release. */
 import type { Operation } from '../../history.ts';
+import type { AnswerKind, Clues } from '../history-rules.ts';
 import type { Model } from '../model.ts';
-import { isOneOf, type Keyed, keyOf, wellFormed } from './keyed.ts';
+import { keyOf, wellFormed, withOperations, type Keyed } from './keyed.ts';
 
 /** The client that asks. Default: the process of the operation. */
 export interface Owned extends Keyed {
@@ -15,15 +16,27 @@ export interface Owned extends Keyed {
 export function ownedLock<Op extends Owned & { readonly f: string }>(
   name: string,
   demand: (op: Op) => string | null = demandClient,
-): Pick<Model<unknown, Op, unknown>, 'name' | 'key' | 'handles' | 'prepare' | 'readOnly'> {
-  const handles = isOneOf('acquire', 'release');
+): Pick<Model<unknown, Op, unknown>, 'name' | 'key' | 'operationKinds' | 'handles' | 'prepare' | 'readOnly'> {
+  const { operationKinds, handles } = withOperations({ acquire: 'attempt', release: 'attempt' });
   return {
     name,
     key: keyOf,
+    operationKinds,
     handles,
     prepare: (operations) => withClients(wellFormed({ name, handles }, operations, demand), handles),
     readOnly: (_op, value) => value === false,
   };
+}
+
+/** Excludes leases, semaphores, and the lock of this package, whose model needs the length of sessions. */
+export function isPlainLock(clues: Clues): boolean {
+  return !clues.has('lock') && !clues.has('leaseUs') && !clues.has('permits');
+}
+
+/** Whether a plain lock answers only whether it did what was asked, or nothing. */
+export function answersWhether(clues: Clues): boolean {
+  const isMore = (answer: AnswerKind): boolean => answer !== 'null' && answer !== 'boolean';
+  return isPlainLock(clues) && !clues.answered('acquire', isMore) && !clues.answered('release', isMore);
 }
 
 /** The operations, each with its client. Default: the process of the operation. */

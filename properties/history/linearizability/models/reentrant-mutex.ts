@@ -6,7 +6,7 @@
 import type { Model } from '../model.ts';
 import { wholeNumber } from '../whole-number.ts';
 import { answered, asked } from './keyed.ts';
-import { clientOf, nameOfClient, ownedLock, type Owned } from './owned.ts';
+import { answersWhether, clientOf, nameOfClient, ownedLock, type Owned } from './owned.ts';
 
 /** A request to a `reentrant-mutex`. */
 export type ReentrantMutexOp = Owned & { readonly f: 'acquire' | 'release' };
@@ -36,6 +36,7 @@ export function heldUpTo(
 ): Model<ReentrantMutexState, ReentrantMutexOp, boolean> {
   return {
     ...ownedLock<ReentrantMutexOp>(name),
+    fitsClues: answersWhether,
     init: () => free,
 
     step(state, op, value) {

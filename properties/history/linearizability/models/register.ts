@@ -10,7 +10,7 @@
  */
 import type { Model } from '../model.ts';
 import { isSameValue } from './json-value.ts';
-import { demandFields, wellFormed } from './keyed.ts';
+import { demandFields, showsVersions, wellFormed, withOperations } from './keyed.ts';
 
 /** Keys are independent of one another. */
 export type RegisterOp =
@@ -63,10 +63,8 @@ export const register: Model<RegisterState, RegisterOp, RegisterValue> = {
   name: 'register',
   init: () => empty,
   key: (op) => op.key,
-  handles: (op) =>
-    typeof op === 'object' &&
-    op !== null &&
-    (op.f === 'get' || op.f === 'put' || op.f === 'delete' || op.f === 'cas'),
+  ...withOperations({ get: 'read', put: 'write', delete: 'other', cas: 'attempt' }),
+  fitsClues: (clues) => showsVersions(clues, 'get', 'put') || clues.has('version'),
   prepare: (operations) => wellFormed(register, operations, demandOf),
 
   step(state, op, value) {

@@ -6,7 +6,7 @@
 import type { Model } from '../model.ts';
 import { wholeNumber } from '../whole-number.ts';
 import { answered, asked } from './keyed.ts';
-import { clientOf, demandClient, nameOfClient, ownedLock, type Owned } from './owned.ts';
+import { answersWhether, clientOf, demandClient, nameOfClient, ownedLock, type Owned } from './owned.ts';
 
 /** `permits` is an integer of at least 1. Default: 1. */
 export type SemaphoreOp = Owned & { readonly f: 'acquire' | 'release'; readonly permits?: number };
@@ -24,6 +24,7 @@ export function semaphoreOf(permits: number): Model<SemaphoreState, SemaphoreOp,
   wholeNumber('permits', permits);
   return {
     ...ownedLock('semaphore', demandOf),
+    fitsClues: (clues) => answersWhether(clues) || clues.has('permits'),
     init: () => [],
 
     step(state, op, value) {

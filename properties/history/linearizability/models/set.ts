@@ -4,7 +4,7 @@
  */
 import type { Model } from '../model.ts';
 import { canonical, shownValue, comparableJson, withText } from './json-value.ts';
-import { asked, demandFields, isOneOf, keyOf, wellFormed, type Keyed } from './keyed.ts';
+import { asked, demandFields, keyOf, wellFormed, withOperations, type Keyed } from './keyed.ts';
 import {
   apartByElement,
   elementPrefix,
@@ -52,7 +52,8 @@ export const set: Model<SetState, SetOp, SetValue> = {
     op.f !== 'read' && op.apart === true
       ? `${elementPrefix}${comparableJson(op.value)}${op.key === undefined ? '' : ` of ${JSON.stringify(op.key)}`}`
       : keyOf(op),
-  handles: isOneOf('add', 'remove', 'contains', 'read'),
+  ...withOperations({ add: 'update', remove: 'update', contains: 'query', read: 'read' }),
+  fitsClues: (clues) => !clues.answered('read', (answer) => answer !== 'list'),
   // Only the whole history shows whether elements can be judged separately.
   needsWhole: true,
   prepare: (operations) =>

@@ -5,7 +5,7 @@
  */
 import type { Model } from '../model.ts';
 import { isSameValue, shownValue, comparableJson } from './json-value.ts';
-import { isOneOf, wellFormed } from './keyed.ts';
+import { wellFormed, withOperations } from './keyed.ts';
 import { asTransaction } from './transaction-steps.ts';
 import { apartByKeys, foreseeTransactions } from './transactions-ahead.ts';
 
@@ -40,7 +40,7 @@ export const transactions: Model<TransactionsState, TransactionsOp, Transactions
   name: 'transactions',
   init: () => new Map(),
   key: (op) => op.among ?? null,
-  handles: isOneOf('txn'),
+  ...withOperations({ txn: 'other' }),
   // Only the whole history shows which keys are connected.
   needsWhole: true,
   prepare: (operations) =>

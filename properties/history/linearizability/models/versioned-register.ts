@@ -6,7 +6,15 @@
 import type { Operation } from '../../history.ts';
 import type { Model } from '../model.ts';
 import { isSameValue, nameOfValue, shownAs, shownValue, comparableJson } from './json-value.ts';
-import { asked, demandWritten, isOneOf, keyOf, wellFormed, type Keyed } from './keyed.ts';
+import {
+  asked,
+  demandWritten,
+  keyOf,
+  showsVersions,
+  wellFormed,
+  withOperations,
+  type Keyed,
+} from './keyed.ts';
 
 /** A request to a `versioned-register`. */
 export type VersionedRegisterOp = Keyed &
@@ -48,7 +56,8 @@ export const versionedRegister: Model<VersionedRegisterState, VersionedRegisterO
   name: 'versioned-register',
   init: () => ({ version: 0, value: null }),
   key: keyOf,
-  handles: isOneOf('read', 'write', 'cas'),
+  ...withOperations({ read: 'read', write: 'write', cas: 'attempt' }),
+  fitsClues: (clues) => showsVersions(clues, 'read', 'write', 'cas'),
   prepare: (operations) => wellFormed(versionedRegister, operations, demandWritten),
 
   step(state, op, answer) {
