@@ -86,6 +86,12 @@ export interface About {
 /** A part of today's message, and the text that an earlier release had in its place. @internal */
 export type Rewording = readonly [now: string, before: string];
 
+/**
+ * A line of a history shows the `wrong` response, is part of its `proof`, is the `legend` that explains the
+ * marks of those lines, or gives `context`. @internal
+ */
+export type DetailRole = 'wrong' | 'proof' | 'legend' | 'context';
+
 /** @internal */
 export interface StuckEdit {
   /** The host of a replica that is wrong. */
@@ -132,6 +138,10 @@ export interface Violation {
   readonly details?: readonly string[];
   /** The one of the `details` that shows how to accept the finding in the scenario. @internal */
   readonly acceptLine?: string;
+  /** The one of the `details` that names the edited accounts. A report never cuts it. @internal */
+  readonly editLine?: string;
+  /** If the `details` list a history: the role of each line, for a report that must cut some. @internal */
+  readonly detailRoles?: readonly DetailRole[];
   /** Set if the response to one operation is wrong. */
   readonly wrongAnswer?: WrongAnswer;
   /**

@@ -1,4 +1,4 @@
-/** The sentences in this file are those of releases 0.1 to 0.7. Do not change them to today's wording. */
+/** The sentences in this file are those of releases 0.1 to 0.8. Do not change them to today's wording. */
 import { expect, test } from 'vitest';
 import type { TimelineStep } from '../timeline/step.ts';
 import { campaign, lostEntry, outcome } from './campaign.test-support.ts';
@@ -67,6 +67,24 @@ test.each([
   const reading = readResult(Buffer.from(JSON.stringify(document)));
   if (!('document' in reading)) throw new Error(reading.problem);
   expect(reading.document.scenarios[0]?.told[0]?.story?.[0]?.arrow !== undefined).toBe(isParsed);
+});
+
+test.each([
+  ['0.7.0', true],
+  ['0.8.0', true],
+  ['0.9.0', false],
+])('the details in a result of %s are parsed: %s', (version, isParsed) => {
+  const editLine = 'It needs an account that was changed in the simulated database: users.role = "warden".';
+  const details = ['• put 1', '  put 2', '✗ get 0', '(the marks)', editLine];
+  const document = { ...toRunDocument(campaign([outcome(1, [{ ...lostEntry, details }])])), version };
+  const reading = readResult(Buffer.from(JSON.stringify(document)));
+  if (!('document' in reading)) throw new Error(reading.problem);
+  const facts = { editLine, detailRoles: ['proof', 'context', 'wrong', 'legend', 'context'] };
+  expect(reading.document.scenarios[0]?.told[0]?.finding).toEqual({
+    ...lostEntry,
+    details,
+    ...(isParsed && facts),
+  });
 });
 
 test('a refused route in a result of 0.7.0 still gets its advice', () => {

@@ -1,11 +1,12 @@
 /**
- * Recovers typed facts from the sentences that releases 0.1 to 0.7 stored in results and repro files.
+ * Recovers typed facts from the sentences that releases 0.1 to 0.8 stored in results and repro files.
  *
  * Today a step or a finding gets such facts where it is made, for example the arrow that a sequence diagram
  * draws. Those releases stored only the text. Their wording can no longer change, so the patterns here
  * describe a stored format. Never apply them to a text that today's code writes, and do not adapt them when
  * you reword a sentence.
  */
+import type { DetailRole } from '../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { DispensableParts, StepArrow, Timeline, TimelineStep } from '../timeline/step.ts';
 
@@ -18,6 +19,10 @@ const oneMessage = /^(answered|sent|got from|heard from) ([^\s:,]+)([^:]*): (.+)
 const causedByMessage = /^(.*), on (\S+) from (\S+)$/;
 /** `ran for client-2: SELECT …`, `read cart:1 for client-2: GET cart:1` */
 const carriedOut = /^(ran|read .+|changed .+|committed) for \S+/;
+
+const editLineStart = 'It needs an account that was changed in the simulated database: ';
+/** By the first character of a line of a history. */
+const rolesByMark: { readonly [mark: string]: DetailRole } = { '✗': 'wrong', '•': 'proof', '(': 'legend' };
 
 interface Timelines {
   readonly story?: Timeline | undefined;
@@ -34,6 +39,20 @@ interface StoredFinding {
 /** Whether a release that stored only sentences wrote this result or repro file. */
 export function isOfFormerRelease({ version }: { readonly version: string }): boolean {
   return /^0\.[1-7]\./.test(version);
+}
+
+/** Whether the release that wrote this result stored the details of a finding only as text. */
+export function hasFormerDetails({ version }: { readonly version: string }): boolean {
+  return /^0\.[1-8]\./.test(version);
+}
+
+/** Adds the facts by which reports decide which details of a finding they may cut. */
+export function withDetailFacts<Run extends { readonly finding: StoredFinding }>(run: Run): Run {
+  const { details = [] } = run.finding;
+  const editLine = details.find((line) => line.startsWith(editLineStart));
+  const detailRoles = details.map((line) => rolesByMark[line.charAt(0)] ?? 'context');
+  const facts = { ...(editLine && { editLine }), ...(detailRoles.includes('wrong') && { detailRoles }) };
+  return { ...run, finding: { ...run.finding, ...facts } };
 }
 
 /** Adds the facts to a violation of a result document: to its finding, and to the steps of its timelines. */

@@ -6,7 +6,7 @@
 import { z } from 'zod';
 import { cardColumns, limitCauses } from '../../properties/data/card.ts';
 import { fixKinds, fixVerdicts } from '../../properties/data/fixes.ts';
-import { isOfFormerRelease, runWithFacts } from './former-sentences.ts';
+import { hasFormerDetails, isOfFormerRelease, runWithFacts, withDetailFacts } from './former-sentences.ts';
 import { binCount } from './histogram.ts';
 import { byMeasure } from './measures.ts';
 import { resultSchemaVersion } from './schema-versions.ts';
@@ -397,16 +397,19 @@ export type Unwritten<T> = T extends object ? { readonly [K in keyof T]: Unwritt
  */
 export function readResult(bytes: Uint8Array): Reading<RunDocument> {
   const reading = readVersioned(bytes, 'a result document', resultSchemaVersion, runDocument);
-  if (!('document' in reading) || !isOfFormerRelease(reading.document)) return reading;
+  if (!('document' in reading) || !hasFormerDetails(reading.document)) return reading;
   const { document } = reading;
+  const completed = <Run extends z.infer<typeof violationRun>>(run: Run): Run =>
+    withDetailFacts(isOfFormerRelease(document) ? runWithFacts(run) : run);
   const withFacts = <Kind extends z.infer<typeof reported>>(kind: Kind): Kind => ({
-    ...runWithFacts(kind),
-    ...(kind.smallest !== undefined && { smallest: runWithFacts(kind.smallest) }),
+    ...completed(kind),
+    ...(kind.smallest !== undefined && { smallest: completed(kind.smallest) }),
   });
   const scenarios = document.scenarios.map((one) => ({
     ...one,
     told: one.told.map(withFacts),
     ...(one.known !== undefined && { known: one.known.map(withFacts) }),
+    ...(one.suspicions !== undefined && { suspicions: one.suspicions.map(withDetailFacts) }),
   }));
   return { document: { ...document, scenarios } };
 }

@@ -15,8 +15,13 @@ const timeline = Array.from({ length: 12 }, (_, i): TimelineStep => ({
   rule: i === 0 ? 'conflict' : 'entry',
 }));
 const details = ['• put 1', ...Array<string>(20).fill('  put 2'), '✗ get 0', '  put 3', '(the marks)'];
+const detailRoles = ['proof', ...Array<'context'>(20).fill('context'), 'wrong', 'context', 'legend'] as const;
 const format = (room: number): string[] =>
-  formatProtocolFailure({ ...told, story: timeline, finding: { ...lostEntry, details } }, room, style(false));
+  formatProtocolFailure(
+    { ...told, story: timeline, finding: { ...lostEntry, details, detailRoles } },
+    room,
+    style(false),
+  );
 
 test('a failure that fits is whole', () => {
   expect(format(100).join('\n')).not.toMatch(/not shown|of 12 steps/);

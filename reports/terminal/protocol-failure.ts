@@ -3,6 +3,7 @@
  * faults in force, the timeline, and the command that replays the run. If that is too long, lines of the
  * proof and steps of the timeline are left out. `why.ts` has the long form, which `--verbose` prints.
  */
+import type { DetailRole } from '../../properties/finding.ts';
 import type { ExplainedViolation } from '../result/tally.ts';
 import { timelineSentence, type TimelineStep } from '../timeline/step.ts';
 import { sidesOf } from '../words/about-words.ts';
@@ -19,11 +20,13 @@ export const screenLines = 45;
 const detailsMin = 6;
 const stepsMin = 4;
 
+const roleWeights = { context: 0, proof: 1, legend: 2, wrong: 3 } as const;
+
 /** @param room the lines that it may take. It takes more if its message and its conflict need them */
 export function formatProtocolFailure(violation: ExplainedViolation, room: number, style: Style): string[] {
   const { finding, story = [] } = violation;
   if (story.length === 0) return formatViolation(violation, style);
-  const { details = [] } = finding;
+  const { details = [], detailRoles } = finding;
   // A timeline has one step for an event, and cuts long sentences.
   const untold = finding.evidence.filter(({ text }) => !story.some((step) => step.text.includes(text)));
   const proof = details.length > 0 ? details : evidenceLines(untold, violation).map((line) => line.slice(4));
@@ -33,7 +36,7 @@ export function formatProtocolFailure(violation: ExplainedViolation, room: numbe
     ...wrap(finding.message, columns - 2).map((line) => `  ${line}`),
     ...nearMissLines(violation),
     ...(proof.length === 0 ? [] : ['']),
-    ...someDetails(proof, proofMax).map((line) => `    ${line}`),
+    ...someDetails(proof, proofMax, detailRoles).map((line) => `    ${line}`),
     '',
     ...facts(violation),
     ...timeline(steps, violation),
@@ -48,11 +51,15 @@ export function formatProtocolFailure(violation: ExplainedViolation, room: numbe
 }
 
 /** A history keeps its marked operations, the last ones first, and the line that explains the marks. */
-function someDetails(details: readonly string[], max: number): readonly string[] {
+function someDetails(
+  details: readonly string[],
+  max: number,
+  roles?: readonly DetailRole[],
+): readonly string[] {
   if (details.length <= max) return details;
   const more = `… ${counted(details.length - max + 1, 'line')} not shown`;
-  if (!details.some((line) => line.startsWith('✗'))) return [...details.slice(0, max - 1), more];
-  const weight = (i: number): number => ['•', '(', '✗'].indexOf(details[i]!.charAt(0));
+  if (roles === undefined) return [...details.slice(0, max - 1), more];
+  const weight = (i: number): number => roleWeights[roles[i] ?? 'context'];
   const kept = [...details.keys()].sort((a, b) => weight(b) - weight(a) || b - a).slice(0, max - 1);
   return [more, ...details.filter((_, i) => kept.includes(i))];
 }

@@ -2,7 +2,6 @@
  * A violation told: the sentence, the observations that conflict, the faults in force, the timeline of what
  * led to it, and the command that runs it again.
  */
-import { isEditLine } from '../../properties/data/edit-line.ts';
 import { wayLines, wholeLinesOf } from '../../properties/data/trial-report.ts';
 import type { Evidence, Finding } from '../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
@@ -100,7 +99,9 @@ export function formatBody(
     finding.cause === undefined ? [] : hanging('  Cause: ', finding.cause),
     code.length > 0 ? code : placeLines(violation),
     // Details say what the evidence does, and more.
-    (finding.details ?? []).every(isEditLine) ? evidenceLines(finding.evidence, violation) : [],
+    (finding.details ?? []).every((line) => line === finding.editLine)
+      ? evidenceLines(finding.evidence, violation)
+      : [],
     wholeDetailsOf(finding).map((line) => `    ${line}`),
     sidesOf(finding, violation).flatMap(([name, text]) => hanging(label(name), text)),
     ...(explanation === undefined

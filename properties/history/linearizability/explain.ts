@@ -2,6 +2,7 @@
  * Explains a violation of linearizability: collects the facts for its headline, and lists the operations that
  * prove it.
  */
+import type { DetailRole } from '../../finding.ts';
 import { reworded } from '../../former-messages.ts';
 import { faultsAround, type HistoryFault } from '../history-fault.ts';
 import type { Operation, RecordedOperation } from '../history.ts';
@@ -36,9 +37,13 @@ type Explanation = Pick<
   | 'message'
   | 'rewordings'
   | 'details'
+  | 'detailRoles'
   | 'contradicted'
   | 'wrongElement'
 >;
+
+const marks = { wrong: '✗', proof: '•', context: ' ' } as const;
+const legend = '(✗ cannot be linearized with the • operations; unmarked ones are context)';
 
 /** The greatest number of listed operations. Earlier ones are counted. */
 const operationsListedMax = 24;
@@ -94,7 +99,7 @@ export function explain(
     reason: former.reason,
     headline,
     ...reworded(message, former.message),
-    details: detailsOf(wrong, selection, named, faults, times),
+    ...detailsOf(wrong, selection, named, faults, times),
     ...(named[0] !== undefined && { contradicted: named[0] }),
     ...(element !== null && { wrongElement: { ...element, sentence: forPeople(element.sentence) } }),
   };
@@ -136,34 +141,38 @@ function detailsOf(
   named: readonly Operation[],
   faults: readonly HistoryFault[],
   times: Times,
-): readonly string[] {
+): Pick<Explanation, 'details' | 'detailRoles'> {
   const isAmong = (some: readonly Operation[], { id }: Operation): boolean => some.some((o) => o.id === id);
   const all = [...listed, ...named.filter((o) => !isAmong(listed, o))].sort(byInvocation);
   const earlier = leftOut.filter((o) => !isAmong(named, o)).length;
   const context = all.filter((o) => o.id !== failed.id && !isAmong(proof, o));
   const near = faultsAround(faults, all[0]?.invokedAt ?? 0, failed.completedAt, faultsListed.count);
+  const roleOf = (o: Operation): keyof typeof marks =>
+    o.id === failed.id ? 'wrong' : context.includes(o) ? 'context' : 'proof';
   const rows = [
     ...all.map((o) => ({
       at: o.invokedAt,
-      mark: o.id === failed.id ? '✗' : context.includes(o) ? ' ' : '•',
+      role: roleOf(o),
+      mark: marks[roleOf(o)],
       when: interval(o, times),
       what: whoDidWhat(model, o, clientOf?.(o)),
     })),
     ...near.map((fault) => ({
       at: fault.after + 0.5,
+      role: 'context' as const,
       mark: '!',
       when: timeOfFault(fault, times),
       what: `nemesis    ${faultText(fault, faultsListed.length)}`,
     })),
   ].sort((a, b) => a.at - b.at);
   const width = Math.max(...rows.map(({ when }) => when.length));
-  return [
-    ...(earlier > 0 ? [`… and ${counted(earlier, 'earlier operation')}`] : []),
-    ...rows.map(({ mark, when, what }) => `${mark} ${when.padEnd(width)}  ${what}`),
-    ...(context.length > 0
-      ? ['(✗ cannot be linearized with the • operations; unmarked ones are context)']
-      : []),
-  ];
+  const lines = rows.map(({ role, mark, when, what }): [DetailRole, string] => [
+    role,
+    `${mark} ${when.padEnd(width)}  ${what}`,
+  ]);
+  if (earlier > 0) lines.unshift(['context', `… and ${counted(earlier, 'earlier operation')}`]);
+  if (context.length > 0) lines.push(['legend', legend]);
+  return { details: lines.map(([, text]) => text), detailRoles: lines.map(([role]) => role) };
 }
 
 /**

@@ -162,6 +162,7 @@ function violationOf(model: AnyModel, result: NotLinearizable): Violation {
     ...(rewordings && { rewordings }),
     ...(headline !== undefined && { headline }),
     details,
+    ...(result.detailRoles && { detailRoles: result.detailRoles }),
     evidence: evidenceOf(model, result),
     about: {
       ...(key !== null && { key: String(key) }),

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { Finding } from '../../../properties/finding.ts';
 import { lostEntry } from '../../result/campaign.test-support.ts';
 import type { ExplainedViolation } from '../../result/tally.ts';
 import { style } from '../../words/style.ts';
@@ -9,7 +10,7 @@ const sources = {
   textAt: (place: string) => `    code of ${place}`,
 };
 
-function shortOf(text: string, steps: number, details: readonly string[] = []): string[] {
+function shortOf(text: string, steps: number, more: Partial<Finding> = {}): string[] {
   const run: ExplainedViolation = {
     scenario: 'shop',
     seed: 1,
@@ -18,7 +19,7 @@ function shortOf(text: string, steps: number, details: readonly string[] = []): 
     repro: 'shop-1.json',
     inForce: [],
     lastEvents: [],
-    finding: { ...lostEntry, message: text, rule: 'assertion-failed', details },
+    finding: { ...lostEntry, message: text, rule: 'assertion-failed', ...more },
     story: Array.from({ length: steps }, (_, i) => ({
       number: i + 1,
       seq: i,
@@ -71,7 +72,10 @@ test.each(['word '.repeat(400), 'x'.repeat(5_000), 'a\nb\n'.repeat(99)])(
 
 test.each([0, 40])('the line about an edited account is never cut, with %i steps', (steps) => {
   const line = 'It needs an account that was changed in the simulated database: users.role = "warden".';
-  const lines = shortOf('text', steps, [...Array<string>(20).fill('a detail'), line]);
+  const lines = shortOf('text', steps, {
+    details: [...Array<string>(20).fill('a detail'), line],
+    editLine: line,
+  });
   expect(lines.filter((one) => one.includes(line))).toHaveLength(1);
   expect(lines.length).toBeLessThanOrEqual(30);
 });

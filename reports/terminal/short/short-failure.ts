@@ -1,6 +1,5 @@
 /** A failure in 30 lines: what went wrong, its cause, the user's lines, a few steps, and one command. */
 import { isOfCard } from '../../../properties/data/card.ts';
-import { isEditLine } from '../../../properties/data/edit-line.ts';
 import { wayLines } from '../../../properties/data/trial-report.ts';
 import { citesRaftMessages } from '../../../properties/finding.ts';
 import { isOfService, mistakeOf, placesOf, type CodePlace } from '../../result/places.ts';
@@ -53,7 +52,7 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
   const frame = formatCode(run, sources, frameLinesMax, style);
   const before = [...top, ...apart(frame), ''];
   const after = ['', `  Replay: ${replayCommands(run)[0]![1]}`];
-  const edits = (finding.details ?? []).filter(isEditLine).flatMap((line) => paragraph('  ', line, 3));
+  const edits = finding.editLine === undefined ? [] : paragraph('  ', finding.editLine, 3);
   const pending = [...pendingLines(run, sources), ...edits];
   const middle = [
     ...whatHappened(run, limitsOf(run).lines - before.length - pending.length - after.length),
@@ -128,7 +127,7 @@ function whatHappened(run: ExplainedViolation, room: number): readonly string[] 
   const { story: timeline = [], finding } = run;
   if (timeline.length === 0)
     return (finding.details ?? [])
-      .filter((line) => !isEditLine(line))
+      .filter((line) => line !== finding.editLine)
       .slice(0, Math.min(room, detailsMax))
       .map((line) => `  ${line}`);
   const limits = limitsOf(run);
