@@ -3,13 +3,8 @@
  * may be longer than any string.
  */
 import { HistoryError, quoted, type TextPlace } from './history-error.ts';
+import { JsonSplitter, type JsonElement } from './json-splitter.ts';
 import type { HistoryLimits } from './limits.ts';
-
-/** The text of an element, and where it begins. */
-export interface JsonElement {
-  readonly text: string;
-  readonly place: TextPlace;
-}
 
 /** These words name the tokens that may come next between the elements. */
 const expected = {
@@ -23,15 +18,7 @@ const expected = {
 export class JsonArray {
   readonly #limits: HistoryLimits;
   #next: keyof typeof expected = 'array';
-  #line = 1;
-  #column = 0;
-  /** The beginning of the current element, and its text from earlier chunks. */
-  #place: TextPlace = { line: 1, column: 1 };
-  #text = '';
-  /** Open brackets of the current element; 0: between elements. */
-  #depth = 0;
-  #isInString = false;
-  #isEscaped = false;
+  readonly #splitter = new JsonSplitter('{}[]', (c) => this.#between(c));
 
   constructor(limits: HistoryLimits) {
     this.#limits = limits;
@@ -39,73 +26,39 @@ export class JsonArray {
 
   /** @throws HistoryError BAD_JSON, EVENT_TOO_LONG */
   *push(chunk: string): Iterable<JsonElement> {
-    let from = 0;
-    for (let at = 0; at < chunk.length; at += 1) {
-      const c = chunk[at]!;
-      this.#column += 1;
-      if (this.#depth === 0) {
-        this.#between(c);
-        from = at;
-      } else if (this.#closes(c)) {
-        this.#add(chunk.slice(from, at + 1));
-        yield { text: this.#text, place: this.#place };
-        this.#text = '';
-      }
-      if (c !== '\n') continue;
-      this.#line += 1;
-      this.#column = 0;
-    }
-    if (this.#depth > 0) this.#add(chunk.slice(from));
+    for (const element of this.#splitter.push(chunk)) yield this.#withinLimit(element);
+    if (this.#splitter.open !== null) this.#withinLimit(this.#splitter.open);
   }
 
   /** @throws HistoryError CUT_HISTORY */
   end(): Iterable<JsonElement> {
     if (this.#next === 'end') return [];
-    const isInEvent = this.#depth > 0;
+    const { open, here } = this.#splitter;
     throw new HistoryError(
       'CUT_HISTORY',
-      isInEvent ? this.#place : this.#here(),
-      `the text ends inside ${isInEvent ? `this event: ${quoted(this.#text)}` : 'its array'}`,
+      open?.place ?? here,
+      `the text ends inside ${open === null ? 'its array' : `this event: ${quoted(open.text)}`}`,
       'end the array with "]" after its last whole event, if the file was cut; or record again',
     );
   }
 
   #between(c: string): void {
-    if (' \t\r\n'.includes(c)) return;
     const next = this.#next;
     if (c === '[' && next === 'array') this.#next = 'first';
     else if (c === ',' && next === 'comma') this.#next = 'element';
     else if (c === ']' && (next === 'first' || next === 'comma')) this.#next = 'end';
-    else if (c === '{' && (next === 'first' || next === 'element')) {
-      this.#next = 'comma';
-      this.#place = this.#here();
-      this.#depth = 1;
-    } else {
+    else if (c === '{' && (next === 'first' || next === 'element')) this.#next = 'comma';
+    else {
       const what = `there is ${quoted(c)} in place of ${expected[next]}`;
-      throw new HistoryError('BAD_JSON', this.#here(), what, 'write one array of events in each file');
+      throw new HistoryError('BAD_JSON', this.#splitter.here, what, 'write one array of events in each file');
     }
   }
 
-  /** Follows strings and brackets. `JSON.parse` checks the rest. */
-  #closes(c: string): boolean {
-    if (this.#isEscaped) this.#isEscaped = false;
-    else if (c === '"') this.#isInString = !this.#isInString;
-    else if (this.#isInString) this.#isEscaped = c === '\\';
-    else if (c === '{' || c === '[') this.#depth += 1;
-    else if (c === '}' || c === ']') this.#depth -= 1;
-    return this.#depth === 0;
-  }
-
-  #add(text: string): void {
-    this.#text += text;
+  #withinLimit(element: JsonElement): JsonElement {
     const { eventChars } = this.#limits;
-    if (this.#text.length <= eventChars) return;
+    if (element.text.length <= eventChars) return element;
     const what = `the event is longer than ${eventChars} characters`;
-    throw new HistoryError('EVENT_TOO_LONG', this.#place, what, 'check whether it lacks a closing bracket');
-  }
-
-  #here(): TextPlace {
-    return { line: this.#line, column: Math.max(1, this.#column) };
+    throw new HistoryError('EVENT_TOO_LONG', element.place, what, 'check whether it lacks a closing bracket');
   }
 }
 

@@ -22,7 +22,8 @@
 import type { Operation } from '../history.ts';
 import { cutAdvice, HistoryError, quoted } from './history-error.ts';
 import { eventTypes, type EventType, type FirstValue, type SaidEvent } from './history-event.ts';
-import { placeIn, type JsonElement } from './json-array.ts';
+import { placeIn } from './json-array.ts';
+import type { JsonElement } from './json-splitter.ts';
 import type { HistoryLimits } from './limits.ts';
 import { camelCase, withoutColon } from './meaning.ts';
 import { nemesisEvent } from './nemesis-events.ts';

@@ -1,8 +1,8 @@
 /** Joins the files of the clients in a report of etcd's robustness tests into one history. */
 import type { EtcdOperation } from '../../linearizability/models/etcd/requests.ts';
-import { HistoryError } from '../history-error.ts';
+import { HistoryError, quoted } from '../history-error.ts';
+import { JsonSplitter, type JsonElement } from '../json-splitter.ts';
 import { GoStruct } from './go-struct.ts';
-import { jsonObjects, type JsonObjectText } from './json-objects.ts';
 import { readRequest } from './read-request.ts';
 import { ResponseReader } from './read-response.ts';
 
@@ -85,7 +85,21 @@ export class EtcdReportReader {
   }
 }
 
-function parse({ text, place }: JsonObjectText): GoStruct {
+/** The JSON objects that follow one another in a text, each on one line or on many. */
+function* jsonObjects(chunks: Iterable<string>): Iterable<JsonElement> {
+  const splitter: JsonSplitter = new JsonSplitter('{}', (c) => {
+    if (c === '{') return;
+    const what = `there is ${quoted(c)} in place of an operation in braces`;
+    throw new HistoryError('BAD_JSON', splitter.here, what, 'use the file as the tests of etcd saved it');
+  });
+  for (const chunk of chunks) yield* splitter.push(chunk);
+  if (splitter.open === null) return;
+  // Without the rest of the file, the writes in it would seem to have come from nowhere.
+  const what = 'the file ends inside this operation';
+  throw new HistoryError('CUT_HISTORY', splitter.open.place, what, 'copy the report again');
+}
+
+function parse({ text, place }: JsonElement): GoStruct {
   // The ids of leases have 64 bits, and those of one member differ only in the last ones, which a number
   // would lose. The pattern cannot match inside a string, where each quote follows a backslash.
   const exact = text.replace(/"LeaseID"\s*:\s*(-?\d+)/g, (_, id) => `"LeaseID":"${id === '0' ? '' : id}"`);
