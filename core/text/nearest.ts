@@ -6,19 +6,18 @@
  */
 export function editDistance(a: string, b: string): number {
   const rows: number[][] = [Array.from({ length: b.length + 1 }, (_, j) => j)];
+  // The distance between the first i letters of a and the first j of b. No edit leads out of the table.
+  const distance = (i: number, j: number): number => rows[i]?.[j] ?? Infinity;
   for (let i = 1; i <= a.length; i += 1) {
-    const above = rows[i - 1]!;
     const row = [i];
-    for (let j = 1; j <= b.length; j += 1) {
-      const replaced = above[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1);
-      let best = Math.min(above[j]! + 1, row[j - 1]! + 1, replaced);
-      if (i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1])
-        best = Math.min(best, rows[i - 2]![j - 2]! + 1);
-      row.push(best);
-    }
     rows.push(row);
+    for (let j = 1; j <= b.length; j += 1) {
+      const replaced = distance(i - 1, j - 1) + (a[i - 1] === b[j - 1] ? 0 : 1);
+      const swapped = a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1] ? distance(i - 2, j - 2) + 1 : Infinity;
+      row.push(Math.min(distance(i - 1, j) + 1, distance(i, j - 1) + 1, replaced, swapped));
+    }
   }
-  return rows[a.length]![b.length]!;
+  return distance(a.length, b.length);
 }
 
 /** Longer than any name: the rest of a longer text says nothing. */

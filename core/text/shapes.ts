@@ -19,7 +19,7 @@ export function shapeOfKey(key: string): string {
 /** @param text begins with the method and the target: `POST /orders/7?page=2` */
 export function describeHttp(text: string): RequestFacts {
   const [name = '', target = ''] = text.split(' ', 2);
-  const path = target.split('?', 1)[0]!;
+  const path = target.replace(/\?.*/s, '');
   return {
     kind: 'http',
     name,

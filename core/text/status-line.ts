@@ -6,8 +6,8 @@
  * @param head `409 Conflict`, or `POST /orders`
  */
 export function withBody(head: string, body: string): string {
-  const [, code, reason] = /^(\d{3}) (.+)$/.exec(head.trim().toLowerCase()) ?? [];
+  const [line, reason] = /^\d{3} (.+)$/.exec(head.trim().toLowerCase()) ?? [];
   const said = body.trim().toLowerCase();
-  const isRepeat = reason !== undefined && [reason, `${code!} ${reason}`].includes(said);
+  const isRepeat = said === reason || said === line;
   return (isRepeat ? head : `${head} ${body}`).trim();
 }

@@ -21,13 +21,10 @@ export function visibleInLine(text: string): string {
 
 /** For a message of several lines that must fit into one: a blank stands for each line end. */
 export function inOneLine(text: string): string {
-  const lines = visible(text).split('\n');
-  return lines.length === 1
-    ? lines[0]!
-    : lines
-        .map((line) => line.trim())
-        .filter(Boolean)
-        .join(' ');
+  const shown = visible(text);
+  if (!shown.includes('\n')) return shown;
+  const lines = shown.split('\n').map((line) => line.trim());
+  return lines.filter(Boolean).join(' ');
 }
 
 /** `\u001b` */
