@@ -34,7 +34,10 @@ export function amountBelow(word: number, threshold: number, max: number): numbe
 
 /** Picks a value from a list that is not empty. One draw. */
 export function oneOf<T>(values: readonly T[], random: Pick<Random, 'below'>): T {
-  return values[random.below(values.length)]!;
+  const at = random.below(values.length);
+  // A list may offer `undefined` as a choice, so `values[at]` could not tell that from an empty list.
+  for (const value of values.slice(at, at + 1)) return value;
+  throw new Error('invariant broken: there is a value to pick');
 }
 
 /** A prepared `DelaySpec`, with its rate as a threshold. */

@@ -8,6 +8,7 @@
  * needs no record: it finds its request again, also in changed code.
  */
 import type { Observation, Random } from '../core/ports.ts';
+import { defined } from './defined.ts';
 import type { Effects } from './effects.ts';
 import { EpisodeControl } from './effects.ts';
 import { FAULT_END, FAULT_PINNED, FAULT_START, FAULT_TICK } from './events.ts';
@@ -140,7 +141,8 @@ export class Episodes {
   get touched(): Readonly<Record<string, number>> {
     const touched = Object.create(null) as Record<string, number>;
     for (const name of Object.keys(this.fired)) touched[name] = 0;
-    for (const { fault, touch } of this.all) if (touch.happened) touched[fault.id]! += 1;
+    for (const { fault, touch } of this.all)
+      if (touch.happened) touched[fault.id] = defined(touched[fault.id], 'each fault has a count') + 1;
     return touched;
   }
 
@@ -383,7 +385,7 @@ export class Episodes {
         (running.matches += 1) >= nth,
     );
     if (at < 0) return;
-    const { running, delayUs } = triggers.splice(at, 1)[0]!;
+    const { running, delayUs } = defined(triggers.splice(at, 1)[0], 'the trigger was just found');
     running.request = request;
     this.setOff(running, request.sender, nowUs + delayUs);
   }
@@ -415,7 +417,7 @@ export class Episodes {
         const endUs = nowUs + 1;
         this.scheduler.schedule(endUs, FAULT_END, 0, running.place, 0, null);
         const at = this.resolutions.findLastIndex(({ episode }) => episode === running.episode.id);
-        if (at >= 0) this.resolutions[at] = { ...this.resolutions[at]!, endUs };
+        if (at >= 0) this.resolutions[at] = { ...defined(this.resolutions[at], 'it was just found'), endUs };
       }
     }
   }

@@ -38,7 +38,9 @@ export class Scheduler {
   private lastSequence = LAST;
   /** The next entry: the head of the chain. Null only if the queue is empty. */
   next: Entry | null = null;
+  /** The length of the chain. Between calls it is at most `CHAIN_MAX`. */
   private inChain = 0;
+  /** Each entry is due after the whole chain, and after its parent at index `(i - 1) >> 2`. */
   private readonly heap: Entry[] = [];
 
   get size(): number {

@@ -3,6 +3,7 @@
  * what it has seen so far. So a steered run is as deterministic as any other.
  */
 import type { Observation } from '../core/ports.ts';
+import { defined } from './defined.ts';
 import type { Effects } from './effects.ts';
 import { EpisodeControl } from './effects.ts';
 import { LOOK, STEERED } from './events.ts';
@@ -163,7 +164,7 @@ export class Steering {
     const control = new EpisodeControl(effects, effects.hosts.length, random, new Touch(), false);
     control.request = request;
     const announce = (observation: Observation): void =>
-      effects.life.observe(effects.host(hosts[0]!), observation);
+      effects.life.observe(effects.host(defined(hosts[0], 'a fault hits a host')), observation);
     const schedule = (isEnd: boolean, run: () => void): void => {
       const event: SteeredEvent = { text: `${fault.id} ${isEnd ? 'ends' : 'starts'}`, hosts, isEnd, run };
       this.#scheduler.schedule(effects.life.nowUs(), STEERED, 0, id, 0, event);

@@ -211,9 +211,9 @@ export function withRefusals(store: Store, name: string, isRunning: () => boolea
     obstacle,
     isReplica: () => store.isReplica?.() ?? false,
     uniqueKeys: () => store.uniqueKeys?.() ?? [],
-    ...(store.addUniqueIndex !== undefined && { addUniqueIndex: (index) => store.addUniqueIndex!(index) }),
+    ...(store.addUniqueIndex !== undefined && { addUniqueIndex: store.addUniqueIndex.bind(store) }),
     tables: () => store.tables?.() ?? [],
-    ...(store.schema !== undefined && { schema: () => store.schema!() }),
+    ...(store.schema !== undefined && { schema: store.schema.bind(store) }),
     edit(edit) {
       const error = ended();
       return error === null ? (store.edit?.(edit) ?? { error: 'its server has no rows' }) : { error };

@@ -4,6 +4,7 @@
  * (guest/kernel/replacement.ts).
  */
 import type { Ports } from '../core/ports.ts';
+import { defined } from './defined.ts';
 import type { Store } from './store.ts';
 
 /** How a deployment replaces each program. */
@@ -77,6 +78,10 @@ export class Supervisor {
     this.fleet = fleet;
   }
 
+  get deployment(): Rollout['deployment'] {
+    return defined(this.rollout, 'a host that is not serving has a rollout').deployment;
+  }
+
   begin(rollout: Rollout): void {
     this.rollout = rollout;
     this.phase = 'draining';
@@ -94,10 +99,10 @@ export class Supervisor {
    *   much later. 0: the balancer is told first
    */
   stage(lateUs: number): Stage {
-    const { phase, rollout } = this;
+    const { phase } = this;
     if (this.fleet.nowUs() < this.#sigtermAtUs + lateUs) return phase === 'stopping' ? 'late' : 'gone';
     // Without time to drain, requests come until SIGTERM.
-    const isUntold = phase === 'draining' && (lateUs > 0 || rollout!.deployment.drainUs === 0);
+    const isUntold = phase === 'draining' && (lateUs > 0 || this.deployment.drainUs === 0);
     return phase === 'serving' || isUntold ? 'serving' : 'drained';
   }
 
@@ -131,7 +136,7 @@ export class Fleet {
   }
 
   of(host: number): Supervisor {
-    return this.#all[host]!;
+    return defined(this.#all[host], 'each host has a supervisor');
   }
 
   get isDeploying(): boolean {
@@ -139,7 +144,7 @@ export class Fleet {
   }
 
   get isQuiet(): boolean {
-    return this.#all.some(({ phase, rollout }) => phase === 'stopping' && rollout!.deployment.isQuiet);
+    return this.#all.some((one) => one.phase === 'stopping' && one.deployment.isQuiet);
   }
 }
 

@@ -15,6 +15,7 @@ import { isError } from '../core/text/realms.ts';
 import type { Codec, DiskError, Envelope, Observation, Ports, Process } from '../core/ports.ts';
 import { CannotRun } from './cannot-run.ts';
 import { HostClock } from './clocks.ts';
+import { defined } from './defined.ts';
 import { digestOfData, mixed } from './digest.ts';
 import { lossesBetween } from './disk-losses.ts';
 import { SimDisk } from './disk.ts';
@@ -62,6 +63,7 @@ import { withRefusals } from './store.ts';
 import type { Store } from './store.ts';
 import { Fleet } from './supervisor.ts';
 import { Lan } from './streams/lan.ts';
+import { isByteCodec, type ByteCodec } from './streams/message-codec.ts';
 import { WithheldData, type Withholding } from './streams/withheld.ts';
 import { HostTimers } from './timers.ts';
 import { Trace } from './trace.ts';
@@ -230,16 +232,19 @@ export class World {
   private readonly streams: Streams;
   private readonly network: Network;
   private readonly holder: MessageHolder | null;
+  /** A host's id is its index, and every entry of the queue names one of them. */
   private readonly hosts: Host[] = [];
   private readonly effects: Effects;
   private readonly episodes: Episodes;
   private readonly members: Members;
   private readonly envelope: Envelope = { at: 0, node: 0, group: 0, boot: 0, seq: 0 };
-  private readonly bytes: boolean;
+  /** Null unless the plan sends messages as bytes. Then the body of each delivery in the queue is a frame. */
+  private readonly byteCodec: ByteCodec | null;
   private readonly runtime: Runtime | undefined;
   private readonly lengthUs: number;
-  /** The first event with other random numbers; 0: none. */
-  private readonly reseedSeq: number;
+  /** Its `seq` is 0 in a run that keeps its random numbers, because events count from 1. */
+  private readonly reseedAt: ReseedAt;
+  /** Never goes back: `step()` refuses an entry that is due earlier. */
   private now = 0;
   private seq = 0;
   private untilUs: number;
@@ -270,8 +275,8 @@ export class World {
     this.isTold = spec.isTold ?? false;
     this.probe = spec.probe;
     this.detail = spec.detail;
-    this.bytes = plan.wire === 'bytes';
-    if (this.bytes && (codec.encode === undefined || codec.decode === undefined)) {
+    this.byteCodec = plan.wire === 'bytes' && isByteCodec(codec) ? codec : null;
+    if (plan.wire === 'bytes' && this.byteCodec === null) {
       throw new Error('the plan sends messages as bytes, but the codec has no encode and decode');
     }
     const count = plan.servers + plan.clients;
@@ -280,7 +285,7 @@ export class World {
     }
     this.lengthUs = planLengthUs(plan);
     this.untilUs = this.lengthUs;
-    this.reseedSeq = spec.reseedAt?.seq ?? 0;
+    this.reseedAt = spec.reseedAt ?? { seq: 0, salt: 0 };
     this.streams = new Streams(plan.seed, plan.delaySeed);
     this.network = new Network(count, plan.network, this.streams, spec.decisions ?? []);
     this.lan = new Lan(plan, () => this.now);
@@ -578,7 +583,7 @@ export class World {
   /** Numbers the event and adds it to the hash. */
   private begin(host: number, kind: number, digest: number): void {
     this.seq += 1;
-    if (this.seq === this.reseedSeq) this.streams.reseed(this.spec.reseedAt!.salt);
+    if (this.seq === this.reseedAt.seq) this.streams.reseed(this.reseedAt.salt);
     this.lastAt = this.now;
     this.lastHost = host;
     this.lastKind = kind;
@@ -605,7 +610,7 @@ export class World {
       case STEERED:
         return this.steered(a, entry.body as SteeredEvent);
       case LOOK:
-        return this.probe!.look();
+        return defined(this.probe, 'only a steered world schedules a look').look();
       default:
         return this.dispatchFault(kind, a, b);
     }
@@ -647,8 +652,8 @@ export class World {
     host.hasHeard = host.up;
     if (host.touches.any) host.touches.meets('worked', this.now);
     let message = body;
-    if (this.bytes) {
-      message = this.codec.decode!(body as Uint8Array);
+    if (this.byteCodec !== null) {
+      message = this.byteCodec.decode(body as Uint8Array);
       if (message === null) {
         this.undelivered += 1;
         return;
@@ -813,7 +818,7 @@ export class World {
       this.observing = false;
     }
     if (copies === 0) return;
-    const body = this.bytes ? this.codec.encode!(message) : message;
+    const body = this.byteCodec === null ? message : this.byteCodec.encode(message);
     const { untilUs } = from.hiccups;
     const leavesUs = untilUs === 0 ? this.now : Math.max(this.now, from.clock.worldTimeOf(untilUs));
     scheduler.schedule(leavesUs + delayUs, DELIVER, to, from.id, number, body);
@@ -1031,7 +1036,7 @@ export class World {
   private textOfEvent({ kind, host, a, b, body }: Entry): string {
     switch (kind) {
       case DELIVER: {
-        const message: unknown = this.bytes ? this.codec.decode!(body as Uint8Array) : body;
+        const message: unknown = this.byteCodec === null ? body : this.byteCodec.decode(body as Uint8Array);
         const words = this.codec.describe?.(message) ?? '';
         return `${a}>${host} #${b} ${words}`.trimEnd();
       }

@@ -202,9 +202,7 @@ export class SteeredOrder extends Scheduler {
     const place =
       early === null ? -1 : timers.findIndex((one) => one.host === early.host && one.a === early.key);
     if (place >= 0) return place;
-    let first = 0;
-    for (let i = 1; i < timers.length; i += 1) if (firesBefore(timers[i]!, timers[first]!)) first = i;
-    return first;
+    return timers.length === 0 ? 0 : timers.indexOf(timers.reduce(earlierTimer));
   }
 }
 
@@ -216,7 +214,7 @@ function turnsOf({ deviations }: Schedule): readonly Turn[] {
 }
 
 /** Timers of the same time fire by host, then by key: the order in which they were set does not matter. */
-function firesBefore(one: Entry, other: Entry): boolean {
-  if (one.at !== other.at) return one.at < other.at;
-  return one.host !== other.host ? one.host < other.host : one.a < other.a;
+function earlierTimer(one: Entry, other: Entry): Entry {
+  const order = one.at - other.at || one.host - other.host || one.a - other.a;
+  return order <= 0 ? one : other;
 }

@@ -8,6 +8,7 @@
  * among a million different runs, the probability that any two share one is about 1 in 18,000.
  */
 import type { Codec, Envelope, Observation } from '../../core/ports.ts';
+import { defined } from '../defined.ts';
 import { digestOfData, mixed } from '../digest.ts';
 import { DELIVER, FSYNCED, START } from '../events.ts';
 import { LateArrivals } from './late-arrivals.ts';
@@ -74,7 +75,8 @@ export class Survey implements Scout {
     if (this.hasArrived) return;
     // The order of clients' operations decides whether a history is linearizable.
     const place = Math.min(node, this.options.servers);
-    mixInto(this.observations[place]!, digestOfData(observation), at, group);
+    const digest = defined(this.observations[place], 'each host has a digest');
+    mixInto(digest, digestOfData(observation), at, group);
   }
 
   handled(order: SteeredOrder): void {
@@ -82,8 +84,9 @@ export class Survey implements Scout {
     this.lateArrivals.handled(order);
     this.nowUs = world.nowUs;
     if (current?.kind === DELIVER) this.changed.add(current.a);
-    if (!this.hasArrived)
-      mixInto(this.inputs[world.lastHost]!, world.lastKind, world.lastDigest, world.lastAt);
+    if (this.hasArrived) return;
+    const inputs = defined(this.inputs[world.lastHost], 'each host has a digest');
+    mixInto(inputs, world.lastKind, world.lastDigest, world.lastAt);
   }
 
   crashed({ world }: SteeredOrder, host: number): void {

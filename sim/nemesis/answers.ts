@@ -4,17 +4,19 @@
  * instant hardly ever meets one in flight. They see HTTP, gRPC and the built-in databases, but not loopback.
  */
 import { shown } from '../../core/text/bad-option.ts';
+import { oneOf } from '../distributions.ts';
 import type { DrawContext, Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Pattern } from '../plan.ts';
+import type { AnsweredRequest } from '../request-match.ts';
 import { REQUEST } from '../targets.ts';
 import { serversNamed, type Only } from './only.ts';
 import { BadFaultError, storm, withDefaults, type Span, type StormKind } from './storm.ts';
 
-type ToConnection = (control: FaultControl, connection: string) => void;
+type ToConnection = (control: FaultControl, connection: string, call: AnsweredRequest['call']) => void;
 
 function onAnswer(id: string, sentence: string, start: ToConnection, stop?: ToConnection): Fault {
   const withConnection = (act: ToConnection | undefined) => (control: FaultControl) => {
-    if (control.request !== null) act?.(control, control.request.connection);
+    if (control.request !== null) act?.(control, control.request.connection, control.request.call);
   };
   return { id, sentence, start: withConnection(start), stop: withConnection(stop) };
 }
@@ -36,9 +38,8 @@ export const lateAnswer = onAnswer(
 export const overtakenAnswer = onAnswer(
   'overtaken-answer',
   'One response is held back, while the client repeats the call that caused it.',
-  (control, connection) => {
-    hold(control, connection);
-    const { call } = control.request!;
+  (control, connection, call) => {
+    hold(control, connection, call);
     if (call !== null) control.repeatCall(call.client, call.id);
   },
   release,
@@ -46,9 +47,8 @@ export const overtakenAnswer = onAnswer(
 export const callerLeaves = onAnswer(
   'caller-leaves',
   'A client drops its connections while a program that handles its call is waiting for a response.',
-  (control, connection) => {
-    hold(control, connection);
-    const { call } = control.request!;
+  (control, connection, call) => {
+    hold(control, connection, call);
     if (call === null) return;
     for (const { name } of control.connectionsOf(call.client)) control.resetConnection(name);
   },
@@ -102,7 +102,7 @@ export function lateAnswers(options: AnswerOptions & { readonly lateMs?: Span } 
 export function aimed(fault: Fault, pattern: Pattern, only: Only | undefined): StormKind {
   const hostOf = (context: DrawContext): { readonly host?: number } => {
     const named = serversNamed(context, only);
-    return only === undefined ? {} : { host: named[context.random.below(named.length)]! };
+    return only === undefined ? {} : { host: oneOf(named, context.random) };
   };
   return {
     fault,

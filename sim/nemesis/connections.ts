@@ -5,7 +5,8 @@
  */
 import { shown } from '../../core/text/bad-option.ts';
 import { mixed } from '../digest.ts';
-import type { ConnectionFacts, DrawContext, Fault, FaultControl, Nemesis, Trouble } from '../faults.ts';
+import { oneOf } from '../distributions.ts';
+import type { ConnectionFacts, Fault, FaultControl, Nemesis, Trouble } from '../faults.ts';
 import type { Episode } from '../plan.ts';
 import { hosts } from '../targets.ts';
 import type { Only } from './only.ts';
@@ -122,13 +123,9 @@ export interface ConnectionOptions {
   readonly everyMs?: Span;
 }
 
-export function drawAmong(servers: readonly number[], { random }: DrawContext): number {
-  return servers[random.below(servers.length)]!;
-}
-
 function connectionKind(fault: Fault, weight: number, only: Only | undefined): StormKind {
   return startsAt(fault, weight, (context) => ({
-    target: hosts(drawAmong(serversNamed(context, only), context)),
+    target: hosts(oneOf(serversNamed(context, only), context.random)),
     args: { pick: context.random.below(PICKS) },
   }));
 }
@@ -209,7 +206,7 @@ export function startTrouble(
       const { random, services = [] } = context;
       const builtIn = services.filter(({ kind }) => kind !== 'program' && kind !== 'balancer');
       const usual = builtIn.length > 0 ? builtIn.map(({ name }) => name) : undefined;
-      const target = hosts(drawAmong(serversNamed(context, only ?? usual), context));
+      const target = hosts(oneOf(serversNamed(context, only ?? usual), context.random));
       const episode = { when: { atUs: 0 }, durationUs: drawUs(lastMs, random), target };
       return random.below(100) < percent
         ? [{ ...episode, fault: firstConnectionsClosed.id, args: { count: random.between(1, CLOSED_MAX) } }]

@@ -6,6 +6,7 @@
  * Mistakes in a shutdown need a request in flight. Some also need that further requests come, and others
  * that none does. So most signals wait for a request, and clients are quiet during half of the deployments.
  */
+import { oneOf } from '../distributions.ts';
 import type { DrawContext, EpisodeDraft, Fault, Nemesis, ServiceFacts } from '../faults.ts';
 import type { WorldPlan } from '../plan.ts';
 import { hosts } from '../targets.ts';
@@ -73,14 +74,13 @@ export function deployments(options: DeploymentOptions = {}): Nemesis {
     faults: [deployment],
     drawEpisodes(context: DrawContext) {
       const { random, weatherUs } = context;
-      const services = deployable(context, options);
-      const counts = services.map(() => 0);
+      const services = deployable(context, options).map((service) => ({ service, deployments: 0 }));
       const drafts = [];
       const nextUs = (): number => Math.max(1_000, drawUs(everyMs, random));
       for (let atUs = nextUs(); atUs < weatherUs && services.length > 0; atUs += nextUs()) {
-        const i = random.below(services.length);
-        counts[i]! += 1;
-        const draft = draftDeployment(context, atUs, services[i]!, options, counts[i]!);
+        const drawn = oneOf(services, random);
+        drawn.deployments += 1;
+        const draft = draftDeployment(context, atUs, drawn.service, options, drawn.deployments);
         drafts.push({ ...draft, fault: deployment.id });
       }
       return drafts;

@@ -54,7 +54,9 @@ export const isolatedStalledLeader: Fault = {
   sentence:
     'The leader is cut off from the network while its fsyncs hang. Its network recovers before its disk does.',
   start(control, targets, episode) {
-    stall(control, targets, { ...episode, durationUs: episode.durationUs + listOf(episode, 'longerUs')[0]! });
+    // A run that is written with exactly() may lack this argument. Its stall then has no valid length.
+    const [longerUs = NaN] = listOf(episode, 'longerUs');
+    stall(control, targets, { ...episode, durationUs: episode.durationUs + longerUs });
     const spared = listOf(episode, 'spared');
     outward(control, targets, spared, (from, to) => control.cut(from, to));
     inward(control, targets, spared, (from, to) => control.cut(from, to));

@@ -3,6 +3,7 @@
  * a millisecond for some code, tens of milliseconds for a garbage collection or when its share of the
  * processor is used up, and seconds when it swaps or is moved. sim/hiccups.ts has the effect.
  */
+import { oneOf } from '../distributions.ts';
 import type { DrawContext, EpisodeDraft, Nemesis } from '../faults.ts';
 import { hosts } from '../targets.ts';
 import type { Only } from './only.ts';
@@ -68,7 +69,7 @@ function draftHiccups(
       'name such a service in only, or leave out hiccups()',
     );
   }
-  const host = named[random.below(named.length)]!;
-  const stillUs = drawUs(stillMs ?? USUAL_LENGTHS[random.below(USUAL_LENGTHS.length)]!, random);
+  const host = oneOf(named, random);
+  const stillUs = drawUs(stillMs ?? oneOf(USUAL_LENGTHS, random), random);
   return { when: { atUs }, durationUs, target: hosts(host), args: { stillUs } };
 }

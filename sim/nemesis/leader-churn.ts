@@ -111,7 +111,7 @@ function drawTerm(
 /** Each doubling is equally likely. It uses integers only, so that all versions of Node agree. */
 function drawSpread(leastUs: number, mostUs: number, random: Random): number {
   const starts = [Math.ceil(leastUs)];
-  while (2 * starts.at(-1)! < mostUs) starts.push(2 * starts.at(-1)!);
+  for (let us = 2 * Math.ceil(leastUs); us < mostUs; us *= 2) starts.push(us);
   const from = oneOf(starts, random);
   return random.between(from, Math.max(from, Math.min(Math.ceil(mostUs), 2 * from)));
 }

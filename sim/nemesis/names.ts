@@ -2,10 +2,11 @@
  * Fault model: addresses and their names. A host that is replaced comes back under another address, and the
  * name server may learn of that late. The name server may also fail, or keep its answers for a while.
  */
+import { oneOf } from '../distributions.ts';
 import type { DrawContext, EpisodeDraft, Nemesis } from '../faults.ts';
 import { NEW_ADDRESS } from '../streams/lan.ts';
 import { hosts } from '../targets.ts';
-import { disturbing, drawAmong, percentOf } from './connections.ts';
+import { disturbing, percentOf } from './connections.ts';
 import type { Only } from './only.ts';
 import { serversNamed } from './only.ts';
 import { drawUs, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
@@ -68,7 +69,7 @@ export function newAddresses(
   const serversOf = (context: DrawContext): readonly number[] =>
     only === undefined ? movable(context) : serversNamed(context, only);
   const kind = startsAt(newAddress, 1, (context) => ({
-    target: hosts(drawAmong(serversOf(context), context)),
+    target: hosts(oneOf(serversOf(context), context.random)),
   }));
   const moves = storm({ everyMs, lastMs: downMs, kinds: [kind], atOnceMax: 1 });
   const lateName = (move: EpisodeDraft, { random }: DrawContext) =>

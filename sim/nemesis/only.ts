@@ -1,5 +1,7 @@
 /** Limits a fault to the hosts of named services. */
 import { nearest } from '../../core/text/nearest.ts';
+import { defined } from '../defined.ts';
+import { oneOf } from '../distributions.ts';
 import type { DrawContext, Nemesis } from '../faults.ts';
 import { confined } from '../targets.ts';
 import { BadFaultError, withDefaults } from './storm.ts';
@@ -45,12 +47,13 @@ export function limitable<O extends { readonly only?: Only }>(
     drawEpisodes(context) {
       const named = serversNamed(context, only);
       const atlas = named.flatMap((host, i) => (context.atlas.includes(host) ? [i] : []));
+      const hostAt = (i: number): number => defined(named[i], 'a fault that takes `only` hits servers');
       return nemesis.drawEpisodes({ ...context, servers: named.length, atlas }).map((draft) => {
         const { when, target } = draft;
-        if ('hosts' in target) return { ...draft, target: { hosts: target.hosts.map((i) => named[i]!) } };
+        if ('hosts' in target) return { ...draft, target: { hosts: target.hosts.map(hostAt) } };
         if ('atUs' in when) return { ...draft, target: confined(target, named) };
         // A trigger listens to one host, or to all.
-        const host = named[context.random.below(named.length)]!;
+        const host = oneOf(named, context.random);
         return { ...draft, when: { ...when, match: { ...when.match, host } } };
       });
     },

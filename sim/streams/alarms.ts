@@ -1,4 +1,5 @@
 /** Deadlines that can be cancelled, ordered by time, then by the order in which they were set. */
+import { defined } from '../defined.ts';
 import { Scheduler } from '../scheduler.ts';
 import type { Alarm } from './connection.ts';
 
@@ -33,7 +34,7 @@ export class Alarms {
   /** Removes and returns one that is due; null: none is. */
   takeDue(nowUs: number): (() => void) | null {
     if (this.nextAtUs > nowUs) return null;
-    const deadline = this.#queue.pop()!.body as Deadline;
+    const deadline = defined(this.#queue.pop(), 'an alarm is due').body as Deadline;
     const { callback } = deadline;
     deadline.callback = null;
     return callback;

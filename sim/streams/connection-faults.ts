@@ -1,5 +1,6 @@
 /** These faults hit single connections of programs. They act on both ends at the same instant. */
 import type { Observation } from '../../core/ports.ts';
+import { defined } from '../defined.ts';
 import type { Host } from '../host.ts';
 import type { Connection } from './connection.ts';
 import type { NetworkStack } from './network-stack.ts';
@@ -98,7 +99,7 @@ export class ConnectionFaults {
   #report([end]: readonly End[], how: Hit): boolean {
     if (end === undefined) return false;
     const { name, client, server, port } = factsOf(end);
-    this.#observe(this.#hosts[client]!, {
+    this.#observe(defined(this.#hosts[client], 'a client is a host of the world'), {
       kind: 'connectionHit',
       how,
       connection: name,

@@ -3,6 +3,7 @@
  * connection.
  */
 import type { Random } from '../../core/ports.ts';
+import { defined } from '../defined.ts';
 import { Connection, unheard } from './connection.ts';
 import type { Address, Alarm, ConnectionEvents, Wire } from './connection.ts';
 import type { Lan } from './lan.ts';
@@ -196,9 +197,9 @@ export class Endpoints<D extends Data = Uint8Array> {
   }
 
   #forgetOldest(): void {
-    const [oldest] = this.#ended;
-    this.#ended.delete(oldest!);
-    this.#connections.delete(oldest!);
+    const oldest = defined(this.#ended.values().next().value, 'a connection has ended');
+    this.#ended.delete(oldest);
+    this.#connections.delete(oldest);
   }
 
   /** Answers a connection request. The program is told when the peer has received the answer. */

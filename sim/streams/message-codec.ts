@@ -7,11 +7,16 @@ import type { SegmentType } from './segment.ts';
 
 const types: readonly SegmentType[] = ['connect', 'accept', 'data', 'probe', 'reset'];
 
+export type ByteCodec = Codec & Required<Pick<Codec, 'encode' | 'decode'>>;
+
+export function isByteCodec(codec: Codec): codec is ByteCodec {
+  return codec.encode !== undefined && codec.decode !== undefined;
+}
+
 /** @param codec of the messages. Connections can be sent as bytes only if it supports that */
 export function withSegments(codec: Codec): Codec {
   const digestOf = (messages: readonly unknown[]): number =>
     messages.reduce<number>((h, message) => mixed(h, codec.digest(message)), messages.length);
-  const canTravel = codec.encode !== undefined && codec.decode !== undefined;
   return {
     digest(message) {
       const sent = message as Sent;
@@ -25,25 +30,25 @@ export function withSegments(codec: Codec): Codec {
       if (sent.type !== 'data') return sent.type;
       return [...texts, ...(sent.fin ? ['close'] : [])].join(', ') || 'ack';
     },
-    ...(canTravel && {
+    ...(isByteCodec(codec) && {
       encode(message) {
         const sent = message as Sent;
-        if ('datagram' in sent) return packed([], [codec.encode!(sent.datagram)]);
+        if ('datagram' in sent) return packed([], [codec.encode(sent.datagram)]);
         const { type, from, to, connection, seq, ack, room, fin, data } = sent;
         const flags = [fin ? 1 : 0, data === null ? 0 : 1];
         return packed(
           [types.indexOf(type), from, to, connection, seq, ack, room, ...flags],
-          (data ?? []).map((one) => codec.encode!(one)),
+          (data ?? []).map((one) => codec.encode(one)),
         );
       },
       decode(frame) {
         const { numbers, parts } = unpacked(frame);
-        const messages = parts.map((part) => codec.decode!(part));
+        const messages = parts.map((part) => codec.decode(part));
         if (messages.includes(null)) return null;
-        if (numbers.length === 0) return { datagram: messages[0] };
         const [type, from, to, connection, seq, ack, room, fin, hasData] = numbers;
+        if (type === undefined) return { datagram: messages[0] };
         const data = hasData === 1 ? messages : null;
-        return { type: types[type!], from, to, connection, seq, ack, room, fin: fin === 1, data };
+        return { type: types[type], from, to, connection, seq, ack, room, fin: fin === 1, data };
       },
     }),
   };
