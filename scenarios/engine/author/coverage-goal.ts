@@ -50,10 +50,11 @@ export function seen<K extends KnownObservation['kind']>(
 ): CoverageGoal {
   const passes = typeof test === 'object' ? hasField(test) : test;
   return coverageGoal(name, sentence, (hit) => {
+    if (passes === undefined) return { [kind]: hit };
     const tested = (observation: ObservationOf<K>): void => {
-      if (passes!(observation)) hit();
+      if (passes(observation)) hit();
     };
-    return { [kind]: passes === undefined ? hit : tested };
+    return { [kind]: tested };
   });
 }
 

@@ -3,6 +3,7 @@ import type { Group } from '../../../core/groups/host.ts';
 import { shown } from '../../../core/text/bad-option.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
+import { defined } from '../../../sim/defined.ts';
 import type { Fault } from '../../../sim/faults.ts';
 import { builtInFaults } from '../../../sim/nemesis/built-in.ts';
 import { count, forAll, integer } from '../../../sim/nemesis/number-rules.ts';
@@ -418,7 +419,8 @@ class Exactly {
         this.#refuse(entry, `the system "${this.#scenario.system.name}" has no client`, 'operations: []');
       }
       const i = this.#host(entry, name) - this.#run.servers;
-      if (i < 0) this.#refuse(entry, `"${name}" is a server`, this.#names[this.#run.servers]!);
+      const firstClient = defined(this.#names[this.#run.servers], 'all possible clients have names');
+      if (i < 0) this.#refuse(entry, `"${name}" is a server`, firstClient);
       if (op === undefined) this.#refuse(entry, 'it has no op', "op: { f: 'get', key: 'a' }");
       const more = { ...(ifHeld !== undefined && { ifHeld }), ...(group !== undefined && { group }) };
       (loads[i] ??= []).push({

@@ -55,7 +55,8 @@ export function withConnections<C = unknown>(
     codec: withSegments(system.codec ?? plainCodec),
     process: (ports, ...more) => new ProcessWithConnections(ports, (own) => system.process(own, ...more)),
     ...(client !== undefined && {
-      client: (ports, ...more) => new ProcessWithConnections(ports, (own) => system.client!(own, ...more)),
+      client: (ports, ...more) =>
+        new ProcessWithConnections(ports, (own) => client.call(system, own, ...more)),
     }),
   };
 }

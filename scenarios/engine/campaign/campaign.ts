@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { hasNoWorkingCall } from '../../../reports/result/idle-baseline.ts';
 import { skippedSeedsOf } from '../../../reports/result/selection.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
+import { defined } from '../../../sim/defined.ts';
 import { statusTo, type CampaignOptions, type CampaignWatch } from './campaign-options.ts';
 import { FollowUps } from './follow-ups.ts';
 import { failureIn, loadingFactor, orLost, planNeverEnded } from './replies.ts';
@@ -223,7 +224,7 @@ class Campaign {
 
   #add(number: number): void {
     const task = this.#tasks.at(number);
-    const arrival = this.#arrived.get(number)!;
+    const arrival = defined(this.#arrived.get(number), 'only a result that has arrived is added');
     this.#arrived.delete(number);
     if (this.#givenUp.has(task.scenario)) return;
     const isSurplus = task.ordinal >= this.#tasks.seedsOf(task.scenario);

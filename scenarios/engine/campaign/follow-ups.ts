@@ -6,6 +6,7 @@ import { kindOfWarning, requestsIn, type WarningLines } from '../../../propertie
 import { placesOf } from '../../../reports/result/places.ts';
 import type { WarningKind } from '../../../reports/result/warnings.ts';
 import { addLedTo, type ScenarioTally, type ViolationKind } from '../../../reports/result/tally.ts';
+import { defined } from '../../../sim/defined.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { statusTo, type CampaignOptions, type CampaignWatch } from './campaign-options.ts';
 import { failureIn, orLost } from './replies.ts';
@@ -64,7 +65,7 @@ export class FollowUps {
 
   /** Returns false if the worker was lost. The finding then stays as it is. */
   async makeNext(worker: RunWorker): Promise<boolean> {
-    const { task, kind } = (this.#stories.shift() ?? this.#warnings.shift())!;
+    const { task, kind } = defined(this.#stories.shift() ?? this.#warnings.shift(), 'a follow-up is waiting');
     if (kind === undefined) return this.#placeWarnings(worker, task);
     const hasTimeline = await this.#addTimeline(worker, task, kind);
     if (kind === this.#first) {

@@ -1,5 +1,6 @@
 /** Masks the secrets in all that a worker sends, so that no report gets one. */
 import type { Finding } from '../../../properties/finding.ts';
+import { defined } from '../../../sim/defined.ts';
 import { masked } from '../secrets/mask.ts';
 import type { Reply, Request } from './worker-messages.ts';
 import type { RunWorker } from './worker-thread.ts';
@@ -22,7 +23,7 @@ function maskReply(reply: Reply): Reply {
   const copy = masked(reply);
   if (copy !== reply && copy.type === 'ran' && reply.type === 'ran')
     for (const [i, finding] of reply.result.findings.entries())
-      originals.set(copy.result.findings[i]!, finding);
+      originals.set(defined(copy.result.findings[i], 'masking keeps each finding'), finding);
   return copy;
 }
 

@@ -4,6 +4,7 @@ import { HistoryRecorder } from '../../../properties/history/history.ts';
 import { isLinearizability } from '../../../properties/history/linearizability/linearizable.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { isBuiltIn } from '../../../properties/history/linearizability/models-by-name.ts';
+import { defined } from '../../../sim/defined.ts';
 import { planLengthUs } from '../../../sim/plan.ts';
 import { isAtEnd } from '../author/at-end.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
@@ -97,13 +98,14 @@ export function replayJob(
   const record =
     recordAfter?.({ ...pinned, plan, onProgress: worker.beat }, result) ??
     runRecorder?.record(scenario.name, seed, plan.world);
+  const wholeRecord = (): RunRecord => defined(record, 'a run with exports or a page is recorded');
   const exported = (request.exports ?? []).map(
-    (format) => [format, exportRun(format, record!, result.findings[0] ?? null)] as const,
+    (format) => [format, exportRun(format, wholeRecord(), result.findings[0] ?? null)] as const,
   );
   const isWhole = result.virtualUs >= planLengthUs(plan.world) && plan.groups === undefined;
   const history = isWhole ? (recorder ?? undefined) : undefined;
   const recorded = { scenario, ref, seed, pinned, plan, result, history, onProgress: worker.beat };
-  const made = page && how.makePage?.({ ...recorded, record: record! }, page);
+  const made = page && how.makePage?.({ ...recorded, record: wholeRecord() }, page);
   return {
     type: 'ran',
     result,

@@ -7,6 +7,7 @@ import type { Repro } from '../../../reports/result/repro.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../../reports/result/tally.ts';
 import type { Search } from '../../../reports/terminal/smaller-run.ts';
 import { isWhole } from '../../../reports/words/shrunk-words.ts';
+import { defined } from '../../../sim/defined.ts';
 import { InputError } from '../input/input-error.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { shrunkRepro, shrunkViolation, type FoundIn, type ShrunkRun } from '../replay/shrunk-repro.ts';
@@ -114,8 +115,8 @@ export async function shrinkKinds(
       tasks.filter((task) => smallest.has(task)),
       lanes,
       async (task) => {
-        const shrunk = smallest.get(task)!;
-        const ref = options.refs.get(task.scenario.about.name)!;
+        const shrunk = defined(smallest.get(task), 'only tasks that were shrunk are explained');
+        const ref = refOf(task, options);
         const explained = (await options.explain?.(shrunk, { kind: task.kind, ref, end })) ?? shrunk;
         if (explained !== shrunk) addSmallest(task, explained, options);
       },
@@ -132,9 +133,10 @@ async function inLanes<T>(
   lanes: number,
   work: (item: T) => Promise<void>,
 ): Promise<void> {
-  const queue = [...items];
+  // The lanes share one iterator, so each item goes to one of them.
+  const queue = items.values();
   const lane = async (): Promise<void> => {
-    while (queue.length > 0) await work(queue.shift()!);
+    for (const item of queue) await work(item);
   };
   await Promise.all(Array.from({ length: lanes }, lane));
 }
@@ -146,10 +148,10 @@ async function shrinkKind(
   signal: AbortSignal,
   deadline: AbortSignal,
 ): Promise<{ readonly search: Search; readonly shrunk?: ShrunkRun }> {
-  const { scenario, kind } = task;
-  const { refs, watchdogMs, cpuMs, onSmaller } = options;
+  const { kind } = task;
+  const { watchdogMs, cpuMs, onSmaller } = options;
   const { told } = kind;
-  const ref = refs.get(scenario.about.name)!;
+  const ref = refOf(task, options);
   const { seed, seeks, secondWorld } = told;
   const planner = acquire();
   const planned = await orLost(
@@ -187,14 +189,15 @@ async function shrinkKind(
   return { search, shrunk: outcome };
 }
 
-function addSmallest(
-  { scenario, kind, nth }: Task,
-  shrunk: ShrunkRun,
-  { refs, keep }: ShrinkKindsOptions,
-): void {
+function refOf({ scenario }: Task, { refs }: ShrinkKindsOptions): ScenarioRef {
+  return defined(refs.get(scenario.about.name), 'each scenario of the campaign has a reference');
+}
+
+function addSmallest(task: Task, shrunk: ShrunkRun, options: ShrinkKindsOptions): void {
+  const { kind, nth } = task;
   const { told } = kind;
   const found = { seed: told.seed, repro: told.repro, nth };
-  const path = keptAt(() => keep(shrunkRepro(refs.get(scenario.about.name)!, shrunk, found), found));
+  const path = keptAt(() => options.keep(shrunkRepro(refOf(task, options), shrunk, found), found));
   kind.smallest = shrunkViolation(told, shrunk, found, path);
 }
 

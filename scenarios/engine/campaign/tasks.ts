@@ -3,6 +3,7 @@
  * scenarios, or else scenario by scenario. Under a time limit they always go by seed, so that no scenario is
  * left out.
  */
+import { defined } from '../../../sim/defined.ts';
 import type { ScenarioDescription } from '../project/scenario-ref.ts';
 import type { CampaignOptions } from './campaign-options.ts';
 
@@ -49,7 +50,8 @@ export class Tasks {
     const seeds = this.#seeds;
     const scenario = this.#bySeed ? number % scenarios.length : Math.floor(number / seeds.count);
     const ordinal = this.#bySeed ? Math.floor(number / scenarios.length) : number % seeds.count;
-    return { number, scenario, description: scenarios[scenario]!, ordinal, seed: seeds.seed(ordinal) };
+    const description = defined(scenarios[scenario], 'the number is that of a task');
+    return { number, scenario, description, ordinal, seed: seeds.seed(ordinal) };
   }
 
   /** The numbers of the tasks for those of these seeds that the shard has, in an open-ended campaign. */

@@ -81,7 +81,8 @@ export class Totals {
     const hasRepro = plan !== null && result.findings.length > 0;
     const keep = (run: OwnRun, i: number): string | null => {
       const ended = arrival.ended && run.isEndless !== true;
-      const finding = result.findings[i]!;
+      const finding = result.findings[i];
+      assert(finding !== undefined, 'each run that is kept has a finding');
       // The finding has got its id since its second run.
       const own = result.secondRun === undefined ? run.result : { ...run.result, findings: [finding] };
       const repro = (): Repro => makeRepro(ref, own, run.plan, seedEpoch, ended);

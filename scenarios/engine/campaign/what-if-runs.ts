@@ -1,5 +1,6 @@
 /** Executes the runs of a what-if in workers, with the same time limits as in a campaign. */
 import type { RunPage, WhatIf } from '../../../reports/page/run-page.ts';
+import { defined } from '../../../sim/defined.ts';
 import { unexpected } from './replies.ts';
 import { WorkerLost, type RunWorker, type AcquireWorker } from './worker-thread.ts';
 import { answerWhatIf, brokenAgain } from '../replay/what-if.ts';
@@ -52,7 +53,7 @@ export async function whatIfInWorkers(
         const task = next;
         next += 1;
         try {
-          outcomes[task] = await ask(worker, tasks[task]!);
+          outcomes[task] = await ask(worker, defined(tasks[task], 'a task is left'));
         } catch (error) {
           if (!(error instanceof WorkerLost)) throw error;
           outcomes[task] = endless(subject, error);

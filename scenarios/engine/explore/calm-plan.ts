@@ -1,4 +1,5 @@
 /** The plan of a small world without faults, whose order of events a schedule decides. */
+import { defined } from '../../../sim/defined.ts';
 import type { Deviation } from '../../../sim/explore/schedule.ts';
 import type { DelaySpec } from '../../../sim/plan.ts';
 import { withWorld } from '../author/plan-parts.ts';
@@ -41,7 +42,8 @@ export function calmPlan(scenario: Scenario, { servers, operations, events, seed
 }
 
 export function withDeviations(plan: ScenarioPlan, deviations: readonly Deviation[]): ScenarioPlan {
-  return withWorld(plan, { schedule: { ...plan.world.schedule!, deviations } });
+  const schedule = defined(plan.world.schedule, 'a plan that is explored has a schedule');
+  return withWorld(plan, { schedule: { ...schedule, deviations } });
 }
 
 function firstWith(scenario: Scenario, servers: number, first: number): ScenarioPlan {

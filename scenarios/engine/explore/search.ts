@@ -6,6 +6,7 @@
  * inputs, and a run moves all hosts, so it would handle the same events again. One core makes some 3,000 runs
  * of 75 events a second.
  */
+import { defined } from '../../../sim/defined.ts';
 import { holdsMessage, type Deviation } from '../../../sim/explore/schedule.ts';
 import type { Bounds } from './bounds.ts';
 import type { Explored } from './explorer.ts';
@@ -137,10 +138,11 @@ async function runInOrder(
       const place = asked;
       asked += 1;
       const explored = await ask(batch);
-      answers.set(place, () => batch.forEach((deviations, i) => take(deviations, explored[i]!)));
-      for (; answers.has(taken); taken += 1) {
-        answers.get(taken)!();
+      answers.set(place, () => explored.forEach((one, i) => take(defined(batch[i], 'it was asked'), one)));
+      for (let next = answers.get(taken); next !== undefined; next = answers.get(taken)) {
+        next();
         answers.delete(taken);
+        taken += 1;
       }
     }
   };

@@ -11,6 +11,7 @@ import {
   type ListedViolation,
   type UnseenFinding,
 } from '../../../reports/result/tally.ts';
+import { defined } from '../../../sim/defined.ts';
 import { replayRun } from '../campaign/replay-run.ts';
 import type { AcquireWorker } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';
@@ -44,7 +45,8 @@ export function setKnownAside<
     tally.violations = tally.violations.filter((one) => !isKnown(one));
   }
   for (const finding of seen) {
-    const path = knownReproPath(known.find(({ covers }) => isAmong(finding, covers))!.entry);
+    const covering = known.find(({ covers }) => isAmong(finding, covers));
+    const path = knownReproPath(defined(covering, 'an entry covers each accepted finding').entry);
     const repro = ownRepros.get(finding) ?? (existsSync(path) ? path : null);
     for (const kind of finding.kinds) kind.told = { ...kind.told, repro };
   }

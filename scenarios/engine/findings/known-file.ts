@@ -14,6 +14,7 @@ import {
 } from 'yaml';
 import { z } from 'zod';
 import { conflictMarkerLine } from '../../../core/text/merge-conflict.ts';
+import { defined } from '../../../sim/defined.ts';
 import { decodeText } from '../input/decode-text.ts';
 import { InputError } from '../input/input-error.ts';
 import { writeWhole } from '../input/whole-file.ts';
@@ -71,7 +72,7 @@ export class KnownFile {
       throw damaged(lineAt(alias.range?.[0]), 'a text that begins with * needs quotes');
     const read = contents.safeParse(document.toJS() || {});
     if (!read.success) {
-      const issue = read.error.issues[0]!;
+      const issue = defined(read.error.issues[0], 'a schema that refuses says why');
       const path = issue.code === 'unrecognized_keys' ? issue.keys.slice(0, 1) : issue.path;
       const field = path.findLast((step) => typeof step === 'string') ?? 'the file';
       const isMissing = path.length > 0 && !document.hasIn(path);
@@ -101,9 +102,10 @@ export class KnownFile {
     const found = document.get('findings');
     const list = isSeq(found) ? found : new YAMLSeq();
     list.flow = false;
+    const findingAt = (i: number): KnownFinding => defined(this.findings[i], 'each item was read');
     for (const [i, item] of list.items.entries()) {
-      const narrow = narrowed.get(this.findings[i]!);
-      const fingerprints = narrow?.fingerprints ?? upgraded.get(this.findings[i]!);
+      const narrow = narrowed.get(findingAt(i));
+      const fingerprints = narrow?.fingerprints ?? upgraded.get(findingAt(i));
       if (fingerprints === undefined || !isMap(item)) continue;
       const old = item.get('fingerprints');
       assert(isSeq(old), 'the schema has checked the entry');
@@ -120,7 +122,7 @@ export class KnownFile {
       // Its repro still names the earlier release.
       item.set('upgraded', 'true');
     }
-    list.items = list.items.filter((_, i) => !removed.includes(this.findings[i]!));
+    list.items = list.items.filter((_, i) => !removed.includes(findingAt(i)));
     for (const one of added) {
       const node = document.createNode({
         ...one,

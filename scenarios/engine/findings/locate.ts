@@ -3,6 +3,7 @@ import { mergeCauses } from '../../../reports/result/card/causes.ts';
 import { dropRepeatedWarnings } from '../../../reports/result/findings.ts';
 import { placesOf } from '../../../reports/result/places.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
+import { defined } from '../../../sim/defined.ts';
 import { envFilesRead } from '../../../sim/platform/env-files.ts';
 import { shownPath } from '../input/shown-path.ts';
 import type { ScenarioDescription } from '../project/scenario-ref.ts';
@@ -13,9 +14,10 @@ import { SourceFiles } from '../sources/source-files.ts';
 export function locate(campaign: CampaignTally, scenarios: readonly ScenarioDescription[]): void {
   for (const [i, tally] of campaign.scenarios.entries()) {
     dropRepeatedWarnings(tally);
-    const sources = new SourceFiles(scenarios[i]!.folders);
+    const { folders } = defined(scenarios[i], 'each tally has its scenario');
+    const sources = new SourceFiles(folders);
     if (tally.kinds.length + (tally.suspicions?.length ?? 0) > 0)
-      tally.folders = scenarios[i]!.folders?.map((folder) => shownPath(folder) || '.');
+      tally.folders = folders?.map((folder) => shownPath(folder) || '.');
     if (envFilesRead.all.size > 0)
       tally.envFiles = [...envFilesRead.all.keys()].map((file) => shownPath(file)).sort();
     for (const kind of tally.kinds) kind.identity = identityOf(kind.told, sources);

@@ -6,6 +6,7 @@ import { readPageRepro } from '../../../reports/page/embedded-repro.ts';
 import { groupedHash } from '../../../reports/page/html/top-html.ts';
 import { passingRunOf } from '../../../reports/result/sample-run.ts';
 import { smallestOf, violationAt, type CampaignTally } from '../../../reports/result/tally.ts';
+import { defined } from '../../../sim/defined.ts';
 import { pagedOf, runPageName, runPagesFolder, type PagedViolation } from './page-names.ts';
 import type { LinkedPage, RunPages } from './run-pages.ts';
 
@@ -30,7 +31,9 @@ export function existingPages(tally: CampaignTally, folders: readonly string[], 
   );
   const passing = tally.scenarios.flatMap((one) => {
     const paged = passingRunOf(one);
-    return paged === null ? [] : find(paged, (bytes) => bytes.includes(groupedHash(one.sample!.hash)));
+    if (paged === null) return [];
+    const { hash } = defined(one.sample, 'a passing run is the sample of its scenario');
+    return find(paged, (bytes) => bytes.includes(groupedHash(hash)));
   });
   return { links: [...violations, ...passing], missing: [], interrupted: false };
 }

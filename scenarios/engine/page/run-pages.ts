@@ -74,12 +74,12 @@ export async function writeRunPages(
   };
   signal.addEventListener('abort', leave, { once: true });
   const lanes = Math.min(plan.workers, asked.length);
-  let next = 0;
+  // The lanes share one iterator, so each page goes to one of them.
+  const queue = asked.entries();
   const work = async (): Promise<void> => {
-    while (next < asked.length && !signal.aborted) {
-      const number = (next += 1);
-      const task = asked[number - 1]!;
-      plan.onPage?.(task.paged, number, asked.length);
+    for (const [i, task] of queue) {
+      if (signal.aborted) return;
+      plan.onPage?.(task.paged, i + 1, asked.length);
       const page = await makePage(task, watched);
       if (!signal.aborted) done.set(task, page);
     }

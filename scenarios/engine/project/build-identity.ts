@@ -157,7 +157,7 @@ export function importedFiles(file: string, seen = new Set<string>()): string[] 
   seen.add(file);
   const text = readFileSync(file, 'utf8');
   for (const match of text.matchAll(/['"`](\.{1,2}\/[^'"`\n]+|[\w./-]+\.(?:[cm]?[jt]s|sql))['"`]/g)) {
-    const base = resolve(dirname(file), match[1]!);
+    const base = resolve(dirname(file), match[0].slice(1, -1));
     const found = [base, `${base}.ts`, `${base}.js`, base.replace(/\.js$/, '.ts')].find(
       (path) => /\.([cm]?[jt]s|sql)$/.test(path) && existsSync(path),
     );

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 export function globExpression(pattern: string): RegExp {
   let source = '';
   for (let i = 0; i < pattern.length; i += 1) {
-    const char = pattern[i]!;
+    const char = pattern.charAt(i);
     if (pattern.startsWith('**/', i)) {
       source += '(?:[^/]+/)*';
       i += 2;

@@ -175,7 +175,7 @@ function placeIn(file: string, text: string): string {
   for (const name of [file, slashed(file), pathToFileURL(file).href]) {
     const from = text.indexOf(`${name}:`);
     const [, line, column] = from < 0 ? [] : (/^:(\d+):(\d+)/.exec(text.slice(from + name.length)) ?? []);
-    if (line !== undefined) return ` (line ${line}, column ${column!})`;
+    if (line !== undefined && column !== undefined) return ` (line ${line}, column ${column})`;
   }
   return '';
 }

@@ -84,7 +84,7 @@ export function placedHistory(
   );
   const judging = {
     maxStates: STATES_MAX,
-    ...(options.onProgress && { onProgress: () => options.onProgress!(0) }),
+    ...(options.onProgress && { onProgress: () => options.onProgress?.(0) }),
   };
   let undecided: PlacedHistory | null = null;
   for (const { whole } of heard) {

@@ -6,6 +6,7 @@ import type { ExplainedViolation } from '../../../reports/result/tally.ts';
 import type { Explained } from '../../../reports/timeline/explanation.ts';
 import type { RunSize, ShrunkFrom } from '../../../reports/words/shrunk-words.ts';
 import { plainJson } from '../../../reports/words/visible-text.ts';
+import { defined } from '../../../sim/defined.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import { writeWhole } from '../input/whole-file.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
@@ -89,7 +90,7 @@ export function violationOf(
     secondRun,
   }: SeedResult,
   run: RunHosts,
-  finding = findings[0]!,
+  finding = defined(findings[0], 'the run has a violation'),
 ): Omit<ExplainedViolation, 'repro' | 'file'> {
   const reported = {
     scenario,

@@ -1,5 +1,6 @@
 /** Generates a Vitest file that runs one seed with `expectHolds`. */
 import { isAbsolute, relative, resolve } from 'node:path';
+import { defined } from '../../../sim/defined.ts';
 import { plantedId, serveName } from '../project/scenario-ref.ts';
 import { splitName } from '../project/variation.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
@@ -85,6 +86,7 @@ function specifier(file: string, folder: string): string {
 /** A JavaScript string literal in single quotes. */
 export function literal(text: string): string {
   const inner = JSON.stringify(text).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'");
+  const escaped = (one: string): string => `\\u{${defined(one.codePointAt(0), 'it matched').toString(16)}}`;
   // Invisible characters could hide code from a reader.
-  return `'${inner.replaceAll(/[\p{Cc}\p{Cf}\u2028\u2029]/gu, (one) => `\\u{${one.codePointAt(0)!.toString(16)}}`)}'`;
+  return `'${inner.replaceAll(/[\p{Cc}\p{Cf}\u2028\u2029]/gu, escaped)}'`;
 }

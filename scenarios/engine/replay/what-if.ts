@@ -22,6 +22,7 @@ import { countWhile, type StepColumns } from '../../../properties/run/run-record
 import type { Reseeded, WhatIf, WithoutFault } from '../../../reports/page/run-page.ts';
 import type { Timeline } from '../../../reports/timeline/step.ts';
 import { instant } from '../../../reports/words/figures.ts';
+import { defined } from '../../../sim/defined.ts';
 import { planLengthUs, type Decision, type Episode, type Resolution } from '../../../sim/plan.ts';
 import type { ReseedAt } from '../../../sim/world.ts';
 import { calmFrom, faultsOf, strikeOf } from '../author/plan-parts.ts';
@@ -251,10 +252,10 @@ function middleOf(
   { seq, at }: WhatIfFacts['steps'],
 ): Instant | null {
   const middleUs = (from.atUs + to.atUs) / 2;
-  const place = countWhile(at.length, (i) => at[i]! <= middleUs) - 1;
+  const place = countWhile(at.length, (i) => defined(at[i], 'i is below the length') <= middleUs) - 1;
   const event = seq[place];
   if (event === undefined || event <= from.seq || event >= to.seq) return null;
-  return { seq: event, atUs: at[place]!, step: 0 };
+  return { seq: event, atUs: defined(at[place], 'each step has a time'), step: 0 };
 }
 
 /** Makes one run. `onProgress` is called now and then with the virtual time. */
@@ -286,8 +287,10 @@ export function runWhatIf(
       return { outcome: 'other', property: again.finding.property, atUs: violationOf(again.finding).atUs };
     case 'held':
       return { outcome: 'held', property: null, atUs: null };
-    case 'undecided':
-      return { outcome: 'undecided', property: again.result.undecided[0]!.property, atUs: null };
+    case 'undecided': {
+      const first = defined(again.result.undecided[0], 'an undecided run names a property');
+      return { outcome: 'undecided', property: first.property, atUs: null };
+    }
     case 'refused':
       throwUnlessUnsupported(again.error);
       return { outcome: 'undecided', property, atUs: null };
@@ -354,7 +357,7 @@ export function answerWhatIf(question: WhatIfQuestion, outcomes: readonly WhatIf
     return { atUs, seq, step, violated, undecided: runs - violated - held };
   });
   return {
-    without: without.map(({ fault, fromUs }, i) => ({ fault, fromUs, ...outcomes[i]! })),
+    without: without.map(({ fault, fromUs }, i) => ({ fault, fromUs, ...defined(outcomes[i], 'it ran') })),
     reseeded: curve.length === 0 ? null : { ...reseededOf(curve, runs), endsFaults },
   };
 }

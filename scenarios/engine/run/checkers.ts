@@ -8,6 +8,7 @@ import { perGroup, routed } from '../../../properties/per-group.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import { Watchers, type RunFacts } from '../../../properties/watchers.ts';
 import type { FaultData } from '../../../reports/result/tally.ts';
+import { defined } from '../../../sim/defined.ts';
 import { streamOf } from '../../../sim/random.ts';
 import type { World, WorldStats } from '../../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
@@ -48,7 +49,7 @@ export class Checkers {
     this.#run = run;
     this.properties = properties;
     this.tally = new Tally(plan.world.clients > 0 ? plan.world.servers : 0);
-    const goals = countGoals(scenario, plan, () => this.#world!.stats);
+    const goals = countGoals(scenario, plan, () => defined(this.#world, 'the run has begun').stats);
     this.#reach = goals.reach;
     this.watchers = new Watchers(
       plan.groups === undefined ? properties.on : properties.on.map(perGroup),
@@ -159,7 +160,10 @@ function countGoals(
   const reach = Object.create(null) as Record<string, number>;
   const handlers = scenario.reach.map((item) => {
     reach[item.name] = 0;
-    const watch = (): Handlers => item.watch(() => void (reach[item.name]! += 1), stats).on as Handlers;
+    const hit = (): void => {
+      reach[item.name] = defined(reach[item.name], 'each goal has a count') + 1;
+    };
+    const watch = (): Handlers => item.watch(hit, stats).on as Handlers;
     return groups !== undefined && item.acrossGroups !== true ? routed(groups, watch) : watch();
   });
   return { reach, handlers };

@@ -4,7 +4,7 @@
  * waits to settle. A function that could not run, such as over a connection that a fault had broken, is
  * tried again.
  */
-import type { AssertionError } from 'node:assert';
+import assert, { type AssertionError } from 'node:assert';
 import type { ObservationOf } from '../../../core/observe.ts';
 import type { Ports, Process } from '../../../core/ports.ts';
 import { formatError, valuesOf } from '../../../core/text/errors.ts';
@@ -110,7 +110,8 @@ export class FinalCalls {
     }
     const beganUs = this.#world().nowUs;
     ports.emit({ kind: 'judging', name });
-    client.judge!(name, (error, advice = [], obstacle) => {
+    assert(client.judge !== undefined, 'a client that has final calls can make them');
+    client.judge(name, (error, advice = [], obstacle) => {
       const pauseUs = obstacle === undefined ? null : this.#pauseUs(tries, beganUs);
       if (pauseUs !== null) return again({ i, tries: tries + 1 }, pauseUs);
       const couldNotRun = obstacle === undefined ? {} : { couldNotRun: { tries, obstacle } };
@@ -142,7 +143,7 @@ function problemOf(error: unknown, details: readonly string[]): ObservationOf<'j
   const about = valuesOf(error);
   const compared = comparedBy(error);
   return {
-    message: (isShort ? lines.join(' ') : lines[0]!) || String(error),
+    message: (isShort ? lines.join(' ') : lines[0]) || String(error),
     details: [...(isShort ? [] : lines.slice(1, LINES_MAX)), ...details],
     ...(about !== undefined && { about }),
     ...(compared !== undefined && { compared }),

@@ -8,6 +8,7 @@
  */
 import { createHook, executionAsyncId } from 'node:async_hooks';
 import { inspect } from 'node:util';
+import { defined } from '../../../sim/defined.ts';
 import { DELIVER, FSYNCED, START, SYNC_NOTICE, TIMER } from '../../../sim/events.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';
 import { notSynchronous, type HandledEvent, type Runtime } from '../../../sim/runtime.ts';
@@ -133,7 +134,7 @@ function traceAbove(called: (...args: never[]) => void): string {
   Error.stackTraceLimit = framesMax;
   Error.captureStackTrace(error, called);
   Error.stackTraceLimit = usual;
-  return error.stack!.replaceAll(/^ +/gm, '');
+  return defined(error.stack, 'the stack was just captured').replaceAll(/^ +/gm, '');
 }
 
 function goesOn({ type, resource, trace }: Made): Found | null {

@@ -184,12 +184,13 @@ export class RunRecorder {
     if (this.#tracedLate !== null) return;
     const { step, to: tos, number: numbers, copies: all, label: labels } = this.#messages;
     (this.#links[from * this.#hosts + to] ??= []).push(step.length);
-    step.push(this.#stepOf(seq, at, from));
+    const sendingStep = this.#stepOf(seq, at, from);
+    step.push(sendingStep);
     tos.push(to);
     numbers.push(number);
     all.push(copies);
     const plain = this.#labelOf(message);
-    const label = this.#raftLabelOf(step.at(-1)!, from, to, plain) ?? plain;
+    const label = this.#raftLabelOf(sendingStep, from, to, plain) ?? plain;
     const known = this.#labels.get(label);
     if (known === undefined) this.#labels.set(label, label);
     labels.push(known ?? label);

@@ -1,6 +1,7 @@
 /** The forms in which the secrets of an env file may stand in a text. */
 import { Buffer } from 'node:buffer';
 import { parse } from 'dotenv';
+import { defined } from '../../../sim/defined.ts';
 import { secretPartsOf, type SecretPart } from './parts.ts';
 
 export interface SecretForm {
@@ -36,7 +37,7 @@ const escapes: Readonly<Record<string, (text: string) => string>> = {
   form: (text) => new URLSearchParams({ a: text }).toString().slice('a='.length),
   json: inJson,
   'json twice': (text) => inJson(inJson(text)),
-  html: (text) => text.replace(/[&<>"']/g, (character) => entities.get(character)!),
+  html: (text) => text.replace(/[&<>"']/g, (sign) => defined(entities.get(sign), 'it has an entity')),
   sql: (text) => text.replaceAll("'", "''"),
   latin1: (text) => Buffer.from(text).toString('latin1'),
 };
@@ -47,7 +48,7 @@ export function formsIn(file: string, content: string): readonly SecretForm[] {
   const ofOtherLoaders = otherReadingsOf(content)
     .filter(({ name, value }) => value !== variables[name])
     .map(({ name, value, reading }): Named => {
-      const parts = secretPartsOf({ ...variables, [name]: value }).get(name)!;
+      const parts = defined(secretPartsOf({ ...variables, [name]: value }).get(name), 'it is a variable');
       // The words of a comment stand in other texts, too.
       const isWhole = /\s#/.test(value);
       return [
@@ -96,8 +97,8 @@ function expanded(variables: Readonly<Record<string, string>>): Record<string, s
     values.set(
       name,
       value.replace(
-        /\$\{(\w+)\}|\$(\w+)/g,
-        (written, inBraces?: string, bare?: string) => values.get(inBraces ?? bare!) ?? written,
+        /\$\{(\w+)\}|\$\w+/g,
+        (written, inBraces?: string) => values.get(inBraces ?? written.slice(1)) ?? written,
       ),
     );
   return Object.fromEntries(values);

@@ -1,4 +1,5 @@
 /** Replaces the secrets of the env files that programs have read by `${NAME}`. */
+import { byCodeUnit } from '../../../core/text/by-code-unit.ts';
 import { isError } from '../../../core/text/realms.ts';
 import { envFilesRead, isLiteral } from '../../../sim/platform/env-files.ts';
 import { shownPath } from '../input/shown-path.ts';
@@ -20,9 +21,11 @@ export function currentFinder(): SecretFinder | null {
   const files = envFilesRead.all;
   if (files.size === 0) return null;
   const texts = [...files.values(), ...serviceWords.all.keys()];
-  if (known === null || texts.some((text, i) => text !== known!.texts[i])) {
+  if (known === null || texts.some((text, i) => text !== known?.texts[i])) {
     // Threads learn of files in different orders.
-    const forms = [...files.keys()].sort().flatMap((file) => formsIn(file, files.get(file)!));
+    const forms = [...files]
+      .sort(([a], [b]) => byCodeUnit(a, b))
+      .flatMap(([file, text]) => formsIn(file, text));
     known = { texts, finder: new SecretFinder(forms) };
   }
   return known.finder;

@@ -1,4 +1,5 @@
 /** Finds the secret parts of the variables in an env file. */
+import { defined } from '../../../sim/defined.ts';
 import { SharedMap } from '../../../sim/platform/shared-map.ts';
 import { secrecyOf } from './secrecy.ts';
 import { decoded, isSecret, looksRandom, pair } from './signs.ts';
@@ -53,8 +54,8 @@ export function isPlainWords(text: string): boolean {
 
 function publicWordsOf(name: string, value: string): readonly string[] {
   const [isUrl, login = '', address = '', path = ''] = url.exec(value) ?? [];
-  const user = login.includes(':') ? login.split(':')[0]! : '';
-  const inUrl = [user, address.split(':')[0]!, path.slice(1)];
+  const user = login.includes(':') ? login.slice(0, login.indexOf(':')) : '';
+  const inUrl = [user, address.replace(/:.*/s, ''), path.slice(1)];
   const words = isUrl !== undefined ? inUrl : isSecret(name, value) ? [] : [value];
   return words.filter((word) => nameOrPort.test(word));
 }
@@ -67,7 +68,7 @@ function partsOf(name: string, value: string): readonly SecretPart[] {
 }
 
 function partsOfUrl(name: string, value: string): readonly SecretPart[] {
-  const [, login = '', address = '', path = '', query = ''] = url.exec(value)!;
+  const [, login = '', address = '', path = '', query = ''] = defined(url.exec(value), 'the value is a URL');
   const [user = '', password = ''] = login.split(/:(.*)/s);
   const host = address.replace(/:\d*$/, '');
   const segments = path.split('/').filter((one) => one.length >= WORD_MIN && !isPlainWords(one));
@@ -100,7 +101,7 @@ function linesOfKey(value: string): readonly string[] {
 /** The values of `token=a` and `"password": "a"`, and the passwords of URLs. */
 function secretSettingsIn(text: string): readonly string[] {
   const settings = [...text.matchAll(pair)]
-    .map(([, name, , value]) => [name!, value!.replace(/^(["']|Bearer |Basic )|["']$/g, '')] as const)
+    .map(([, name = '', , value = '']) => [name, value.replace(/^(["']|Bearer |Basic )|["']$/g, '')] as const)
     .filter(([name, value]) => isSecret(name, value));
   return [...settings.map(([, value]) => value), ...(text.match(/(?<=:\/\/[^:/\s]*:)[^@\s]+(?=@)/g) ?? [])];
 }

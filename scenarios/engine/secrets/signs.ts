@@ -1,4 +1,5 @@
 /** Decides whether the name or the value of a variable looks secret. */
+import { defined } from '../../../sim/defined.ts';
 
 /** The keys of well-known services begin with one of these. */
 export const keyPrefix =
@@ -28,9 +29,8 @@ export function isSecretName(name: string): boolean {
   const isGroup = (word: string, at: number): boolean =>
     /^(AUTH|HASH|AUTHORIZATION|JWT)$/.test(word) && at < words.length - 1;
   const last = words.findLastIndex((word, at) => secretWord.test(word) && !isGroup(word, at));
-  return (
-    last >= 0 && !switchWord.test(words[0]!) && !words.slice(last + 1).some((word) => settingWord.test(word))
-  );
+  if (last < 0 || switchWord.test(defined(words[0], 'a word was found'))) return false;
+  return !words.slice(last + 1).some((word) => settingWord.test(word));
 }
 
 /** A number is a setting in TOKEN_VALIDITY, SALT or PASSWORD_STRENGTH, but not in PASSWORD. */

@@ -4,6 +4,7 @@
  */
 import { resolve } from 'node:path';
 import type { MaskedSecret } from '../../../reports/result/repro.ts';
+import { defined } from '../../../sim/defined.ts';
 import { isEnvFile, isLiteral, noteEnvFile, readEnvText } from '../../../sim/platform/env-files.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { isWhole, type SecretMatch } from './finder.ts';
@@ -33,7 +34,8 @@ export function restored<T>(data: T, masks: Readonly<Record<string, Secrets>> | 
   const forms = new Map([...files].map((file) => [file, formsOfFile(resolve(file))]));
   const restore = (text: string, stored: MaskedSecret): string => {
     const { file, name, form, at, from, to } = stored;
-    const secret = forms.get(file)!.find((one) => one.name === name && one.form === form);
+    const ofFile = defined(forms.get(file), 'the file of each mask was read');
+    const secret = ofFile.find((one) => one.name === name && one.form === form);
     if (secret === undefined || !text.startsWith(maskOf(stored), at)) return text;
     return text.slice(0, at) + secret.text.slice(from, to) + text.slice(at + maskOf(stored).length);
   };
@@ -41,7 +43,7 @@ export function restored<T>(data: T, masks: Readonly<Record<string, Secrets>> | 
 }
 
 function storedAs(text: string, all: readonly SecretMatch[], index: number): MaskedSecret {
-  const found = all[index]!;
+  const found = defined(all[index], 'the index is that of a match');
   const { secret, from, to } = found;
   const at = withMasks(text.slice(0, found.at), all.slice(0, index)).length;
   const stored = { at, file: shownPath(secret.file), name: secret.name, form: secret.form };

@@ -1,4 +1,5 @@
 /** Cuts a run at its violation. What comes later cannot be its cause, and makes each further run slow. */
+import { defined } from '../../../sim/defined.ts';
 import { faultsOf, startOf } from '../author/plan-parts.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import { withPhases } from '../replay/reduce.ts';
@@ -24,7 +25,8 @@ export function cutAtViolation(shown: Shown): ScenarioPlan {
   const atUs = violationUs(shown);
   if (atUs === null) return plan;
   const clients = plan.clients.map((client, i) => {
-    const [last = -1] = [...shown.taken[i]!].findLast(([, { fromUs }]) => fromUs <= atUs) ?? [];
+    const taken = defined(shown.taken[i], 'each client has a record');
+    const [last = -1] = [...taken].findLast(([, { fromUs }]) => fromUs <= atUs) ?? [];
     return { ...client, operations: client.operations.slice(0, last + 1) };
   });
   const faults = faultsOf(plan).filter((fault) => startOf(fault) <= atUs);

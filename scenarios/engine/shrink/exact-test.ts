@@ -3,6 +3,7 @@
  * to seeds, so that it survives changes of the code. So each simpler form is tried with several seeds, and
  * kept if enough of them show the violation.
  */
+import { defined } from '../../../sim/defined.ts';
 import { diskOf } from '../author/disk-plan.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { builtInFaults } from '../../../sim/nemesis/built-in.ts';
@@ -16,7 +17,7 @@ import type { ExactTest } from '../replay/exact-test-text.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import type { FoundViolation, Sought } from '../run/same-violation.ts';
 import { soughtOf } from '../run/same-violation.ts';
-import { operationsOf } from './smaller-plans.ts';
+import { operationsOf, plannedOf } from './smaller-plans.ts';
 import { withoutStages } from './stages.ts';
 import type { Shown } from './try-run.ts';
 import { isShown, tryRun, worldEvents } from './try-run.ts';
@@ -73,9 +74,9 @@ class Writing {
     // With other random choices it may take longer until the violation occurs.
     const longer = [0, 500, 2_000].map((ms) => ({ ...whole, untilMs: Math.ceil(whole.untilMs) + ms }));
     const counted = [whole, ...longer].map((run) => ({ run, seeds: this.#seedsFor(run) }));
-    const [best] = counted.sort((a, b) => a.seeds - b.seeds);
-    this.#best = best!.run;
-    this.#seeds = best!.seeds;
+    const best = counted.reduce((fewest, one) => (one.seeds < fewest.seeds ? one : fewest));
+    this.#best = best.run;
+    this.#seeds = best.seeds;
     if (this.#seeds === Infinity) {
       // Only few random choices show it, so the test names one.
       this.#best = whole;
@@ -145,22 +146,22 @@ class Writing {
   }
 
   #fewerFields(field: 'configuration' | 'driftPpm'): void {
-    for (const name of Object.keys(this.#best[field]!)) {
+    for (const name of Object.keys(defined(this.#best[field], 'the run has this field'))) {
       this.#keeps({ ...this.#best, [field]: without(this.#best[field] as Record<string, unknown>, name) });
     }
   }
 
   #simplerFault(i: number): void {
-    const fault = (): ExactFault => this.#best.faults![i]!;
+    const faults = (): readonly ExactFault[] => defined(this.#best.faults, 'the run has faults');
+    const fault = (): ExactFault => defined(faults()[i], 'a simpler run keeps each fault');
     const keeps = (simpler: ExactFault): boolean =>
-      this.#keeps({ ...this.#best, faults: this.#best.faults!.with(i, simpler) });
+      this.#keeps({ ...this.#best, faults: faults().with(i, simpler) });
     // `power-cut` in place of `power-cut-in-vote`: the same effect, aimed differently.
     const plainer = faultIds.filter((id) => id !== fault().fault && fault().fault.includes(id));
     plainer.some((id) => keeps({ ...fault(), fault: id }));
     if (fault().args !== undefined && !keeps(without(fault(), 'args'))) {
-      for (const name of Object.keys(fault().args!)) {
-        keeps({ ...fault(), args: without(fault().args!, name) });
-      }
+      const args = () => defined(fault().args, 'the fault has kept its arguments');
+      for (const name of Object.keys(args())) keeps({ ...fault(), args: without(args(), name) });
     }
     keeps(without(fault(), 'forMs'));
   }
@@ -195,8 +196,9 @@ const optional = [
 function changing(list: 'faults' | 'operations', i: number, field: 'atMs' | 'forMs') {
   return (run: ExactRun, change: (ms: number) => number): ExactRun => {
     const entries = run[list] as readonly ExactFault[];
-    const entry = entries[i]!;
-    return { ...run, [list]: entries.with(i, { ...entry, [field]: change(entry[field]!) }) };
+    const entry = defined(entries[i], 'a simpler run keeps each entry');
+    const ms = defined(entry[field], 'only a time that is given is rounded');
+    return { ...run, [list]: entries.with(i, { ...entry, [field]: change(ms) }) };
   };
 }
 
@@ -232,10 +234,10 @@ function wholeRun(scenario: Scenario, shown: Shown): ExactRun {
   const faults = faultsOf(plan)
     .map((episode) => faultOf(episode, nameOf))
     .filter(({ atMs }) => atMs < untilMs);
-  const operations = operationsOf(shown).map(({ client, position, fromUs }) => {
-    const { op, ifHeld, group } = plan.clients[client]!.operations[position]!;
+  const operations = operationsOf(shown).map((one) => {
+    const { op, ifHeld, group } = plannedOf(shown, one);
     const more = { ...(ifHeld !== undefined && { ifHeld }), ...(group !== undefined && { group }) };
-    return { atMs: fromUs / 1_000, client: nameOf(servers + client), op, ...more };
+    return { atMs: one.fromUs / 1_000, client: nameOf(servers + one.client), op, ...more };
   });
   const messages = decisions.map(({ link, n, drop, delayUs, copies }) => {
     const [from, to] = link.split('>').map((host) => nameOf(Number(host))) as [string, string];

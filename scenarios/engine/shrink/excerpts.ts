@@ -14,7 +14,7 @@ import { plannedId } from '../run/load-driver.ts';
 import { endingAfter, violationUs } from './cut.ts';
 import * as smaller from './smaller-plans.ts';
 import type { BegunOperation } from './smaller-plans.ts';
-import type { Shown, Taken } from './try-run.ts';
+import type { Shown } from './try-run.ts';
 
 /** From this many events on, a run of programs is long. */
 const LONG_EVENTS = 2_000;
@@ -69,7 +69,7 @@ export function excerptsOf(shown: Shown): readonly Excerpt[] {
 /** Those that held up the cited operations longest, or else the latest. */
 function likelyFaults(shown: Shown): readonly Choice<Episode>[] {
   const spans = citedOperations(shown)
-    .map((one) => takenOf(shown, one))
+    .map((one) => one.taken)
     .filter(({ isOk }) => isOk === true);
   const heldUs = (fault: Episode): number => sum(spans, (one) => overlapUs(one, spanOfFault(fault)));
   const ranked = faultsOf(shown.run.plan).toSorted(
@@ -93,20 +93,19 @@ function likelyOperations(shown: Shown, faults: readonly Episode[]): readonly Ch
   );
   if (cited.length === 0) {
     const open = all.filter((one) =>
-      shown.finding.evidence.some(({ at }) => one.fromUs <= at && at <= takenOf(shown, one).toUs),
+      shown.finding.evidence.some(({ at }) => one.fromUs <= at && at <= one.taken.toUs),
     );
     return [
       { kept: open, every: 2 },
       { kept: [...new Set([...open, ...near])], every: 1 },
     ];
   }
-  const isEarly = (one: BegunOperation): boolean =>
-    faults.every((fault) => takenOf(shown, one).toUs < startOf(fault));
+  const isEarly = (one: BegunOperation): boolean => faults.every((fault) => one.taken.toUs < startOf(fault));
   const late = cited.filter((one) => !isEarly(one));
   // With these, their clients have found a server before the first fault.
   const first = late.flatMap(
     ({ client }) =>
-      all.findLast((one) => one.client === client && isEarly(one) && takenOf(shown, one).isOk === true) ?? [],
+      all.findLast((one) => one.client === client && isEarly(one) && one.taken.isOk === true) ?? [],
   );
   return [
     { kept: late.length > 1 ? late : cited, every: 1 },
@@ -120,7 +119,7 @@ function withRetries(plan: ScenarioPlan, shown: Shown, kept: readonly BegunOpera
   if (shown.finding.wrongAnswer === undefined) return plan;
   const clients = plan.clients.map((client, i) => {
     const own = kept.filter((one) => one.client === i).sort((a, b) => a.position - b.position);
-    const hadSucceeded = own.map((one) => client.mode === 'closed' && takenOf(shown, one).isOk === true);
+    const hadSucceeded = own.map((one) => client.mode === 'closed' && one.taken.isOk === true);
     const operations = client.operations.flatMap((planned, at) => {
       const retry = { ...planned, waitUs: RETRY_US, isRetry: true };
       return [planned, ...Array.from({ length: hadSucceeded[at] === true ? RETRIES : 0 }, () => retry)];
@@ -160,11 +159,7 @@ function excerpt(
   const firstFaultUs = Math.min(...faultsOf(shown.run.plan).map(startOf));
   const startedUs = Math.min(firstFaultUs, ...succeeded.map(({ toUs }) => toUs));
   const moved = withoutGaps(
-    [
-      ...faults.map(spanOfFault),
-      ...operations.map((one) => takenOf(shown, one)),
-      { fromUs: endUs, toUs: endUs },
-    ],
+    [...faults.map(spanOfFault), ...operations.map((one) => one.taken), { fromUs: endUs, toUs: endUs }],
     Math.max(SETTLE_US, startedUs),
   );
   const { episodes } = smaller.withFaults(shown.run.plan, faults).world;
@@ -187,10 +182,6 @@ function withoutGaps(spans: readonly Span[], gapUs: number): (instantUs: number)
 
 function spanOfFault(fault: Episode): Span {
   return { fromUs: startOf(fault), toUs: startOf(fault) + fault.durationUs };
-}
-
-function takenOf({ taken }: Shown, { client, position }: BegunOperation): Taken {
-  return taken[client]!.get(position)!;
 }
 
 function overlapUs(a: Span, b: Span): number {

@@ -1,4 +1,5 @@
 /** Short names in place of drawn ones: keys, locks and barriers a, b, c …, written values 1, 2, 3 … */
+import { madeAt } from '../../../properties/map-entries.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 
 /** Fields of an operation that name an object that clients share. */
@@ -13,13 +14,9 @@ export function plainerNames(plan: ScenarioPlan): ScenarioPlan {
   const small = new Map<unknown, number>();
   const nameOf = (name: string): string => {
     const prefix = name.slice(0, name.indexOf(':') + 1);
-    if (!short.has(name)) short.set(name, `${prefix}${shortName(short.size)}`);
-    return short.get(name)!;
+    return madeAt(short, name, () => `${prefix}${shortName(short.size)}`);
   };
-  const valueOf = (value: unknown): number => {
-    if (!small.has(value)) small.set(value, small.size + 1);
-    return small.get(value)!;
-  };
+  const valueOf = (value: unknown): number => madeAt(small, value, () => small.size + 1);
   return mapped(plan, (field, value) => {
     if (names.includes(field) && typeof value === 'string') return nameOf(value);
     return field === 'value' && typeof value === 'number' ? valueOf(value) : value;

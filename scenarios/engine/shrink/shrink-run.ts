@@ -9,6 +9,7 @@
  * processor time (`--shrink-time`). If that ends the search, the result depends on the machine.
  */
 import type { TimelineCalls } from '../../../reports/timeline/step.ts';
+import { defined } from '../../../sim/defined.ts';
 import { calmNetwork } from '../author/exactly.ts';
 import { faultsOf, leastOf, startOf, withWorld } from '../author/plan-parts.ts';
 import { traitsOf } from '../author/runtime-of.ts';
@@ -211,7 +212,7 @@ class Shrinking {
     // Without its last operations, a client leaves all that came before them as it was.
     const fewerLastOperations = (): void => {
       for (const client of run.plan.clients.keys()) {
-        const begun = (): number => this.#best.taken[client]!.size;
+        const begun = (): number => defined(this.#best.taken[client], 'each client has a record').size;
         keepsFirst(client, begun());
         for (let less = begun(); less >= 1; less >>>= 1)
           if (less <= begun()) keepsFirst(client, begun() - less);

@@ -1,4 +1,5 @@
 /** Smaller plans for a run that shows a violation. Only running them shows whether they still do. */
+import { defined } from '../../../sim/defined.ts';
 import { restCutOff } from '../../../sim/nemesis/partitions.ts';
 import type { Episode, Resolution } from '../../../sim/plan.ts';
 import { calmNetwork, constant } from '../author/exactly.ts';
@@ -107,13 +108,21 @@ export interface BegunOperation {
   readonly client: number;
   readonly position: number;
   readonly fromUs: number;
+  readonly taken: Taken;
 }
 
 /** The operations that began, in the order of their beginnings. */
-export function operationsOf({ taken }: Shown): BegunOperation[] {
-  return taken
-    .flatMap((mine, client) => [...mine].map(([position, { fromUs }]) => ({ client, position, fromUs })))
+export function operationsOf(shown: Shown): BegunOperation[] {
+  return shown.taken
+    .flatMap((mine, client) =>
+      [...mine].map(([position, taken]) => ({ client, position, fromUs: taken.fromUs, taken })),
+    )
     .sort((a, b) => a.fromUs - b.fromUs || a.client - b.client || a.position - b.position);
+}
+
+/** What the plan of the run says about an operation that began in it. */
+export function plannedOf({ run }: Shown, { client, position }: BegunOperation) {
+  return defined(run.plan.clients[client]?.operations[position], 'an operation that began is in the plan');
 }
 
 /** Finds the operations with these ids, as far as they began. */
@@ -123,10 +132,9 @@ export function operationsNamed(shown: Shown, ids: readonly number[]): readonly 
 
 /** The last operation of the same function that had ended when this one began. */
 export function lastAlikeBefore(shown: Shown, asked: BegunOperation): BegunOperation | null {
-  const nameOf = ({ client, position }: BegunOperation): unknown =>
-    (shown.run.plan.clients[client]!.operations[position]!.op as { readonly f?: unknown } | null)?.f;
-  const hasEnded = ({ client, position }: BegunOperation): boolean =>
-    shown.taken[client]!.get(position)!.toUs < asked.fromUs;
+  const nameOf = (one: BegunOperation): unknown =>
+    (plannedOf(shown, one).op as { readonly f?: unknown } | null)?.f;
+  const hasEnded = ({ taken }: BegunOperation): boolean => taken.toUs < asked.fromUs;
   return operationsOf(shown).findLast((one) => nameOf(one) === nameOf(asked) && hasEnded(one)) ?? null;
 }
 
@@ -141,9 +149,7 @@ function operationsAbout(shown: Shown): readonly BegunOperation[] {
   const isAbout = (value: unknown): boolean =>
     typeof value === 'object' && value !== null ? Object.values(value).some(isAbout) : values.has(value);
   return operationsOf(shown).filter(
-    ({ client, position }) =>
-      named.has(plannedId(client, position)) ||
-      isAbout(shown.run.plan.clients[client]!.operations[position]!.op),
+    (one) => named.has(plannedId(one.client, one.position)) || isAbout(plannedOf(shown, one).op),
   );
 }
 
@@ -166,8 +172,7 @@ export function operationsNear(shown: Shown, count: number): readonly BegunOpera
  * ones did.
  */
 export function largestOperations(shown: Shown, count: number): readonly BegunOperation[] {
-  const sizeOf = ({ client, position }: BegunOperation): number =>
-    sumOf(shown.run.plan.clients[client]!.operations[position]!.op);
+  const sizeOf = (one: BegunOperation): number => sumOf(plannedOf(shown, one).op);
   const all = operationsOf(shown);
   return shown.run.plan.clients.flatMap((_, client) =>
     all
@@ -195,20 +200,20 @@ export function lastOperationUs({ taken }: Shown): number {
  */
 export function withOperations(
   plan: ScenarioPlan,
-  { run, taken }: Shown,
+  shown: Shown,
   asked: readonly BegunOperation[],
   atUs: (instantUs: number) => number = (instantUs) => instantUs,
 ): ScenarioPlan {
-  const clients = run.plan.clients.map((client, i): ClientPlan => {
+  const clients = shown.run.plan.clients.map((client, i): ClientPlan => {
     const mine = asked.filter((one) => one.client === i).sort((a, b) => a.position - b.position);
     // A closed loop waits from the end of the operation before, an open one from its beginning.
     const idleFrom = ({ fromUs, toUs }: Taken): number =>
       client.mode === 'open' || toUs === Infinity ? atUs(fromUs) : atUs(fromUs) + toUs - fromUs;
     let freeUs = 0;
-    const operations = mine.map(({ position, fromUs }) => {
-      const waitUs = Math.max(0, atUs(fromUs) - freeUs);
-      freeUs = idleFrom(taken[i]!.get(position)!);
-      return { ...client.operations[position]!, waitUs };
+    const operations = mine.map((one) => {
+      const waitUs = Math.max(0, atUs(one.fromUs) - freeUs);
+      freeUs = idleFrom(one.taken);
+      return { ...plannedOf(shown, one), waitUs };
     });
     return { ...client, operations };
   });
@@ -217,7 +222,7 @@ export function withOperations(
 
 /** One client has only its first operations. Unlike `withOperations`, this moves none of them at all. */
 export function withFirstOperations(plan: ScenarioPlan, client: number, count: number): ScenarioPlan {
-  const own = plan.clients[client]!;
+  const own = defined(plan.clients[client], 'the plan has this client');
   return {
     ...plan,
     clients: plan.clients.with(client, { ...own, operations: own.operations.slice(0, count) }),
@@ -231,7 +236,8 @@ export function withFirstOperations(plan: ScenarioPlan, client: number, count: n
 export function freeSince({ run, taken }: Shown, atUs: number): number {
   const ends = taken.flatMap((mine, client) => {
     const all = [...mine.values()];
-    if (run.plan.clients[client]!.mode === 'open' || !all.some(({ fromUs }) => fromUs === atUs)) return [];
+    const { mode } = defined(run.plan.clients[client], 'each record belongs to a client of the plan');
+    if (mode === 'open' || !all.some(({ fromUs }) => fromUs === atUs)) return [];
     return all.map(({ toUs }) => toUs).filter((toUs) => toUs <= atUs);
   });
   return Math.max(0, ...ends);

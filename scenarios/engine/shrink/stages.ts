@@ -1,8 +1,9 @@
 /** Smaller plans for a run whose load has stages (`../../programs/load/load-stages.ts`). */
+import { defined } from '../../../sim/defined.ts';
 import { withWorld } from '../author/plan-parts.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import { plannedId } from '../run/load-driver.ts';
-import { operationsOf, withOperations } from './smaller-plans.ts';
+import { operationsOf, plannedOf, withOperations } from './smaller-plans.ts';
 import type { Shown } from './try-run.ts';
 
 /** Time for the start, and for stages that take longer in a smaller run. */
@@ -25,9 +26,9 @@ interface BegunCall {
 }
 
 function callsOf(shown: Shown): readonly BegunCall[] {
-  return operationsOf(shown).flatMap(({ client, position, fromUs }) => {
-    const { stage } = shown.run.plan.clients[client]!.operations[position]!;
-    return stage === undefined ? [] : { id: plannedId(client, position), stage, fromUs };
+  return operationsOf(shown).flatMap((one) => {
+    const { stage } = plannedOf(shown, one);
+    return stage === undefined ? [] : { id: plannedId(one.client, one.position), stage, fromUs: one.fromUs };
   });
 }
 
@@ -38,8 +39,10 @@ export function partsOf(shown: Shown): readonly Part[] {
   return checks.flatMap((last, i) => {
     const own = [...stages.keys()].slice((checks[i - 1] ?? -1) + 1, last + 1);
     const calls = begun.filter(({ stage }) => own.includes(stage));
-    if (calls.length === 0) return [];
-    return { stages: own, calls: calls.map(({ id }) => id), tookUs: calls.at(-1)!.fromUs - calls[0]!.fromUs };
+    const [first] = calls;
+    if (first === undefined) return [];
+    const lastUs = defined(calls.at(-1), 'there is a call').fromUs;
+    return { stages: own, calls: calls.map(({ id }) => id), tookUs: lastUs - first.fromUs };
   });
 }
 
@@ -51,7 +54,8 @@ export function likelyParts(all: readonly Part[], told: readonly number[]): read
 
 export function withParts(plan: ScenarioPlan, parts: readonly Part[]): ScenarioPlan {
   const kept = new Set(parts.flatMap(({ stages }) => stages));
-  const dropped = plan.stages!.flatMap(({ faults = [] }, stage) => (kept.has(stage) ? [] : faults));
+  const all = defined(plan.stages, 'a plan with parts has stages');
+  const dropped = all.flatMap(({ faults = [] }, stage) => (kept.has(stage) ? [] : faults));
   const { episodes, phases } = plan.world;
   const neededUs = parts.reduce((us, { tookUs }) => us + 2 * tookUs, SPARE_US);
   const clients = plan.clients.map((client) => ({
