@@ -34,10 +34,9 @@ export function amountBelow(word: number, threshold: number, max: number): numbe
 
 /** Picks a value from a list that is not empty. One draw. */
 export function oneOf<T>(values: readonly T[], random: Pick<Random, 'below'>): T {
-  const at = random.below(values.length);
-  // A list may offer `undefined` as a choice, so `values[at]` could not tell that from an empty list.
-  for (const value of values.slice(at, at + 1)) return value;
-  throw new Error('invariant broken: there is a value to pick');
+  if (values.length === 0) throw new Error('invariant broken: there is a value to pick');
+  // A list may offer `undefined` as a choice, so only its length shows that a value is there.
+  return values[random.below(values.length)] as T;
 }
 
 /** A prepared `DelaySpec`, with its rate as a threshold. */
