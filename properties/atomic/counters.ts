@@ -2,8 +2,9 @@
  * Finds the counters that a program keeps in place of a sequence: a key for `INCR`, or a document with the
  * next invoice number. As with a sequence, neither a gap nor the order of its numbers counts.
  */
+import { isRecord } from '../../core/text/plain-data.ts';
 import { common } from './areas.ts';
-import { isObject, newValuesOf, textsIn, type Field, type Item } from './items.ts';
+import { newValuesOf, textsIn, type Field, type Item } from './items.ts';
 import { isTime } from './tokens.ts';
 
 export interface Counter {
@@ -51,7 +52,7 @@ export function numbersItems(counter: Counter, items: readonly Item[], requests:
   const others = items.filter((item) => identityOf(item) !== counter.identity);
   const keys = others.flatMap(({ kind, name, key, action, fields }) => [
     ...(action === 'added' && kind === 'key' ? [name] : []),
-    ...(action === 'added' && (!isObject(key) || Object.keys(key).length === 1) ? textsIn(key) : []),
+    ...(action === 'added' && (!isRecord(key) || Object.keys(key).length === 1) ? textsIn(key) : []),
     ...(kind === 'key' ? fields.flatMap(({ path, before }) => (before === undefined ? path : [])) : []),
   ]);
   const cells = others.flatMap(({ area, fields }) =>

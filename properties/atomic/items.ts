@@ -1,4 +1,5 @@
 /** The changes of a trial that count, in a form that can be compared. */
+import { isRecord } from '../../core/text/plain-data.ts';
 import type { Json } from '../../core/observe-requests.ts';
 import { isIdempotencyHeader } from '../../core/text/shapes.ts';
 import { firstOfEach } from '../map-entries.ts';
@@ -84,7 +85,7 @@ export function leavesOf(
 ): Map<string, Json> {
   const parsed = value === undefined ? undefined : opened(value);
   if (parsed === undefined) return leaves;
-  if (!isObject(parsed)) return leaves.set(path, parsed);
+  if (!isRecord(parsed)) return leaves.set(path, parsed);
   for (const [name, inner] of Object.entries(parsed))
     leavesOf(inner, path === '' ? name : `${path}.${name}`, leaves);
   return leaves;
@@ -98,10 +99,6 @@ export function opened(value: Json): Json {
   } catch {
     return value;
   }
-}
-
-export function isObject(value: Json | undefined): value is { readonly [name: string]: Json } {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Its texts and numbers, without the names of its fields. */
@@ -122,6 +119,6 @@ export function textsIn(value: Json | undefined): string[] {
   const parsed = value === undefined ? undefined : opened(value);
   if (parsed === undefined) return [];
   if (Array.isArray(parsed)) return parsed.flatMap(textsIn);
-  if (!isObject(parsed)) return [String(parsed)];
+  if (!isRecord(parsed)) return [String(parsed)];
   return Object.entries(parsed).flatMap(([name, inner]) => [name, ...textsIn(inner)]);
 }

@@ -3,9 +3,10 @@
  * places in which it stands, so two runs get the same names if only their ids differ (colour refinement, as
  * for blank nodes in RDF).
  */
+import { isRecord } from '../../core/text/plain-data.ts';
 import type { Json } from '../../core/observe-requests.ts';
 import { addAt, madeAt } from '../map-entries.ts';
-import { type Field, type Item, isObject, opened, textsIn } from './items.ts';
+import { type Field, type Item, opened, textsIn } from './items.ts';
 import { type Token, isTime, looksGenerated, tokensOf } from './tokens.ts';
 
 /** Decides which tokens of a run mean nothing. */
@@ -83,7 +84,7 @@ export class View {
   titleOf({ kind, area, name, key }: Item, showId = anyId): string {
     const title = kind === 'record' ? name : this.render(name, area, showId);
     if (key === undefined) return title;
-    const values = isObject(key) ? Object.values(key) : [key];
+    const values = isRecord(key) ? Object.values(key) : [key];
     return `${title} ${values.map((part) => this.render(part, area, showId)).join('/')}`;
   }
 
@@ -139,7 +140,7 @@ export class View {
     const value = opened(given);
     const inner = (part: Json): string => this.render(part, field, showId);
     if (Array.isArray(value)) return `[${value.map(inner).sort().join(', ')}]`;
-    if (isObject(value))
+    if (isRecord(value))
       return `{${Object.entries(value)
         .map(([name, part]) => `${inner(name)}: ${inner(part)}`)
         .sort()

@@ -2,6 +2,7 @@
  * Compares stored values part by part: a request that changes one field of a document undoes no change of
  * another field.
  */
+import { isRecord } from '../../core/text/plain-data.ts';
 
 /** The parts of a document by path, `cart.count`. A value without parts has the path ''. */
 type Parts = ReadonlyMap<string, string>;
@@ -19,7 +20,7 @@ export function partsOf(text: string | null, isWhole: boolean): Parts | null {
   if (document === null) return new Map([['', text]]);
   const parts = new Map<string, string>();
   const add = (path: string, value: unknown): void => {
-    if (!isDocument(value)) parts.set(path, typeof value === 'string' ? value : JSON.stringify(value));
+    if (!isRecord(value)) parts.set(path, typeof value === 'string' ? value : JSON.stringify(value));
     else
       for (const [name, inner] of Object.entries(value)) add(path === '' ? name : `${path}.${name}`, inner);
   };
@@ -32,14 +33,10 @@ export function documentIn(text: string): object | null {
   if (!text.startsWith('{')) return null;
   try {
     const value: unknown = JSON.parse(text);
-    return isDocument(value) ? value : null;
+    return isRecord(value) ? value : null;
   } catch {
     return null;
   }
-}
-
-function isDocument(value: unknown): value is object {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Whether two texts mean the same value: databases return `t` for `true`, and `5.00` for `5`. */
@@ -62,7 +59,7 @@ function plain(text: string): string {
 /** Puts the fields of a value in the order of their names. */
 function inOrder(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(inOrder);
-  if (!isDocument(value)) return value;
+  if (!isRecord(value)) return value;
   const fields = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
   return Object.fromEntries(fields.map(([name, inner]) => [name, inOrder(inner)]));
 }

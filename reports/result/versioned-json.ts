@@ -3,6 +3,7 @@
  * none.
  */
 import type { z } from 'zod';
+import { jsonIn } from '../../core/text/plain-data.ts';
 import { conflictMarkerLine } from '../../core/text/merge-conflict.ts';
 
 /** The document in these bytes, or the reason why there is none, as the rest of a sentence. */
@@ -30,7 +31,7 @@ export function readVersioned<T>(
   const text = decode(bytes);
   if (text === null || text.includes('\0')) return { problem: `is binary, not ${what}` };
   if (text.trim() === '') return { problem: 'is empty' };
-  const data = parse(text);
+  const data = jsonIn(text);
   if (data === undefined) {
     const marker = conflictMarkerLine(text);
     if (marker !== null) return { problem: `has a merge conflict at line ${marker}: keep one side's file` };
@@ -60,13 +61,5 @@ function decode(bytes: Uint8Array): string | null {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
     return null;
-  }
-}
-
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
   }
 }

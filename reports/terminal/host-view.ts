@@ -2,6 +2,7 @@
  * A host as it stands at an event, told for people: its process's state first, then disk, clocks, timers,
  * links.
  */
+import { isRecord } from '../../core/text/plain-data.ts';
 import { columns, exact, hanging, instant } from '../words/figures.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { Style } from '../words/style.ts';
@@ -104,8 +105,4 @@ function scalar(value: unknown): string {
   if (typeof value === 'number') return String(value);
   if (typeof value === 'string') return value;
   return JSON.stringify(value) ?? 'undefined';
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -1,5 +1,6 @@
 /** Replaces whatever looks like a key or a password by a made-up value. */
-import { decoded, isSecret, looksRandom, pair } from '../../engine/secrets/signs.ts';
+import { percentDecoded } from '../../../core/text/plain-data.ts';
+import { isSecret, looksRandom, pair } from '../../engine/secrets/signs.ts';
 import { madeUp, madeUpAccount, madeUpKey } from './made-up.ts';
 
 const placeholder = /^(|[*.x?-]+|<.*>|\[.*\])$/i;
@@ -76,10 +77,10 @@ export class Secrets {
     const isOurs = (word: string): boolean =>
       ours().some((one) => word.includes(one) || (word.length >= 16 && one.includes(word)));
     const inUrl = (_: string, before: string, secret: string): string =>
-      `${before}${encodeURIComponent(this.replace(label, decoded(secret)))}@`;
+      `${before}${encodeURIComponent(this.replace(label, percentDecoded(secret)))}@`;
     const inPair = (whole: string, name: string, between: string, value: string): string => {
       const [, before = '', secret = '', after = ''] = /^(["']|Bearer |Basic )?(.*?)(["']?)$/s.exec(value)!;
-      if (!isSecret(name, secret) || isOurs(decoded(secret))) return whole;
+      if (!isSecret(name, secret) || isOurs(percentDecoded(secret))) return whole;
       return name + between + before + this.replace(label, secret) + after;
     };
     // Base64 has slashes, but in a URL or a path they part the words.

@@ -3,6 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, extname, resolve } from 'node:path';
 import type * as Yaml from 'yaml';
+import { percentDecoded, isRecord } from '../../../core/text/plain-data.ts';
 import { conflictLine } from '../../../core/text/merge-conflict.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { decodeText } from '../../engine/input/decode-text.ts';
@@ -25,10 +26,6 @@ export function refuse(place: string, what: string, next = 'Correct the document
   throw new CannotRun('BAD_OPENAPI', `${place}: ${what}.`, next);
 }
 
-export function isPart(value: unknown): value is Part {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
 export function listOf(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
@@ -49,7 +46,7 @@ export class ApiDocument {
   private constructor(place: string, file: string | null, root: unknown) {
     this.place = place;
     this.#file = file;
-    if (!isPart(root) || !isPart(root['paths']))
+    if (!isRecord(root) || !isRecord(root['paths']))
       refuse(place, 'this is no OpenAPI document: it has no "paths"', 'Name the document itself.');
     const version = String(root['openapi'] ?? root['swagger'] ?? '3');
     if (!/^[23]\b/.test(version)) refuse(place, `OpenAPI ${version} is not supported`, 'Use version 2 or 3.');
@@ -78,7 +75,7 @@ export class ApiDocument {
   }
 
   #followed(value: unknown): { readonly part: Part; readonly beside: Part } {
-    let part = isPart(value) ? value : {};
+    let part = isRecord(value) ? value : {};
     let beside: Part = {};
     for (let count = 0; typeof part['$ref'] === 'string'; count += 1) {
       const { $ref: reference, ...others } = part;
@@ -108,7 +105,7 @@ export class ApiDocument {
   #target(reference: string, home: string | undefined): Part {
     const found = this.#found(reference, home);
     // Generators leave references to types that they do not know. Any value will do for those.
-    return isPart(found) ? found : {};
+    return isRecord(found) ? found : {};
   }
 
   #found(reference: string, home: string | undefined): unknown {
@@ -118,7 +115,7 @@ export class ApiDocument {
     if (anchored !== undefined) return anchored;
     // Authors forget the first slash.
     for (const step of pointer === '' ? [] : pointer.replace(/^\//, '').split('/'))
-      found = (found as Part | undefined)?.[decoded(step).replaceAll('~1', '/').replaceAll('~0', '~')];
+      found = (found as Part | undefined)?.[percentDecoded(step).replaceAll('~1', '/').replaceAll('~0', '~')];
     return found;
   }
 
@@ -126,7 +123,7 @@ export class ApiDocument {
     const from = home ?? this.#file;
     if (from === null || /^\w+:\/\//.test(path))
       refuse(this.place, `the reference ${reference} leads to another address`, 'Bundle the document first.');
-    const file = path === '' ? from : resolve(dirname(from), decoded(path));
+    const file = path === '' ? from : resolve(dirname(from), percentDecoded(path));
     if (!this.#byFile.has(file)) {
       if (statSync(file, { throwIfNoEntry: false })?.isFile() !== true)
         refuse(shownPath(from), `the reference ${reference} leads to no file`);
@@ -190,13 +187,5 @@ function parsed(text: string, place: string): unknown {
     return document.toJS({ maxAliasCount: 100_000 });
   } catch (thrown) {
     return refuse(place, (thrown as Error).message);
-  }
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
   }
 }

@@ -1,15 +1,16 @@
 /** Names the type of an OpenAPI field, so that fields with the same type and other names can share values. */
+import { isRecord } from '../../../core/text/plain-data.ts';
 import type { Limits } from '../../programs/services/same-values.ts';
-import { isPart, listOf, type ApiDocument, type Part } from './document.ts';
+import { listOf, type ApiDocument, type Part } from './document.ts';
 
 /** Many unrelated texts have such a format. */
 const COMMON_FORMAT = /^(date|time|date-time|password|binary|byte|int\d+|float|double)$/;
 
 /** @returns undefined if the schema has no name, and says too little to tell it from others */
 export function kindOf(document: ApiDocument, given: unknown): string | undefined {
-  if (!isPart(given)) return undefined;
+  if (!isRecord(given)) return undefined;
   // Generators wrap a reference to give it a description, or to allow null.
-  const parts = [given, ...listOf(given['allOf'] ?? given['oneOf'] ?? given['anyOf'])].filter(isPart);
+  const parts = [given, ...listOf(given['allOf'] ?? given['oneOf'] ?? given['anyOf'])].filter(isRecord);
   const reference = parts.map((one) => one['$ref']).find((one) => typeof one === 'string');
   if (reference !== undefined) return reference.split('/').at(-1);
   const { type, format, pattern, minLength, maxLength, enum: choices } = document.follow(given);

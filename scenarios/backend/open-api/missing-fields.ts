@@ -1,6 +1,7 @@
 /** The option `fieldsFrom` of `openApi()`: takes request bodies that a document lacks from a second one. */
+import { isRecord } from '../../../core/text/plain-data.ts';
 import type { ApiDocument, Part } from './document.ts';
-import { isPart, refuse } from './document.ts';
+import { refuse } from './document.ts';
 import { routesOf, type Route } from './routes.ts';
 
 /** @throws CannotRun `BAD_OPENAPI` */
@@ -24,5 +25,5 @@ export function withFieldsFrom(other: ApiDocument, document: ApiDocument, routes
 
 function isEmpty({ type = 'object', properties = {}, ...others }: Part): boolean {
   const saysMore = Object.keys(others).some((name) => /Of$|^example|Properties$/.test(name));
-  return type === 'object' && isPart(properties) && Object.keys(properties).length === 0 && !saysMore;
+  return type === 'object' && isRecord(properties) && Object.keys(properties).length === 0 && !saysMore;
 }

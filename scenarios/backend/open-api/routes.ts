@@ -1,7 +1,8 @@
 /** Lists the routes of an OpenAPI document, in one form for versions 2 and 3. */
+import { isRecord } from '../../../core/text/plain-data.ts';
 import type { QueryStyle } from '../../programs/services/query-styles.ts';
 import type { ApiDocument, Part } from './document.ts';
-import { isPart, listOf } from './document.ts';
+import { listOf } from './document.ts';
 import { kindOf } from './kinds.ts';
 
 export interface Route {
@@ -48,7 +49,7 @@ export function routesOf(document: ApiDocument): readonly Route[] {
     // Documents that are written by hand often keep the parameters of Express.
     const path = written.replace(/\/:(\w+)\??/g, '/{$1}');
     return methods
-      .filter((method) => isPart(item[method]))
+      .filter((method) => isRecord(item[method]))
       .map((method) => routeOf(document, path, item, method));
   });
 }
@@ -62,7 +63,7 @@ export function sentParameters({ parameters, path }: Route, place: string): read
 
 /** A document, a path or an operation may put a prefix such as `/api/v1` before its paths. */
 export function basePathOf(holder: Part): string {
-  const [server] = listOf(holder['servers']).filter(isPart);
+  const [server] = listOf(holder['servers']).filter(isRecord);
   const variables = (server?.['variables'] ?? {}) as { readonly [name: string]: Part | undefined };
   const url = String(server?.['url'] ?? holder['basePath'] ?? '').replace(/\{(\w+)\}/g, (_, name: string) =>
     String(variables[name]?.['default'] ?? ''),

@@ -1,5 +1,6 @@
 /** Makes one schema from a schema with `allOf`, `oneOf` or `anyOf`. */
-import { isPart, listOf, type ApiDocument, type Part } from './document.ts';
+import { isRecord } from '../../../core/text/plain-data.ts';
+import { listOf, type ApiDocument, type Part } from './document.ts';
 
 const DEPTH_MAX = 8;
 
@@ -20,7 +21,7 @@ export function flattened(
     seen.add(target);
     const { allOf, oneOf, anyOf, ...own } = document.follow(given);
     if (depth > DEPTH_MAX) return own;
-    const alternatives = listOf(oneOf ?? anyOf).filter((one) => !isPart(one) || one['type'] !== 'null');
+    const alternatives = listOf(oneOf ?? anyOf).filter((one) => !isRecord(one) || one['type'] !== 'null');
     const chosen = alternatives.length > 0 ? [choose(alternatives)] : [];
     const others = [...listOf(allOf), ...chosen].map((one) => merged(one, depth + 1));
     return [...others, ...discriminating(own, chosen[0])].reduce((all, one) => combined(one, all), own);
@@ -30,8 +31,8 @@ export function flattened(
 
 /** The field that names the chosen alternative: by its key in `mapping`, or by the name of its schema. */
 function discriminating({ discriminator }: Part, chosen: unknown): Part[] {
-  const reference = isPart(chosen) ? chosen['$ref'] : undefined;
-  if (!isPart(discriminator) || typeof reference !== 'string') return [];
+  const reference = isRecord(chosen) ? chosen['$ref'] : undefined;
+  if (!isRecord(discriminator) || typeof reference !== 'string') return [];
   const name = reference.split('/').at(-1)!;
   const [key = name] =
     Object.entries(discriminator['mapping'] ?? {}).find(([, to]) => to === reference || to === name) ?? [];
@@ -42,8 +43,8 @@ function discriminating({ discriminator }: Part, chosen: unknown): Part[] {
 /** Where both have a keyword, the second one counts. A field of both must fit both. */
 function combined(first: Part, second: Part): Part {
   const all = { ...first, ...second };
-  if (!isPart(all['properties']) && !Array.isArray(all['required'])) return all;
-  const fieldsOf = ({ properties }: Part): Part => (isPart(properties) ? properties : {});
+  if (!isRecord(all['properties']) && !Array.isArray(all['required'])) return all;
+  const fieldsOf = ({ properties }: Part): Part => (isRecord(properties) ? properties : {});
   const earlier = fieldsOf(first);
   const later = fieldsOf(second);
   const shared = Object.keys(later)

@@ -1,11 +1,12 @@
 /** Converts an OpenAPI route to the form that the search for working requests (`../discovered/`) takes. */
+import { isRecord } from '../../../core/text/plain-data.ts';
 import type { Json } from '../../../core/observe-requests.ts';
 import { firstOfEach } from '../../../properties/map-entries.ts';
 import type { Route as SearchedRoute } from '../discovered/play/recipe.ts';
 import type { Shape } from '../discovered/watch/observed.ts';
 import { boundsOf } from '../discovered/watch/validators/json-schema.ts';
 import { formatNamed, matching, objectOf, oneOf } from '../discovered/watch/validators/shapes.ts';
-import { isPart, listOf, type ApiDocument, type Part } from './document.ts';
+import { listOf, type ApiDocument, type Part } from './document.ts';
 import { fieldsToSend } from './fields.ts';
 import { sentParameters, type Route } from './routes.ts';
 import { flattened } from './schemas.ts';
@@ -80,7 +81,7 @@ class Shapes {
     const example = spot.example ?? schema['example'] ?? listOf(schema['examples'])[0] ?? schema['default'];
     const type = typeOf(schema);
     const isOpen = Object.keys(schema).every((keyword) => /^(description|title|examples?)$/.test(keyword));
-    if (type === 'object' || (isOpen && (spot.depth === 0 || isPart(example))))
+    if (type === 'object' || (isOpen && (spot.depth === 0 || isRecord(example))))
       return this.#object(schema, { ...spot, example });
     if (type === 'array') return this.#array(schema, { ...spot, example });
     if (type === 'file' || isFile(schema)) return formatNamed('file');
@@ -90,7 +91,7 @@ class Shapes {
 
   #object(schema: Part, { depth, example }: Spot): Shape {
     if (depth > DEPTH_MAX || this.#left < -FIELDS_MAX) return { type: 'object' };
-    const given = isPart(example) ? example : {};
+    const given = isRecord(example) ? example : {};
     const required = fieldsToSend(this.#document, schema, () => false);
     const hasOptional = depth <= OPTIONAL_DEPTH_MAX && this.#left > 0;
     const described = new Map([...required, ...fieldsToSend(this.#document, schema, () => hasOptional)]);

@@ -1,6 +1,7 @@
 /** Reads repro files, and explains why others are not valid. */
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { percentDecoded } from '../../../core/text/plain-data.ts';
 import { shellWord } from '../../../reports/words/commands.ts';
 import { looksLikePage, pageBytesMax, readPageRepro } from '../../../reports/page/embedded-repro.ts';
 import type { PageReading } from '../../../reports/page/embedded-repro.ts';
@@ -47,7 +48,9 @@ function bytesOf(path: string): Uint8Array {
 }
 
 function campaignPage(path: string, pages: readonly string[]): InputError {
-  const named = pages.slice(0, pagesNamed).map((href) => shownPath(resolve(dirname(path), decoded(href))));
+  const named = pages
+    .slice(0, pagesNamed)
+    .map((href) => shownPath(resolve(dirname(path), percentDecoded(href))));
   const rest = pages.length - named.length;
   return new InputError(
     'BAD_REPRO',
@@ -59,12 +62,4 @@ function campaignPage(path: string, pages: readonly string[]): InputError {
           ...(rest > 0 ? [`… and ${rest} more`] : []),
         ],
   );
-}
-
-function decoded(href: string): string {
-  try {
-    return decodeURIComponent(href);
-  } catch {
-    return href;
-  }
 }

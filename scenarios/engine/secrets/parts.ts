@@ -1,8 +1,9 @@
 /** Finds the secret parts of the variables in an env file. */
+import { percentDecoded } from '../../../core/text/plain-data.ts';
 import { defined } from '../../../sim/defined.ts';
 import { SharedMap } from '../../../sim/platform/shared-map.ts';
 import { secrecyOf } from './secrecy.ts';
-import { decoded, isSecret, looksRandom, pair } from './signs.ts';
+import { isSecret, looksRandom, pair } from './signs.ts';
 
 export interface SecretPart {
   /** Repro files store it: `value`, `password`, `segment 2`. */
@@ -83,12 +84,12 @@ function partsOfUrl(name: string, value: string): readonly SecretPart[] {
     ...(localHost.test(host) ? [] : [whole('host', host)]),
     ...(hasOwnPath ? [whole('path', path)] : []),
     ...(keys.length > 0 ? [whole('query', query)] : []),
-    ...(password === '' ? [] : [whole('login', decoded(login))]),
+    ...(password === '' ? [] : [whole('login', percentDecoded(login))]),
     ...(isPlainWords(user) ? [] : [divisible('user', user)]),
-    divisible('password', decoded(password)),
+    divisible('password', percentDecoded(password)),
     divisible('written password', password),
     ...numbered('segment', segments),
-    ...numbered('parameter', keys.map(decoded)),
+    ...numbered('parameter', keys.map(percentDecoded)),
     ...numbered('written parameter', keys),
   ];
 }

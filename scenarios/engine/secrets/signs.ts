@@ -57,12 +57,3 @@ export function looksRandom(word: string): boolean {
     (word.length >= 32 && [/\d/, /[a-z]/, /[A-Z]/].every((kind) => kind.test(word)))
   );
 }
-
-/** A part of a URL, whose `%` may be no escape. */
-export function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}

@@ -1,5 +1,6 @@
 /** Reads the entries of an AppendEntries. */
-import { bytesAsText, flat, isObject, unwrapped, whole } from './fields.ts';
+import { isObject } from '../../../core/text/plain-data.ts';
+import { bytesAsText, flat, unwrapped, whole } from './fields.ts';
 
 export interface WireEntry {
   readonly term: number | null;

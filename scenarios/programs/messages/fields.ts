@@ -3,6 +3,7 @@
  * `{ type: 'vote', body: { Term: 3, last: { index: 7 } } }` has the fields `type`, `term` and `lastindex`.
  */
 import { isUtf8 } from 'node:buffer';
+import { isObject } from '../../../core/text/plain-data.ts';
 import { parsed } from './decoded.ts';
 
 /** By name, in lower case and without punctuation. */
@@ -99,10 +100,6 @@ export function unwrapped(given: unknown): unknown {
 export function bytesAsText(value: unknown): unknown {
   if (!(value instanceof Uint8Array)) return value;
   return Buffer.from(value).toString(isUtf8(value) ? 'utf8' : 'base64');
-}
-
-export function isObject(value: unknown): value is { readonly [name: string]: unknown } {
-  return typeof value === 'object' && value !== null;
 }
 
 /** Numbers of 64 bits and the values of a query come as texts, or as bigints. */

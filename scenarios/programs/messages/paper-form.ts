@@ -1,9 +1,10 @@
 /**
  * Decides which message of the paper (figure 2) some fields are, by their names and their usual short forms.
  */
+import { isObject } from '../../../core/text/plain-data.ts';
 import { addAt } from '../../../properties/map-entries.ts';
 import { entriesOf, type WireEntry } from './entries.ts';
-import { entriesName, flat, isObject, successName, termName, whole } from './fields.ts';
+import { entriesName, flat, successName, termName, whole } from './fields.ts';
 import type { Fields, Flattened } from './fields.ts';
 
 export type PaperForm = Addressing &

@@ -2,9 +2,9 @@
  * Decodes the events and acknowledgements of Socket.IO (https://socket.io/docs/v4/socket-io-protocol/). It
  * replaces each Buffer by a placeholder, and sends the Buffers as further packets.
  */
+import { isObject } from '../../../core/text/plain-data.ts';
 import type { Payload } from '../../../sim/wire/payloads.ts';
 import { parsed, type Decoded } from './decoded.ts';
-import { isObject } from './fields.ts';
 
 /** Its type, the number of its attachments, its namespace, its number and its arguments. */
 const eventOrAck = /^4(?:([23])|([56])(\d+)-)(?:(\/[^,]*),)?(\d*)(\[.*)$/s;

@@ -3,9 +3,9 @@
  * their own. So a write counts as acknowledged only if one with a response of the same form has been read
  * back. Whatever remains unclear is an unknown outcome, which accuses nobody.
  */
+import { isObject } from '../../../core/text/plain-data.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
 import { parsed } from '../messages/decoded.ts';
-import { isObject } from '../messages/fields.ts';
 
 export interface Response {
   readonly status: number;

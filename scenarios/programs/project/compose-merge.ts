@@ -1,4 +1,5 @@
 /** Merges two definitions of a service, by the section "Merge and override" of the Compose specification. */
+import { isRecord } from '../../../core/text/plain-data.ts';
 import type { Service } from './compose-file.ts';
 import type { KeyPath } from './yaml-file.ts';
 
@@ -15,7 +16,7 @@ export function mergedService(earlier: Service, later: Service, cleared: readonl
 function mergedMapping(earlier: Mapping, later: Mapping): Mapping {
   const entries = Object.entries(later).map(([key, value]) => {
     const old = Object.hasOwn(earlier, key) ? earlier[key] : undefined;
-    if (isMapping(old) && isMapping(value)) return [key, mergedMapping(old, value)] as const;
+    if (isRecord(old) && isRecord(value)) return [key, mergedMapping(old, value)] as const;
     if (value === undefined) return [key, old] as const;
     const joins = Array.isArray(old) && Array.isArray(value) && !commands.includes(key);
     return [key, joins ? [old, value].flat() : value] as const;
@@ -27,11 +28,7 @@ function without(mapping: Mapping, [first, ...rest]: KeyPath): Mapping {
   if (first === undefined) return {};
   const entries = Object.entries(mapping).flatMap(([key, value]) => {
     if (key !== first) return [[key, value] as const];
-    return rest.length === 0 ? [] : [[key, isMapping(value) ? without(value, rest) : value] as const];
+    return rest.length === 0 ? [] : [[key, isRecord(value) ? without(value, rest) : value] as const];
   });
   return Object.fromEntries(entries);
-}
-
-function isMapping(value: unknown): value is Mapping {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

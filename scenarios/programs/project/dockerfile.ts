@@ -10,11 +10,11 @@ import {
   type Property,
 } from 'dockerfile-ast';
 import { z } from 'zod';
+import { jsonIn } from '../../../core/text/plain-data.ts';
 import type { Build, CommandLine } from './compose.ts';
 import { isSecretName } from '../../engine/secrets/signs.ts';
 import { interpolate, type Variables } from './env-files.ts';
 import { dockerfileValue } from './env-quoting.ts';
-import { jsonIn } from './manifest.ts';
 import { badFile, type Project } from './project.ts';
 
 export interface Copy {

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { z } from 'zod';
+import { jsonIn } from '../../../core/text/plain-data.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import type { Project } from './project.ts';
 
@@ -53,15 +54,6 @@ export function workspaceName(project: Project): string {
   return (
     manifestSchema.safeParse(jsonIn(project.peek(posix.join(workspaceRoot, 'package.json')))).data?.name ?? ''
   );
-}
-
-/** Undefined if the text is not JSON. */
-export function jsonIn(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 export function packagesOf({ dependencies, devDependencies, optionalDependencies }: Manifest): string[] {

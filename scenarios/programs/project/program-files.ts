@@ -2,8 +2,9 @@
 import { existsSync } from 'node:fs';
 import { join, posix, relative } from 'node:path';
 import { z } from 'zod';
+import { jsonIn } from '../../../core/text/plain-data.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
-import { installedFor, jsonIn, packagesOf, type Manifest } from './manifest.ts';
+import { installedFor, packagesOf, type Manifest } from './manifest.ts';
 import type { Project } from './project.ts';
 import { optionIn } from './shell.ts';
 

@@ -1,9 +1,10 @@
 /** Follows a command through scripts and wrappers, down to the programs that it starts. It runs nothing. */
 import { posix } from 'node:path';
 import { z } from 'zod';
+import { jsonIn } from '../../../core/text/plain-data.ts';
 import type { CommandLine } from './compose.ts';
 import { merged, readEnvFile, type Grammar, type Variables } from './env-files.ts';
-import { jsonIn, type Manifest } from './manifest.ts';
+import { type Manifest } from './manifest.ts';
 import { fileOfTool, isInstalledFile, nestEntry, sourceOf, toolOfFile } from './program-files.ts';
 import type { Project } from './project.ts';
 import { leadingOptions, optionIn, simpleCommands } from './shell.ts';

@@ -4,6 +4,7 @@
  */
 import { constants } from 'node:fs';
 import { types } from 'node:util';
+import { isObject } from '../../../core/text/plain-data.ts';
 import type { SeenNode } from '../program/seen-node.ts';
 
 interface Removal {
@@ -20,7 +21,6 @@ function SlowBuffer(size: number): Buffer {
 // A package of jsonwebtoken reads this prototype when it loads.
 Object.setPrototypeOf(SlowBuffer.prototype, Uint8Array.prototype);
 
-const isObject = (value: unknown): boolean => typeof value === 'object' && value !== null;
 const typeChecks = {
   isBoolean: (value: unknown) => typeof value === 'boolean',
   isBuffer: (value: unknown) => Buffer.isBuffer(value),

@@ -1,4 +1,5 @@
 /** Finds the filters in the text of a command (words.ts), and the values that they ask for. */
+import { isDoc } from './values/value.ts';
 import type { Condition } from '../definition.ts';
 
 /** Numbers stay text, so that none is rounded. */
@@ -71,10 +72,6 @@ function docOf(namesAndValues: readonly Parsed[]): Parsed {
   for (let at = 1; at < namesAndValues.length; at += 2)
     doc.set(namesAndValues[at - 1] as string, namesAndValues[at]!);
   return doc;
-}
-
-function isDoc(value: Parsed | undefined): value is ReadonlyMap<string, Parsed> {
-  return value instanceof Map;
 }
 
 function fieldOf(doc: Parsed | undefined, name: string): Parsed | undefined {

@@ -1,4 +1,5 @@
 /** Turns the filter of a read into the unique indexes that enforce it. */
+import { isRecord } from '../../../core/text/plain-data.ts';
 import type { Json, UniqueIndex } from '../../store.ts';
 import { allOf, ruleOf, type IsConstant, type Statement } from '../fixes.ts';
 
@@ -18,7 +19,7 @@ export function uniqueIndexes(
   const [asked, written] = [callOf(read.text), callOf(write.text)];
   if (asked === null || written === null || asked.collection !== written.collection) return [];
   const [, update, options] = written.args;
-  const isInsert = written.method.startsWith('insert') || (isFields(options) && options['upsert'] === true);
+  const isInsert = written.method.startsWith('insert') || (isRecord(options) && options['upsert'] === true);
   const isChanged = ([field]: Condition): boolean =>
     field !== '_id' && JSON.stringify(update ?? {}).includes(`${JSON.stringify(field)}:`);
   const given = read.facts?.collation;
@@ -31,10 +32,10 @@ export function uniqueIndexes(
 /** `countDocuments()` sends a pipeline with a group that adds 1 for each document. */
 export function isCount(read: Statement): boolean {
   const { method, args: [stages] = [] } = callOf(read.text) ?? {};
-  const addsOnes = (field: Json): boolean => isFields(field) && field['$sum'] === 1;
+  const addsOnes = (field: Json): boolean => isRecord(field) && field['$sum'] === 1;
   const counts = (stage: Json): boolean =>
-    isFields(stage) &&
-    ('$count' in stage || (isFields(stage['$group']) && Object.values(stage['$group']).some(addsOnes)));
+    isRecord(stage) &&
+    ('$count' in stage || (isRecord(stage['$group']) && Object.values(stage['$group']).some(addsOnes)));
   return method === 'count' || (Array.isArray(stages) && (stages as Json[]).some(counts));
 }
 
@@ -52,12 +53,12 @@ function callOf(text: string): { collection: string; method: string; args: reado
 /** Drivers count documents with a pipeline. */
 function filterOf(args: readonly Json[]): Json {
   const [stage] = Array.isArray(args[0]) ? (args[0] as Json[]) : [];
-  return (isFields(stage) ? stage['$match'] : args.find(isFields)) ?? {};
+  return (isRecord(stage) ? stage['$match'] : args.find(isRecord)) ?? {};
 }
 
 function alternativesOf(filter: Json): readonly (readonly Condition[])[] {
   return allOf(
-    Object.entries(isFields(filter) ? filter : {}).map(([field, wanted]) => {
+    Object.entries(isRecord(filter) ? filter : {}).map(([field, wanted]) => {
       if (field === '$or') return (wanted as Json[]).flatMap(alternativesOf);
       return field === '$and' ? allOf((wanted as Json[]).map(alternativesOf)) : [[[field, wanted] as const]];
     }),
@@ -73,7 +74,7 @@ function indexOf(
 ): UniqueIndex | null {
   // An update leaves its own document out of its check, and so does an index.
   const conditions = all.filter(
-    ([field, wanted]) => field !== '_id' || !isFields(wanted) || !('$ne' in wanted),
+    ([field, wanted]) => field !== '_id' || !isRecord(wanted) || !('$ne' in wanted),
   );
   const lacksKey = ([field, wanted]: Condition): boolean =>
     /^(_id$|\$)/.test(field) || (valuesOf(wanted) === null && !isInAnyCase(wanted));
@@ -115,7 +116,7 @@ function indexOf(
 }
 
 function isInAnyCase(wanted: Json): boolean {
-  const { $regex: pattern = wanted, $options: flags } = isFields(wanted) ? wanted : {};
+  const { $regex: pattern = wanted, $options: flags } = isRecord(wanted) ? wanted : {};
   return (
     typeof pattern === 'string' &&
     TEXT_IN_ANY_CASE.test(flags === undefined ? pattern : `/${pattern}/${String(flags)}`)
@@ -132,14 +133,10 @@ function inWords(collation: Fields | undefined): string {
 
 /** The values that a field may have. An index has null for a missing one. Null: it is another condition. */
 function valuesOf(wanted: Json): readonly Json[] | null {
-  if (!isFields(wanted)) return typeof wanted === 'string' && /^\/.*\/\w*$/s.test(wanted) ? null : [wanted];
+  if (!isRecord(wanted)) return typeof wanted === 'string' && /^\/.*\/\w*$/s.test(wanted) ? null : [wanted];
   const [[operator, operand] = ['', null], ...more] = Object.entries(wanted);
   if (more.length > 0) return null;
   if (operator === '$eq') return [operand];
   if (operator === '$in') return operand as Json[];
   return operator === '$exists' && operand === false ? [null] : null;
-}
-
-function isFields(value: Json | undefined): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

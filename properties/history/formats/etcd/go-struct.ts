@@ -2,6 +2,7 @@
  * Reads a struct that Go has written as JSON. Go may leave out a field that holds its zero value, and so do
  * older versions of etcd with the fields that they did not have, so a missing field reads as zero.
  */
+import { isRecord } from '../../../../core/text/plain-data.ts';
 import { HistoryError, quoted, type TextPlace } from '../history-error.ts';
 
 export class GoStruct {
@@ -51,11 +52,11 @@ export class GoStruct {
   }
 
   struct(name: string): GoStruct {
-    return new GoStruct(this.#read(name, {}, 'an object', isObject), this.place, `${this.#path}${name}.`);
+    return new GoStruct(this.#read(name, {}, 'an object', isRecord), this.place, `${this.#path}${name}.`);
   }
 
   structs(name: string): readonly GoStruct[] {
-    const isList = (value: unknown): boolean => Array.isArray(value) && value.every(isObject);
+    const isList = (value: unknown): boolean => Array.isArray(value) && value.every(isRecord);
     const list = this.#read<readonly object[]>(name, [], 'a list of objects', isList);
     return list.map((fields) => new GoStruct(fields, this.place, `${this.#path}${name}.`));
   }
@@ -70,10 +71,6 @@ export class GoStruct {
     const next = 'use the file as the tests of etcd saved it';
     return new HistoryError('BAD_EVENT', this.place, `the field ${this.#path}${name} ${problem}`, next);
   }
-}
-
-function isObject(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function isZero(value: unknown): boolean {

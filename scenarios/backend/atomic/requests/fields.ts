@@ -1,5 +1,6 @@
 /** Reads the arguments of a request as named fields, and writes other values into them. */
 import assert from 'node:assert';
+import { percentDecoded } from '../../../../core/text/plain-data.ts';
 import type { Json } from '../../../../core/observe-requests.ts';
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import type { Users } from '../../../../properties/atomic/findings.ts';
@@ -192,8 +193,8 @@ function rewrittenTarget(target: string, route: string, rewrite: Rewrite): strin
   const parts = path.split('/');
   const template = segmentsOf(route);
   const rewriteText = (name: string, text: string): string => {
-    const value = decoded(text);
-    const changed = rewrite(name, decoded(text));
+    const value = percentDecoded(text);
+    const changed = rewrite(name, percentDecoded(text));
     return changed === value ? text : encodeURIComponent(changed);
   };
   // The route of an OpenAPI document lacks the base path.
@@ -206,14 +207,6 @@ function rewrittenTarget(target: string, route: string, rewrite: Rewrite): strin
     (_, name: string, text: string) => `${name}=${rewriteText(`query ${name}`, text)}`,
   );
   return `${own.join('/')}${query === undefined ? '' : `?${query}`}`;
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }
 
 function rewrittenHeaders(

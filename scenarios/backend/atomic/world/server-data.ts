@@ -1,8 +1,8 @@
 /** Saves the data of all servers at once, lists what has changed, and puts it back. */
 import assert from 'node:assert';
+import { isRecord } from '../../../../core/text/plain-data.ts';
 import type { ChangeFacts, Json } from '../../../../core/observe-requests.ts';
 import { areaOfKey, areaOfOutside, areaOfTable } from '../../../../properties/atomic/areas.ts';
-import { isObject } from '../../../../properties/atomic/items.ts';
 import type { DataChange } from '../../../../properties/atomic/outcome.ts';
 import { FIRST_SERIAL, SERIALS_APART } from '../../../../properties/atomic/tokens.ts';
 import { addAt } from '../../../../properties/map-entries.ts';
@@ -110,8 +110,8 @@ export class ServerData {
   /** Sets one field of the row or key that a change has left. @returns false if its store refuses */
   set({ area, place = '', kind, name, key, after }: DataChange, path: string, value: number): boolean {
     const isKey = ([, cell]: [string, Json]): boolean => JSON.stringify(cell) === JSON.stringify(key);
-    const columns = isObject(after) ? Object.entries(after).filter(isKey).slice(0, 1) : [];
-    const ofRow = columns.length === 0 && isObject(key) ? key : Object.fromEntries(columns);
+    const columns = isRecord(after) ? Object.entries(after).filter(isKey).slice(0, 1) : [];
+    const ofRow = columns.length === 0 && isRecord(key) ? key : Object.fromEntries(columns);
     const where = kind === 'key' ? { key: name } : ofRow;
     const server = this.#servers().find(({ service }) => area.startsWith(`${service.name}/`));
     return 'row' in (server?.store.edit?.({ place, where, set: { [path]: value } }) ?? {});

@@ -1,15 +1,12 @@
 /** Looks at a program's values without running its code: no getter and no trap of a proxy is called. */
 import { types } from 'node:util';
+import { isObject } from '../../../../core/text/plain-data.ts';
 import { proxyTargets } from '../../../../sim/guest/index.ts';
 
 export type Fields = { readonly [name: string]: unknown };
 
 /** What `peek` gives if only the program's code could tell. */
 export const HIDDEN = Symbol('hidden');
-
-export function isObject(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null;
-}
 
 /** While a program is watched, `types.isProxy` denies that the watchers' own proxies are proxies. */
 export function isProxy(object: object): boolean {

@@ -1,4 +1,5 @@
 /** The last lines of `init app`: how far the application has started, or its error and the line to edit. */
+import { listed } from '../../../../properties/listed.ts';
 import { counted } from '../../../../reports/words/figures.ts';
 import { isAdviceForEnding } from '../../../../sim/guest/index.ts';
 import type { SeenLogin } from '../../../programs/try-start/contract.ts';
@@ -19,7 +20,6 @@ import {
 const maxLines = 16;
 /** Finds the name of a job, or a schema in the name of a candidate or in its error. */
 const aboutTables = new RegExp(String.raw`${JOB_PREFIX}\d|schema`);
-const listOf = (words: readonly string[]): string => new Intl.ListFormat('en-GB').format(words);
 
 /** What one try has seen, in one line. */
 export function formatTry(tried: Tried): string {
@@ -28,7 +28,7 @@ export function formatTry(tried: Tried): string {
 
 function loginWords({ entrances, errors: [error] }: SeenLogin): string {
   const found =
-    entrances.length === 0 ? 'No login has worked.' : `A user can log in through ${listOf(entrances)}.`;
+    entrances.length === 0 ? 'No login has worked.' : `A user can log in through ${listed(entrances)}.`;
   return error === undefined ? found : `${found} ${error}`;
 }
 
@@ -42,8 +42,8 @@ export function successOf(tried: Tried): string {
           programs.slice(-1 - app.workers.length).some(({ reached }) => reached.includes(host)) === isUsed,
       )
       .map(({ kind }) => kind + (kind === kindHolding('tables').name ? tables : ''));
-  const listens = `listens on ${listOf((subjectOf(tried)?.ports ?? []).map(String))}`;
-  const [used, unused] = [true, false].map((isUsed) => listOf(names(isUsed)));
+  const listens = `listens on ${listed((subjectOf(tried)?.ports ?? []).map(String))}`;
+  const [used, unused] = [true, false].map((isUsed) => listed(names(isUsed)));
   const seen = `${app.main.host} starts, ${used ? `${listens}, and uses ${used}` : `and ${listens}`}.`;
   const crash = tried.responses.find(({ status }) => status === 'crash');
   return [

@@ -2,6 +2,7 @@
  * Finds the values in a request or a response, and replaces them. One walk serves to link a recording, to
  * clean it and to replay it, so all three see the same fields.
  */
+import { percentDecoded } from '../../../../core/text/plain-data.ts';
 import { mapValues, valueAt, type Place } from '../response-values.ts';
 import { kindOfBase64, withEntities, withoutEntities } from './encodings.ts';
 
@@ -111,7 +112,7 @@ function inUrl(url: string, names: readonly string[], walk: Walk): string {
 function inForm(form: string, names: readonly string[], walk: Walk): string {
   return form.replace(/(?<=^|&)([^&=]+)=([^&]*)/g, (pair, name: string, value: string) => {
     const spaced = value.replaceAll('+', '%20');
-    const own = decoded(name)
+    const own = percentDecoded(name)
       .split(/[[\]]+/)
       .filter(Boolean);
     const result = encoded(spaced, (text) => walk(text, [...names, ...own]));
@@ -138,7 +139,7 @@ function inHeader(name: string, value: string, walk: Walk): string {
 
 /** Servers differ in whether they decode a cookie, so only what a cookie cannot hold is escaped. */
 function inCookie(name: string, text: string, walk: Walk): string {
-  const value = decoded(text);
+  const value = percentDecoded(text);
   const result = walk(value, [name], { place: 'cookie' });
   return result === value ? text : result.replace(/[^!-~]|[",;\\%]/gu, encodeURIComponent);
 }
@@ -252,17 +253,9 @@ function inHtml(page: string, walk: Walk): string {
 }
 
 function encoded(written: string, change: (text: string) => string): string {
-  const text = decoded(written);
+  const text = percentDecoded(written);
   const result = change(text);
   return result === text ? written : encodeURIComponent(result);
-}
-
-function decoded(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }
 
 export function parsed(text: string): unknown {

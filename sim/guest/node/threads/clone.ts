@@ -3,6 +3,7 @@
  * shared memory stays shared.
  */
 import { types } from 'node:util';
+import { isObject } from '../../../../core/text/plain-data.ts';
 import { isMarkedUntransferable } from '../../engine/private-parts.ts';
 import { nodeError, unsupported } from '../../errors/errors.ts';
 
@@ -126,8 +127,4 @@ function partsOf(object: object): readonly unknown[] {
     return [Reflect.get(object, 'buffer')];
   if (types.isMap(object)) return [...object].flat();
   return types.isSet(object) ? [...object] : Object.values(object);
-}
-
-function isObject(value: unknown): value is object {
-  return typeof value === 'object' && value !== null;
 }

@@ -1,8 +1,9 @@
 /** Tells from the rows that a race has written whether it made a duplicate or lost an update. */
+import { isRecord } from '../../../../../core/text/plain-data.ts';
 import type { Json } from '../../../../../core/observe-requests.ts';
 import { nameOfTable } from '../../../../../core/text/shapes.ts';
 import { isAmong, shownArea } from '../../../../../properties/atomic/areas.ts';
-import { isObject, itemsOf, leavesOf, opened } from '../../../../../properties/atomic/items.ts';
+import { itemsOf, leavesOf, opened } from '../../../../../properties/atomic/items.ts';
 import type { DataChange } from '../../../../../properties/atomic/outcome.ts';
 import { tokensOf } from '../../../../../properties/atomic/tokens.ts';
 import type { UniqueIndex } from '../../../../../sim/store.ts';
@@ -61,7 +62,7 @@ function valuesAt(value: Json | undefined, path: readonly string[]): readonly Js
   if (Array.isArray(parsed)) return (parsed as readonly Json[]).flatMap((item) => valuesAt(item, path));
   const [name, ...rest] = path;
   if (name === undefined) return [parsed];
-  return isObject(parsed) ? valuesAt(parsed[name], rest) : [null];
+  return isRecord(parsed) ? valuesAt(parsed[name], rest) : [null];
 }
 
 /** An index may ignore both, through `lower()`, a collation or the type of its column. */

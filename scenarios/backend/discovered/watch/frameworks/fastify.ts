@@ -1,8 +1,9 @@
 /** Lets `discovered()` list the routes and observe the requests of Fastify 3 and later, through its hooks. */
+import { isObject } from '../../../../../core/text/plain-data.ts';
 import type { Adapter, Boot, Listed } from '../adapter.ts';
 import { type AnyFunction, safely, wrap, wrapped } from '../patch.ts';
 import { shapeOfParts } from '../validators/any-schema.ts';
-import { type Fields, isObject } from '../values.ts';
+import { type Fields } from '../values.ts';
 import { ALL } from './paths.ts';
 
 interface Route {

@@ -1,8 +1,9 @@
 /** Records what a program compares a request's values with, as in `['card', 'cash'].includes(method)`. */
 import { types } from 'node:util';
+import { isObject } from '../../../../../core/text/plain-data.ts';
 import { proxyTargets } from '../../../../../sim/guest/index.ts';
 import type { Comparison, Operand } from '../observed.ts';
-import { entriesOf, isObject, isPlain, peek } from '../values.ts';
+import { entriesOf, isPlain, peek } from '../values.ts';
 import type { Notes } from './notes.ts';
 
 const CHOICES_MAX = 24;

@@ -1,6 +1,7 @@
 /** Records the request fields that a program reads through getters, as in `url.searchParams.get('page')`. */
 import { types } from 'node:util';
-import { isObject, isProxy, peek } from '../values.ts';
+import { isObject } from '../../../../../core/text/plain-data.ts';
+import { isProxy, peek } from '../values.ts';
 import type { Notes } from './notes.ts';
 
 type Listener = (notes: Notes, given: readonly unknown[], result: unknown) => void;

@@ -1,6 +1,7 @@
 /** Wraps a request's body, query and headers in proxies, which see all reads, even those of packages. */
+import { isObject } from '../../../../../core/text/plain-data.ts';
 import { proxyTargets } from '../../../../../sim/guest/index.ts';
-import { entriesOf, isObject } from '../values.ts';
+import { entriesOf } from '../values.ts';
 import type { Notes } from './notes.ts';
 import { childOf, type Part } from './sent.ts';
 import { isProbedByPackages } from './standard-names.ts';

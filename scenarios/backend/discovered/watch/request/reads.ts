@@ -1,5 +1,6 @@
 /** Decides whether a property read in the program's code reads a request field, also through a plain copy. */
-import { isObject, peek } from '../values.ts';
+import { isObject } from '../../../../../core/text/plain-data.ts';
+import { peek } from '../values.ts';
 import type { Notes } from './notes.ts';
 import { type Part, partNames } from './sent.ts';
 import { isProbedByLanguage, listMethods } from './standard-names.ts';

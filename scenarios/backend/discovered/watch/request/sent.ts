@@ -1,7 +1,8 @@
 /** Traces an object or a value in the program back to the part of the request that it came from. */
+import { isObject } from '../../../../../core/text/plain-data.ts';
 import type { Json } from '../../../../../core/observe-requests.ts';
 import type { Expected, Place } from '../observed.ts';
-import { entriesOf, isObject, peek } from '../values.ts';
+import { entriesOf, peek } from '../values.ts';
 
 /** A place, and what the request has there. */
 export interface Part {

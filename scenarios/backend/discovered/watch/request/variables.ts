@@ -1,7 +1,7 @@
 /** Keeps the values of a program's environment variables from the search: they may be keys and passwords. */
+import { isObject } from '../../../../../core/text/plain-data.ts';
 import type { Guest } from '../../../../../sim/guest/index.ts';
 import type { Operand } from '../observed.ts';
-import { isObject } from '../values.ts';
 
 /** A value of this length is also found inside of a text: `Bearer ${key}`. */
 const LONG = 8;

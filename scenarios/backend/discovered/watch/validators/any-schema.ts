@@ -1,7 +1,7 @@
 /** Converts a route's schemas, whether of zod, yup, Joi or JSON Schema, to `Shape`, our common format. */
+import { isObject } from '../../../../../core/text/plain-data.ts';
 import type { SeenRoute, Shape } from '../observed.ts';
 import { safely } from '../patch.ts';
-import { isObject } from '../values.ts';
 import { type JoiSchema, shapeOfJoi } from './joi.ts';
 import { type Lookup, shapeOfJsonSchema } from './json-schema.ts';
 import { shapeOfYup, type YupSchema } from './yup.ts';

@@ -1,9 +1,10 @@
 /** Records the schema and the rejected fields of a validator's call, if it checks a part of the request. */
+import { isObject } from '../../../../../core/text/plain-data.ts';
 import type { Place, Shape, Validation } from '../observed.ts';
 import { settled } from '../patch.ts';
 import type { Notes } from '../request/notes.ts';
 import { childOf, type Part, partNames } from '../request/sent.ts';
-import { entriesOf, isObject } from '../values.ts';
+import { entriesOf } from '../values.ts';
 import { type Field, objectOf } from './shapes.ts';
 
 export type Steps = readonly unknown[];

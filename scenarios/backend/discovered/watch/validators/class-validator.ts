@@ -1,8 +1,8 @@
 /** Lets `discovered()` see the rules of class-validator and class-transformer, as NestJS uses them. */
+import { isObject } from '../../../../../core/text/plain-data.ts';
 import type { Adapter, Boot } from '../adapter.ts';
 import type { Shape } from '../observed.ts';
 import { after, safely, wrap } from '../patch.ts';
-import { isObject } from '../values.ts';
 import { checked, type Steps } from './checked.ts';
 import { shapeOfRule } from './named-rules.ts';
 import { DATE, type Field, merged, objectOf } from './shapes.ts';

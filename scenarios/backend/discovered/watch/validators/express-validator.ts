@@ -1,10 +1,10 @@
 /** Lets `discovered()` see the rules of express-validator 6 and 7. Each chain counts as one validation. */
+import { isObject } from '../../../../../core/text/plain-data.ts';
 import type { Adapter } from '../adapter.ts';
 import type { Shape } from '../observed.ts';
 import { after, settled, wrap } from '../patch.ts';
 import type { Notes } from '../request/notes.ts';
 import { partNames } from '../request/sent.ts';
-import { isObject } from '../values.ts';
 import { validationOf } from './checked.ts';
 import { shapeOfRule } from './named-rules.ts';
 import { atLeast, merged, nested, stepsOf } from './shapes.ts';

@@ -1,6 +1,7 @@
 /** Converts a JSON Schema to a `Shape`, the subset from which `discovered()` generates valid values. */
+import { isObject } from '../../../../../core/text/plain-data.ts';
 import type { Shape } from '../observed.ts';
-import { type Fields, isObject } from '../values.ts';
+import { type Fields } from '../values.ts';
 import {
   atLeast,
   atMost,

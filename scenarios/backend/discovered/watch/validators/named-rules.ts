@@ -1,6 +1,6 @@
 /** Converts the rules of validator.js, which class-validator and express-validator both use, to a `Shape`. */
+import { isObject } from '../../../../../core/text/plain-data.ts';
 import type { Shape } from '../observed.ts';
-import { isObject } from '../values.ts';
 import {
   atLeast,
   atMost,
