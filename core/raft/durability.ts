@@ -57,8 +57,7 @@ function release(s: RaftState, { to, message }: HeldMessage): void {
 function releaseHeld(s: RaftState): void {
   const { held } = s;
   let kept = 0;
-  for (let i = 0; i < held.length; i += 1) {
-    const one = held[i]!;
+  for (const one of held) {
     if (one.seq > s.persistedSeq) {
       held[kept] = one;
       kept += 1;

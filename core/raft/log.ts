@@ -38,8 +38,7 @@ export class RaftLog {
   }
 
   get lastTerm(): number {
-    const length = this.#entries.length;
-    return length === 0 ? this.baseTerm : this.#entries[length - 1]!.term;
+    return this.#entries.length === 0 ? this.baseTerm : this.#slotAt(this.lastIndex).term;
   }
 
   get length(): number {
@@ -49,8 +48,7 @@ export class RaftLog {
   /** The term at `index`; −1 if it is before the base or after the end. */
   termAt(index: number): number {
     if (index === this.base) return this.baseTerm;
-    const at = index - this.base - 1;
-    return at >= 0 && at < this.#entries.length ? this.#entries[at]!.term : -1;
+    return index > this.base && index <= this.lastIndex ? this.#slotAt(index).term : -1;
   }
 
   at(index: number): Entry {
@@ -86,7 +84,7 @@ export class RaftLog {
     while (this.lastIndex - this.#packedTo >= (unpackedBlocks + 1) * blockEntries) {
       const from = this.#packedTo - this.base;
       const block = packBlock(this.#entries.slice(from, from + blockEntries), decode);
-      for (let i = 0; i < blockEntries; i += 1) this.#entries[from + i] = block[i]!;
+      for (const [i, slot] of block.entries()) this.#entries[from + i] = slot;
       this.#packedTo += blockEntries;
     }
   }

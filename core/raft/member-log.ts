@@ -2,6 +2,7 @@
  * The configurations in a replica's log. The latest one is in force as soon as it is appended, committed or
  * not (paper, section 6). If it is truncated, the one before it is in force again.
  */
+import { defined } from '../errors.ts';
 import { nobody } from './members.ts';
 import type { Members } from './members.ts';
 
@@ -20,7 +21,7 @@ export class MemberLog {
   }
 
   get latest(): Members {
-    return this.#placed.at(-1)!.members;
+    return defined(this.#placed.at(-1), 'the first members are never removed').members;
   }
 
   /** The members when the entry at `index` had been appended. */

@@ -1,4 +1,5 @@
 /** The messages that a replica sends, until the caller takes them after a step. */
+import { defined } from '../errors.ts';
 import type { RaftMessage } from './messages.ts';
 
 /** Receives the messages. */
@@ -29,10 +30,10 @@ export class Outbox {
   drain(carrier: Carrier): void {
     while (this.#sent < this.#length) {
       const place = this.#sent;
-      const message = this.#messages[place]!;
+      const message = defined(this.#messages[place], 'each message is sent once');
       this.#messages[place] = null;
       this.#sent = place + 1;
-      carrier.send(this.#to[place]!, message);
+      carrier.send(defined(this.#to[place], 'each message has a receiver'), message);
     }
     this.#length = 0;
     this.#sent = 0;

@@ -3,6 +3,7 @@
  * million keys the log has over 100,000 entries, and each full garbage collection would visit them all.
  */
 import { ByteReader, ByteWriter, getU32 } from '../bytes.ts';
+import { defined } from '../errors.ts';
 import type { Entry } from './entry.ts';
 
 /** How a long log packs its older entries into buffers. */
@@ -60,8 +61,9 @@ class PackedEntries {
   readonly #decode: LogPacking['decode'];
 
   constructor(entries: readonly Entry[], decode: LogPacking['decode']) {
-    this.term = entries[0]!.term;
-    this.#first = entries[0]!.index;
+    const first = defined(entries[0], 'a block has an entry');
+    this.term = first.term;
+    this.#first = first.index;
     this.#decode = decode;
     scratch.reset();
     for (const { index, sum, body } of entries) {
@@ -74,7 +76,7 @@ class PackedEntries {
   }
 
   bodyBytesAt(index: number): number {
-    return getU32(this.#bytes, this.#offsets[index - this.#first]!);
+    return getU32(this.#bytes, defined(this.#offsets[index - this.#first], 'the entry is in this block'));
   }
 
   at(index: number): Entry {
@@ -88,7 +90,7 @@ class PackedEntries {
 /** Packs the small commands of the first slot's term. The other slots stay as they are. */
 export function packBlock(slots: readonly LogSlot[], decode: LogPacking['decode']): readonly LogSlot[] {
   const fits = (slot: LogSlot): slot is Entry =>
-    slot.kind === 'command' && slot.term === slots[0]!.term && !isLongBody(slot.body);
+    slot.kind === 'command' && slot.term === slots[0]?.term && !isLongBody(slot.body);
   if (!slots.some(fits)) return slots;
   const block = new PackedEntries(slots.filter(fits), decode);
   return slots.map((slot) => (fits(slot) ? block : slot));

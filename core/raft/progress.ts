@@ -1,4 +1,5 @@
 /** A leader's view of one follower. */
+import { defined } from '../errors.ts';
 import type { RaftRules } from './rules.ts';
 import type { Sending } from './snapshot-sending.ts';
 
@@ -75,7 +76,8 @@ export class Progress {
   /** Removes the appends that an acknowledgement up to `index` covers. */
   acknowledged(index: number): void {
     const covered = countUpTo(this.inFlight, index);
-    for (let i = 0; i < covered; i += 1) this.bytesInFlight -= this.#sizes[i]!;
+    for (let i = 0; i < covered; i += 1)
+      this.bytesInFlight -= defined(this.#sizes[i], 'each append in flight has a size');
     dropFirst(this.inFlight, covered);
     dropFirst(this.#sizes, covered);
   }
@@ -84,13 +86,13 @@ export class Progress {
 /** How many of these ascending indexes are at most `index`. */
 export function countUpTo(indexes: readonly number[], index: number): number {
   let count = 0;
-  while (count < indexes.length && indexes[count]! <= index) count += 1;
+  while (count < indexes.length && defined(indexes[count], 'a queue has no gaps') <= index) count += 1;
   return count;
 }
 
 /** Removes the first `count` items in one pass; repeated `shift` would move the rest each time. */
 export function dropFirst(queue: number[], count: number): void {
   if (count === 0) return;
-  for (let i = count; i < queue.length; i += 1) queue[i - count] = queue[i]!;
+  for (let i = count; i < queue.length; i += 1) queue[i - count] = defined(queue[i], 'a queue has no gaps');
   for (let i = 0; i < count; i += 1) queue.pop();
 }

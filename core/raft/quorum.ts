@@ -55,7 +55,7 @@ export function voteResult(
 
 /**
  * The highest value above `least` that a majority of `voters` has reached, `least` where there is none;
- * `values` is indexed by replica id.
+ * `values` is indexed by replica id. A voter without a value has reached nothing.
  */
 function majorityIndex(voters: readonly number[], values: ArrayLike<number>, least: number): number {
   const needed = majorityOf(voters.length);
@@ -64,16 +64,19 @@ function majorityIndex(voters: readonly number[], values: ArrayLike<number>, lea
   // Mostly the voters have few different values. Counting how many reach each beats a sort then, and
   // allocates nothing.
   let best = least;
-  for (let i = 0; i < voters.length; i += 1) {
-    const candidate = values[voters[i]!]!;
-    if (candidate > best && howManyReached(voters, values, candidate) >= needed) best = candidate;
+  for (const voter of voters) {
+    const value = values[voter];
+    if (value !== undefined && value > best && howManyReached(voters, values, value) >= needed) best = value;
   }
   return best;
 }
 
 function howManyReached(voters: readonly number[], values: ArrayLike<number>, value: number): number {
   let reached = 0;
-  for (let i = 0; i < voters.length; i += 1) if (values[voters[i]!]! >= value) reached += 1;
+  for (const voter of voters) {
+    const own = values[voter];
+    if (own !== undefined && own >= value) reached += 1;
+  }
   return reached;
 }
 

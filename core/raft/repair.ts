@@ -42,7 +42,7 @@ export function onRepair(s: RaftState, now: number, from: number, { boot }: Repa
     progress.repairBoot = boot;
     progress.repairing = true;
     progress.match = s.rules.matchAfterRepair(progress.match);
-    s.matchIndex[from] = s.rules.matchAfterRepair(s.matchIndex[from]!);
+    s.matchIndex[from] = s.rules.matchAfterRepair(s.matchOf(from));
     progress.repairIndex = s.log.lastIndex + 1;
     progress.probeFrom(progress.repairIndex, s.rules);
     proposeNoop(s, now);
