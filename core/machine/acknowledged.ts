@@ -1,3 +1,5 @@
+import { defined } from '../errors.ts';
+
 /**
  * The request numbers that a client has acknowledged: it has their outcome, or gave up, and will not send
  * them again. These are all numbers up to `floor`, and those in `ranges`, an ascending list [from, to, from,
@@ -50,6 +52,8 @@ export function openNumbers(floor: number, ranges: readonly number[], number: nu
   return open;
 }
 
+const bound = (ranges: readonly number[], at: number): number => defined(ranges[at], 'a range has two ends');
+
 /** The union of two sets. Equal sets have the same form. */
 export function unite(a: Acknowledged, b: Acknowledged): Acknowledged {
   if (a.ranges.length === 0 && b.ranges.length === 0) return a.floor >= b.floor ? a : b;
@@ -58,17 +62,17 @@ export function unite(a: Acknowledged, b: Acknowledged): Acknowledged {
   let i = 0;
   let j = 0;
   while (i < a.ranges.length || j < b.ranges.length) {
-    const takeA = j >= b.ranges.length || (i < a.ranges.length && a.ranges[i]! <= b.ranges[j]!);
-    const from = takeA ? a.ranges[i]! : b.ranges[j]!;
-    const to = takeA ? a.ranges[i + 1]! : b.ranges[j + 1]!;
+    const takeA = j >= b.ranges.length || (i < a.ranges.length && bound(a.ranges, i) <= bound(b.ranges, j));
+    const from = takeA ? bound(a.ranges, i) : bound(b.ranges, j);
+    const to = takeA ? bound(a.ranges, i + 1) : bound(b.ranges, j + 1);
     if (takeA) i += 2;
     else j += 2;
     const last = ranges.length - 1;
     if (from <= floor + 1) {
       // Ranges come in ascending order. While one still joins the floor, the list is empty.
       if (to > floor) floor = to;
-    } else if (last >= 0 && from <= ranges[last]! + 1) {
-      if (to > ranges[last]!) ranges[last] = to;
+    } else if (last >= 0 && from <= bound(ranges, last) + 1) {
+      if (to > bound(ranges, last)) ranges[last] = to;
     } else ranges.push(from, to);
   }
   return { floor, ranges };

@@ -147,7 +147,8 @@ export function writeCommand(writer: ByteWriter, command: unknown): void {
       writer.u53(command.number);
       writer.u53(command.floor);
       writer.u32(command.ranges.length);
-      for (let i = 0; i < command.ranges.length; i += 1) writer.u53(command.ranges[i]!);
+      // Most commands share one frozen empty list, and V8 does not inline the iterator of a frozen list.
+      if (command.ranges.length > 0) for (const bound of command.ranges) writer.u53(bound);
       writeOperation(writer, command.op);
       return;
     case 'keepAlive':

@@ -36,6 +36,6 @@ export function mixText(hash: number, text: string): number {
 /** Mixes a text by its known code units. The result is that of `mixText`, which must ask V8 for each unit. */
 export function mixUnits(hash: number, units: readonly number[]): number {
   let h = hash ^ units.length;
-  for (let i = 0; i < units.length; i += 1) h = Math.imul(h ^ units[i]!, 0x01000193);
+  for (const unit of units) h = Math.imul(h ^ unit, 0x01000193);
   return mixWord(h, units.length);
 }

@@ -3,6 +3,7 @@
  * each full garbage collection busy for longer than an election timeout.
  */
 import { ByteReader, ByteWriter, getU32 } from '../bytes.ts';
+import { defined } from '../errors.ts';
 import { byCodeUnit } from '../text/by-code-unit.ts';
 import { compareWrittenText, readText, writeText } from './plain-data.ts';
 
@@ -75,10 +76,10 @@ export class MapPage<Value> {
     let from = 0;
     for (let above = this.#slots.length; from < above;) {
       const middle = (from + above) >>> 1;
-      const slot = this.#slots[middle]!;
+      const slot = this.#slotAt(middle);
       const order =
         typeof slot === 'number'
-          ? compareWrittenText(this.#packed!.buffer, slot, key)
+          ? compareWrittenText(this.#packedBytes(), slot, key)
           : byCodeUnit(slot.key, key);
       if (order === 0) return middle;
       if (order < 0) from = middle + 1;
@@ -88,7 +89,7 @@ export class MapPage<Value> {
   }
 
   at(index: number): MapEntry<Value> {
-    const slot = this.#slots[index]!;
+    const slot = this.#slotAt(index);
     return typeof slot === 'number' ? this.#decode(slot) : slot;
   }
 
@@ -123,8 +124,7 @@ export class MapPage<Value> {
     const slots = this.#slots;
     scratch.reset();
     for (let index = 0; index < slots.length; index += 1) {
-      const slot = slots[index]!;
-      if (!(slot instanceof LargeEntry)) slots[index] = this.#addToScratch(index);
+      if (!(slots[index] instanceof LargeEntry)) slots[index] = this.#addToScratch(index);
     }
     this.#packed = new ByteWriter(scratch.length + spareBytes(scratch.length, slots.length));
     this.#packed.raw(scratch.buffer.subarray(0, scratch.length));
@@ -132,9 +132,9 @@ export class MapPage<Value> {
 
   /** Writes the key and the value of an entry. */
   write(writer: ByteWriter, index: number): void {
-    const slot = this.#slots[index]!;
+    const slot = this.#slotAt(index);
     if (typeof slot === 'number') {
-      const { buffer } = this.#packed!;
+      const buffer = this.#packedBytes();
       writer.raw(buffer.subarray(slot, slot + getU32(buffer, slot - lengthBytes)));
     } else {
       writeText(writer, slot.key);
@@ -166,8 +166,16 @@ export class MapPage<Value> {
     return offset;
   }
 
+  #slotAt(index: number): Slot<Value> {
+    return defined(this.#slots[index], 'the index is within the page');
+  }
+
+  #packedBytes(): Uint8Array {
+    return defined(this.#packed, 'only a packed page has offsets').buffer;
+  }
+
   #decode(offset: number): MapEntry<Value> {
-    return readEntry(new ByteReader(this.#packed!.buffer, offset), this.#codec);
+    return readEntry(new ByteReader(this.#packedBytes(), offset), this.#codec);
   }
 }
 

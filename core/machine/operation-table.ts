@@ -30,14 +30,14 @@ export interface OperationTable {
 export interface OperationShape {
   readonly tag: number;
   readonly frees: boolean;
-  readonly fields: readonly (readonly [name: string, kind: FieldKind])[];
+  readonly fields: readonly { readonly name: string; readonly kind: FieldKind }[];
 }
 
 export function shapesOf(table: OperationTable): ReadonlyMap<string, OperationShape> {
   return new Map(
     Object.entries(table).map(([f, { tag, fields, frees = false }]) => [
       f,
-      { tag, frees, fields: Object.entries(fields) },
+      { tag, frees, fields: Object.entries(fields).map(([name, kind]) => ({ name, kind })) },
     ]),
   );
 }
@@ -81,19 +81,14 @@ function fits(kind: FieldKind, value: unknown): boolean {
 /** Whether every field of `op` has the right kind. Other fields are ignored, and not written. */
 export function fitsShape(shape: OperationShape, op: object): boolean {
   const values = op as Fields;
-  const { fields } = shape;
-  for (let i = 0; i < fields.length; i += 1) {
-    const field = fields[i]!;
-    if (!fits(field[1], values[field[0]])) return false;
-  }
+  for (const { name, kind } of shape.fields) if (!fits(kind, values[name])) return false;
   return true;
 }
 
 /** Writes the fields, but not the tag. A missing field is written as `null`. */
 export function writeFields(writer: ByteWriter, shape: OperationShape, op: object): void {
   const values = op as Fields;
-  const { fields } = shape;
-  for (let i = 0; i < fields.length; i += 1) writePlain(writer, values[fields[i]![0]] ?? null);
+  for (const { name } of shape.fields) writePlain(writer, values[name] ?? null);
 }
 
 /** Reads what `writeFields` wrote. @throws RangeError if a field has another kind */
@@ -103,11 +98,7 @@ export function readFields(
   shape: OperationShape,
 ): { readonly f: string; readonly [name: string]: unknown } {
   const op: { f: string; [name: string]: unknown } = { f };
-  const { fields } = shape;
-  for (let i = 0; i < fields.length; i += 1) {
-    // Destructuring would create an iterator for each field.
-    const name = fields[i]![0];
-    const kind = fields[i]![1];
+  for (const { name, kind } of shape.fields) {
     const value = readPlain(reader);
     if (value === null && kind.endsWith('?')) continue;
     if (!fits(kind, value)) throw new RangeError(`${f}: field ${name} is no ${kind}`);
@@ -118,10 +109,9 @@ export function readFields(
 
 export function mixFields(hash: number, shape: OperationShape, op: object): number {
   const values = op as Fields;
-  const { fields } = shape;
   let h = mixWord(hash, shape.tag);
-  for (let i = 0; i < fields.length; i += 1) {
-    const value = values[fields[i]![0]];
+  for (const { name } of shape.fields) {
+    const value = values[name];
     h = typeof value === 'number' ? mixInteger(h, value) : mixPlain(h, value ?? null);
   }
   return h;
@@ -130,7 +120,7 @@ export function mixFields(hash: number, shape: OperationShape, op: object): numb
 /** `acquire lock red, holder h1, waitUs 0`. */
 export function describeFields(f: string, shape: OperationShape, op: object): string {
   const values = op as Fields;
-  const parts = shape.fields.flatMap(([name]) => {
+  const parts = shape.fields.flatMap(({ name }) => {
     const value = values[name];
     return value === undefined
       ? []

@@ -4,6 +4,7 @@
  * tables.
  */
 import type { ByteReader, ByteWriter } from '../bytes.ts';
+import { defined } from '../errors.ts';
 import { barrierOperations } from './barriers/operations.ts';
 import type { BarrierOperation } from './barriers/operations.ts';
 import { mixInteger, mixText, mixWord } from './digest.ts';
@@ -61,6 +62,8 @@ const shapes = shapesOf({
   ...ephemeralOperations,
   ...settingsOperations,
 });
+const shapeOf = (f: string) => defined(shapes.get(f), 'a checked operation is in a table');
+const queryShapeOf = (f: string) => defined(queryShapes.get(f), 'a checked query is in the table');
 const names = new Map([...shapes].map(([f, { tag }]) => [tag, f]));
 const queryNames = new Map([...queryShapes].map(([f, { tag }]) => [tag, f]));
 
@@ -140,7 +143,7 @@ export function writeOperation(writer: ByteWriter, op: Operation): void {
       if (op.f === 'put' || op.f === 'cas') writePlain(writer, op.value);
       break;
     default: {
-      const shape = shapes.get(op.f)!;
+      const shape = shapeOf(op.f);
       writer.u8(shape.tag | flag);
       writeFields(writer, shape, op);
     }
@@ -180,7 +183,7 @@ function readUnguarded(reader: ByteReader, tag: number): Operation {
     default: {
       const f = names.get(tag);
       if (f === undefined) throw new RangeError(`no such operation: ${tag}`);
-      return readFields(reader, f, shapes.get(f)!) as Operation;
+      return readFields(reader, f, shapeOf(f)) as Operation;
     }
   }
 }
@@ -208,14 +211,14 @@ export function mixOperation(hash: number, op: Operation): number {
     case 'cas':
       return mixPlain(mixInteger(mixText(mixWord(h, opTag.cas), op.key), op.version), op.value);
     default:
-      return mixFields(h, shapes.get(op.f)!, op);
+      return mixFields(h, shapeOf(op.f), op);
   }
 }
 
 export function writeRead(writer: ByteWriter, op: unknown): void {
   if (isReadOperation(op)) return writeOperation(writer, op);
   if (!isQuery(op)) return writer.u8(opTag.malformed);
-  const shape = queryShapes.get(op.f)!;
+  const shape = queryShapeOf(op.f);
   writer.u8(shape.tag);
   writeFields(writer, shape, op);
 }
@@ -225,7 +228,7 @@ export function readRead(reader: ByteReader): ReadOperation | Query | typeof mal
   const tag = reader.u8();
   if (tag === opTag.malformed) return malformed;
   const query = queryNames.get(tag);
-  if (query !== undefined) return readFields(reader, query, queryShapes.get(query)!) as Query;
+  if (query !== undefined) return readFields(reader, query, queryShapeOf(query)) as Query;
   const read = readOperation(reader, tag);
   if (!isReadOperation(read)) throw new RangeError(`no such read: ${tag}`);
   return read;
@@ -233,13 +236,13 @@ export function readRead(reader: ByteReader): ReadOperation | Query | typeof mal
 
 export function mixRead(hash: number, op: unknown): number {
   if (isReadOperation(op)) return mixOperation(hash, op);
-  return isQuery(op) ? mixFields(hash, queryShapes.get(op.f)!, op) : mixWord(hash, opTag.malformed);
+  return isQuery(op) ? mixFields(hash, queryShapeOf(op.f), op) : mixWord(hash, opTag.malformed);
 }
 
 /** A short text for people: `get k7`. */
 export function describeRead(op: unknown): string {
   if (isReadOperation(op)) return describeOperation(op);
-  return isQuery(op) ? describeFields(op.f, queryShapes.get(op.f)!, op) : 'malformed read';
+  return isQuery(op) ? describeFields(op.f, queryShapeOf(op.f), op) : 'malformed read';
 }
 
 export function describeOperation(op: Operation): string {
@@ -263,6 +266,6 @@ function describeUnguarded(op: Operation): string {
     case 'close':
       return 'close session';
     default:
-      return describeFields(op.f, shapes.get(op.f)!, op);
+      return describeFields(op.f, shapeOf(op.f), op);
   }
 }

@@ -5,7 +5,7 @@
  */
 import { ByteReader, getU32 } from '../bytes.ts';
 import type { ByteWriter } from '../bytes.ts';
-import { limits } from '../errors.ts';
+import { defined, limits } from '../errors.ts';
 import { byCodeUnit } from '../text/by-code-unit.ts';
 import { mixInteger, mixText, mixUnits, mixWord } from './digest.ts';
 
@@ -80,7 +80,7 @@ export function compareWrittenText(bytes: Uint8Array, offset: number, text: stri
     const start = offset + 5;
     for (let i = 0; ; i += 1) {
       if (i === length || i === text.length) return length - text.length;
-      const byte = bytes[start + i]!;
+      const byte = defined(bytes[start + i], 'a written text is whole');
       if (byte > 0x7f) break;
       if (byte !== text.charCodeAt(i)) return byte - text.charCodeAt(i);
     }

@@ -3,6 +3,7 @@
  * it, copying it and even its own growth each take longer than a heartbeat.
  */
 import type { ByteReader, ByteWriter } from '../bytes.ts';
+import { defined } from '../errors.ts';
 import type { Steps } from '../slices.ts';
 import { MapPage, readEntry } from './map-page.ts';
 import type { MapEntry, ValueCodec } from './map-page.ts';
@@ -27,7 +28,7 @@ export class SortedMap<Value> {
   }
 
   get(key: string): Value | undefined {
-    const page = this.#pages[countUpTo(this.#bounds, key)]!;
+    const page = this.#pageAt(countUpTo(this.#bounds, key));
     const index = this.#search(page, key);
     return index < 0 ? undefined : page.at(index).value;
   }
@@ -46,7 +47,7 @@ export class SortedMap<Value> {
 
   delete(key: string): void {
     const place = countUpTo(this.#bounds, key);
-    const index = this.#search(this.#pages[place]!, key);
+    const index = this.#search(this.#pageAt(place), key);
     if (index < 0) return;
     this.#writable(place).remove(index);
     this.size -= 1;
@@ -55,11 +56,10 @@ export class SortedMap<Value> {
 
   /** The entries from this key on. The map must not change while they are read. */
   *from(key: string): Generator<MapEntry<Value>, void> {
-    const pages = this.#pages;
     const first = countUpTo(this.#bounds, key);
-    const index = pages[first]!.search(key);
-    yield* pages[first]!.entries(index < 0 ? ~index : index);
-    for (let place = first + 1; place < pages.length; place += 1) yield* pages[place]!.entries();
+    const index = this.#pageAt(first).search(key);
+    yield* this.#pageAt(first).entries(index < 0 ? ~index : index);
+    for (let place = first + 1; place < this.#pages.length; place += 1) yield* this.#pageAt(place).entries();
   }
 
   /** Freezes the pages at once. The steps write the number of entries, then each one. */
@@ -79,18 +79,22 @@ export class SortedMap<Value> {
     return index;
   }
 
+  #pageAt(place: number): MapPage<Value> {
+    return defined(this.#pages[place], 'there is one page more than bounds');
+  }
+
   #writable(place: number): MapPage<Value> {
-    const page = this.#pages[place]!;
+    const page = this.#pageAt(place);
     return page.isFrozen ? (this.#pages[place] = page.slice()) : page;
   }
 
   /** The last page is never packed. It holds all of a small map, and a restore appends each key to it. */
   #pack(place: number): void {
-    if (place < this.#bounds.length) this.#pages[place]!.pack();
+    if (place < this.#bounds.length) this.#pageAt(place).pack();
   }
 
   #split(place: number): void {
-    const page = this.#pages[place]!;
+    const page = this.#pageAt(place);
     const half = page.length >>> 1;
     this.#pages.splice(place, 1, page.slice(0, half), page.slice(half));
     this.#bounds.splice(place, 0, page.at(half).key);
@@ -101,7 +105,7 @@ export class SortedMap<Value> {
   /** Joins a page with the next one, so that deleted keys leave no long list of pages. */
   #joinIfSmall(place: number): boolean {
     if (place < 0 || place >= this.#bounds.length) return false;
-    const [lower, upper] = [this.#pages[place]!, this.#pages[place + 1]!];
+    const [lower, upper] = [this.#pageAt(place), this.#pageAt(place + 1)];
     const [below, above] = [lower.length, upper.length];
     if (below > 0 && above > 0 && below + above > this.#pageKeys / 2) return false;
     this.#pages.splice(place, 2, new MapPage(this.#codec, [...lower.entries(), ...upper.entries()]));
@@ -138,7 +142,7 @@ function countUpTo(texts: readonly string[], key: string): number {
   let from = 0;
   for (let above = texts.length; from < above;) {
     const middle = (from + above) >>> 1;
-    if (texts[middle]! <= key) from = middle + 1;
+    if (defined(texts[middle], 'the bounds have no gaps') <= key) from = middle + 1;
     else above = middle;
   }
   return from;

@@ -3,7 +3,7 @@
  * arrival does not grow with the number of participants.
  */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
-import { limits } from '../../errors.ts';
+import { defined, limits } from '../../errors.ts';
 import { mixInteger, mixText } from '../digest.ts';
 import { readText, writeText } from '../plain-data.ts';
 import type { BarrierOutcome } from './rules.ts';
@@ -125,7 +125,7 @@ export class Barrier {
   }
 
   count(name: string): void {
-    const participant = this.participants.get(name)!;
+    const participant = defined(this.participants.get(name), 'only a participant arrives');
     if (!participant.hasArrived) this.#sum ^= mixInteger(participant.hash, arrivedMark);
     participant.hasArrived = true;
     this.arrived += 1;

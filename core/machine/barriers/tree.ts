@@ -1,4 +1,5 @@
 /** Ancestors and descendants of a barrier. The map holds all barriers in the order of creation. */
+import { defined } from '../../errors.ts';
 import type { Barrier } from './barrier.ts';
 
 export type BarriersByName = ReadonlyMap<string, Barrier>;
@@ -9,7 +10,8 @@ export function parentOf(barriers: BarriersByName, { spec }: Barrier): Barrier |
 
 export function rootOf(barriers: BarriersByName, barrier: Barrier): Barrier {
   let root = barrier;
-  while (root.spec.parent !== '') root = barriers.get(root.spec.parent)!;
+  while (root.spec.parent !== '')
+    root = defined(barriers.get(root.spec.parent), 'a parent outlives its child');
   return root;
 }
 

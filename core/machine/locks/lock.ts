@@ -60,8 +60,7 @@ export function lockHash({ name, owner, queue }: Lock): number {
     hash = mixInteger(mixInteger(mixInteger(hash, owner.token), owner.count), owner.version);
     hash = mixInteger(mixInteger(mixInteger(hash, owner.ttlUs), owner.nextTtlUs), owner.adaptive ? 1 : 0);
   }
-  for (let i = 0; i < queue.length; i += 1) {
-    const { session, holder, number, queuedAt, waitUs, ttlUs } = queue[i]!;
+  for (const { session, holder, number, queuedAt, waitUs, ttlUs } of queue) {
     hash = mixText(mixInteger(mixInteger(hash, session), number), holder);
     hash = mixInteger(mixInteger(mixInteger(hash, queuedAt), waitUs), ttlUs);
   }

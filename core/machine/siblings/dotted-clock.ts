@@ -7,6 +7,8 @@
  * The machine assigns counters when it applies a write: one after another for each actor and key. Deletes
  * take one, too, so no counter is used twice.
  */
+import { defined } from '../../errors.ts';
+import { byCodeUnit } from '../../text/by-code-unit.ts';
 import type { Context } from './operations.ts';
 
 /**
@@ -23,10 +25,7 @@ export interface Dot {
 
 /** The highest counter of an actor in a clock; 0 if it has none. */
 export function counterOf(clock: VersionClock, actor: string): number {
-  for (let i = 0; i < clock.length; i += 1) {
-    const entry = clock[i]!;
-    if (entry[0] === actor) return entry[1];
-  }
+  for (const entry of clock) if (entry[0] === actor) return entry[1];
   return 0;
 }
 
@@ -36,20 +35,15 @@ export function covers(clock: VersionClock, { actor, counter }: Dot): boolean {
 
 /** Whether `b` covers all writes that `a` covers. */
 export function isWithin(a: VersionClock, b: VersionClock): boolean {
-  for (let i = 0; i < a.length; i += 1) {
-    const entry = a[i]!;
-    if (entry[1] > counterOf(b, entry[0])) return false;
-  }
+  for (const entry of a) if (entry[1] > counterOf(b, entry[0])) return false;
   return true;
 }
 
 export function withDot(clock: VersionClock, actor: string, counter: number): VersionClock {
   const grown: (readonly [actor: string, counter: number])[] = [];
-  let at = 0;
-  for (; at < clock.length && clock[at]![0] < actor; at += 1) grown.push(clock[at]!);
+  for (const entry of clock) if (entry[0] < actor) grown.push(entry);
   grown.push([actor, counter]);
-  if (clock[at]?.[0] === actor) at += 1;
-  for (; at < clock.length; at += 1) grown.push(clock[at]!);
+  for (const entry of clock) if (entry[0] > actor) grown.push(entry);
   return grown;
 }
 
@@ -61,9 +55,11 @@ export function clockOf(context: unknown): { readonly key: string; readonly cloc
   const entries = clock as unknown[];
   for (let i = 0; i < entries.length; i += 1) if (!isEntry(entries[i])) return null;
   const known = inOrder(entries as VersionClock);
-  for (let i = 1; i < known.length; i += 1) if (known[i]![0] === known[i - 1]![0]) return null;
+  for (let i = 1; i < known.length; i += 1) if (actorAt(known, i) === actorAt(known, i - 1)) return null;
   return { key, clock: known };
 }
+
+const actorAt = (clock: VersionClock, at: number): string => defined(clock[at], 'a clock has no gaps')[0];
 
 function isEntry(entry: unknown): boolean {
   if (!Array.isArray(entry) || entry.length !== 2) return false;
@@ -74,7 +70,7 @@ function isEntry(entry: unknown): boolean {
 /** Clients usually send a context back as they got it. Then it is in order. */
 function inOrder(clock: VersionClock): VersionClock {
   for (let i = 1; i < clock.length; i += 1) {
-    if (clock[i]![0] < clock[i - 1]![0]) return [...clock].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
+    if (actorAt(clock, i) < actorAt(clock, i - 1)) return [...clock].sort(([a], [b]) => byCodeUnit(a, b));
   }
   return clock;
 }

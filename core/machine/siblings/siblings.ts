@@ -6,7 +6,7 @@
  * without these values would let a client overwrite updates that it has not read.
  */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
-import { limits } from '../../errors.ts';
+import { defined, limits } from '../../errors.ts';
 import type { Refusal } from '../answer.ts';
 import type { Effects } from '../contract.ts';
 import { fitsName } from '../plain-data.ts';
@@ -121,7 +121,7 @@ export class Siblings {
       kept: siblings.map(dotText),
       clock,
       merged,
-      value: merged.length > 0 ? siblings[0]!.value : null,
+      value: merged.length > 0 ? defined(siblings[0], 'a merge leaves one sibling').value : null,
     });
     const answer = shown(key, after);
     return op.f === 'casSiblings' ? compared(true, answer) : answer;
@@ -178,12 +178,16 @@ function compared(done: boolean, { siblings, context }: Standing): object {
 
 /** The siblings, ordered by dot, and the context that covers them. */
 function shown(key: string, { siblings, clock }: KeyState): Standing {
-  const sorted: Shown[] = siblings.map(({ actor, counter, value }) => ({ actor, counter, value }));
+  const sorted: Shown[] = [];
   // An insertion sort, because there are few.
-  for (let i = 1; i < sorted.length; i += 1) {
-    const one = sorted[i]!;
-    let at = i;
-    for (; at > 0 && isBehind(sorted[at - 1]!, one); at -= 1) sorted[at] = sorted[at - 1]!;
+  for (const { actor, counter, value } of siblings) {
+    const one = { actor, counter, value };
+    let at = sorted.length;
+    for (; at > 0; at -= 1) {
+      const before = defined(sorted[at - 1], 'the sorted part has no gaps');
+      if (!isBehind(before, one)) break;
+      sorted[at] = before;
+    }
     sorted[at] = one;
   }
   return { siblings: sorted, context: { key, clock } };
