@@ -323,7 +323,8 @@ function shortText(bytes: Uint8Array, start: number, length: number): string {
     lower = (lower << 8) | (bytes[start + i] as number);
   }
   const place = Math.imul(upper ^ lower, 0x9e3779b1) >>> 24;
-  if (recentUpper[place] === upper && recentLower[place] === lower) return recentTexts[place]!;
+  const recent = recentTexts[place];
+  if (recent !== undefined && recentUpper[place] === upper && recentLower[place] === lower) return recent;
   const text = decodeText(bytes, start, length);
   recentTexts[place] = text;
   recentUpper[place] = upper;

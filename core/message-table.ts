@@ -6,6 +6,7 @@
 import { crc32c } from './bytes.ts';
 import type { ByteReader, ByteWriter } from './bytes.ts';
 import type { ClientMessage } from './client-messages.ts';
+import { defined } from './errors.ts';
 import { decodeCommand, describeCommand, mixCommand, readCommand, writeCommand } from './machine/commands.ts';
 import { describeRead, mixRead, readRead, writeRead } from './machine/operations.ts';
 import { mixInteger, mixText, mixWord } from './machine/digest.ts';
@@ -68,8 +69,7 @@ const commandKind = entryKinds.indexOf('command');
 /** The digest covers an entry's body by its checksum. */
 export function mixEntries(hash: number, entries: readonly Entry[]): number {
   let h = hash;
-  for (let i = 0; i < entries.length; i += 1) {
-    const { index, term, sum, kind } = entries[i]!;
+  for (const { index, term, sum, kind } of entries) {
     h = mixWord(mixInteger(mixInteger(h, index), term), sum);
     h = mixWord(h, kind === 'command' ? commandKind : entryKinds.indexOf(kind));
   }
@@ -302,7 +302,8 @@ export interface MessageRow {
 const rows = Object.entries(table).map(([type, row]): MessageRow => {
   const fields = row.fields as unknown as { readonly [name: string]: Field<unknown> };
   const written = Object.keys(fields);
-  const pairs = (names: readonly string[]) => names.map((name) => [name, fields[name]!] as const);
+  const pairs = (names: readonly string[]) =>
+    names.map((name) => [name, defined(fields[name], 'the row has this field')] as const);
   return {
     type,
     tag: row.tag,

@@ -240,11 +240,10 @@ export class CallList {
 
   /** A replica answered an attempt: removes it from its call. `null` if it is not open. */
   answered(peer: Peer, attempt: number): Attempt | null {
-    for (let i = 0; i < this.all.length; i += 1) {
-      const { open } = this.all[i]!;
+    for (const { open } of this.all) {
       for (let j = open.length - 1; j >= 0; j -= 1) {
-        const found = open[j]!;
-        if (found.attempt !== attempt || found.peer !== peer) continue;
+        const found = open[j];
+        if (found?.attempt !== attempt || found.peer !== peer) continue;
         takeOut(open, j);
         return found;
       }

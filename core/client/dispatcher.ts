@@ -9,6 +9,7 @@
  * The client sends `hello` first if it does not know the boot.
  */
 import type { Welcome } from '../client-messages.ts';
+import { defined } from '../errors.ts';
 import type { Random } from '../ports.ts';
 import { messageOf } from './calls.ts';
 import type { CallList, Peer, PendingCall } from './calls.ts';
@@ -73,9 +74,7 @@ export class Dispatcher {
   }
 
   peerOf(node: number): Peer | null {
-    for (let i = 0; i < this.#peers.length; i += 1) {
-      if (this.#peers[i]!.node === node) return this.#peers[i]!;
-    }
+    for (const peer of this.#peers) if (peer.node === node) return peer;
     return null;
   }
 
@@ -84,7 +83,12 @@ export class Dispatcher {
   }
 
   #anyPeer(): Peer {
-    return this.#peers[this.#random.below(this.#peers.length)]!;
+    return this.#peerAt(this.#random.below(this.#peers.length));
+  }
+
+  /** The first peer follows the last one. */
+  #peerAt(place: number): Peer {
+    return defined(this.#peers[place % this.#peers.length], 'a client has a peer');
   }
 
   /**
@@ -94,7 +98,7 @@ export class Dispatcher {
   #reader(call: PendingCall): Peer {
     if (call.unable !== null) return this.#nextAble(call) ?? this.#target;
     if (call.peer === null || this.redrawsReaders) return this.#anyPeer();
-    return this.#peers[(this.#peers.indexOf(call.peer) + 1) % this.#peers.length]!;
+    return this.#peerAt(this.#peers.indexOf(call.peer) + 1);
   }
 
   /** Whether any replica can answer this call. */
@@ -104,7 +108,7 @@ export class Dispatcher {
 
   /** The replica after the one that was asked last, without those that can never answer the call. */
   #nextAble({ peer, unable }: PendingCall): Peer | undefined {
-    const next = this.#peers.indexOf(peer!) + 1;
+    const next = peer === null ? 0 : this.#peers.indexOf(peer) + 1;
     const inTurn = [...this.#peers.slice(next), ...this.#peers.slice(0, next)];
     return inTurn.find((one) => unable?.peers.includes(one) !== true);
   }
@@ -171,9 +175,7 @@ export class Dispatcher {
     if (this.#isAnywhere(call)) return;
     leading.repliedAtUs = nowUs;
     this.#target = leading;
-    const calls = this.#calls.all;
-    for (let i = 0; i < calls.length; i += 1) {
-      const other = calls[i]!;
+    for (const other of this.#calls.all) {
       if (other.state !== 'hello' || other.peer === leading || this.#isAnywhere(other)) continue;
       this.attempt(nowUs, other);
     }
@@ -199,6 +201,6 @@ export class Dispatcher {
   /** Selects the next replica, unless another call has already turned away from `peer`. */
   turnFrom(peer: Peer): void {
     if (this.#target !== peer) return;
-    this.#target = this.#peers[(this.#peers.indexOf(peer) + 1) % this.#peers.length]!;
+    this.#target = this.#peerAt(this.#peers.indexOf(peer) + 1);
   }
 }

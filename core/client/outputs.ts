@@ -1,5 +1,6 @@
 /** The output of a client: messages, and the outcomes of its operations. */
 import type { ClientMessage } from '../client-messages.ts';
+import { defined } from '../errors.ts';
 import type { Operation } from '../machine/operations.ts';
 import type { Outcome } from '../observe.ts';
 
@@ -104,10 +105,10 @@ export class OutputQueue {
     const waits = this.#waits;
     for (;;) {
       while (this.#connections.length > 0) {
-        const wanted = this.#connections.shift()!;
+        const wanted = defined(this.#connections.shift(), 'the queue is not empty');
         outputs.connect?.(wanted);
       }
-      for (let i = 0; i < messages.length; i += 1) outputs.send(messages[i]!.to, messages[i]!.message);
+      for (const { to, message } of messages) outputs.send(to, message);
       while (messages.length > 0) messages.pop();
       for (const { id, place } of waits) outputs.waits?.(id, place);
       while (waits.length > 0) waits.pop();

@@ -11,6 +11,7 @@
  */
 import { announcement } from '../client-messages.ts';
 import type { ClientMessage, ToldMembers } from '../client-messages.ts';
+import { defined } from '../errors.ts';
 import { levels } from '../level.ts';
 import { never } from '../never.ts';
 import type { Peer } from './calls.ts';
@@ -77,7 +78,9 @@ export class Roster {
     this.#dispatcher = dispatcher;
     this.#outputs = outputs;
     this.#use = use;
-    this.#contacts = addresses.map((address, id) => contactOf(address, dispatcher.peerOf(id)!, id, true));
+    this.#contacts = addresses.map((address, id) =>
+      contactOf(address, defined(dispatcher.peerOf(id), 'each address has a peer'), id, true),
+    );
     this.#serving = [...this.#contacts];
     this.#want(this.#contacts);
   }
@@ -138,7 +141,7 @@ export class Roster {
 
   /** A replica has told the members. */
   learn(nowUs: number, node: number, told: ToldMembers): void {
-    this.#contacts[node]!.told = told;
+    defined(this.#contacts[node], 'only a contact tells the members').told = told;
     if (this.#rules.replacesTrusted(told, this.#trusted)) this.#trusted = told;
     this.#choose(nowUs);
   }
@@ -225,7 +228,10 @@ export class Roster {
     return (trusted === null ? newer : [trusted, ...newer]).flatMap((told) => {
       const ids = [...(told.outgoing ?? []), ...told.voters, ...told.learners];
       const addresses = this.#addressesOf(told);
-      return ids.filter((id) => addresses.has(id)).map((id) => this.#contactTo(id, addresses.get(id)!));
+      return ids.flatMap((id) => {
+        const address = addresses.get(id);
+        return address === undefined ? [] : [this.#contactTo(id, address)];
+      });
     });
   }
 
@@ -236,8 +242,9 @@ export class Roster {
       contacts.find((one) => one.answers && one.id === id) ?? contacts.find((one) => one.address === address);
     if (known?.level === 0) known.id = id;
     if (known !== undefined) return known;
-    contacts.push(contactOf(address, this.#dispatcher.newPeer(contacts.length), id, false));
-    return contacts.at(-1)!;
+    const added = contactOf(address, this.#dispatcher.newPeer(contacts.length), id, false);
+    contacts.push(added);
+    return added;
   }
 
   #want(wanted: readonly Contact[]): void {

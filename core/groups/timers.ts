@@ -1,4 +1,5 @@
 /** The deadlines of all members of a host, so that one timer serves them. */
+import { defined } from '../errors.ts';
 import type { Timers } from '../ports.ts';
 
 const never = Number.MAX_SAFE_INTEGER;
@@ -35,9 +36,9 @@ export class DeadlineQueue<T> {
   /** The next deadline that has come; it is over then. `null`: there is none. */
   takeDue(nowUs: number): Deadline<T> | null {
     if (this.nextAtUs() > nowUs) return null;
-    const first = this.#heap[0]!;
+    const first = defined(this.#heap[0], 'a deadline that has come is in the heap');
     first.atUs = never;
-    this.#removeFirst();
+    this.#removeFirst(first);
     return first;
   }
 
@@ -45,7 +46,7 @@ export class DeadlineQueue<T> {
   nextAtUs(): number {
     for (let first = this.#heap[0]; first !== undefined; first = this.#heap[0]) {
       if (first.atUs === first.queuedAt) return first.atUs;
-      if (first.atUs === never) this.#removeFirst();
+      if (first.atUs === never) this.#removeFirst(first);
       else {
         first.queuedAt = first.atUs;
         this.#down(first);
@@ -54,12 +55,11 @@ export class DeadlineQueue<T> {
     return never;
   }
 
-  #removeFirst(): void {
+  #removeFirst(first: Deadline<T>): void {
     const heap = this.#heap;
-    const first = heap[0]!;
-    const last = heap.pop()!;
+    const last = heap.pop();
     first.place = -1;
-    if (heap.length === 0) return;
+    if (last === undefined || last === first) return;
     last.place = 0;
     heap[0] = last;
     this.#down(last);
@@ -68,7 +68,7 @@ export class DeadlineQueue<T> {
   #up(moved: Deadline<T>): void {
     const heap = this.#heap;
     while (moved.place > 0) {
-      const above = heap[(moved.place - 1) >>> 1]!;
+      const above = defined(heap[(moved.place - 1) >>> 1], 'a heap has no gaps');
       if (above.queuedAt <= moved.queuedAt) return;
       this.#swap(above, moved);
     }

@@ -43,9 +43,9 @@ export function parseBind(text: string, usualPort: number): Address {
  * @returns null if the text has another form, or if the port is too high
  */
 export function splitAddress(text: string): { readonly host: string; readonly port: number } | null {
-  const [, inBrackets, plain, port] = /^(?:\[([^\]]+)\]|([^:[\]]+)):(\d{1,5})$/.exec(text) ?? [];
-  if (port === undefined || Number(port) > PORT_MAX) return null;
-  return { host: inBrackets ?? plain!, port: Number(port) };
+  const [, inBrackets, host = inBrackets, port] = /^(?:\[([^\]]+)\]|([^:[\]]+)):(\d{1,5})$/.exec(text) ?? [];
+  if (host === undefined || Number(port) > PORT_MAX) return null;
+  return { host, port: Number(port) };
 }
 
 function parseAny(text: string): Address {
@@ -77,7 +77,7 @@ function normalIPv6(host: string): string {
 function isHostName(name: string): boolean {
   const labels = name.replace(/\.$/, '').split('.');
   const areValid = labels.every((label) => /^(?!-)[\w-]{1,63}(?<!-)$/.test(label));
-  return areValid && name.length <= NAME_LENGTH_MAX && !/^(\d+|0x[\da-f]*)$/.test(labels.at(-1)!);
+  return areValid && name.length <= NAME_LENGTH_MAX && !/(^|\.)(\d+|0x[\da-f]*)\.?$/.test(name);
 }
 
 /** A name may lead anywhere tomorrow, so no name counts but `localhost`. */

@@ -1,5 +1,6 @@
 /** The connections of a client. The client decides which addresses it wants (client/roster.ts). */
 import type { Connections } from '../client/client.ts';
+import { defined } from '../errors.ts';
 import { levels } from '../level.ts';
 import { parseAddress } from './address.ts';
 import { greetingOf } from './handshake.ts';
@@ -35,7 +36,7 @@ export class ClientLinks {
         ...greetingOf({ ...from, target: node }),
         // The first release refuses a client that expects another id, so each try names the newest guess.
         get target(): number {
-          return ids.get(node)!;
+          return defined(ids.get(node), 'each link has an expected id');
         },
       };
       const link: Link = new Link(address, greeting, network, {

@@ -5,6 +5,7 @@
 import type { ClientOperation } from '../client/client.ts';
 import { leaderOf } from '../client/election.ts';
 import type { Leader } from '../client/election.ts';
+import { defined } from '../errors.ts';
 import type { Change, WatchSubject } from '../machine/change.ts';
 import type { Guard, Inspected } from '../machine/locks/operations.ts';
 import type { KeyEntry, Page } from '../machine/queries.ts';
@@ -118,9 +119,11 @@ export class GroupClient {
   async list(prefix: string): Promise<Listing> {
     const { outcome, value, place: index } = await this.execute({ f: 'list', prefix });
     requireDone('list', outcome, value, this.#driver.links.problem);
-    const pages = [value as Page];
-    for (let page = pages[0]!; page.more; pages.push(page)) {
-      page = (await this.#answer({ f: 'list', prefix, after: page.entries.at(-1)!.key })) as Page;
+    const first = value as Page;
+    const pages = [first];
+    for (let page = first; page.more; pages.push(page)) {
+      const { key } = defined(page.entries.at(-1), 'only the last page can be empty');
+      page = (await this.#answer({ f: 'list', prefix, after: key })) as Page;
     }
     return { entries: pages.flatMap(({ entries }) => entries), index };
   }

@@ -1,7 +1,7 @@
 /** One attempt to connect to a replica: the lookup of its name, TCP, TLS, and the greeting. */
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
-import { limits } from '../errors.ts';
+import { defined, limits } from '../errors.ts';
 import { showAddress } from './address.ts';
 import type { Address } from './address.ts';
 import { DialQueue } from './dial-queue.ts';
@@ -64,7 +64,7 @@ export class Dial {
     this.#events = events;
     this.#leaveQueue = dials.enter(showAddress(plan.address), () => {
       hostNames.addressesOf(plan.address.host).then(
-        (hosts) => this.#connect(hosts[plan.turn % hosts.length]!),
+        (hosts) => this.#connect(defined(hosts[plan.turn % hosts.length], 'a name has an address')),
         (error: unknown) => this.fail(`cannot be reached: its name was not found (${systemCode(error)})`),
       );
     });

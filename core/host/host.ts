@@ -6,7 +6,7 @@
  * observation is known before any other process can act on it.
  */
 import type { Server } from 'node:net';
-import { timings } from '../errors.ts';
+import { defined, timings } from '../errors.ts';
 import { ownLevel } from '../level.ts';
 import type { Envelope, Observation, ObservationOf } from '../observe.ts';
 import { DiskError } from '../ports.ts';
@@ -84,7 +84,7 @@ export class Host implements RunningReplica {
     const { id, cluster, known, founders } = origin;
     const { boot, instance } = folder;
     this.id = id;
-    this.address = showAddress(known.addresses.get(id)!);
+    this.address = showAddress(defined(known.addresses.get(id), 'a replica knows its own address'));
     this.boot = boot;
     this.#options = options;
     this.#folder = folder;

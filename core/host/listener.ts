@@ -3,6 +3,7 @@
  * and clients have limits of their own, so neither can lock out the peers.
  */
 import type { Server, Socket } from 'node:net';
+import { defined } from '../errors.ts';
 import { refusalOf } from './admission.ts';
 import { encodeHandshake } from './handshake.ts';
 import type { Accepted, Greeting, Refusal } from './handshake.ts';
@@ -140,5 +141,6 @@ function oldestOfBusiestHost(strangers: ReadonlySet<Incoming>): Incoming {
   const counts = new Map<string, number>();
   for (const { host } of strangers) counts.set(host, (counts.get(host) ?? 0) + 1);
   const most = Math.max(...counts.values());
-  return [...strangers].find(({ host }) => counts.get(host) === most)!;
+  const oldest = [...strangers].find(({ host }) => counts.get(host) === most);
+  return defined(oldest, 'a stranger is connected');
 }

@@ -1,5 +1,6 @@
 /** Turns the end of an operation into its answer, or into an error that says what to do next. */
 import { errorOf } from '../client/answers.ts';
+import { defined } from '../errors.ts';
 import type { Outcome } from '../observe.ts';
 import { nextAfter } from './advice.ts';
 
@@ -25,7 +26,7 @@ const namedFailures: ReadonlySet<string | null> = new Set([
 
 /** @param refusal has an `error`, and the values that led to it */
 export function refused(operation: string, refusal: unknown, outcome: Outcome = 'ok'): OperationError {
-  const code = errorOf(refusal)!;
+  const code = defined(errorOf(refusal), 'a refusal has an error');
   return new OperationError(code, outcome, `${operation} was refused${valuesOf(refusal)}.${nextAfter(code)}`);
 }
 

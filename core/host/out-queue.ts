@@ -52,7 +52,7 @@ export class OutQueue {
 
 /** `Buffer.concat` and `write` would give each small frame an ArrayBuffer, which core/byte-pool.ts avoids. */
 function joined(frames: readonly Uint8Array[], length: number): Uint8Array {
-  if (frames.length === 1 && length > inHeapMax) return frames[0]!;
+  if (frames.length === 1 && frames[0] !== undefined && length > inHeapMax) return frames[0];
   const bytes = Buffer.allocUnsafe(length);
   let at = 0;
   for (const frame of frames) {

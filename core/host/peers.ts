@@ -130,8 +130,9 @@ export class Peers {
     if (!joined && founders > 0 && id >= founders) {
       return { code: 'UNKNOWN_ID', text: `it claims id ${id}; there are ids 0 to ${founders - 1}` };
     }
-    if (!joined && founders > 0 && (report?.founders ?? founders) !== founders) {
-      const text = `it was started with ${report!.founders} peers, this replica with ${founders}`;
+    const theirs = report?.founders ?? founders;
+    if (!joined && founders > 0 && theirs !== founders) {
+      const text = `it was started with ${theirs} peers, this replica with ${founders}`;
       return { code: 'UNKNOWN_ID', text };
     }
     if (levelOf(report) >= this.#folder.format) return null;

@@ -198,6 +198,7 @@ export class Streams {
 function requireSubject(subject: WatchSubject): void {
   const fields = Object.entries(subject ?? {});
   const [name, text] = fields[0] ?? [];
-  if (fields.length === 1 && ['key', 'prefix', 'lock'].includes(name!) && typeof text === 'string') return;
+  const isKnown = name === 'key' || name === 'prefix' || name === 'lock';
+  if (fields.length === 1 && isKnown && typeof text === 'string') return;
   throw new TypeError(`watch takes { key }, { prefix } or { lock }; got ${JSON.stringify(subject)}.`);
 }

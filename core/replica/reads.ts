@@ -3,6 +3,7 @@
  * this replica answers when it has applied that entry.
  */
 import type { ReadRequest } from '../client-messages.ts';
+import { defined } from '../errors.ts';
 import { isPoll } from '../machine/queries.ts';
 import type { ReadyReads } from '../raft/pending-reads.ts';
 import type { Parts } from './parts.ts';
@@ -64,7 +65,7 @@ export class Reads {
   }
 
   #take(id: number): PendingRead {
-    const read = this.#pending.get(id)!;
+    const read = defined(this.#pending.get(id), 'Raft ends each read once');
     this.#pending.delete(id);
     return read;
   }

@@ -1,5 +1,6 @@
 /** Requests to transfer leadership, each answered when its outcome is known. */
 import type { TransferRequest } from '../client-messages.ts';
+import { defined } from '../errors.ts';
 import type { Parts } from './parts.ts';
 import type { Attempt } from './replies.ts';
 
@@ -41,7 +42,7 @@ export class Transfers {
 
   /** Call this only while `isAsked` is true. */
   answer(): void {
-    const asked = this.#pending!;
+    const asked = defined(this.#pending, 'a client has asked for a transfer');
     const { raft, replies } = this.#parts;
     if (raft.term > asked.term) {
       if (raft.leader < 0) return;

@@ -1,4 +1,5 @@
 /** Client attempts whose command is in the log, in the order of their entries. */
+import { defined } from '../errors.ts';
 
 /** An attempt that waits until the entry at `index` is applied. */
 export interface Waiter {
@@ -30,8 +31,8 @@ export class Waiters {
       return;
     }
     // The log was truncated since the last attempts came.
-    let at = this.#first!;
-    while (at.waiter.index < waiter.index) at = at.next!;
+    let at = defined(this.#first, 'a list with a last place has a first one');
+    while (at.waiter.index < waiter.index) at = defined(at.next, 'the last index is the highest');
     if (at.waiter.index > waiter.index) {
       at.next = { waiter: at.waiter, next: at.next };
       if (at === this.#last) this.#last = at.next;

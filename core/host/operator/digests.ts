@@ -1,4 +1,5 @@
 /** The digests of a replica's latest states, and what follows if other replicas have different ones. */
+import { defined } from '../../errors.ts';
 import { isVoter, voteResult } from '../../raft/quorum.ts';
 import type { Configuration } from '../../raft/quorum.ts';
 
@@ -28,7 +29,7 @@ export class DigestRing {
 
   at(index: number): number | null {
     const isKept = index >= this.#first && index <= this.#last && index > this.#last - this.#digests.length;
-    return isKept ? this.#digests[index % this.#digests.length]! : null;
+    return isKept ? defined(this.#digests[index % this.#digests.length], 'the ring has room') : null;
   }
 }
 

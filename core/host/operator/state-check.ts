@@ -40,7 +40,8 @@ export class StateCheck {
     if (this.#round !== null) this.#conclude(this.#round);
     this.#round = this.#next;
     const index = this.ring.last;
-    this.#next = index === 0 ? null : { index, digests: new Map([[this.#self, this.ring.at(index)!]]) };
+    const digest = index === 0 ? null : this.ring.at(index);
+    this.#next = digest === null ? null : { index, digests: new Map([[this.#self, digest]]) };
     // The question is also sent without a state, because a removed replica learns from the answer.
     this.#events.ask(this.#round?.index ?? 0);
   }

@@ -111,7 +111,9 @@ function whyNoReads({ leader }: Sighting): string {
 
 /** Replicas that cannot reach each other raise no alarm, so the digests are compared here, too. */
 function alarmsOf(seen: readonly Sighting[], index: number, found: readonly (number | null)[]): string[] {
-  const digests = new Map(seen.flatMap(({ id }, i) => (found[i] == null ? [] : [[id!, found[i]] as const])));
+  const digests = new Map(
+    seen.flatMap(({ id }, i) => (id === null || found[i] == null ? [] : [[id, found[i]] as const])),
+  );
   const incoming = seen.flatMap(({ id, votes }, i) => (votes ? (id ?? seen.length + i) : []));
   const verdicts = [...digests.keys()].map(
     (id) => [id, verdictOf({ incoming, outgoing: [], learners: [] }, id, digests)] as const,

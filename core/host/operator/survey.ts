@@ -1,5 +1,6 @@
 /** Connects to every member of a group, starting from any of their addresses. */
 import type { ToldMembers } from '../../client-messages.ts';
+import { defined } from '../../errors.ts';
 import { parsePeers, showAddress } from '../address.ts';
 import type { Address } from '../address.ts';
 import { addressesOf, parseMemberList } from '../member-list.ts';
@@ -54,7 +55,7 @@ export class Survey {
     return [...addressesIn(told)]
       .sort(([a], [b]) => a - b)
       .map(([id, address]) => {
-        const there = this.#probes.get(showAddress(address))!;
+        const there = defined(this.#probes.get(showAddress(address)), 'each member was visited');
         // The caller may know a way to it that the members do not, such as a tunnel.
         const probe = [there, ...probes].find((one) => one.id === id && one.problem === null) ?? there;
         return { ...memberAt(id, told.voters.includes(id), probe), address: showAddress(address) };

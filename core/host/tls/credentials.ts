@@ -4,6 +4,7 @@ import type { KeyObject } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createSecureContext } from 'node:tls';
 import type { SecureContext, SecureContextOptions } from 'node:tls';
+import { defined } from '../../errors.ts';
 import { HostError, systemCode } from '../host-error.ts';
 import { identitiesOf, mismatchOf } from './identity.ts';
 import type { Identity, Wanted } from './identity.ts';
@@ -100,7 +101,7 @@ export function certifiedId(files: TlsFiles, cluster: string): number {
   const flaw = flawOf(files, credentials, { cluster, role: 'replica' }, Date.now());
   if (flaw !== null) throw badTls(flaw);
   const isOwn = (one: Identity): boolean => one.cluster === cluster && one.role === 'replica';
-  return Number(identitiesOf(credentials.own).find(isOwn)!.name);
+  return Number(defined(identitiesOf(credentials.own).find(isOwn), 'flawless files name a replica').name);
 }
 
 /** Why others will refuse these credentials, or `null`. */
@@ -125,14 +126,16 @@ function flawOfReplica(files: TlsFiles, credentials: Credentials, now: number): 
     return 'needs both serverAuth and clientAuth as its extended key usage';
   }
   const issuers = issuersOf(credentials);
-  if (issuers.length === 0) return `was not signed by an authority in ${files.ca}`;
+  const [first] = issuers;
+  if (first === undefined) return `was not signed by an authority in ${files.ca}`;
   const known = new Set(issuers);
   for (const one of known) {
     for (const above of credentials.authorities) if (one.checkIssued(above)) known.add(above);
   }
-  if (![...known].some(isRoot)) return `cannot be verified: ${lackOfRoot(files, [...known].at(-1)!)}`;
+  const highest = defined([...known].at(-1), 'the chain has an issuer');
+  if (![...known].some(isRoot)) return `cannot be verified: ${lackOfRoot(files, highest)}`;
   if (issuers.some((issuer) => untimeliness(issuer, now) === null)) return null;
-  return `has an authority that ${untimeliness(issuers[0]!, now)}`;
+  return `has an authority that ${untimeliness(first, now)}`;
 }
 
 /** OpenSSL trusts a chain only if it ends at a self-signed certificate. */

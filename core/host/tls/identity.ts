@@ -37,11 +37,12 @@ export function identitiesOf({ subjectAltName = '' }: Pick<X509Certificate, 'sub
 }
 
 function parseUri(uri: string): Identity[] {
-  const match = /^stormglass:\/\/([^/]*)\/(replica|client|operator)\/([^/]+)$/.exec(uri);
-  if (match === null || (match[2] === 'replica' && !/^(0|[1-9]\d*)$/.test(match[3]!))) return [];
+  const [, cluster, role, name] =
+    /^stormglass:\/\/([^/]*)\/(replica|client|operator)\/([^/]+)$/.exec(uri) ?? [];
+  if (cluster === undefined || name === undefined) return [];
+  if (role === 'replica' && !/^(0|[1-9]\d*)$/.test(name)) return [];
   try {
-    const [cluster, name] = [decodeURIComponent(match[1]!), decodeURIComponent(match[3]!)];
-    return [{ cluster, role: match[2] as Role, name }];
+    return [{ cluster: decodeURIComponent(cluster), role: role as Role, name: decodeURIComponent(name) }];
   } catch {
     return [];
   }
@@ -52,12 +53,12 @@ export type Wanted = Pick<Identity, 'cluster'> & Partial<Identity>;
 
 /** Why none of the identities is the wanted one, as the rest of "the certificate …"; or `null`. */
 export function mismatchOf(identities: readonly Identity[], { cluster, role, name }: Wanted): string | null {
-  if (identities.length === 0) {
+  if (identities[0] === undefined) {
     const example = uriOf({ cluster, role: role ?? 'client', name: name ?? 'NAME' });
     return `has no URI such as ${example} among its alternative names`;
   }
   const own = identities.filter((one) => one.cluster === cluster);
-  if (own.length === 0) return `is for cluster "${identities[0]!.cluster}", not for "${cluster}"`;
+  if (own.length === 0) return `is for cluster "${identities[0].cluster}", not for "${cluster}"`;
   if (own.some((one) => one.role === (role ?? one.role) && one.name === (name ?? one.name))) return null;
   const wanted = name === undefined ? `a ${role}` : `${role} ${name}`;
   return `is for ${own.map(showIdentity).join(' and ')}, not for ${wanted}`;

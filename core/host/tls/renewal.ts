@@ -15,11 +15,10 @@ const sharedMs = 500;
 const reads = new Map<string, Promise<string>>();
 
 function readShared(path: string): Promise<string> {
-  if (!reads.has(path)) {
-    const forget = (): unknown => setTimeout(() => reads.delete(path), sharedMs).unref();
-    reads.set(path, readFile(path, 'utf8').finally(forget));
-  }
-  return reads.get(path)!;
+  const forget = (): unknown => setTimeout(() => reads.delete(path), sharedMs).unref();
+  const read = reads.get(path) ?? readFile(path, 'utf8').finally(forget);
+  reads.set(path, read);
+  return read;
 }
 
 export class Renewal {
