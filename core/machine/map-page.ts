@@ -3,7 +3,7 @@
  * each full garbage collection busy for longer than an election timeout.
  */
 import { ByteReader, ByteWriter, getU32 } from '../bytes.ts';
-import { defined } from '../errors.ts';
+import { brokenInvariant, defined } from '../errors.ts';
 import { byCodeUnit } from '../text/by-code-unit.ts';
 import { compareWrittenText, readText, writeText } from './plain-data.ts';
 
@@ -98,17 +98,17 @@ export class MapPage<Value> {
   }
 
   insert(index: number, entry: MapEntry<Value>): void {
-    this.#slots.splice(index, 0, entry);
+    this.#writableSlots().splice(index, 0, entry);
     this.#packEntry(index, entry);
   }
 
   replace(index: number, entry: MapEntry<Value>): void {
-    this.#slots[index] = entry;
+    this.#writableSlots()[index] = entry;
     this.#packEntry(index, entry);
   }
 
   remove(index: number): void {
-    this.#slots.splice(index, 1);
+    this.#writableSlots().splice(index, 1);
   }
 
   /** A copy that is not frozen. */
@@ -121,7 +121,7 @@ export class MapPage<Value> {
 
   /** Moves all small entries into a new buffer. Later entries go there, too. */
   pack(): void {
-    const slots = this.#slots;
+    const slots = this.#writableSlots();
     scratch.reset();
     for (let index = 0; index < slots.length; index += 1) {
       if (!(slots[index] instanceof LargeEntry)) slots[index] = this.#addToScratch(index);
@@ -164,6 +164,11 @@ export class MapPage<Value> {
     this.write(scratch, index);
     scratch.patchU32(offset - lengthBytes, scratch.length - offset);
     return offset;
+  }
+
+  #writableSlots(): Slot<Value>[] {
+    if (this.isFrozen) throw brokenInvariant('a page was changed while a snapshot may read it');
+    return this.#slots;
   }
 
   #slotAt(index: number): Slot<Value> {

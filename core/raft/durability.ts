@@ -3,6 +3,7 @@
  * that depend on it are sent when it is durable. If the log was replaced meanwhile, the completion confirms
  * nothing, and the next write covers the new log.
  */
+import { brokenInvariant } from '../errors.ts';
 import type { WriteBatch } from '../wal/contract.ts';
 import { leaderCommit } from './commit.ts';
 import { countOwnVote } from './election.ts';
@@ -16,6 +17,7 @@ export function takeWrite(s: RaftState): WriteBatch | null {
   if (s.inFlight !== null || s.installing !== null || !s.writePending) return null;
   const { log } = s;
   const { lastIndex } = log;
+  if (s.issuedIndex > lastIndex) throw brokenInvariant(`issued entry ${s.issuedIndex} is not in the log`);
   s.issuedSeq += 1;
   const votedFor = s.rules.voteWrittenWithTerm(s.votedFor, s.term > s.writtenTerm);
   s.writtenTerm = s.term;
@@ -35,6 +37,7 @@ export function takeWrite(s: RaftState): WriteBatch | null {
 
 /** The write in flight is durable. */
 export function onPersisted(s: RaftState, now: number, write: IssuedWrite): void {
+  if (write.seq > s.issuedSeq) throw brokenInvariant(`write ${write.seq} ended before it was issued`);
   if (s.inFlight !== null && s.inFlight.seq === write.seq) s.inFlight = null;
   if (write.seq > s.persistedSeq) s.persistedSeq = write.seq;
   if (

@@ -1,4 +1,7 @@
-/** The log in memory: entries base + 1 … lastIndex. A snapshot has the state up to `base`. */
+/**
+ * The log in memory: entries base + 1 … lastIndex, without a gap. A snapshot has the state up to `base`.
+ * Terms never fall from one entry to the next, and only a truncation or a reset replaces an entry.
+ */
 import { assert, brokenInvariant } from '../errors.ts';
 import type { Entry, LazyEntries } from './entry.ts';
 import { entriesIn, entryIn, packBlock, withCommandOffHeap } from './packed-entries.ts';
@@ -123,6 +126,8 @@ export class RaftLog {
     if (prevIndex === this.#copiedAfter && count === this.#copied.length) return this.#copied;
     const from = prevIndex - this.base;
     const slots = this.#entries.slice(from, from + count);
+    if (count > 0 && prevIndex + count > this.lastIndex)
+      throw brokenInvariant(`entries up to ${prevIndex + count}, but the log ends at ${this.lastIndex}`);
     this.#copied = prevIndex < this.#packedTo ? [...entriesIn(slots, prevIndex + 1)] : (slots as Entry[]);
     this.#copiedAfter = prevIndex;
     return this.#copied;

@@ -13,7 +13,7 @@ interface Placed {
 }
 
 export class MemberLog {
-  /** Ascending. The first one was committed when the log was compacted, or belongs to the founders. */
+  /** Ascending, and never empty. The first one was committed at a compaction, or belongs to the founders. */
   #placed: Placed[];
 
   constructor(index: number, members: Members) {

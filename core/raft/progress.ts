@@ -1,5 +1,5 @@
 /** A leader's view of one follower. */
-import { defined } from '../errors.ts';
+import { brokenInvariant, defined } from '../errors.ts';
 import type { RaftRules } from './rules.ts';
 import type { Sending } from './snapshot-sending.ts';
 
@@ -12,7 +12,10 @@ export type ProgressMode =
   /** The follower needs entries that are compacted away: it is being sent a snapshot. */
   | 'snapshot';
 
-/** Paper figure 2: nextIndex and matchIndex, and what is in flight. */
+/**
+ * Paper figure 2: nextIndex and matchIndex, and what is in flight. `match` is below `next`, and falls only
+ * when the follower repairs itself. `bytesInFlight` is the sum of the sizes of the appends in flight.
+ */
 export class Progress {
   mode: ProgressMode = 'probe';
   match = 0;
@@ -78,6 +81,7 @@ export class Progress {
     const covered = countUpTo(this.inFlight, index);
     for (let i = 0; i < covered; i += 1)
       this.bytesInFlight -= defined(this.#sizes[i], 'each append in flight has a size');
+    if (this.bytesInFlight < 0) throw brokenInvariant(`${this.bytesInFlight} bytes are in flight`);
     dropFirst(this.inFlight, covered);
     dropFirst(this.#sizes, covered);
   }

@@ -3,7 +3,7 @@
  * arrival does not grow with the number of participants.
  */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
-import { defined, limits } from '../../errors.ts';
+import { brokenInvariant, defined, limits } from '../../errors.ts';
 import { mixInteger, mixText } from '../digest.ts';
 import { readText, writeText } from '../plain-data.ts';
 import type { BarrierOutcome } from './rules.ts';
@@ -36,6 +36,7 @@ const arrivedMark = 0x61727276;
 const outcomeMark = 0x6f757463;
 const waitingMark = 0x77616974;
 
+/** `arrived` counts the participants that have arrived, and each waiting request belongs to a participant. */
 export class Barrier {
   readonly name: string;
   /** Log index of its creation. */
@@ -117,6 +118,7 @@ export class Barrier {
     if (participant.hasArrived) {
       this.#sum ^= mixInteger(participant.hash, arrivedMark);
       this.arrived -= 1;
+      if (this.arrived < 0) throw brokenInvariant(`the arrival of ${name} was not counted`);
       this.#rehead();
     }
     const left = this.waiting.filter((one) => one.participant === name);

@@ -35,6 +35,7 @@ export interface LockRequest {
   readonly ttlUs: number;
 }
 
+/** Between entries, a lock has an owner: a free one goes to the next request in its queue, or is removed. */
 export interface Lock {
   readonly name: string;
   owner: Owner | null;
