@@ -378,6 +378,12 @@ export default tseslint.config(
   importsOf('backends', lowerLayers.backends.map(patternOf)),
   importsOf('entry', entries.map(patternOf)),
   {
+    // A `!` silences a belief. In the core, the world and the engine, a type or an assertion states it.
+    files: ['core', 'sim', 'scenarios/engine'].map((folder) => `${folder}/**/*.ts`),
+    ignores: [...tests, ...['guest', 'servers', 'wire', 'platform'].map((folder) => `sim/${folder}/**`)],
+    rules: { '@typescript-eslint/no-non-null-assertion': 'error' },
+  },
+  {
     files: plainFolders.map((folder) => `${folder}/**/*.ts`),
     ignores: tests,
     rules: { 'no-restricted-syntax': ['error', spreadLiteral, ...plainSyntax] },
