@@ -54,7 +54,7 @@ describe.skipIf(whySkipped !== '')(`the page of a campaign in Chromium${whySkipp
     await page.locator('a.box.violated').first().focus();
     const tip = page.locator('#tip');
     expect(await tip.textContent()).toMatch(
-      /^no-stale-write in zombie-holder: violated in 14 of 1,000 runs, first by seed 184,467/,
+      /^no-stale-write in zombie-holder: violated in 14 of 1,000 runs, first by seed 184467/,
     );
     await page.keyboard.press('ArrowDown');
     expect(await focused(page)).toBe('A box violated 3 violated, in 3 runs');
