@@ -1,4 +1,6 @@
-/** The calls of a run, as the checkers of a card see them. Times are virtual microseconds. */
+/**
+ * The calls of a user's lock, as the checkers of its report card see them. Times are virtual microseconds.
+ */
 import type { Envelope, Observation, ObservationOf } from '../../core/observe.ts';
 import type { Evidence } from '../finding.ts';
 

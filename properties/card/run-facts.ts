@@ -1,4 +1,7 @@
-/** The checkers of a card get these facts about a run before it begins: its row, and its script. */
+/**
+ * A report card tests a user's lock, with one row for each kind of fault. Before a run begins, its checkers
+ * get these facts: its row, and its script, which aims one fault at one step of the library.
+ */
 
 /** The worker at whose steps scripts aim. */
 export const VICTIM = 0;

@@ -1,4 +1,4 @@
-/** The order of the experiments. The first one that proves a condition ends the search. */
+/** Orders the experiments that look for the cause of a violation. The first proof ends the search. */
 import { callsIn, type CallLines } from '../../../reports/programs/focus.ts';
 import { needsRequest } from '../../../sim/targets.ts';
 import { faultsOf } from '../../engine/author/plan-parts.ts';

@@ -1,4 +1,4 @@
-/** The requests of a try, and the client that sends them. */
+/** The requests with which a trial start of a user's backend tests whether it serves, and their client. */
 import type { SeenResponse, TriedRoute } from './contract.ts';
 
 export interface TriedRequest {
