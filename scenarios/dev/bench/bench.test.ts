@@ -157,7 +157,7 @@ describe('the cost of checkers', () => {
       // These judge recorded runs, histories and services: no run of the built-in Raft pays for them.
       .filter(
         (file) =>
-          !/^(run|requests|data|atomic|services|health|notes|card|suspicions|raft\/(noted|heard|near-misses)|history\/(formats|consistency))\//.test(
+          !/^(run|requests|data|atomic|services|health|notes|card|warnings|raft\/(noted|heard|near-misses)|history\/(formats|consistency))\//.test(
             file,
           ),
       );
