@@ -59,7 +59,8 @@ export function buildTimeline(record: RunRecord, finding: Finding): Timeline {
   // Where all stand still, it does not matter what else clients do.
   const matters = ({ step }: Candidate): boolean =>
     inVain.length === 0 || record.steps.host[step]! < record.servers;
-  const isOwn = finding.heardKinds !== undefined;
+  // The messages of the built-in Raft have short words of their own, so its timelines need no more room.
+  const isOwn = finding.heardKinds !== undefined && record.log.step.length === 0;
   const found = [
     ...[...observed(sources), ...sentInVain(sources)].filter(matters),
     ...heard(sources),
