@@ -11,7 +11,7 @@ import type { DetailObservation, ProgramObservation } from './observe-programs.t
 import type { ProtocolObservation, TrafficObservation } from './observe-traffic.ts';
 
 export type * from './observe-programs.ts';
-/** The limits of the replicated machine, for the checker that judges them all. */
+/** The limits of the replicated machine, for the checker that checks them all. */
 export type { MachineLimit } from './errors.ts';
 
 /** Where and when something was observed. The world reuses the object: copy what you keep. */

@@ -1,4 +1,4 @@
-/** A property that judged nothing has not passed, so each one counts what it judges. */
+/** A property that checked nothing has not passed, so each one counts what it checks. */
 import type { CheckedCount, WatchContext } from './property.ts';
 
 /**

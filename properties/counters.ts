@@ -5,7 +5,7 @@ import type { Handlers, CheckedCount } from './property.ts';
 /** See `WatchContext.count`. */
 export type Count = (section: string, key: string, by?: number) => void;
 
-/** Counts in one run, and judges nothing. */
+/** Counts in one run, and checks nothing. */
 export interface Counter {
   readonly on: Handlers;
   /** Called after every run, also after a violation. */
@@ -14,7 +14,7 @@ export interface Counter {
 
 export class RunCounters {
   readonly #sections = new Map<string, Map<string, number>>();
-  readonly #judged: (CheckedCount & { readonly property: string; readonly things: string })[] = [];
+  readonly #checked: (CheckedCount & { readonly property: string; readonly things: string })[] = [];
 
   /** @throws RangeError if a result document could not store the number */
   readonly count: Count = (section, key, by = 1) => {
@@ -25,15 +25,15 @@ export class RunCounters {
   };
 
   /** A plain number, because some properties add to it for most observations. */
-  judges(property: string, things: string): CheckedCount {
+  checks(property: string, things: string): CheckedCount {
     const checked = { property, things, count: 0 };
-    this.#judged.push(checked);
+    this.#checked.push(checked);
     return checked;
   }
 
   /** Undefined: nothing was counted. */
   taken(): { [section: string]: { [key: string]: number } } | undefined {
-    for (const checked of this.#judged) {
+    for (const checked of this.#checked) {
       // reports/result/unchecked.ts reads these keys. The first space ends the id.
       this.count('judged', `${checked.property.replaceAll(' ', '\u00a0')} ${checked.things}`, checked.count);
       checked.count = 0;

@@ -23,7 +23,7 @@ const did: {
   'failed-assertion': (reason, place) => `failed an assertion${place}: ${reason}`,
 };
 
-/** Judges that processes neither throw, nor hang, nor stop without a reason. */
+/** Checks that processes neither throw, nor hang, nor stop without a reason. */
 export const processAlive: Property = {
   id: 'process-alive',
   sentence:

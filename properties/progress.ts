@@ -21,7 +21,7 @@ import { inOrder } from './liveness/rule.ts';
 import { stallReason } from './liveness/stall-reason.ts';
 import type { Property, Watch, WatchContext } from './property.ts';
 
-/** Judges that operations end once faults are healed. */
+/** Checks that operations end once faults are healed. */
 export const progress: Property = {
   id: 'progress',
   sentence:
@@ -72,8 +72,8 @@ function watchProgress(context: WatchContext): Watch {
     const message = `No progress after ${group.phase} healed: ${violation.message}. ${why}`.trimEnd();
     context.fail({ ...violation, message });
   };
-  const commits = commitsSpread({ context, group, judged: checked, fail });
-  const operations = operationsEnd({ context, group, judged: checked, fail });
+  const commits = commitsSpread({ context, group, checked, fail });
+  const operations = operationsEnd({ context, group, checked, fail });
   const members = watchEachMember(context, group);
 
   const look = (_o: unknown, { at }: Envelope): void => {
@@ -82,7 +82,7 @@ function watchProgress(context: WatchContext): Watch {
   };
   const endPhase = (o: unknown, e: Envelope): void => {
     look(o, e);
-    if (!hasFailed) operations.judgeAsked(e.at);
+    if (!hasFailed) operations.checkAsked(e.at);
   };
   const looks = Object.fromEntries(occasions.map((kind) => [kind, look]));
   return {

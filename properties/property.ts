@@ -63,7 +63,7 @@ export interface Rotation {
   readonly service: string;
 }
 
-/** How many things a property has judged in one run. */
+/** How many things a property has checked in one run. */
 export interface CheckedCount {
   count: number;
 }
@@ -140,11 +140,11 @@ export interface WatchContext {
   /** Leaves the verdict open, because a search ran out of budget. */
   undecided(message: string): void;
   /**
-   * Starts a count of what the property judges. If it stays 0 in all runs, reports say "not judged".
+   * Starts a count of what the property checks. If it stays 0 in all runs, reports say "not checked".
    * @param things in the plural: `elections`
    */
   judges?: ((things: string) => CheckedCount) | undefined;
-  /** For properties that judge histories: how many operations they judged, and how many they received. */
+  /** For properties that check histories: how many operations they checked, and how many they received. */
   judged?: ((operations: number, shown: number) => void) | undefined;
 }
 

@@ -51,7 +51,7 @@ export class Watchers {
   /** The number of observations so far. */
   observations = 0;
   /**
-   * The number of operations that properties received, and that they judged. An operation counts once for
+   * The number of operations that properties received, and that they checked. An operation counts once for
    * each property.
    */
   shownOperations = 0;
@@ -102,7 +102,7 @@ export class Watchers {
     });
   }
 
-  /** Adds handlers that judge nothing, such as counters. They are called after the properties. */
+  /** Adds handlers that check nothing, such as counters. They are called after the properties. */
   alsoShow(listeners: readonly Handlers[]): void {
     for (const on of listeners) this.subscribe({ on }, -1);
   }
@@ -222,7 +222,7 @@ export class Watchers {
       suspect: (violation, advice) => this.suspect({ ...advice, finding: this.findingOf(owner, violation) }),
       count: this.counters.count,
       undecided: (message) => this.undecided.push({ property: id, message }),
-      judges: (things) => this.counters.judges(id, things),
+      judges: (things) => this.counters.checks(id, things),
       judged: (operations, shown) => {
         this.shownOperations += shown;
         this.judgedOperations += operations;

@@ -129,7 +129,7 @@ export interface Episode {
 }
 
 /**
- * There are faults until `weatherUs`. Then `quorum` is healed, and judged for `quorumUs`. Then everything is
+ * There are faults until `weatherUs`. Then `quorum` is healed, and checked for `quorumUs`. Then everything is
  * healed for `allUs`. A length of 0 skips the phase.
  */
 export interface PhasePlan {

@@ -325,9 +325,9 @@ export class World {
       this.members,
       (host, observation) => this.observe(this.hosts[host] ?? (this.hosts[0] as Host), observation),
     );
-    const { weatherUs, quorumUs, allUs } = plan.phases;
-    if (quorumUs > 0) this.scheduler.schedule(weatherUs, HEAL_QUORUM, 0, 0, 0, null);
-    if (allUs > 0) this.scheduler.schedule(weatherUs + quorumUs, HEAL_ALL, 0, 0, 0, null);
+    const { weatherUs: faultPhaseUs, quorumUs, allUs } = plan.phases;
+    if (quorumUs > 0) this.scheduler.schedule(faultPhaseUs, HEAL_QUORUM, 0, 0, 0, null);
+    if (allUs > 0) this.scheduler.schedule(faultPhaseUs + quorumUs, HEAL_ALL, 0, 0, 0, null);
   }
 
   /** Virtual time in microseconds. */

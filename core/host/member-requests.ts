@@ -57,7 +57,7 @@ async function ask(driver: ClientDriver, question: ClientOperation): Promise<Com
   return ended;
 }
 
-/** Only a leader judges a change. It refuses one without voters, and tells its members with that. */
+/** Only a leader checks a change. It refuses one without voters, and tells its members with that. */
 async function membersOfLeader(driver: ClientDriver): Promise<ToldMembers> {
   await requireMemberChanges(driver);
   const nobody = { f: 'changeMembers', voters: [], learners: [], replaces: 0, withinUs: 0 } as const;

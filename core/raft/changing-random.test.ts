@@ -20,7 +20,7 @@ function drawn(seed: number): (below: number) => number {
  * Checks every step: one leader a term, and one entry at each committed index.
  * @returns a function that names what is wrong
  */
-function judge(): (table: Table) => string | null {
+function check(): (table: Table) => string | null {
   const leaders: number[] = [];
   const committed: string[] = [];
   const seen = new Map<number, number>();
@@ -92,7 +92,7 @@ function heal(table: Table): boolean {
 function play(seed: number, rules: Partial<RaftRules> = {}): string | number {
   const draw = drawn(seed);
   const table = new Table({ voters: 3, spare: hosts - 3, rules });
-  const wrong = judge();
+  const wrong = check();
   const quality = { apart: 0 };
   for (let steps = 0; steps < 1_500; steps += 1) {
     step(table, draw, quality);

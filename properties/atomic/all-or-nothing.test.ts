@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judgeHalfDone } from './all-or-nothing.ts';
+import { checkHalfDone } from './all-or-nothing.ts';
 import type { DataChange, Outcome, OwnedStep } from './outcome.ts';
 import { added, key, outcome, roles, row, step } from './outcomes.test-support.ts';
 import { isFinishedByRepeat, isReissued } from './repeats.ts';
@@ -16,17 +16,17 @@ const broken = (changes: readonly DataChange[], ...later: OwnedStep[]): Outcome 
   hit: take,
 });
 
-function judge(
+function checker(
   left: Outcome,
   all = whole,
   more: Partial<Roles> = {},
   usual = all.changes.map(({ area }) => area),
 ) {
-  return judgeHalfDone(left, all, { roles: roles(more), isExcepted: () => false, usual });
+  return checkHalfDone(left, all, { roles: roles(more), isExcepted: () => false, usual });
 }
 
 test('a first write without the second is half done', () =>
-  expect(judge(broken([taken]))).toMatchObject({
+  expect(checker(broken([taken]))).toMatchObject({
     differs: 'read',
     done: take,
     missing: insert,
@@ -38,28 +38,28 @@ test('a first write without the second is half done', () =>
 
 test('it is not half done if something finishes, undoes or marks it', () => {
   const later = (name: string, area: string) => step('stray', name, [area], 900);
-  expect(judge(broken(whole.changes, later('INSERT INTO orders', 'db/orders')))).toBeNull();
-  expect(judge(broken([], later('UPDATE products back', 'db/products')))).toBeNull();
+  expect(checker(broken(whole.changes, later('INSERT INTO orders', 'db/orders')))).toBeNull();
+  expect(checker(broken([], later('UPDATE products back', 'db/products')))).toBeNull();
   expect(
-    judge(broken([taken, added('failures', 1)], later('INSERT INTO failures', 'db/failures'))),
+    checker(broken([taken, added('failures', 1)], later('INSERT INTO failures', 'db/failures'))),
   ).toBeNull();
 });
 
 test('a heartbeat after the fault handles nothing', () => {
   const beat = step('stray', 'UPDATE heartbeats', ['db/heartbeats'], 900);
-  expect(judge(broken([taken], beat), whole, { routine: [beat.name] })?.differs).toBe('read');
+  expect(checker(broken([taken], beat), whole, { routine: [beat.name] })?.differs).toBe('read');
 });
 
 test('a write at the next start handles nothing, unless the program has found the data', () => {
   const root = { kind: 'boot', host: 1 } as OwnedStep['root'];
   const start = step('stray', 'INSERT INTO instances', ['db/instances'], 900, { root });
   const check = step('stray', 'SELECT products', [], 800, { root, reads: ['db/products'] });
-  expect(judge(broken([taken], start))?.differs).toBe('read');
-  expect(judge(broken([taken], check, start))).toBeNull();
+  expect(checker(broken([taken], start))?.differs).toBe('read');
+  expect(checker(broken([taken], check, start))).toBeNull();
 });
 
 test('a write that such requests do not always make is optional', () =>
-  expect(judge(broken([taken]), whole, {}, ['db/products'])).toBeNull());
+  expect(checker(broken([taken]), whole, {}, ['db/products'])).toBeNull());
 
 test('a missing cache entry does not count', () => {
   const all = outcome(
@@ -67,8 +67,8 @@ test('a missing cache entry does not count', () => {
     [taken, key('product:1', undefined, '4')],
     [take, step(0, 'SET', ['cache/product:*'], 20)],
   );
-  expect(judge(broken([taken]), all, { caches: ['cache/product:*'] })).toBeNull();
-  expect(judge(broken([taken]), all)?.differs).toBe('read');
+  expect(checker(broken([taken]), all, { caches: ['cache/product:*'] })).toBeNull();
+  expect(checker(broken([taken]), all)?.differs).toBe('read');
 });
 
 test('a missing line of a log, and a missing mail, make warnings', () => {
@@ -77,27 +77,27 @@ test('a missing line of a log, and a missing mail, make warnings', () => {
     [taken, added('audit_log', 1)],
     [take, step(0, 'INSERT INTO audit_log', ['db/audit_log'], 20)],
   );
-  expect(judge(broken([taken]), logged)?.differs).toBe('unread');
+  expect(checker(broken([taken]), logged)?.differs).toBe('unread');
   const mail: DataChange = {
     kind: 'mail',
     area: 'smtp/mails',
     name: 'mail',
     after: { to: 'ann@example.com' },
   };
-  expect(judge(broken([taken]), outcome([200], [taken, mail], [take]))?.differs).toBe('mail');
+  expect(checker(broken([taken]), outcome([200], [taken, mail], [take]))?.differs).toBe('mail');
 });
 
 test('a sweep that is routine marks a request if it writes to its table', () => {
   const sweep = step('stray', 'UPDATE products expired', ['db/products'], 900);
-  expect(judge(broken([taken], sweep), whole, { routine: [sweep.name] })).toBeNull();
+  expect(checker(broken([taken], sweep), whole, { routine: [sweep.name] })).toBeNull();
 });
 
 test('neither a gap in a counter nor a get-or-create is a part', () => {
   const counter = row('products', 'next', { id: 'next', n: 6 }, { id: 'next', n: 7 });
   expect(
-    judge(broken([counter]), outcome([200], [counter, added('orders', 1, { number: 7 })], [take, insert])),
+    checker(broken([counter]), outcome([200], [counter, added('orders', 1, { number: 7 })], [take, insert])),
   ).toBeNull();
-  expect(judge(broken([taken]), whole, {}, ['db/orders'])).toBeNull();
+  expect(checker(broken([taken]), whole, {}, ['db/orders'])).toBeNull();
 });
 
 test('a repeat finishes a request only if its caller saw a failure, and nothing is doubled', () => {
@@ -141,7 +141,7 @@ describe('a job that a crash keeps from its queue', () => {
     ['a list', key('q', undefined, ['1']), push],
     ['a set', key('q', undefined, ['1']), command('SADD q 1', 'cache/q', 20)],
   ])('is a violation, although it only repeats other data: %s', (_, job, write) =>
-    expect(judge(broken([taken]), outcome([200], [taken, job], [take, write]), learnt)).toMatchObject({
+    expect(checker(broken([taken]), outcome([200], [taken, job], [take, write]), learnt)).toMatchObject({
       differs: 'read',
       missing: write,
     }),
@@ -150,19 +150,19 @@ describe('a job that a crash keeps from its queue', () => {
   test('is a violation in a table only if something reads that table, because it may be an audit', () => {
     const insert = step(0, 'INSERT INTO events', ['db/events'], 20);
     const all = outcome([200], [taken, added('events', 1, { topic: 'sold' })], [take, insert]);
-    const differs = (...read: string[]) => judge(broken([taken]), all, { ...learnt, read })?.differs;
+    const differs = (...read: string[]) => checker(broken([taken]), all, { ...learnt, read })?.differs;
     expect([differs('db/products', 'db/events'), differs('db/products')]).toEqual(['read', 'unread']);
   });
 
   test('is a violation even if no request reads the data that remains', () => {
     const all = outcome([200], [taken, key('q', undefined, ['1'])], [take, push]);
-    expect(judge(broken([taken]), all, { ...learnt, read: [] })?.differs).toBe('read');
+    expect(checker(broken([taken]), all, { ...learnt, read: [] })?.differs).toBe('read');
   });
 
   test('is a violation if its worker writes nothing, unless a sweep queues it later', () => {
     const all = outcome([200], [taken], [take, push, pop]);
     const checked = (left: Outcome) =>
-      judge(left, all, { ...learnt, queues: ['cache/q'] }, ['db/products', 'cache/q']);
+      checker(left, all, { ...learnt, queues: ['cache/q'] }, ['db/products', 'cache/q']);
     expect(checked(broken([taken]))).toMatchObject({ differs: 'read', missing: push });
     expect(checked(broken([taken], { ...push, owner: 'stray', takenUs: 900 }))).toBeNull();
     expect(checked(broken([taken], push))).toBeNull();
@@ -173,7 +173,7 @@ describe('a job that a crash keeps from its queue', () => {
     const checked = (text: string) => {
       const first = { ...command(text, 'cache/name', 10), reads: ['cache/name'] };
       const all = outcome([200], [mark, key('q', undefined, ['1'])], [first, push]);
-      return judge({ ...outcome([503], [mark], [first]), hit: first }, all, learnt)?.differs;
+      return checker({ ...outcome([503], [mark], [first]), hit: first }, all, learnt)?.differs;
     };
     expect([checked('SET name 1 NX'), checked('INCR name')]).toEqual(['read', undefined]);
   });
@@ -190,13 +190,15 @@ describe('a job that a crash keeps from its queue', () => {
 
   test('differs from a count that no request uses', () => {
     const counted = outcome([200], [taken, key('q', '4', '5')], [take, command('INCR q', 'cache/q', 20)]);
-    expect(judge(broken([taken]), counted, { logs: [], unusedCounts: ['cache/q'] })?.differs).toBe('unread');
+    expect(checker(broken([taken]), counted, { logs: [], unusedCounts: ['cache/q'] })?.differs).toBe(
+      'unread',
+    );
     const scored = outcome([200], [taken, key('q', [['a', 4]], [['a', 5]])], counted.steps);
-    expect(judge(broken([taken]), scored, { logs: [], unusedCounts: ['cache/q'] })?.differs).toBe('unread');
+    expect(checker(broken([taken]), scored, { logs: [], unusedCounts: ['cache/q'] })?.differs).toBe('unread');
   });
 
   test('is a violation although many routes fill its list and one shows it, as with a log', () => {
     const logged = outcome([200], [taken, key('q', undefined, ['1'])], [take, push]);
-    expect(judge(broken([taken]), logged, { logs: ['cache/q'] })?.differs).toBe('read');
+    expect(checker(broken([taken]), logged, { logs: ['cache/q'] })?.differs).toBe('read');
   });
 });

@@ -59,7 +59,7 @@ function withoutPlumbing(
 }
 
 /** @param whole the same request without a fault */
-export function judgeHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts): HalfDone | null {
+export function checkHalfDone(broken: Outcome, whole: Outcome, facts: PartFacts): HalfDone | null {
   const { roles, isExcepted, usual, requests = [] } = facts;
   const runs = new Runs([], isExcepted);
   const brokenRun = runs.add(broken);

@@ -4,13 +4,13 @@ import type { Json } from '../../core/observe-requests.ts';
 import type { LeftOut } from './left-out.ts';
 import type { DataChange, Outcome, OwnedStep } from './outcome.ts';
 import { added, charge, key, outcome, roles, row, step } from './outcomes.test-support.ts';
-import { judgeRace } from './race.ts';
+import { checkRace } from './race.ts';
 import type { Roles } from './roles.ts';
 import { isBeginningOfSerial } from './tokens.ts';
 
-function judge(together: Outcome, order: Outcome, alone = order, more: Partial<Roles> = {}) {
+function check(together: Outcome, order: Outcome, alone = order, more: Partial<Roles> = {}) {
   const leftOut: LeftOut[] = [];
-  const judging = judgeRace(together, {
+  const checking = checkRace(together, {
     roles: roles({ logs: [], ...more }),
     isExcepted: () => false,
     requests: [],
@@ -19,10 +19,10 @@ function judge(together: Outcome, order: Outcome, alone = order, more: Partial<R
     repeats: 1,
     onLeftOut: (one) => leftOut.push(one),
   });
-  let next = judging.next();
+  let next = checking.next();
   while (next.done !== true) {
     const sides = next.value.order?.sides;
-    next = judging.next(sides === undefined ? together : sides.length === 1 ? alone : order);
+    next = checking.next(sides === undefined ? together : sides.length === 1 ? alone : order);
   }
   const differs = typeof next.value === 'object' ? next.value?.differs : next.value;
   return { isRace: differs !== undefined, differs, leftOut };
@@ -39,9 +39,9 @@ test('a number that has grown by the seconds of the pause may be a duration, wha
     hit,
     hitUntilUs,
   });
-  expect(judge(run(1), run(0)).differs).toBe('bookkeeping');
+  expect(check(run(1), run(0)).differs).toBe('bookkeeping');
   expect(
-    [judge(run(1, 20_000), run(0)), judge(run(40), run(30)), judge(run(0), run(1))].map(
+    [check(run(1, 20_000), run(0)), check(run(40), run(30)), check(run(0), run(1))].map(
       ({ differs }) => differs,
     ),
   ).toEqual(['read', 'read', 'read']);
@@ -49,18 +49,18 @@ test('a number that has grown by the seconds of the pause may be a duration, wha
 
 test('a number of a moved sequence does not count, but an amount near it does', () => {
   const run = (amount: number) => both([added('orders', 1, { amount })]);
-  expect(judge(run(73_000_002), run(73_000_001)).isRace).toBe(false);
-  expect(judge(run(74_999_750), run(74_999_500)).isRace).toBe(true);
+  expect(check(run(73_000_002), run(73_000_001)).isRace).toBe(false);
+  expect(check(run(74_999_750), run(74_999_500)).isRace).toBe(true);
   expect(['730000', '7301', '7400', '730001'].map(isBeginningOfSerial)).toEqual([true, true, false, false]);
 });
 
 test('the number of a connection does not count, but an amount that reaches it does', () => {
   const run = (change: DataChange) => ({ ...both([change]), sessions: [43, 44] });
-  expect(judge(run(added('orders', 1, { pid: 44 })), run(added('orders', 1, { pid: 43 }))).isRace).toBe(
+  expect(check(run(added('orders', 1, { pid: 44 })), run(added('orders', 1, { pid: 43 }))).isRace).toBe(
     false,
   );
   expect(
-    judge(run(product({ stock: 45 }, { stock: 44 })), run(product({ stock: 45 }, { stock: 43 }))).isRace,
+    check(run(product({ stock: 45 }, { stock: 44 })), run(product({ stock: 45 }, { stock: 43 }))).isRace,
   ).toBe(true);
 });
 
@@ -68,8 +68,8 @@ test('a statement that no order has may mark a row, but must not lose an amount'
   const order = both([product({ stock: 5 }, { stock: 3 })], [write(0, 'take'), write(1, 'take')]);
   const run = (after: Json) =>
     both([product({ stock: 5 }, after)], [write(0, 'take'), write(1, 'fall back')]);
-  expect(judge(run({ stock: 3, marked: true }), order).isRace).toBe(false);
-  expect(judge(run({ stock: 4 }), order).isRace).toBe(true);
+  expect(check(run({ stock: 3, marked: true }), order).isRace).toBe(false);
+  expect(check(run({ stock: 4 }), order).isRace).toBe(true);
 });
 
 test('a refused request may add a row, but must not leave one that its order removes', () => {
@@ -79,8 +79,8 @@ test('a refused request may add a row, but must not leave one that its order rem
   const alone = outcome([200, null], [used, added('orders', 2)]);
   const run = (...changes: DataChange[]) => outcome([200, 400], changes, steps);
   const kept = (why: string) => run(used, added('orders', 2), added('orders', 3, { why }));
-  expect(judge(kept('busy'), kept('used'), alone).isRace).toBe(false);
-  expect(judge(run(removed, added('orders', 2)), run(removed), alone).isRace).toBe(true);
+  expect(check(kept('busy'), kept('used'), alone).isRace).toBe(false);
+  expect(check(run(removed, added('orders', 2)), run(removed), alone).isRace).toBe(true);
 });
 
 test('middleware may count a refused request, but the request must not leave an amount in that row', () => {
@@ -92,7 +92,7 @@ test('middleware may count a refused request, but the request must not leave an 
       [write(0, name), write(status === null ? 0 : 1, name)],
     );
   const isRace = (stock: number) =>
-    judge(
+    check(
       run(409, { visits: 2, stock }),
       run(200, { visits: 2, stock: 3 }),
       run(null, { visits: 1, stock: 4 }),
@@ -109,9 +109,9 @@ test.each(['version', 'likes'])(
         [product({ [name]: 1, state: 'open' }, { [name]: count, state })],
         Array.from({ length: writes }, () => write(0, 'save')),
       );
-    expect(judge(run(3, 2), run(2, 1)).differs).toBe('bookkeeping');
-    expect(judge(run(3, 1), run(2, 1)).differs).toBe('read');
-    expect(judge(run(3, 2, 'open'), run(2, 1, 'open')).differs).toBe('read');
+    expect(check(run(3, 2), run(2, 1)).differs).toBe('bookkeeping');
+    expect(check(run(3, 1), run(2, 1)).differs).toBe('read');
+    expect(check(run(3, 2, 'open'), run(2, 1, 'open')).differs).toBe('read');
   },
 );
 
@@ -122,13 +122,13 @@ test('an exact count is no data if no request uses it, but a lost count and an a
       Array.from({ length: writes }, () => write(0, 'add')),
     );
   const differs = (together: Outcome, order: Outcome, unusedCounts = ['db/products']) =>
-    judge(together, order, order, { unusedCounts }).differs;
+    check(together, order, order, { unusedCounts }).differs;
   expect([differs(run(1, 1), run(2, 2)), differs(run(1, 1), run(2, 2), [])]).toEqual(['unread', 'read']);
   expect([differs(run(1, 2), run(2, 2)), differs(run(10, 2), run(5, 1))]).toEqual(['read', 'read']);
 });
 
 test('a lost count in a short-lived key is named as a guess', () => {
-  const { isRace, leftOut } = judge(
+  const { isRace, leftOut } = check(
     both([key('tries', '0', '1', 30_000)]),
     both([key('tries', '0', '2', 30_000)]),
   );
@@ -146,7 +146,7 @@ test.each([
   ['POST /charges', undefined, true],
 ] as const)('a further %s whose stub says "%s" is a race: %s', (name, effect, isRace) => {
   const post = charge({ to: 'ann' }, { name, effect });
-  expect(judge(both([post, { ...post }]), both([post])).isRace).toBe(isRace);
+  expect(check(both([post, { ...post }]), both([post])).isRace).toBe(isRace);
 });
 
 test('a 500 that no order gives is a warning if it leaves nothing behind, and a violation otherwise', () => {
@@ -154,13 +154,13 @@ test('a 500 that no order gives is a warning if it leaves nothing behind, and a 
   const order = both([first, added('orders', 2)]);
   const alone = outcome([200, null], [first]);
   const differs = (status: number, ...changes: DataChange[]) =>
-    judge(outcome([200, status], [first, ...changes]), order, alone).differs;
+    check(outcome([200, status], [first, ...changes]), order, alone).differs;
   expect([differs(500), differs(500, added('items', 1)), differs(500, added('orders', 2))]).toEqual([
     'error',
     'read',
     'read',
   ]);
-  expect([differs(503), judge(outcome([200, 500], [first]), outcome([200, 500], [first])).differs]).toEqual([
+  expect([differs(503), check(outcome([200, 500], [first]), outcome([200, 500], [first])).differs]).toEqual([
     undefined,
     undefined,
   ]);
@@ -174,5 +174,5 @@ test('two inserts of a refused request are no undo, but an update after an inser
   const run = (last: OwnedStep) =>
     outcome([200, 409], [first, added('orders', 2)], [insert(0, 1), insert(1, 2), last]);
   const alone = outcome([200, null], [first], [insert(0, 1)]);
-  expect([insert(1, 3), mark].map((last) => judge(run(last), order, alone).isRace)).toEqual([true, false]);
+  expect([insert(1, 3), mark].map((last) => check(run(last), order, alone).isRace)).toEqual([true, false]);
 });

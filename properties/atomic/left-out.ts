@@ -1,4 +1,4 @@
-/** Names the differences that a comparison has left out, so that the user can judge them. */
+/** Names the differences that a comparison has left out, so that the user can check them. */
 import { groupBy } from '../map-entries.ts';
 import { shownArea } from './areas.ts';
 import { exemptionsOf, type Comparison } from './compare.ts';

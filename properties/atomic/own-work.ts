@@ -106,7 +106,7 @@ export function isBeforeIn(
  * @param whole the run in which the step is in time
  * @returns rows whose columns are the slow run and that one. Null: they cannot be compared
  */
-export function* judgeOwnWork(
+export function* checkOwnWork(
   delayed: Outcome,
   whole: Outcome,
   { roles, isExcepted, requests, needsRepeats }: OwnWorkFacts,

@@ -4,7 +4,7 @@ import { lostCounts } from './lost-counts.ts';
 import { foreignWriteIn, leakIn } from './other-users.ts';
 import type { DataChange, Outcome, OwnedStep } from './outcome.ts';
 import { added, key, outcome, roles, row, step } from './outcomes.test-support.ts';
-import { judgeOwnWork } from './own-work.ts';
+import { checkOwnWork } from './own-work.ts';
 import { doubledOrLost } from './start-ups.ts';
 
 const never = () => false;
@@ -19,7 +19,7 @@ describe('own work', () => {
   );
   const labels = (slow: Outcome) => {
     const facts = { roles: roles(), isExcepted: never, requests: [], needsRepeats: false };
-    const { value } = judgeOwnWork(slow, usual, facts).next();
+    const { value } = checkOwnWork(slow, usual, facts).next();
     return (value as readonly { label: string }[]).map(({ label }) => label);
   };
 

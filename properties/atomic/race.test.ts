@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { DataChange, Outcome } from './outcome.ts';
 import { added, charge, key, outcome, roles, row, step } from './outcomes.test-support.ts';
-import { type RaceFacts, judgeRace } from './race.ts';
+import { type RaceFacts, checkRace } from './race.ts';
 import { FIRST_SERIAL } from './tokens.ts';
 
 /** Makes the outcome of a run. Each run gets another number, for its ids and times. */
@@ -16,7 +16,7 @@ interface Runs {
   readonly b?: Make;
 }
 
-function judge({ together, ab, ba = ab, a, b }: Runs, facts: Partial<RaceFacts> = {}) {
+function check({ together, ab, ba = ab, a, b }: Runs, facts: Partial<RaceFacts> = {}) {
   const makers: Record<string, Make | undefined> = { '0,1': ab, '1,0': ba, 0: a, 1: b };
   let run = 0;
   const defaults = {
@@ -27,17 +27,17 @@ function judge({ together, ab, ba = ab, a, b }: Runs, facts: Partial<RaceFacts> 
     hasJobs: false,
     repeats: 3,
   };
-  const judging = judgeRace(together(run), { ...defaults, ...facts });
-  let next = judging.next();
+  const checking = checkRace(together(run), { ...defaults, ...facts });
+  let next = checking.next();
   while (next.done !== true) {
     const { order } = next.value;
-    next = judging.next((order === null ? together : makers[order.sides.join()]!)((run += 1)));
+    next = checking.next((order === null ? together : makers[order.sides.join()]!)((run += 1)));
   }
   return next.value;
 }
 
 const differs = (runs: Runs, facts?: Partial<RaceFacts>) => {
-  const race = judge(runs, facts);
+  const race = check(runs, facts);
   return race === null || race === 'unsure' ? race : race.differs;
 };
 const both = (...changes: DataChange[]) => outcome([200, 200], changes);
@@ -50,7 +50,7 @@ describe('responses', () => {
   const lastAdmin = { ab: () => outcome([204, 409], [gone(1)]), ba: () => outcome([409, 204], [gone(2)]) };
 
   test('two successes are a race if each order refuses one request', () =>
-    expect(judge({ ...lastAdmin, together: () => outcome([204, 204], [gone(1), gone(2)]) })).toMatchObject({
+    expect(check({ ...lastAdmin, together: () => outcome([204, 204], [gone(1), gone(2)]) })).toMatchObject({
       differs: 'responses',
       rows: [
         { label: 'response to A', cells: ['204', '204', '409'] },
@@ -123,7 +123,7 @@ describe('responses', () => {
 
 describe('data', () => {
   test('a lost update shows only its field', () =>
-    expect(judge({ together: () => both(stock(4)), ab: () => both(stock(3)) })).toMatchObject({
+    expect(check({ together: () => both(stock(4)), ab: () => both(stock(3)) })).toMatchObject({
       differs: 'read',
       rows: [{ label: 'products 1: stock', cells: ['4', '3', '3'] }],
     }));
@@ -357,7 +357,7 @@ test('rows that only refer to each other in another way are named', () => {
         added('items', uuid(run, 3 + i), { name: `item ${i}`, order: uuid(run, parent) }),
       ),
     );
-  expect(judge({ together: (run) => made(run, 1, 1), ab: (run) => made(run, 1, 2) })).toMatchObject({
+  expect(check({ together: (run) => made(run, 1, 1), ab: (run) => made(run, 1, 2) })).toMatchObject({
     rows: [],
     links: [expect.stringContaining(`items ${uuid(0, 4)} → orders ${uuid(0, 1)}`)],
   });

@@ -9,7 +9,7 @@
  * a *reference*. A *side* is the number of a request (0 for A, 1 for B), and an *area* is a table, a
  * collection, a group of keys or an outside service.
  *
- * `judgeRace` runs nothing itself. It is a generator that yields each run that it needs, and receives that
+ * `checkRace` runs nothing itself. It is a generator that yields each run that it needs, and receives that
  * run's outcome. The caller can therefore make those runs on restored data or in fresh simulations.
  */
 import { common, isAmong } from './areas.ts';
@@ -35,7 +35,7 @@ export interface Order {
   readonly isJobLate?: true;
 }
 
-/** A run that `judgeRace` asks its caller to make. */
+/** A run that `checkRace` asks its caller to make. */
 export interface Wanted {
   /** The serial order to run, or null to run the overlapping requests again. */
   readonly order: Order | null;
@@ -167,7 +167,7 @@ export function isHarmful({ differs }: Race): boolean {
 
 /**
  * A cheap test of whether one serial run explains the overlapping run, without any further runs. False does
- * not prove a race: `judgeRace` must then decide.
+ * not prove a race: `checkRace` must then decide.
  */
 export function fitsOrder(outcome: Outcome, order: Outcome, facts: RaceFacts): boolean {
   const { roles, onTrial = [] } = facts;
@@ -190,7 +190,7 @@ export function fitsOrder(outcome: Outcome, order: Outcome, facts: RaceFacts): b
  * @returns null if a serial run explains the outcome, and otherwise the race. `unsure` means that a run and
  *   its repeat differ in their statuses or in which data they change, so that no comparison can be trusted.
  */
-export function* judgeRace(given: Outcome, facts: RaceFacts): Asking<Race | 'unsure' | null> {
+export function* checkRace(given: Outcome, facts: RaceFacts): Asking<Race | 'unsure' | null> {
   const serial = [yield { order: A_THEN_B, repeat: 0 }, yield { order: B_THEN_A, repeat: 0 }] as const;
   const outcome = withRefusals(given, serial);
   const { roles, onTrial } = facts;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FieldAccess } from '../../core/observe-requests.ts';
-import { judgeHalfDone } from './all-or-nothing.ts';
+import { checkHalfDone } from './all-or-nothing.ts';
 import { describeHalfDone, unreadWords } from './findings.ts';
 import type { OwnedStep } from './outcome.ts';
 import { added, outcome, roles, row, step } from './outcomes.test-support.ts';
@@ -54,7 +54,7 @@ test.each([
   [['stock'], true],
 ])('with %j unread, lost or doubled views do harm: %s', (fields, isHarmful) => {
   const known = roles({ unreadFields: { [area]: fields } });
-  const found = judgeHalfDone(
+  const found = checkHalfDone(
     { ...outcome([503], [added('orders', 1)], [insert]), hit: insert },
     outcome([200], [added('orders', 1), views(5)], [insert, update]),
     { roles: known, isExcepted: () => false, usual: ['db/orders', area] },

@@ -67,7 +67,7 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
           details: howToAllow('recovery', name),
         });
       };
-      const judge = (call: EndedCall): void => {
+      const check = (call: EndedCall): void => {
         if (call.fromUs < healedUs || isExcepted(call.name)) return;
         const streak = streaks.add(call);
         const proof = proofOfWork(call.name);
@@ -83,7 +83,7 @@ export function callsRecover(options: Exceptions, withinUs: number): Property {
             if (phase === 'all') healedUs = at;
           },
           completed(o, e) {
-            if (calls.ended !== null) judge(calls.ended);
+            if (calls.ended !== null) check(calls.ended);
             // This comes last, because `hangs` forgets the requests of the call.
             hangs.on.completed!(o, e);
           },

@@ -37,7 +37,7 @@ export function serviceOf({ programs }: WatchContext, host: number): string {
 }
 
 /**
- * Counts what a check has judged, so that reports never say "held" of one that had nothing to judge.
+ * Counts what a check has checked, so that reports never say "held" of one that had nothing to check.
  * @param things in the plural. @returns add 0 at the end of a run that no violation has cut short
  */
 export function checkedBy(context: WatchContext, id: string, things: string): (by: 0 | 1) => void {

@@ -46,7 +46,7 @@ export function drains(rules: WarningRules): Property {
        * Counts the requests that went well, by route. A route that was once slow or failed counts no more.
        */
       const served = new Map<string, number>();
-      const judge = (
+      const check = (
         { node, line, shape, route, fromUs, sigtermUs }: Open,
         { at }: Envelope,
         did: string,
@@ -107,7 +107,7 @@ export function drains(rules: WarningRules): Property {
             if (one.sigtermUs === Infinity) {
               const wentWell = status < 500 && e.at - one.fromUs < QUICK_US;
               served.set(one.route, wentWell ? (served.get(one.route) ?? 0) + 1 : -Infinity);
-            } else if (status >= 500) judge(one, e, `answered it with ${status}`);
+            } else if (status >= 500) check(one, e, `answered it with ${status}`);
           },
           sigterm(_, { node, at }) {
             for (const one of open.values()) {
@@ -117,7 +117,7 @@ export function drains(rules: WarningRules): Property {
             }
           },
           exited(_, e) {
-            for (const one of takeAllOf(e.node)) judge(one, e, 'ended without a response');
+            for (const one of takeAllOf(e.node)) check(one, e, 'ended without a response');
           },
           crashed: (_, { node }) => takeAllOf(node),
         },

@@ -1,5 +1,5 @@
 /**
- * Judges a server that dies before it listens. Most backends fail fast if a dependency is away, and their
+ * Checks a server that dies before it listens. Most backends fail fast if a dependency is away, and their
  * supervisor starts them again. That is only wrong if they never come up.
  */
 import type { Violation } from '../finding.ts';

@@ -43,7 +43,7 @@ export function noCrashes(options: Exceptions, startRules: WarningRules | false 
             ),
           }),
       });
-      const judge = (o: Death, e: Envelope): void => {
+      const check = (o: Death, e: Envelope): void => {
         if (o.error === undefined) return;
         const service = serviceOf(context, e.node);
         if (isExcepted(service, reasonOfDeath(o), o.error.place)) return;
@@ -58,7 +58,7 @@ export function noCrashes(options: Exceptions, startRules: WarningRules | false 
       const started = (): void => {
         checked.count += 1;
       };
-      const died: Handlers = { exited: (o, e) => o.restarts === true && judge(o, e), workerDied: judge };
+      const died: Handlers = { exited: (o, e) => o.restarts === true && check(o, e), workerDied: check };
       return {
         on: inTurn(exits.on, died, starts.on, { started }),
         end(e) {

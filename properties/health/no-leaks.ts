@@ -54,7 +54,7 @@ export function noLeaks(options: Exceptions): Property {
       const callsOfRounds = new Map<number | null, StartedCall | undefined>();
       const callOf = (cause: string): StartedCall | undefined => callsOfRounds.get(requests.callOf(cause));
       const isClient = ({ host }: OpenResources): boolean => host >= context.servers.length;
-      const judge = (last: Rest): void => {
+      const check = (last: Rest): void => {
         const rounds = rests.filter((rest, i) => rest.calls !== rests[i - 1]?.calls);
         const leaks = seriesOf(rounds)
           .filter((one) => growsSteadily(one, rounds) && isLeft(one, last))
@@ -85,7 +85,7 @@ export function noLeaks(options: Exceptions): Property {
             // A client that was restarted begins again.
             if (o.calls === 0) rests.length = 0;
             rests.push({ ...o, at });
-            if (o.isLast) judge(rests.at(-1)!);
+            if (o.isLast) check(rests.at(-1)!);
           },
         },
         end: () => checked(0),

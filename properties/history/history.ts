@@ -43,7 +43,7 @@ export interface Operation<Op = unknown, Value = unknown> {
    * barrier trips. Absent: at `place`, if at all.
    */
   readonly appliedAt?: number;
-  /** The session of the request; 0 or absent: unknown. Never a guess, because models judge by it. */
+  /** The session of the request; 0 or absent: unknown. Never a guess, because models rely on it. */
   readonly session?: number;
   /** Invocation and completion in microseconds of one clock, if times were recorded; Infinity for `info`. */
   readonly invokedUs?: number;

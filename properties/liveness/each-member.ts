@@ -26,7 +26,7 @@ export function watchEachMember(context: WatchContext, group: HealedGroup): Watc
     const message = `No progress after ${group.phase} healed: ${violation.message}.`;
     if (!found.has(violation.rule)) found.set(violation.rule, { ...violation, message });
   };
-  const ruleContext = { context, group, judged: checked, fail };
+  const ruleContext = { context, group, checked, fail };
   const refusals = new Refusals(ruleContext, timings);
   const rules = [membersApply(ruleContext), membersRespond(ruleContext, refusals)];
   let nextLookAt = 0;

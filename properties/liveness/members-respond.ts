@@ -22,10 +22,7 @@ const requestNames: Readonly<Record<AttemptType, string>> = {
   change: 'request to change the members',
 };
 
-export function membersRespond(
-  { context, group, judged: checked, fail }: RuleContext,
-  refusals: Refusals,
-): Rule {
+export function membersRespond({ context, group, checked, fail }: RuleContext, refusals: Refusals): Rule {
   const nameOf = hostNamer(context);
   /** By server; null until a request reaches it. */
   const attempts = new Array<OpenAttempts | null>(context.hosts).fill(null);

@@ -58,19 +58,19 @@ function patienceOf(
 ): number {
   // The other participants may never arrive at the barrier.
   if (f === 'arrive' && waitUs === undefined) return Infinity;
-  // A whole turn under a lock takes as long as its work. Its operations are judged one by one.
+  // A whole turn under a lock takes as long as its work. Its operations are checked one by one.
   if (typeof steps === 'number') return Infinity;
   return typeof waitUs === 'number' ? onSlowClocks(waitUs, context) : 0;
 }
 
 interface OperationsRule extends Rule {
   /** Call it at the end of a healed phase. If no client asked anything in it, the verdict stays open. */
-  judgeAsked(at: number): void;
+  checkAsked(at: number): void;
   /** Whether any operation ever ended. */
   hasAnswered(): boolean;
 }
 
-export function operationsEnd({ context, group, judged: checked, fail }: RuleContext): OperationsRule {
+export function operationsEnd({ context, group, checked, fail }: RuleContext): OperationsRule {
   const { servers, hosts, firstClient = servers.length, progressBoundUs: boundUs } = context;
   const nameOf = hostNamer(context);
   const broken = context.programs === undefined ? null : new BrokenConnections(boundUs);
@@ -103,11 +103,11 @@ export function operationsEnd({ context, group, judged: checked, fail }: RuleCon
   /** Checks everything that is due. This is cheap, because mostly nothing is. */
   const look = (at: number): void => {
     if (at <= dueAt) return;
-    judgeOperations(at);
+    checkOperations(at);
     dueAt = nextDue();
   };
 
-  const judgeOperations = (at: number): void => {
+  const checkOperations = (at: number): void => {
     for (const [id, operation] of waiting) {
       if (!group.isHealed(operation.node) || at <= dueOf(operation)) continue;
       const { invokedAt } = operation;
@@ -125,7 +125,7 @@ export function operationsEnd({ context, group, judged: checked, fail }: RuleCon
     }
   };
 
-  const judgeAsked = (at: number): void => {
+  const checkAsked = (at: number): void => {
     // Some of several groups may be idle while the clients ask others.
     if (context.groups !== undefined) return;
     // A host that never invokes an operation (a resource that others write to) does not count as a client,
@@ -165,7 +165,7 @@ export function operationsEnd({ context, group, judged: checked, fail }: RuleCon
 
   return {
     look,
-    judgeAsked,
+    checkAsked,
     hasAnswered: () => hasAnswered,
     on: {
       healed() {

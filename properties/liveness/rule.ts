@@ -7,7 +7,7 @@ import type { HealedGroup } from './healed-group.ts';
 export interface RuleContext {
   readonly context: WatchContext;
   readonly group: HealedGroup;
-  readonly judged: CheckedCount;
+  readonly checked: CheckedCount;
   /** @param violation its message is the clause that follows "No progress after all hosts were healed:" */
   readonly fail: (at: number, violation: Violation) => void;
 }

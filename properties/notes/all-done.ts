@@ -43,7 +43,7 @@ export function allDone(options: AllDoneOptions = {}): Property {
   return noteProperty({
     id: idOf('all-done', options, options.done ?? options.accepted),
     sentence: `Every job that is recorded as ${quoted(accepted)} is also recorded as ${quoted(done)}.`,
-    judges: 'accepted jobs',
+    checks: 'accepted jobs',
     needs: [accepted],
     settleMs,
     watch(run) {

@@ -49,7 +49,7 @@ export function atMostHolders(limit = 1, options: AtMostHoldersOptions = {}): Pr
   return noteProperty({
     id: idOf(kind, options, options.acquired),
     sentence: `A key has at most ${holdersIn(limit)} at a time. A process holds it from recording ${quoted(acquired)} until recording ${quoted(released)}.`,
-    judges: 'holders',
+    checks: 'holders',
     needs: [acquired],
     watch(run) {
       const holders = new Holders(run, limit, released);
@@ -113,7 +113,7 @@ class Holders {
     const overlap = { key, notes: held.filter((one) => !this.#excused.has(one)) };
     if (overlap.notes.length <= this.#limit) return;
     this.#overlaps.push(overlap);
-    this.#judge(overlap, null);
+    this.#check(overlap, null);
   }
 
   /** Another process may give back what one has acquired. */
@@ -152,11 +152,11 @@ class Holders {
   resumed(host: number): void {
     this.#paused.delete(host);
     this.#overlaps = this.#overlaps.filter(({ notes }) => notes.length > this.#limit);
-    for (const overlap of this.#overlaps) this.#judge(overlap, host);
+    for (const overlap of this.#overlaps) this.#check(overlap, host);
   }
 
   /** @param woken the host whose pause has just ended */
-  #judge({ key, notes: all }: Overlap, woken: number | null): void {
+  #check({ key, notes: all }: Overlap, woken: number | null): void {
     const notes = all.filter(({ evidence }) => !this.#paused.has(evidence.node));
     if (notes.length <= this.#limit) return;
     const sleeper = notes.find(({ evidence }) => evidence.node === woken);

@@ -27,7 +27,7 @@ export function atMostOnce(options: AtMostOnceOptions = {}): Property {
   return noteProperty({
     id: idOf('at-most-once', options, options.done),
     sentence: `No job is recorded as ${quoted(done)} twice.`,
-    judges: 'done jobs',
+    checks: 'done jobs',
     needs: [done],
     settleMs,
     watch(run) {

@@ -55,7 +55,7 @@ export function checkNotes(id: string, check: NotesCheck): Property {
   return noteProperty({
     id,
     sentence,
-    judges: 'notes',
+    checks: 'notes',
     needs: [],
     settleMs,
     watch(run) {

@@ -42,7 +42,7 @@ export function converges(options: ConvergesOptions = {}): Property {
   return noteProperty({
     id,
     sentence: `The replicas have equal states after the faults${additions ? ', with each addition once' : ''}.`,
-    judges: 'runs with an edit',
+    checks: 'runs with an edit',
     needs: [],
     // The last look at each state must come after that time.
     settleMs: settleMs + LOOK_MAX_MS,
@@ -115,7 +115,7 @@ export function converges(options: ConvergesOptions = {}): Property {
   });
 }
 
-/** Null if the states are there, and recent enough to be judged. */
+/** Null if the states are there, and recent enough to be checked. */
 function whyNoVerdict(replicas: readonly Replica[], nowMs: number): string | null {
   if (replicas.length === 0) return 'No client has called syncReplica() of stormglass/notes.';
   const hanging = replicas.find(({ lookedMs = nowMs }) => nowMs - lookedMs > 2 * LOOK_MAX_MS);

@@ -45,11 +45,11 @@ export function inOrder(options: InOrderOptions = {}): Property {
   const property = noteProperty({
     id: idOf('in-order', options, options.done),
     sentence: `The jobs of each key are recorded as ${quoted(done)} in the right order.`,
-    judges: `done jobs with a number n, or with a note ${quoted(accepted)}`,
+    checks: `done jobs with a number n, or with a note ${quoted(accepted)}`,
     needs: [done],
     settleMs,
     watch(run) {
-      const byNumber = judgeByNumber(run, options);
+      const byNumber = checkByNumber(run, options);
       const byAcceptance = new AcceptedOrder(run, options);
       run.on(accepted, (note) => byAcceptance.accepted(note));
       run.on(done, (note) => (hasNumber(note) ? byNumber(note) : byAcceptance.done(note)));
@@ -59,7 +59,7 @@ export function inOrder(options: InOrderOptions = {}): Property {
   return { ...property, followsCalls: n === undefined };
 }
 
-function judgeByNumber(run: NoteRun, { per, n: field = 'n' }: InOrderOptions): (note: Note) => void {
+function checkByNumber(run: NoteRun, { per, n: field = 'n' }: InOrderOptions): (note: Note) => void {
   const highest = new Map<string, { readonly n: number; readonly note: Note }>();
   const seen = new Set<string>();
   return (note) => {

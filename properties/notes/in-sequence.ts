@@ -30,7 +30,7 @@ export function inSequence(options: InSequenceOptions = {}): Property {
   return noteProperty({
     id: idOf('in-sequence', options, options.received),
     sentence: `In each stream, the message numbers that are recorded as ${quoted(received)} have no gap${repeats ? '' : ' and no repeat'}.`,
-    judges: 'messages after the first one of their stream',
+    checks: 'messages after the first one of their stream',
     needs: [received],
     watch(run) {
       const streams = new Map<string, { readonly first: number; readonly notes: Note[] }>();

@@ -1,4 +1,4 @@
-/** The properties over notes all pick notes by name, and count what they have judged. */
+/** The properties over notes all pick notes by name, and count what they have checked. */
 import { nearest } from '../../core/text/nearest.ts';
 import { missingNote } from '../../core/text/note-words.ts';
 import { withoutSubprocesses } from '../../core/text/subprocess.ts';
@@ -15,9 +15,9 @@ import type { NoteNames } from './options.ts';
 export interface NoteSpec {
   readonly id: string;
   readonly sentence: string;
-  /** The things that the property counts as judged, in the plural: `accepted jobs`. */
-  readonly judges: string;
-  /** The property judges nothing without these notes. One name of each list is enough. */
+  /** The things that the property counts as checked, in the plural: `accepted jobs`. */
+  readonly checks: string;
+  /** The property checks nothing without these notes. One name of each list is enough. */
   readonly needs: readonly NoteNames[];
   readonly settleMs?: number | undefined;
   watch(run: NoteRun): Partial<Watch> | void;
@@ -56,10 +56,10 @@ export class NoteRun {
   /** After a note that it could not read, a violation would prove nothing. */
   #isInDoubt = false;
 
-  constructor({ id, judges, needs }: NoteSpec, context: WatchContext) {
+  constructor({ id, checks, needs }: NoteSpec, context: WatchContext) {
     this.context = context;
     // reports/result/unchecked.ts reads these keys.
-    this.#counter = `${id} ${judges}`;
+    this.#counter = `${id} ${checks}`;
     context.count('judged', this.#counter, 0);
     for (const names of needs) context.count('needed-notes', `${id} ${[names].flat().join('|')}`, 0);
   }
@@ -74,7 +74,7 @@ export class NoteRun {
       for (const listener of this.#listeners.get(name) ?? []) listener(note);
   }
 
-  /** The property has judged something. Without that, no report says that it held. */
+  /** The property has checked something. Without that, no report says that it held. */
   tried(): void {
     this.context.count('judged', this.#counter);
   }

@@ -52,7 +52,7 @@ export function nothingLost(options: NothingLostOptions = {}): Property {
   return noteProperty({
     id: idOf('nothing-lost', options, options.stored),
     sentence: `An item that is recorded as ${quoted(stored)} appears in every later list that is recorded as ${quoted(listed)}.`,
-    judges: 'lists from a start or a call after a write',
+    checks: 'lists from a start or a call after a write',
     needs: [stored, listed],
     watch(run) {
       const beginnings = Beginnings.of(run.context);

@@ -19,7 +19,7 @@ import { isRuledOut, isSameRoles, leadsTowards, mayContinue, membersIn } from '.
 import type { Configuration, Request, Roles, Step } from './change-history.ts';
 import { LogBook } from './log-book.ts';
 
-/** Judges what the callers of changes of the members were answered. */
+/** Checks what the callers of changes of the members were answered. */
 export const changeAnswers: Property = {
   id: 'change-answers',
   sentence:
@@ -61,7 +61,7 @@ class ChangeWatch implements Watch {
   readonly on: Watch['on'];
   readonly #context: WatchContext;
   readonly #book: LogBook;
-  readonly #judged: CheckedCount;
+  readonly #checked: CheckedCount;
   readonly #nameOf: (host: number) => string;
   readonly #requests = new Map<number, Request>();
   /** Open questions for the members, by their ids. */
@@ -76,7 +76,7 @@ class ChangeWatch implements Watch {
   constructor(context: WatchContext) {
     this.#context = context;
     this.#book = LogBook.of(context);
-    this.#judged = checkedCount(context, 'changes and responses');
+    this.#checked = checkedCount(context, 'changes and responses');
     this.#nameOf = hostNamer(context);
     this.on = {
       invoked: (o, e) => this.#invoked(o, e),
@@ -131,7 +131,7 @@ class ChangeWatch implements Watch {
   #commit({ configuration: to, at }: Appended, committed: Evidence): void {
     const from = this.#committed.at(-1);
     if (from === undefined || to.since <= from.since) return;
-    this.#judged.count += 1;
+    this.#checked.count += 1;
     const wishing = [...this.#requests.values()].filter(
       (request) => request.invoked.at <= at && leadsTowards(request, from, to),
     );
@@ -146,7 +146,7 @@ class ChangeWatch implements Watch {
     const request = this.#requests.get(o.id);
     if (request === undefined && !this.#questions.delete(o.id)) return;
     this.#noteUnapplied();
-    this.#judged.count += 1;
+    this.#checked.count += 1;
     const answer = o.value as Answer;
     const heard = (text: string): Evidence => ({ ...evidence(o, e, `heard ${text}`), operation: o.id });
     // A request that cannot be sent is refused without members.

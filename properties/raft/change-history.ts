@@ -1,6 +1,6 @@
 /**
  * The history of a group's members: what callers asked for, which configurations leaders appended, and which
- * of those were committed. change-answers.ts judges it.
+ * of those were committed. change-answers.ts checks it.
  */
 import type { ObservationOf } from '../../core/observe.ts';
 import type { Evidence } from '../finding.ts';

@@ -193,7 +193,7 @@ function watchDurability(context: WatchContext): Watch {
   const { committed } = book;
   const disks = Array.from({ length: context.hosts }, () => new DurableLog());
   const members = Members.of(context);
-  /** Whether this system reports its writes. Otherwise it cannot be judged. */
+  /** Whether this system reports its writes. Otherwise it cannot be checked. */
   let reportsWrites = false;
 
   /**

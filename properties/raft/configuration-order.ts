@@ -12,7 +12,7 @@ import type { Property } from '../property.ts';
 
 type Configuration = Pick<ObservationOf<'membersChanged'>, 'since' | 'voters' | 'outgoing' | 'learners'>;
 
-/** Judges the committed configurations of a group. */
+/** Checks the committed configurations of a group. */
 export const configurationOrder: Property = {
   id: 'configuration-order',
   sentence:
@@ -47,7 +47,7 @@ export const configurationOrder: Property = {
     };
 
     /** A configuration gives way when its entry is removed. It never comes without its entry. */
-    const judgeHeld = (what: string, o: Parameters<typeof evidence>[0], e: Envelope): void => {
+    const checkHeld = (what: string, o: Parameters<typeof evidence>[0], e: Envelope): void => {
       const [since, end] = [inForce[e.node]!, ends[e.node]!];
       if (end < 0 || since <= end) return;
       const who = nameOf(e.node);
@@ -62,7 +62,7 @@ export const configurationOrder: Property = {
     };
 
     /** A snapshot may replace the entry of a configuration without making the log any shorter. */
-    const judgeEntry = ({ since }: Configuration, o: ObservationOf<'committed'>, e: Envelope): void => {
+    const checkEntry = ({ since }: Configuration, o: ObservationOf<'committed'>, e: Envelope): void => {
       const kind = appliedKinds[since] ?? 'configuration';
       if (kind === 'configuration') return;
       const who = nameOf(e.node);
@@ -93,9 +93,9 @@ export const configurationOrder: Property = {
       };
     };
 
-    const judge = (one: Configuration, o: ObservationOf<'committed'>, e: Envelope): void => {
+    const check = (one: Configuration, o: ObservationOf<'committed'>, e: Envelope): void => {
       checked.count += 1;
-      judgeEntry(one, o, e);
+      checkEntry(one, o, e);
       const at = committed.findIndex(({ since }) => since >= one.since);
       const known = committed[at];
       const isKnown = known?.since === one.since;
@@ -142,7 +142,7 @@ export const configurationOrder: Property = {
           ends[node] = from - 1;
         },
         entryAppended(o, e) {
-          judgeHeld(`appended entry ${o.index}`, o, e);
+          checkHeld(`appended entry ${o.index}`, o, e);
           ends[e.node] = o.index;
           if (o.entry !== 'configuration') return;
           const before = pending[e.node]!;
@@ -172,11 +172,11 @@ export const configurationOrder: Property = {
           if (voters.length > 0) log.push({ since, voters, outgoing, learners });
         },
         committed(o, e) {
-          judgeHeld(`committed up to ${o.index}`, o, e);
+          checkHeld(`committed up to ${o.index}`, o, e);
           replaced.delete(e.node);
           if (pending[e.node]! <= o.index) pending[e.node] = 0;
           const log = logs[e.node]!;
-          while (log.length > 0 && log[0]!.since <= o.index) judge(log.shift()!, o, e);
+          while (log.length > 0 && log[0]!.since <= o.index) check(log.shift()!, o, e);
           outdated ??= outdatedAt(o, e);
         },
       },

@@ -43,7 +43,7 @@ function twoLeaders(
   };
 }
 
-/** Judges that a term has one leader, elected by a majority. */
+/** Checks that a term has one leader, elected by a majority. */
 export const electionSafety: Property = {
   id: 'election-safety',
   sentence: 'At most one leader is elected in a term, and it has the votes of a majority in that term.',
@@ -57,7 +57,7 @@ export const electionSafety: Property = {
     const leaders = new Map<string, Evidence>();
     /** By voter: the candidate that it voted for in each term. */
     const votes: Map<number, number>[] = Array.from({ length: context.hosts }, () => new Map());
-    /** Systems that report no votes are judged by their leaders alone. */
+    /** Systems that report no votes are checked by their leaders alone. */
     let reportsVotes = false;
     const members = Members.of(context);
 

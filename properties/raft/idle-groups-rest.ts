@@ -1,6 +1,6 @@
 /**
  * A group that sleeps has no heartbeats and no election timeouts, so only its rules for waking keep it in
- * order. A client's request would wake it and hide a mistake. So this property judges a group that nobody has
+ * order. A client's request would wake it and hide a mistake. So this property checks a group that nobody has
  * asked for a while, at the end of each phase of healing:
  *
  * - One of the healed servers leads.
@@ -29,7 +29,7 @@ function settleUsOf({ electionMaxUs, checkQuorumUs, preVoteUs, snapshotRetryUs }
 /** The end of that time, in which the group must be silent. */
 const silentUs = 1_000_000;
 
-/** Judges groups that may sleep, while nobody asks them. */
+/** Checks groups that may sleep, while nobody asks them. */
 export const idleGroupsRest: Property = {
   id: 'idle-groups-rest',
   sentence:
@@ -67,7 +67,7 @@ function watchRest(context: WatchContext): Watch {
   let heard: Evidence | null = null;
   let disturbedAt = 0;
 
-  const judge = (at: number): void => {
+  const check = (at: number): void => {
     const whole = servers.filter((server) => healed.includes(server));
     if (open.size > 0 || at - busyAt < settleUs || whole.length <= servers.length / 2) return;
     checked.count += 1;
@@ -112,7 +112,7 @@ function watchRest(context: WatchContext): Watch {
   return {
     on: {
       healed({ hosts }, { at }) {
-        judge(at);
+        check(at);
         healed = hosts;
         for (const host of hosts) paused.delete(host);
         busyAt = at;
@@ -153,6 +153,6 @@ function watchRest(context: WatchContext): Watch {
         else disturbedAt = e.at;
       },
     },
-    end: ({ at }) => judge(at),
+    end: ({ at }) => check(at),
   };
 }

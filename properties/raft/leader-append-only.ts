@@ -9,7 +9,7 @@ import { hostNamer } from '../words.ts';
 import { LogBook } from './log-book.ts';
 import type { Property } from '../property.ts';
 
-/** Judges that a leader only appends to its log. */
+/** Checks that a leader only appends to its log. */
 export const leaderAppendOnly: Property = {
   id: 'leader-append-only',
   sentence: 'A leader never overwrites or removes entries of its own log.',
@@ -23,7 +23,7 @@ export const leaderAppendOnly: Property = {
     /** The term that each node leads; 0: none. */
     const leads = new Int32Array(context.hosts);
     const since = new Float64Array(context.hosts);
-    const judge = (at: number, node: number): void => {
+    const check = (at: number, node: number): void => {
       const term = leads[node] as number;
       const { removedFrom: from, removedLast: last } = book;
       const leader = nameOf(node);
@@ -51,7 +51,7 @@ export const leaderAppendOnly: Property = {
     };
 
     book.onRemoved((e) => {
-      if ((leads[e.node] as number) > 0) judge(e.at, e.node);
+      if ((leads[e.node] as number) > 0) check(e.at, e.node);
     });
     const ended = (_o: unknown, e: Envelope): void => {
       leads[e.node] = 0;

@@ -3,7 +3,7 @@
  * present in the logs of the leaders for all higher-numbered terms. The term in which an entry
  * was *committed* counts, not its own (figure 8).
  *
- * This judges the loss itself, not the rule of section 5.4.2 that prevents it, by which a leader counts
+ * This checks the loss itself, not the rule of section 5.4.2 that prevents it, by which a leader counts
  * replicas only for entries of its own term.
  */
 import { contentWords } from '../../core/text/protocol-words.ts';
@@ -36,7 +36,7 @@ function lostCommit({ applied, election, append }: LostCommit, nameOf: (host: nu
   };
 }
 
-/** Judges that a new leader holds all that was committed before. */
+/** Checks that a new leader holds all that was committed before. */
 export const leaderCompleteness: Property = {
   id: 'leader-completeness',
   sentence: 'A new leader holds every entry that was committed in an earlier term.',

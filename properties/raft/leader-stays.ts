@@ -1,7 +1,7 @@
 /** For scenarios whose faults never part a leader from a quorum (thesis 4.2.3 and 9.6). */
 import { property } from '../fold.ts';
 
-/** Judges that faults which leave the leader a quorum do not depose it. */
+/** Checks that faults which leave the leader a quorum do not depose it. */
 export const leaderStays = property('leader-stays', {
   sentence: 'A leader that has committed an entry does not step down while it can reach a majority.',
   family: 'raft',

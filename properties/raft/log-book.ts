@@ -7,7 +7,7 @@
  * completeness and agreement on committed entries become comparisons of integers, O(1) for an appended entry.
  *
  * The committed log contains what replicas declared committed. The first declaration of an index counts
- * (`committed-durable` judges whether it was right). A log that begins at a snapshot takes its first chain
+ * (`committed-durable` checks whether it was right). A log that begins at a snapshot takes its first chain
  * from the committed log, because a snapshot contains only committed entries.
  */
 import type { Envelope } from '../../core/observe.ts';

@@ -83,7 +83,7 @@ function differentLogs(
   };
 }
 
-/** Judges that logs agree up to each entry that they share. */
+/** Checks that logs agree up to each entry that they share. */
 export const logMatching: Property = {
   id: 'log-matching',
   sentence:

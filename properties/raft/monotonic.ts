@@ -14,7 +14,7 @@ import type { Property } from '../property.ts';
 
 type Rule = 'term-back' | 'commit-back' | 'applied-back' | 'match-back';
 
-/** Judges that terms and indexes never go back. */
+/** Checks that terms and indexes never go back. */
 export const monotonic: Property = {
   id: 'monotonic',
   sentence:

@@ -67,7 +67,7 @@ function outcomeOf(note: Applied, beside: Applied): Outcome {
   return { words: `the entry (${contentWords(note, beside)})`, proof: noteEvidence(note) };
 }
 
-/** Judges that all replicas apply the same entries, with the same results. */
+/** Checks that all replicas apply the same entries, with the same results. */
 export const stateMachineSafety: Property = {
   id: 'state-machine-safety',
   sentence:
@@ -110,7 +110,7 @@ export const stateMachineSafety: Property = {
     const hex = (digest: number): string => (digest >>> 0).toString(16).padStart(8, '0');
     /**
      * An entry is applied, or part of a snapshot, only after it was committed. Systems that never declare a
-     * commitment are not judged.
+     * commitment are not checked.
      */
     const beyondCommitted = (index: number, { node, at }: Envelope, how: string): boolean => {
       const { committed } = book;

@@ -45,7 +45,7 @@ function twoVotes(voter: string, term: number, one: NamedVote, other: NamedVote)
   };
 }
 
-/** Judges that a server votes once in a term, also after a restart. */
+/** Checks that a server votes once in a term, also after a restart. */
 export const voteOnce: Property = {
   id: 'vote-once',
   sentence: 'A server votes for at most one candidate in a term, even if it restarts in between.',

@@ -70,7 +70,7 @@ export function isNamedAsWebhook(route: string, headers: readonly string[]): boo
   return /hook/i.test(route) || headers.some((header) => ofProvider.test(header));
 }
 
-/** Only repros of 0.6.0 and earlier are judged by it. */
+/** Only repros of 0.6.0 and earlier are checked by it. */
 export function wasDuration(field: string): boolean {
   return /duration|elapsed|latency|took|response_?time/i.test(field);
 }

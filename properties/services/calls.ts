@@ -67,7 +67,7 @@ export class Calls implements Watch {
   ended: EndedCall | null = null;
   /** When each function first worked. */
   readonly firstWorkedUs = new Map<string, number>();
-  /** The calls that `calls-end` has judged. If one times out in the end, that is no new finding. */
+  /** The calls that `calls-end` has checked. If one times out in the end, that is no new finding. */
   readonly overdue = new Set<number>();
   /** Those of them that it has reported. */
   readonly hung = new Set<number>();
@@ -113,7 +113,7 @@ export class Calls implements Watch {
     completed: ({ id }, { at }) => {
       const call = this.open.get(id);
       this.open.delete(id);
-      this.ended = call === undefined ? null : this.#judged(call, at);
+      this.ended = call === undefined ? null : this.#checked(call, at);
       if (this.ended?.result === 'worked' && !this.firstWorkedUs.has(this.ended.name))
         this.firstWorkedUs.set(this.ended.name, at);
     },
@@ -135,7 +135,7 @@ export class Calls implements Watch {
     for (const { id, client } of this.open.values()) if (client === node) this.open.delete(id);
   }
 
-  #judged({ answers, rejection, ...call }: OpenCall, toUs: number): EndedCall {
+  #checked({ answers, rejection, ...call }: OpenCall, toUs: number): EndedCall {
     const last = answers.at(-1);
     const trouble =
       last !== undefined && last.status >= 500

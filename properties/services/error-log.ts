@@ -49,7 +49,7 @@ export class ErrorLog {
 
   /**
    * The errors of each kind, the oldest first. Those of failed requests are left out: a 4xx is the client's
-   * mistake, and other checks judge a 5xx.
+   * mistake, and other checks report a 5xx.
    */
   get kinds(): readonly (readonly PrintedError[])[] {
     return [...this.#byKey.values()]

@@ -70,7 +70,7 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
         // The use of a file has the id of the HTTP request that its program works on.
         return facts === undefined || facts.kind === 'http' ? null : facts;
       };
-      const judge = (all: readonly LostUpdate[]): void => {
+      const check = (all: readonly LostUpdate[]): void => {
         checked.count += 1;
         const lost = all.filter((one) => !mayBeLost(one) && !isAssignment(one));
         const first = lost.find(
@@ -88,9 +88,9 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
             rows.forget(idOfCall(call));
           },
           requestTaken: (o) => tasks.taken(o),
-          dataUsed: (o, e) => judge(keys.used(o, e, tasks.request(o.request, e))),
+          dataUsed: (o, e) => check(keys.used(o, e, tasks.request(o.request, e))),
           statementPaused: (o, e) => rows.paused(o, e),
-          statementRan: (o, e) => judge(rows.ran(o, e, tasks.request(o.request, e))),
+          statementRan: (o, e) => check(rows.ran(o, e, tasks.request(o.request, e))),
         },
       };
     },

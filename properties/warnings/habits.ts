@@ -1,5 +1,5 @@
 /**
- * Habits are what a system does in a baseline run, as plain data. Plans keep them, so that a repro judges as
+ * Habits are what a system does in a baseline run, as plain data. Plans keep them, so that a repro checks as
  * its run did.
  */
 import type { Envelope, Observation, ObservationOf } from '../../core/observe.ts';

@@ -115,7 +115,7 @@ function partsOf(log: CallLog, all: readonly LoggedCall[]): readonly Part[] {
 
 /**
  * The position of the client's request that led to a write. A client that gives up never sends its later
- * requests, so each one is judged by itself. A client that makes the writes itself is the program, and
+ * requests, so each one is checked by itself. A client that makes the writes itself is the program, and
  * its whole call counts as one request.
  */
 function requestOf({ requests, writes }: LoggedCall, write: Write): number {
@@ -154,7 +154,7 @@ interface Half {
   readonly missing: readonly Part[];
 }
 
-/** Judges the log as it stands. Later writes may finish what it finds. */
+/** Checks the log as it stands. Later writes may finish what it finds. */
 export function findHalfDone(log: CallLog, habits: PartHabits, nowUs: number): readonly WarningMatch[] {
   return halvesIn(log, habits, nowUs).map((describe) => describe());
 }

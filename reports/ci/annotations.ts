@@ -31,7 +31,7 @@ interface Annotation {
 
 /**
  * One line a command: an error for each kind of violation and each seed that cannot be trusted, a warning for
- * what is suspected, undecided, was never tried, or was not run, and a notice for properties that judged
+ * what is suspected, undecided, was never tried, or was not run, and a notice for properties that checked
  * nothing. At most ten of each: the last one says how many more there are.
  */
 export function formatAnnotations(campaign: CampaignTally, inRepository: InRepository): string[] {

@@ -59,7 +59,7 @@ function campaignOf(seeds: readonly Seed[]): CampaignTally {
 const textOf = (campaign: CampaignTally): string =>
   formatCampaign(campaign, style(false)).join(' ').replaceAll(/ +/g, ' ');
 
-function suspicion(subject: string, message: string): Warning {
+function warning(subject: string, message: string): Warning {
   const finding = { property: 'done-twice', rule: 'row', message, at: 1, seq: 1, nodes: [0], evidence: [] };
   return {
     finding,
@@ -78,12 +78,12 @@ const seeds: readonly Seed[] = [
       ignored: { gone: 2 },
       crashes: { 'shop died of Error': 1 },
     },
-    suspicions: [suspicion('orders', 'Order 2 has two rows.')],
+    suspicions: [warning('orders', 'Order 2 has two rows.')],
   },
   {
     seed: 3,
     counters: JSON.parse('{ "own": { "__proto__": 1, "constructor": 0 } }') as Seed['counters'],
-    suspicions: [suspicion('mails', 'Mail 3 has two rows.'), suspicion('orders', 'Order 3 has two rows.')],
+    suspicions: [warning('mails', 'Mail 3 has two rows.'), warning('orders', 'Order 3 has two rows.')],
   },
 ];
 

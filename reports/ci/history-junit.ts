@@ -1,6 +1,6 @@
 /**
  * Recorded histories as JUnit XML: a case a history. What is not linearizable fails; what was not decided, or
- * could not be judged, is an error.
+ * could not be checked, is an error.
  */
 import { countsOf, junitFile, lines, seconds, testCase, type Case, type Outcome } from './junit-cases.ts';
 import { element } from './xml.ts';
@@ -17,7 +17,7 @@ export interface ReportedHistory {
 
 const suiteName = 'linearizability';
 
-/** The file `junit.xml`. @param wallMs what reading and judging all of them took */
+/** The file `junit.xml`. @param wallMs what reading and checking all of them took */
 export function formatHistoriesJunit(histories: readonly ReportedHistory[], wallMs: number): string {
   const cases = histories.map(({ name, ...rest }): Case => ({ name, outcome: outcomeOf(rest) }));
   const suite = element(

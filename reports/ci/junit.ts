@@ -1,7 +1,7 @@
 /**
  * A campaign as JUnit XML, as Jenkins, GitLab and others read it: a suite a scenario, a case a property. A
  * violation is a failure; a search that came to no answer, coverage that was not met and a run that cannot be
- * trusted are errors; a property that judged nothing, or was always switched off, is skipped. There
+ * trusted are errors; a property that checked nothing, or was always switched off, is skipped. There
  * is a failure or an error exactly where the verdict is not "held".
  */
 import { notesToAdd } from '../terminal/unchecked-lines.ts';

@@ -1,4 +1,4 @@
-/** A property that judged nothing has not passed, in any report. */
+/** A property that checked nothing has not passed, in any report. */
 import { expect, test } from 'vitest';
 import { matrixHtml } from '../page/campaign/campaign-matrix-html.ts';
 import { campaignPageOf } from '../page/campaign/campaign-page-of.ts';
@@ -15,8 +15,8 @@ import { asItIs } from './for-checkout.ts';
 import { formatJunit } from './junit.ts';
 import { formatMarkdown } from './markdown.ts';
 
-/** Ordinary programs with properties of the family `raft`. @param seeds what each seed has judged */
-function judging(seeds: readonly Counts[], more: Partial<ScenarioAbout> = {}): CampaignTally {
+/** Ordinary programs with properties of the family `raft`. @param seeds what each seed has checked */
+function checking(seeds: readonly Counts[], more: Partial<ScenarioAbout> = {}): CampaignTally {
   const all = campaign(seeds.map((checked, i) => ({ ...outcome(i + 1), counters: { judged: checked } })));
   const tally = all.scenarios[0]!;
   const properties = more.properties ?? Object.keys(seeds[0]!).map((key) => key.split(' ')[0]!);
@@ -32,16 +32,16 @@ const elected = { ...blind, 'election-safety elections': 7 };
 const summaryOf = (tally: CampaignTally): string => formatSummary(tally, style(false)).join('\n');
 
 test.each([
-  ['no checker of Raft has judged', judging([blind]), 4],
-  ['only sessions were judged', judging([{ ...blind, 'exactly-once requests': 3 }]), 4],
-  ['one checker has judged in one seed', judging([blind, elected]), 0],
-  ['the hosts run a protocol', judging([blind], { ofPrograms: undefined }), 0],
-  ['an own property has a built-in id', judging([blind], { families: [] }), 0],
-  ['an own property has a built-in family', judging([{ 'one-leader terms': 0 }]), 0],
+  ['no checker of Raft has judged', checking([blind]), 4],
+  ['only sessions were judged', checking([{ ...blind, 'exactly-once requests': 3 }]), 4],
+  ['one checker has judged in one seed', checking([blind, elected]), 0],
+  ['the hosts run a protocol', checking([blind], { ofPrograms: undefined }), 0],
+  ['an own property has a built-in id', checking([blind], { families: [] }), 0],
+  ['an own property has a built-in family', checking([{ 'one-leader terms': 0 }]), 0],
 ])('the exit code if %s', (_, tally, code) => expect(exitCodes[verdictOf(tally)]).toBe(code));
 
 test('each report says "not judged", and shows the line to add', () => {
-  const tally = judging([blind]);
+  const tally = checking([blind]);
   const page = campaignPageOf(tally);
   const annotations = formatAnnotations(tally, asItIs).join('\n');
   for (const text of [
@@ -59,17 +59,17 @@ test('each report says "not judged", and shows the line to add', () => {
 });
 
 test('the line to add is that of a checker which the scenario lists', () =>
-  expect(summaryOf(judging([{ 'log-matching entries': 0 }]))).toContain('raft.appended('));
+  expect(summaryOf(checking([{ 'log-matching entries': 0 }]))).toContain('raft.appended('));
 
 test('beside a checker that has judged, the others are only listed', () => {
-  expect(summaryOf(judging([elected]))).toMatch(
+  expect(summaryOf(checking([elected]))).toMatch(
     /^Passed: [^]*not checked +log-matching, 1 rule of the built-in Raft \(the runs had nothing\s+for them to check\)\n +hash/,
   );
-  expect(summaryOf(judging([blind], { ofPrograms: undefined }))).toMatch(/^Not all was checked/);
+  expect(summaryOf(checking([blind], { ofPrograms: undefined }))).toMatch(/^Not all was checked/);
 });
 
 test('a fault that aims at a role needs its note', () => {
-  const tally = judging([elected]);
+  const tally = checking([elected]);
   const codeWith = (notes: Counts): number => {
     tally.scenarios[0]!.counters = { 'aimed-at': { 'lock-holder': 1 }, notes };
     return exitCodes[verdictOf(tally)];
@@ -80,7 +80,7 @@ test('a fault that aims at a role needs its note', () => {
 });
 
 test('many scenarios share one line', () => {
-  const one = judging([elected]);
+  const one = checking([elected]);
   const scenarios = Array.from({ length: 5 }, () => one.scenarios[0]!);
   expect(summaryOf({ ...one, scenarios }).match(/not checked.*\n.*/g)).toEqual([
     'not checked  in each of 5 scenarios, some of these properties had nothing to\n               check: log-matching, monotonic',
@@ -88,13 +88,13 @@ test('many scenarios share one line', () => {
 });
 
 test('a result without counts still passes', () =>
-  expect(campaignPageOf(judging([{}], { properties: ['election-safety'] })).verdict).toMatchObject({
+  expect(campaignPageOf(checking([{}], { properties: ['election-safety'] })).verdict).toMatchObject({
     label: 'Passed',
     sentence: 'The one property passed in 1 run',
   }));
 
 test('the matrix has the counts, and its row of violations does not count seeds', () => {
-  const [body, foot] = matrixHtml(campaignPageOf(judging([elected, elected])).matrix).text.split('<tfoot>');
+  const [body, foot] = matrixHtml(campaignPageOf(checking([elected, elected])).matrix).text.split('<tfoot>');
   expect(body).toContain('>14<');
   expect(foot).not.toMatch(/[1-9]/);
 });

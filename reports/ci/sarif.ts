@@ -99,7 +99,7 @@ function placeOfScenario({ about: { file, line } }: ScenarioTally): CodePlace {
 function alertIdOf(listed: ListedFinding, checkout: Checkout): string {
   const { property, rule = '', id } = listed.finding;
   const fingerprints = listed.status === 'warning' ? [] : fingerprintsOf(listed);
-  const { subject = '' } = listed.status === 'warning' ? listed.suspicion : listed.finding;
+  const { subject = '' } = listed.status === 'warning' ? listed.warning : listed.finding;
   // The id may depend on the route that reached the mistake first. The other fingerprints name its lines.
   return (
     fingerprints.find((one) => one !== id) ??
@@ -123,7 +123,7 @@ function messageOf(
     literal((run ?? listed).finding.message),
     ...(cause === null ? [] : [literal(cause)]),
     ...(links.length === 0 ? [] : [`See also ${links.join(', ')}.`]),
-    ...(listed.status === 'warning' ? [literal(`To silence: ${listed.suspicion.toSilence}`)] : []),
+    ...(listed.status === 'warning' ? [literal(`To silence: ${listed.warning.toSilence}`)] : []),
     literal(`Run again: ${command}`),
   ].join('\n');
 }

@@ -100,7 +100,7 @@ function pageWith(texts: readonly string[]): RunPage {
   return runPageOf({
     record,
     finding,
-    story: [],
+    timeline: [],
     about,
     rule: texts[0]!,
     linearizability: null,

@@ -126,7 +126,7 @@ export interface RunAbout extends RunHosts {
 export interface PageVerdict {
   /** Only a run without a violation has these counts. */
   readonly judged?: readonly CheckedProperty[];
-  /** The checkers of Raft, of locks or of barriers have judged nothing. */
+  /** The checkers of Raft, of locks or of barriers have checked nothing. */
   readonly isUnchecked?: boolean;
   readonly state: 'violated' | 'undecided' | 'held';
   /** The property that was violated, or is undecided; null where all held. */
@@ -395,7 +395,7 @@ export interface PlacedHistory {
   readonly possible: readonly string[];
   /** Which operation cannot be placed, and why; '' where all fit. */
   readonly reason: string;
-  /** In a passing run: all that the model has judged. The page shows one of these objects. */
+  /** In a passing run: all that the model has checked. The page shows one of these objects. */
   readonly whole?: { readonly objects: number; readonly operations: number };
   /** In a passing run: an object of each further model. */
   readonly others?: readonly PlacedHistory[];
@@ -427,7 +427,7 @@ export interface WhatIf {
   readonly reseeded: Reseeded | null;
 }
 
-/** Without one fault of the plan, judged up to a little after the violation. */
+/** Without one fault of the plan, checked up to a little after the violation. */
 export interface WithoutFault {
   /** `isolated (n1) at 3.741 s` */
   readonly fault: string;
@@ -445,8 +445,8 @@ export interface WithoutFault {
 }
 
 /**
- * The run up to and with an event, then with other streams of random numbers, judged up to a little after the
- * violation.
+ * The run up to and with an event, then with other streams of random numbers, checked up to a little after
+ * the violation.
  */
 export interface Reseeded {
   readonly runs: number;
@@ -459,7 +459,8 @@ export interface Reseeded {
     /** How many broke the same property. */
     readonly violated: number;
     /**
-     * How many neither broke it nor held: judged undecided, not run to their end, or ended by something else.
+     * How many neither broke it nor held: checked undecided, not run to their end, or ended by something
+     * else.
      */
     readonly undecided: number;
   }[];

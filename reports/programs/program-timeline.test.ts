@@ -11,7 +11,7 @@ function timelineOf(run: RecordedServices, about?: { order: number }) {
   const finding = run.fails('wrong', about);
   const record = run.record();
   const log = logOf(record, finding);
-  const { story: timeline } = programTimeline(record, log, finding);
+  const { timeline } = programTimeline(record, log, finding);
   return {
     story: timeline,
     sentences: timeline.map((step) => timelineSentence(step, record)),
@@ -50,7 +50,7 @@ test('of many notes of Raft, a timeline keeps those of the entry, its leaders, a
   const evidence = [lead('a', 1), lead('b', 2)];
   const finding = { ...run.fails('wrong', { entry: 50 }), evidence };
   const record = run.record();
-  const { story: timeline } = programTimeline(record, logOf(record, finding), finding);
+  const { timeline } = programTimeline(record, logOf(record, finding), finding);
   expect(timeline.map((step) => timelineSentence(step, record))).toEqual(
     [
       /^a .*term 1$/,

@@ -52,7 +52,7 @@ export interface Findings {
 }
 
 export interface ProgramTimeline {
-  readonly story: Timeline;
+  readonly timeline: Timeline;
   readonly letters: Letters;
   /** The number of each step, by the id of its line. */
   readonly numbers: ReadonlyMap<string, number>;
@@ -128,14 +128,14 @@ export function programTimeline(
       ...(skipped.length > 0 && { skipped: skipped.length }),
     };
   });
-  return { story: timeline, letters, numbers: new Map(shown.map(({ id }, i) => [id, i + 1])) };
+  return { timeline, letters, numbers: new Map(shown.map(({ id }, i) => [id, i + 1])) };
 }
 
 /** Shows each row, also in the short form. */
 function wholeTimeline(rows: readonly Row[], decides?: string | null): ProgramTimeline {
   const letters: Letters = new Map();
   return {
-    story: rows.map((row, i) => ({
+    timeline: rows.map((row, i) => ({
       ...stepOf(withNewLines(row, rows.slice(0, i)), i + 1, letters),
       ...(row.id === decides && { decides: true as const }),
     })),

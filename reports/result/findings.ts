@@ -27,7 +27,7 @@ export interface ListedFailure extends Listed {
 
 export interface ListedWarning extends Listed {
   readonly status: 'warning';
-  readonly suspicion: WarningKind;
+  readonly warning: WarningKind;
 }
 
 export type ListedFinding = ListedFailure | ListedWarning;
@@ -46,7 +46,7 @@ export function findingsOf({ scenarios }: Pick<CampaignTally, 'scenarios'>): rea
         finding,
         seed,
         places,
-        suspicion: warning,
+        warning,
       };
     }),
   );
@@ -61,11 +61,11 @@ export function findingsOf({ scenarios }: Pick<CampaignTally, 'scenarios'>): rea
  * warnings have their lines.
  */
 export function dropRepeatedWarnings(scenario: ScenarioTally): void {
-  const { kinds, known = [], suspicions = [] } = scenario;
-  const places = [...[...kinds, ...known].map(({ told }) => told), ...suspicions].flatMap(({ finding }) =>
+  const { kinds, known = [], suspicions: warnings = [] } = scenario;
+  const places = [...[...kinds, ...known].map(({ told }) => told), ...warnings].flatMap(({ finding }) =>
     finding.rule === 'half-done' && finding.subject !== undefined ? (finding.place ?? []) : [],
   );
-  const left = suspicions.filter(
+  const left = warnings.filter(
     ({ finding: { rule, passedLines = [] } }) =>
       rule !== 'half-done' || !passedLines.some((line) => places.includes(line)),
   );
@@ -90,7 +90,7 @@ export function causeOf(listed: ListedFinding): string | null {
 /** Replays the smallest run that is known of it. */
 export function commandOf(listed: ListedFinding): string {
   if (listed.status !== 'warning') return replayCommands(shownRun(listed.kind))[0]![1];
-  const { suspicion: warning, scenario, seed } = listed;
+  const { warning, scenario, seed } = listed;
   const { name, file, test } = scenario.about;
   const ignore = ignoredFor(warning, scenario.counters);
   return replayCommand({ scenario: name, file, test, seed, repro: null, ignore });

@@ -38,7 +38,7 @@ const byProperty = new Map<string, Harm>([
   ['replicas-used', 'defence'],
 ]);
 
-/** All other checks, and those of users, judge data. */
+/** All other checks, and those of users, check data. */
 export function harmOf({ property, rule }: Pick<Finding, 'property' | 'rule'>): Harm {
   // Only an event that never ends has no rule.
   if (property === 'process-alive' && rule === undefined) return 'hang';

@@ -84,8 +84,8 @@ function toTroubles({ scenarios }: CampaignTally, troubles: readonly Trouble[]):
 function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
   const { name, file, line, digest, minSeeds, properties, assumptions, families, test } = tally.about;
   const { firstSeed, planned, seeds, verified, troubled, events, hash, counts, unserved, measures } = tally;
-  const { slowest, faults, touched, reach } = tally;
-  const notJudged = uncheckedIn(tally);
+  const { slowest, faults, touched, reach: goals } = tally;
+  const notChecked = uncheckedIn(tally);
   return {
     name,
     file,
@@ -123,7 +123,7 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
     hash,
     counts,
     counters: withSchedule(tally),
-    ...(notJudged.length > 0 && { notJudged }),
+    ...(notChecked.length > 0 && { notJudged: notChecked }),
     sample: tally.sample,
     suspicions: tally.suspicions as Unwritten<ScenarioDocument>['suspicions'],
     unserved,
@@ -131,7 +131,7 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
     slowest,
     faults,
     touched,
-    reach,
+    reach: goals,
     switchedOff: tally.switchedOff.toSorted((a, b) => byText(a.property, b.property)),
   };
 }
@@ -209,7 +209,7 @@ export function fromRunDocument(document: RunDocument): CampaignTally {
 
 function fromScenario(document: ScenarioDocument): ScenarioTally {
   const { name, file, line, digest, minSeeds, properties, assumptions, families, test } = document;
-  const { faults, reach, reachSentences, progressBoundUs } = document;
+  const { faults, reach: goals, reachSentences, progressBoundUs } = document;
   const kinds = document.told.map((reported) => fromKindDocument(reported, document));
   const hasUntold = document.violations.some((one) => toldFindingOf(one, document) === undefined);
   if (hasUntold || kinds.some(({ seeds }) => seeds.length === 0)) {
@@ -236,7 +236,7 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
       reachSentences,
       progressBoundUs,
       faults: Object.keys(faults),
-      reach: Object.keys(reach),
+      reach: Object.keys(goals),
     },
     firstSeed,
     planned,
@@ -249,7 +249,7 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
     elapsedMs,
     hash,
     faults,
-    reach,
+    reach: goals,
     unserved,
     virtualUs: Math.round(document.virtualMs * 1000),
     // Schema 4 says only that a fault fired, and that there was a run.

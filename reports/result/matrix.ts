@@ -20,7 +20,7 @@ export type Cell = { readonly property: string } & (
   | Violated
   /** Searches that ran out of budget; none where no seed was run at all. */
   | { readonly state: 'undecided'; readonly searches: readonly { seed: number; message: string }[] }
-  /** It was on, but had nothing to judge. */
+  /** It was on, but had nothing to check. */
   | { readonly state: 'not-judged'; readonly why: string }
   /** In every seed. */
   | { readonly state: 'switched-off'; readonly assumes: readonly string[] }
@@ -73,7 +73,7 @@ function cellOf(tally: ScenarioTally, property: string): Cell {
 }
 
 /**
- * Whether a scenario tried all that it names; it is not judged before its `minSeeds`. Null where it names
+ * Whether a scenario tried all that it names; it is not checked before its `minSeeds`. Null where it names
  * nothing.
  */
 export type Coverage =

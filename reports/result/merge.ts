@@ -156,10 +156,10 @@ function selected({ changed }: RunDocument['scenarios'][number]): string {
 }
 
 function demands(scenario: RunDocument['scenarios'][number]): string {
-  const { minSeeds, properties, assumptions, faults, optionalFaults = [], reach } = scenario;
+  const { minSeeds, properties, assumptions, faults, optionalFaults = [], reach: goals } = scenario;
   // A fault that only the variation adds is listed only by the shards in which it occurred.
   const required = Object.keys(faults).filter((name) => !optionalFaults.includes(name));
-  return JSON.stringify([minSeeds, properties, assumptions, required, optionalFaults, Object.keys(reach)]);
+  return JSON.stringify([minSeeds, properties, assumptions, required, optionalFaults, Object.keys(goals)]);
 }
 
 const namedMax = 8;

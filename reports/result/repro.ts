@@ -188,7 +188,7 @@ export const repro = z.looseObject({
     stages: z
       .array(z.looseObject({ faults: z.array(count).optional(), isCheck: z.boolean().optional() }))
       .optional(),
-    /** Functions that judged the outcome. */
+    /** Functions that checked the outcome. */
     atEnd: z.array(z.string()).optional(),
     /** Texts of findings that the run went on past. */
     ignore: z.array(z.string()).optional(),

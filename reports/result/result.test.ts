@@ -45,9 +45,9 @@ test('so does a story, with advice and all that its steps can have', () => {
 
 test('faults and reaches keep their counts whatever their names, and hold only counts by name', () => {
   const document = toRunDocument(campaign([outcome(1)]));
-  const read = (reach: unknown) =>
+  const read = (goals: unknown) =>
     readResult(
-      Buffer.from(JSON.stringify({ ...document, scenarios: [{ ...document.scenarios[0], reach }] })),
+      Buffer.from(JSON.stringify({ ...document, scenarios: [{ ...document.scenarios[0], reach: goals }] })),
     );
   const odd = JSON.parse('{"__proto__":3,"constructor":0,"a":1}') as object;
   const reading = read(odd);

@@ -267,7 +267,7 @@ const scenario = z.strictObject({
   verified: count,
   /** Seeds of which the result is not to be trusted. */
   troubled: count,
-  /** Coverage is judged from this many seeds on. */
+  /** Coverage is checked from this many seeds on. */
   minSeeds: count,
   properties: z.array(z.string()),
   assumptions: z.array(z.strictObject({ property: z.string(), assumes: z.array(z.string()) })),
@@ -298,7 +298,7 @@ const scenario = z.strictObject({
   counts,
   /** The counts of the runs, by section and key. */
   counters: named(byName).optional(),
-  /** The properties that judged nothing. It follows from `counters`, so readers do not use it. */
+  /** The properties that checked nothing. It follows from `counters`, so readers do not use it. */
   notJudged: z.array(z.strictObject({ property: z.string(), why: z.string() })).optional(),
   /** The passing run that reports show. */
   sample: z.strictObject({ seed, hash, rank: count }).optional(),
@@ -323,7 +323,7 @@ const scenario = z.strictObject({
   switchedOff: z.array(z.strictObject({ property: z.string(), seeds: count })),
 });
 
-/** A seed whose run could not be judged. `trace`: where it broke. */
+/** A seed whose run could not be checked. `trace`: where it broke. */
 const trouble = z.strictObject({
   scenario: z.string(),
   seed,

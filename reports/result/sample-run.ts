@@ -9,7 +9,7 @@ export interface SampleRun {
   readonly rank: number;
 }
 
-/** A history counts most, then any fault, then the properties that judged, then the kinds of faults. */
+/** A history counts most, then any fault, then the properties that checked, then the kinds of faults. */
 export function sampleOf(outcome: SeedOutcome): SampleRun | undefined {
   const { seed, hash, findings, undecided, counts, touched } = outcome;
   if (hash === null || findings.length + undecided.length > 0) return undefined;

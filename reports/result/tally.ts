@@ -53,7 +53,7 @@ export const noCounts = {
   operationsOpen: 0,
   /** The operations that `linearizable()` gave to its models after the run, counted once for each model. */
   operationsShown: 0,
-  /** Those among them that the models know, and judged. */
+  /** Those among them that the models know, and checked. */
   operationsJudged: 0,
   messagesSent: 0,
   messagesLost: 0,
@@ -307,7 +307,7 @@ export interface ScenarioTally {
   undecided: { seed: number; property: string; message: string }[];
 }
 
-/** A seed whose run could not be judged: it differed when it was run twice, or the testbed itself failed. */
+/** A seed whose run could not be checked: it differed when it was run twice, or the testbed itself failed. */
 export interface Trouble {
   readonly scenario: string;
   readonly seed: number;
@@ -560,7 +560,7 @@ export function campaignHash(tally: CampaignTally): string {
 }
 
 /** Faults that never fired or had no effect, and reaches that were never reached, each in a few words. */
-export function untriedIn({ about, faults, touched, reach }: ScenarioTally): readonly string[] {
+export function untriedIn({ about, faults, touched, reach: goals }: ScenarioTally): readonly string[] {
   const untouched = Object.keys(faults).filter(
     (name) => (faults[name] === 0 || touched[name] === 0) && about.optionalFaults?.includes(name) !== true,
   );
@@ -571,8 +571,8 @@ export function untriedIn({ about, faults, touched, reach }: ScenarioTally): rea
         ? `the fault ${name} never occurred`
         : `the fault ${name} occurred ${counted(fired, 'time')} but had no effect`;
     }),
-    ...Object.keys(reach)
-      .filter((name) => reach[name] === 0)
+    ...Object.keys(goals)
+      .filter((name) => goals[name] === 0)
       .map((name) => `the state ${name} was never reached`),
   ];
 }
@@ -611,7 +611,7 @@ export function whyIdle(counts: CountData, unserved?: string): string | null {
     : null;
 }
 
-/** Whether it is judged what fired and was reached: from a scenario's `minSeeds` on. */
+/** Whether it is checked what fired and was reached: from a scenario's `minSeeds` on. */
 export function coverageChecked(tally: ScenarioTally): boolean {
   return tally.seeds >= tally.about.minSeeds && !isPartial(tally);
 }
@@ -646,7 +646,7 @@ export function whyNotBegun(tally: ScenarioTally): string | null {
 }
 
 /**
- * Whether runs that say nothing are judged. One seed of a protocol, or a run that its author wrote
+ * Whether runs that say nothing are checked. One seed of a protocol, or a run that its author wrote
  * (`exactly()`), may well be short and have few operations. Users run one seed of programs to see whether
  * they work.
  */
@@ -673,7 +673,7 @@ export function missedNotes(tally: ScenarioTally): readonly string[] {
   ];
 }
 
-/** Untried faults and reaches, and runs that judged nothing, if there were enough seeds to say so. */
+/** Untried faults and reaches, and runs that checked nothing, if there were enough seeds to say so. */
 export function missedIn(tally: ScenarioTally): readonly string[] {
   const idle = idlenessChecked(tally) ? idleIn(tally) : null;
   return [

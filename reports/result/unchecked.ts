@@ -1,6 +1,6 @@
 /**
- * How much each property has judged. One that judged nothing has not passed. Nothing is known of one without
- * a count: results of earlier releases have few counts, and a user's own `watch` may keep none.
+ * How much each property has checked. One that checked nothing has not passed. Nothing is known of one
+ * without a count: results of earlier releases have few counts, and a user's own `watch` may keep none.
  */
 import { missingNote } from '../../core/text/note-words.ts';
 import { checkerGroups, type CheckerGroup } from './checker-groups.ts';
@@ -69,7 +69,7 @@ function whyNothing({ property, things }: CheckedProperty, runs: CountedRuns): s
     : `${none} It needs ${new Intl.ListFormat('en-GB').format(calls)} of stormglass/notes.`;
 }
 
-/** For a property that has judged nothing. Undefined unless notes of grants came after their lease. */
+/** For a property that has checked nothing. Undefined unless notes of grants came after their lease. */
 export function whyNotedTooLate(property: string, { counters }: CountedRuns): string | undefined {
   if (counters?.['noted-after-lease']?.[property] === undefined) return undefined;
   return (
@@ -79,7 +79,7 @@ export function whyNotedTooLate(property: string, { counters }: CountedRuns): st
   );
 }
 
-/** The groups of which the scenario lists checkers, and none of them has judged anything. */
+/** The groups of which the scenario lists checkers, and none of them has checked anything. */
 export function uncheckedGroups(runs: CountedRuns): readonly CheckerGroup[] {
   const unchecked = new Set(uncheckedIn(runs).map(({ property }) => property));
   const all = checkedIn(runs).map(({ property }) => property);
@@ -108,10 +108,10 @@ export function groupOf(property: string, runs: CountedRuns): CheckerGroup | und
   return runs.about?.families === undefined || familyOf(property, runs) === group?.family ? group : undefined;
 }
 
-/** Whether the runs are of ordinary programs, and no note could give the property anything to judge. */
+/** Whether the runs are of ordinary programs, and no note could give the property anything to check. */
 export function isForCoreOnly(property: string, runs: CountedRuns): boolean {
   if (runs.about?.ofPrograms !== true) return false;
-  // It is in `raftSafety`, but judges sessions, so it says nothing of whether Raft was judged.
+  // It is in `raftSafety`, but checks sessions, so it says nothing of whether Raft was checked.
   if (property === 'exactly-once') return familyOf(property, runs) === 'raft';
   return groupOf(property, runs)?.ofCore.includes(property) === true;
 }

@@ -139,7 +139,7 @@ describe('a campaign', () => {
     const silent = format({ operationsOk: 0, operationsOpen: 600 });
     expect(silent).toContain('Coverage not met: nothing was violated');
     expect(silent).toContain('  not covered  crash-during-fsync: none of 1,206 operations succeeded\n');
-    // Faults that never fired are judged only after more seeds.
+    // Faults that never fired are checked only after more seeds.
     expect(silent).toContain('  not checked  1 kind of fault or coverage goal has not occurred yet');
     const nothing = format({ operationsOk: 0, operationsFail: 0, operationsInfo: 0, activeRuns: 0 });
     expect(nothing).toContain('crash-during-fsync: no process did anything');

@@ -195,8 +195,8 @@ export function formatViolations(campaign: CampaignTally, style: Style, known?: 
 /** Warnings, what could not be trusted, then the summary. */
 export function formatEnd(campaign: CampaignTally, style: Style, traces = false): string[] {
   const rest = [...formatTroubles(campaign, style, traces), ...formatLostRepros(campaign)];
-  const suspicions = campaign.scenarios.flatMap((tally) => formatWarnings(tally, style));
-  return [...suspicions, ...rest, ...formatSummary(campaign, style)];
+  const warnings = campaign.scenarios.flatMap((tally) => formatWarnings(tally, style));
+  return [...warnings, ...rest, ...formatSummary(campaign, style)];
 }
 
 /** The first seeds that differed when they were run again, and the first that could not be run. */
@@ -383,7 +383,7 @@ function propertiesSentence(campaign: CampaignTally): string {
   const broken = campaign.scenarios.some(
     (s) => s.kinds.length + s.undecided.length + unexpectedlyUnchecked(s).length > 0 || idleIn(s) !== null,
   );
-  // Models judge ends of sessions besides, and one operation may be known to several.
+  // Models check ends of sessions besides, and one operation may be known to several.
   const checked = sum(campaign, (s) => Math.min(s.counts.operationsJudged, endedOperations(s)));
   const operations =
     checked > 0 && !broken
@@ -460,7 +460,7 @@ function totals(
 }
 
 /**
- * Faults and reaches that were never tried: by name if coverage is judged, otherwise as a count. Then the
+ * Faults and reaches that were never tried: by name if coverage is checked, otherwise as a count. Then the
  * undecided searches.
  */
 export function formatOpen(campaign: CampaignTally, countsUntried: boolean): string[] {

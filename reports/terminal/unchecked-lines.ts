@@ -1,4 +1,4 @@
-/** Names the properties that judged nothing, and the notes that a program lacks. */
+/** Names the properties that checked nothing, and the notes that a program lacks. */
 import { checkerGroups, formatCodeLine, type CheckerGroup } from '../result/checker-groups.ts';
 import type { Counters } from '../result/counters.ts';
 import { isOfOwnRaft } from '../result/raft-messages.ts';
@@ -17,7 +17,7 @@ import { oneLine } from '../words/visible-text.ts';
 
 const scenariosNamedMax = 4;
 
-/** Beside a violation, it does not matter what was not judged. */
+/** Beside a violation, it does not matter what was not checked. */
 export function formatAllUnchecked(scenarios: readonly ScenarioTally[]): string[] {
   const passing = scenarios.filter(({ kinds }) => kinds.length === 0);
   const minor = passing.filter(
@@ -105,7 +105,7 @@ function linesFor({ lines }: CheckerGroup, listed: readonly string[]): readonly 
   return listed.includes(property) ? own : [...own, `// The scenario also needs the property ${property}.`];
 }
 
-/** For a replay. `isUnchecked`: a whole group has judged nothing, so the run has not passed. */
+/** For a replay. `isUnchecked`: a whole group has checked nothing, so the run has not passed. */
 export function uncheckedInRun(run: {
   readonly result: { readonly counters?: Counters | undefined };
   readonly hostNames?: readonly string[] | undefined;

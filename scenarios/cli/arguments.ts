@@ -6,7 +6,7 @@ import { wholeNumber } from '../engine/input/whole-number.ts';
 import type { ArgumentsOf } from './commands.ts';
 
 /**
- * Default number of seeds for each scenario: enough to judge the coverage of every scenario, in under a
+ * Default number of seeds for each scenario: enough to check the coverage of every scenario, in under a
  * minute on two cores.
  */
 export const standardSeeds = 50;

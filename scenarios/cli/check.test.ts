@@ -317,7 +317,7 @@ describe('the model', () => {
     expect((await checked([mixed], { model: 'unordered-queue' })).code).toBe(0);
     const accounts = lines('accounts.jsonl', ...call('read', undefined, { a: 10, b: 10 }));
     await expect(checked([accounts])).rejects.toThrow('it has only read, which many kinds of object have');
-    // Standard input is judged while it is read.
+    // Standard input is checked while it is read.
     await expect(checked(['-'], {}, readFileSync(mixed, 'utf8'))).rejects.toThrow(
       'not linearizable as queue',
     );

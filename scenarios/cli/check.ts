@@ -24,8 +24,8 @@ import {
 import type { FileOutcome } from './check/check-words.ts';
 import { historySources, type HistorySource } from './check/etcd/find-reports.ts';
 import { isRegularFile, namedFiles, shownName, standardInput } from './check/history-input.ts';
-import { judgeFile } from './check/judge-file.ts';
-import type { CheckedHistory, JudgeOptions } from './check/judge-operations.ts';
+import { checkHistoryFile } from './check/check-file.ts';
+import type { CheckedHistory, HistoryCheckOptions } from './check/check-operations.ts';
 import { loadModel } from './check/load-model.ts';
 import { Outlet } from '../engine/output/outlet.ts';
 import { stopOnSignal } from '../engine/input/stop-on-signal.ts';
@@ -33,8 +33,8 @@ import { stopOnSignal } from '../engine/input/stop-on-signal.ts';
 const signEveryMs = 60_000;
 
 /**
- * Judges the histories and prints the verdicts.
- * @returns 0 all linearizable, 1 some are not, 2 some could not be judged, 4 some are undecided
+ * Checks the histories and prints the verdicts.
+ * @returns 0 all linearizable, 1 some are not, 2 some could not be checked, 4 some are undecided
  * @throws InputError for bad options. Also for bad content, if there is only one file and no `--json`
  */
 export async function check(args: ArgumentsOf<'check'>): Promise<number> {
@@ -51,7 +51,7 @@ export async function check(args: ArgumentsOf<'check'>): Promise<number> {
     const { file } = source;
     const onProgress = signsOfLife(file, outlet);
     try {
-      const checked = await judge(source, { ...options, howFar: true, verdictOnly }, onProgress);
+      const checked = await checker(source, { ...options, howFar: true, verdictOnly }, onProgress);
       outcomes.push(concluded(checked, isOne, isOne && !args.json ? outlet : null));
     } catch (error) {
       if (!(error instanceof InputError) || (isOne && !args.json)) throw error;
@@ -93,31 +93,33 @@ function concluded(first: CheckedHistory, isOne: boolean, outlet: Outlet | null)
   return isOne && !isUndecided ? (withWeakerLevels?.(checked) ?? checked) : checked;
 }
 
-/** Judges a report of etcd or a regular file as a whole, and a pipe while it arrives. */
-async function judge(
+/** Checks a report of etcd or a regular file as a whole, and a pipe while it arrives. */
+async function checker(
   { file, etcdReport }: HistorySource,
-  options: Omit<JudgeOptions, 'onProgress'>,
+  options: Omit<HistoryCheckOptions, 'onProgress'>,
   onProgress: (operations?: number) => void,
 ): Promise<CheckedHistory> {
-  const judging = { ...options, onProgress: () => onProgress() };
+  const checking = { ...options, onProgress: () => onProgress() };
   if (etcdReport !== undefined) {
-    const { judgeEtcdReport } = await import('./check/etcd/judge-report.ts');
-    return judgeEtcdReport(file, etcdReport, judging);
+    const { checkEtcdReport } = await import('./check/etcd/check-report.ts');
+    return checkEtcdReport(file, etcdReport, checking);
   }
-  if (file !== standardInput && isRegularFile(file)) return judgeFile(file, judging);
+  if (file !== standardInput && isRegularFile(file)) return checkHistoryFile(file, checking);
   if (file === standardInput && process.stdin.isTTY) {
     process.stderr.write('  … reading a history from the terminal; Ctrl-D ends it\n');
   }
-  const { judgeStream } = await import('./check/judge-stream.ts');
+  const { checkStream } = await import('./check/check-stream.ts');
   const source = file === standardInput ? process.stdin : createReadStream(file);
   try {
-    return await judgeStream(file, source as AsyncIterable<Uint8Array>, judging, onProgress, stopOnSignal());
+    return await checkStream(file, source as AsyncIterable<Uint8Array>, checking, onProgress, stopOnSignal());
   } finally {
     source.destroy();
   }
 }
 
-async function optionsOf(args: ArgumentsOf<'check'>): Promise<Omit<JudgeOptions, 'onProgress' | 'howFar'>> {
+async function optionsOf(
+  args: ArgumentsOf<'check'>,
+): Promise<Omit<HistoryCheckOptions, 'onProgress' | 'howFar'>> {
   const { format, 'max-states': maxStates, model, keyed, initial } = args;
   if (format !== undefined && !historyFormats.includes(format as HistoryFormat)) {
     throw new InputError('BAD_FORMAT', `--format takes ${historyFormats.join(', ')}; got "${format}".`, [

@@ -33,7 +33,7 @@ describe('run', () => {
     const unfit = await stormglass('run', '--scenario', 'own/unfit.mjs', '--seeds', '2');
     expect(unfit.out).toContain('own/unfit: no linearizability model handles the operations');
     expect(unfit.code).toBe(4);
-    // One run is not judged by that, because others may get answers.
+    // One run is not checked by that, because others may get answers.
     const alone = await stormglass('run', '--scenario', 'own/silent.mjs', '--seed', '1');
     expect(alone.out).toContain('  not checked  own/silent: none of 1 operation succeeded');
     expect(alone.code).toBe(0);

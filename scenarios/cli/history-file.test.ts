@@ -14,7 +14,7 @@ function exported(...calls: [op: object, value?: unknown][]) {
     invokedAt: 2 * id,
     completedAt: 2 * id + 1,
   }));
-  const history = { operations, sessionEnds: [], judgedBy: [] } as never;
+  const history = { operations, sessionEnds: [], checkedBy: [] } as never;
   const text = writeHistory(inFormat(history, 'porcupine'), 'porcupine');
   return parseHistory(text).operations.map(({ op, value }) => [(op as { f: string }).f, value ?? null]);
 }

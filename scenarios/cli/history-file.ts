@@ -76,26 +76,23 @@ export function writeHistoryFile(
     ]);
   }
   const said = `${counted(operations.length, 'operation')} as ${formatTitles[format]}`;
-  outlet.say(['', `Written: ${file}, ${said}`, ...howToJudge(file, operations, model)]);
+  outlet.say(['', `Written: ${file}, ${said}`, ...howToCheck(file, operations, model)]);
 }
 
 /**
- * The model to name in the file, so that `check` judges by the scenario's own model: another model could
+ * The model to name in the file, so that `check` checks by the scenario's own model: another model could
  * report a violation in a run that held. A user's model is named too, and `check` then asks for its file. So
  * is a variant of a built-in model (`semaphoreOf(5)`), because `check` would guess the plain one. `null`
- * where `check` does not guess: for locks and barriers it asks for the model, and `howToJudge` prints it.
+ * where `check` does not guess: for locks and barriers it asks for the model, and `howToCheck` prints it.
  */
-function modelToName(
-  { judgedBy: checkedBy }: RecordedHistory,
-  operations: readonly Operation[],
-): string | null {
+function modelToName({ checkedBy }: RecordedHistory, operations: readonly Operation[]): string | null {
   const [only] = checkedBy;
   if (checkedBy.length === 1 && only!.builtIn) return only!.name;
   const fitting = fittingModels(operations);
   const fits = (name: string): boolean => fitting.models.some((one) => one === name);
   if (checkedBy.length === 0) return onlyModel(fitting);
-  const judge = checkedBy.find(({ name, builtIn }) => builtIn && fits(name));
-  if (judge !== undefined) return judge.name;
+  const check = checkedBy.find(({ name, builtIn }) => builtIn && fits(name));
+  if (check !== undefined) return check.name;
   const own = checkedBy.find(
     ({ name, builtIn }) => !builtIn && (fitting.models.length > 0 || !isModelName(name)),
   );
@@ -107,7 +104,7 @@ function modelToName(
 
 const isModelName = (name: string): boolean => modelNames.some((known) => known === name);
 
-function howToJudge(file: string, operations: readonly Operation[], model: string | null): readonly string[] {
+function howToCheck(file: string, operations: readonly Operation[], model: string | null): readonly string[] {
   const command = `npx stormglass check ${file}`;
   if (model !== null) {
     const own = isModelName(model) ? '' : ` --model FILE, a file that exports your scenario's model`;

@@ -32,7 +32,7 @@ function howToChange(): string {
   ].join('\n');
 }
 
-export function formatOne({ ref, name, summary, reach, ofPrograms, details }: ScenarioDescription): string[] {
+export function formatOne({ ref, name, summary, goals, ofPrograms, details }: ScenarioDescription): string[] {
   const { nodes, clients, durationMs, properties, faults, addedFaults = [] } = details!;
   const file = ref.from === 'file' ? shownPath(ref.file) : null;
   const bug = file === null && splitName(name).base === name ? plantedId(name) : undefined;
@@ -51,7 +51,7 @@ export function formatOne({ ref, name, summary, reach, ofPrograms, details }: Sc
       ? []
       : ['', ...hanging('  ', `Some seeds also add these faults: ${addedFaults.join(', ')}.`)]),
     ...table('Properties', properties),
-    ...table('Coverage goals', reach, goalsIntroduction),
+    ...table('Coverage goals', goals, goalsIntroduction),
     '',
     ...(file === null && ofPrograms !== true ? hanging('Change it:  ', howToChange()) : []),
     `Run it:     ${seedCommand('run', name, file)} ${seeds}`,

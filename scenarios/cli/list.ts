@@ -44,10 +44,10 @@ function toDocument({
   minSeeds,
   properties,
   faults,
-  reach,
+  goals,
   ref,
 }: ScenarioDescription): object {
-  return { name, summary, minSeeds, properties, faults, reach, from: ref.from, file: ref.file };
+  return { name, summary, minSeeds, properties, faults, reach: goals, from: ref.from, file: ref.file };
 }
 
 const goalsHint =
@@ -57,17 +57,17 @@ function formatList(scenarios: readonly ScenarioDescription[]): string[] {
   const width = Math.max(0, ...scenarios.map((scenario) => scenario.name.length)) + 4;
   const linesOf = (scenario: ScenarioDescription): string[] => [
     ...hanging(`  ${scenario.name}`.padEnd(width), scenario.summary === '' ? '—' : scenario.summary),
-    ...(scenario.reach.length === 0
+    ...(scenario.goals.length === 0
       ? []
       : hanging(
           `${' '.repeat(width)}coverage goals: `,
-          scenario.reach.map((reach) => reach.name).join(', '),
+          scenario.goals.map((goals) => goals.name).join(', '),
         )),
   ];
   const own = scenarios.filter(({ ref }) => ref.from === 'file');
   const builtIn = scenarios.filter(({ ref }) => ref.from === 'catalogue');
   const isMixed = own.length > 0 && builtIn.length > 0;
-  const hasGoals = scenarios.some(({ reach }) => reach.length > 0);
+  const hasGoals = scenarios.some(({ goals }) => goals.length > 0);
   return [
     ...own.flatMap(linesOf),
     ...(isMixed ? ['', 'Scenarios of the built-in Raft core'] : []),

@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** A server that is asked to read, and what its clients do about it, judged by a model. */
+/** A server that is asked to read, and what its clients do about it, checked by a model. */
 const asked = (name: string, invoke: string, model: string, atStart = ''): string => `
 import { scenario, linearizable } from 'stormglass';
 const mine = { name: 'mine', init: () => 7, step: (n, op, value) => (value === undefined || value === 7 ? n : null) };

@@ -60,7 +60,7 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
     conclude: (replayed: Replayed) => number,
   ): Promise<number> => {
     const keep = async (replayed: Replayed, verdict: number): Promise<number> => {
-      const code = (await known?.judge(replayed, what, verdict)) ?? verdict;
+      const code = (await known?.check(replayed, what, verdict)) ?? verdict;
       if (target !== null) writeHistoryFile(target, replayed, outlet);
       writeExports(targets, replayed, outlet);
       return page === null ? code : pages!.writePage(page, replayed, what, code, outlet);
@@ -212,7 +212,7 @@ function printSeed(
     outlet.say([`${outlet.style.warn('Undecided:')} ${why}. ${summary}`]);
     return exitCodes.undecided;
   }
-  // This is not a verdict: other seeds of the scenario may have answers, and `run` judges that.
+  // This is not a verdict: other seeds of the scenario may have answers, and `run` checks that.
   const idle = whyIdle(result.counts, result.unserved ?? whyCallsFailed(result.counters));
   const uncalled = replayed.uncalled ?? [];
   const unchecked = uncheckedInRun(replayed);

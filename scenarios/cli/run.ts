@@ -327,7 +327,7 @@ async function perform(
           progress.setFindings(live.printed);
         },
         onSeedCount: (seeds) => progress.setSeeds(seeds),
-        onFirstStory: (kind) => printer.firstViolation(kind),
+        onFirstTimeline: (kind) => printer.firstViolation(kind),
         onScenario: print,
         keep: (repro, subject) => writeRepro(out, withEventLimit(repro, options.watchdogMs), subject),
       },

@@ -17,7 +17,7 @@ export const fencesInOrder = noteProperty({
   id: 'fences-in-order',
   sentence:
     'Each holder of a lock gets a higher fencing token than the one before, and no write takes effect after a write with a higher token.',
-  judges: 'guarded writes',
+  checks: 'guarded writes',
   needs: ['acquired', 'fenced'],
   watch(run) {
     let holder: Note | null = null;
@@ -47,7 +47,7 @@ export const fencesInOrder = noteProperty({
 export const watchesWithoutGaps = noteProperty({
   id: 'watches-without-gaps',
   sentence: 'A watch reports each change once, in order, and with the value that was written.',
-  judges: 'changes',
+  checks: 'changes',
   needs: ['written', 'watched'],
   watch(run) {
     const changes = new Map<number, Note>();
@@ -83,7 +83,7 @@ export const watchesWithoutGaps = noteProperty({
 export const failedWritesUnseen = noteProperty({
   id: 'failed-writes-unseen',
   sentence: 'No watch reports a write whose client was told that it did not happen.',
-  judges: 'changes',
+  checks: 'changes',
   needs: ['watched'],
   watch(run) {
     const firstNotes = new Map<unknown, Note>();
@@ -101,7 +101,7 @@ export const failedWritesUnseen = noteProperty({
 export const writesAtMostOnce = noteProperty({
   id: 'writes-at-most-once',
   sentence: 'A write takes effect at most once, however often it is sent.',
-  judges: 'changes',
+  checks: 'changes',
   needs: ['written', 'watched'],
   watch(run) {
     const firstNotes = new Map<unknown, Note>();

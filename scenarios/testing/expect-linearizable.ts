@@ -96,7 +96,7 @@ export function expectLinearizable(
   const checked = all.filter((o) => model.handles?.(o.op) ?? true);
   const result = checkLinearizable(model, all, checking);
   const fail = (code: LinearizabilityError['code'], message: string): never => {
-    handOverHistory({ model, operations: all, judged: checked, result, message });
+    handOverHistory({ model, operations: all, checked, result, message });
     throw new LinearizabilityError(code, message, result);
   };
   if (result.verdict === 'violation') {

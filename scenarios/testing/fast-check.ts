@@ -127,7 +127,7 @@ export function holds(scenario: Scenario, run: PlannedRun): true {
   }
   // Neither held nor violated: a search ran out of budget, or no operation was left to show progress.
   fc.pre(undecided.length === 0);
-  // A run does not count either if no operation succeeded or none was judged.
+  // A run does not count either if no operation succeeded or none was checked.
   fc.pre(whyIdle(counts) === null);
   return true;
 }

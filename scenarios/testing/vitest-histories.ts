@@ -25,7 +25,7 @@ export interface FailedHistory {
   readonly model: AnyModel;
   readonly operations: readonly Operation[];
   /** The operations that the model knows. */
-  readonly judged: readonly Operation[];
+  readonly checked: readonly Operation[];
   readonly result: CheckResult;
   readonly message: string;
 }
@@ -62,7 +62,7 @@ export function handedHistories(folder: string): readonly HandedHistory[] {
 function pageOf({
   model,
   operations,
-  judged: checked,
+  checked,
   result,
   message,
 }: FailedHistory): Omit<HistoryPage, 'name' | 'command'> {

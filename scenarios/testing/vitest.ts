@@ -47,7 +47,7 @@ export interface ExpectHoldsOptions {
  * one undecided, or, from the scenario's `minSeeds` on, where a fault class never fired or a coverage goal
  * was never reached; also where no operation of a client succeeded, or no model of `linearizable()` knows
  * what was asked. For protocols, that takes two seeds. It also rejects if the checkers of Raft, of locks or
- * of barriers have judged nothing in ordinary programs.
+ * of barriers have checked nothing in ordinary programs.
  * `STORMGLASS_SEED=31` in the environment runs that one seed instead.
  * The reporter `stormglass/vitest-reporter` writes reports of all such calls of a test run.
  * @throws Error with the property, the seed, what happened and what led to it, for services its cause,
@@ -143,8 +143,8 @@ function tallyOf(scenario: Scenario, first: number, seeds: number, test: Scenari
     digest: null,
     file: test?.file ?? null,
     line: test === null ? null : testLine(test),
-    reach: description.reach.map(({ name }) => name),
-    reachSentences: description.reach,
+    reach: description.goals.map(({ name }) => name),
+    reachSentences: description.goals,
     ...(test !== null && { test }),
   };
   return emptyTally(about, first, seeds);

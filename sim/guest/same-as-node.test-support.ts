@@ -5,7 +5,7 @@ import { waitMs } from '../../build/time-limits.ts';
 import { projectWith, runHosts } from './harness.test-support.ts';
 import type { Files } from './harness.test-support.ts';
 
-/** Where versions of Node differ, programs do what Node 20 does. So only that one can judge them there. */
+/** Where versions of Node differ, programs do what Node 20 does. So only that one can check them there. */
 export const isOnNode20 = process.versions.node.startsWith('20.');
 
 /**

@@ -73,11 +73,11 @@ export function deployments(options: DeploymentOptions = {}): Nemesis {
   const nemesis = {
     faults: [deployment],
     drawEpisodes(context: DrawContext) {
-      const { random, weatherUs } = context;
+      const { random, weatherUs: faultPhaseUs } = context;
       const services = deployable(context, options).map((service) => ({ service, deployments: 0 }));
       const drafts = [];
       const nextUs = (): number => Math.max(1_000, drawUs(everyMs, random));
-      for (let atUs = nextUs(); atUs < weatherUs && services.length > 0; atUs += nextUs()) {
+      for (let atUs = nextUs(); atUs < faultPhaseUs && services.length > 0; atUs += nextUs()) {
         const drawn = oneOf(services, random);
         drawn.deployments += 1;
         const draft = draftDeployment(context, atUs, drawn.service, options, drawn.deployments);

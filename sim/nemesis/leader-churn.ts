@@ -44,7 +44,7 @@ export function leaderChurn(options: { readonly electionMs?: number; readonly on
   return {
     faults: [leaderLinkCut, slowInbound],
     drawEpisodes(context) {
-      const { random, weatherUs } = context;
+      const { random, weatherUs: faultPhaseUs } = context;
       const replicas = serversNamed(context, only);
       const habits = {
         cutAtOnce: oneOf([20, 40, 60], random),
@@ -53,7 +53,7 @@ export function leaderChurn(options: { readonly electionMs?: number; readonly on
         lateVotes: oneOf([0, 30, 60], random),
       };
       // A term lasts for at least one election timeout.
-      const terms = Math.ceil(weatherUs / timeoutUs);
+      const terms = Math.ceil(faultPhaseUs / timeoutUs);
       const drafts = Array.from({ length: terms }, (_, i) =>
         drawTerm(i + 1, replicas, timeoutUs, habits, random),
       ).flat();

@@ -42,7 +42,7 @@ function amountOf(episode: Episode): number {
 }
 
 /** A fault that changes the links of its targets by the episode's `amount`. */
-function weathered(
+function withLinkQuality(
   id: string,
   sentence: string,
   excuses: FaultExcuse,
@@ -64,7 +64,7 @@ function weathered(
   };
 }
 
-export const lossy = weathered(
+export const lossy = withLinkQuality(
   'lossy',
   'The links of some servers lose more messages than usual.',
   'broken-connections',
@@ -72,26 +72,26 @@ export const lossy = weathered(
     lossPpm,
   }),
 );
-export const slow = weathered(
+export const slow = withLinkQuality(
   'slow',
   'Messages from and to some hosts are delayed.',
   'message-delay',
   (delayUs) => ({ delayUs }),
 );
-export const slowInbound = weathered(
+export const slowInbound = withLinkQuality(
   'slow-inbound',
   'Messages to a server are delayed, but those that it sends are not.',
   'message-delay',
   (delayUs) => ({ delayUs }),
   inbound,
 );
-export const duplicating = weathered(
+export const duplicating = withLinkQuality(
   'duplicating',
   'The links of some servers deliver more messages twice than usual.',
   'nothing',
   (duplicationPpm) => ({ duplicationPpm }),
 );
-export const reordering = weathered(
+export const reordering = withLinkQuality(
   'reordering',
   'The links of some servers hold messages back, so that later ones overtake them.',
   'nothing',

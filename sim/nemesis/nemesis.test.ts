@@ -57,10 +57,10 @@ class Counting implements FaultControl {
   changeAddress = (): void => {};
 }
 
-function draw(nemesis: Nemesis, seed = 7, weatherUs = 60_000_000): Episode[] {
+function draw(nemesis: Nemesis, seed = 7, faultPhaseUs = 60_000_000): Episode[] {
   const random = streamOf(seed, 'test/faults');
   return nemesis
-    .drawEpisodes({ servers, clients, weatherUs, random, atlas: [1, 3] })
+    .drawEpisodes({ servers, clients, weatherUs: faultPhaseUs, random, atlas: [1, 3] })
     .map((draft, i) => ({ id: i + 1, ...draft }));
 }
 

@@ -177,12 +177,12 @@ export function stormOfChecked(options: Parameters<typeof storm>[0]): Nemesis {
   return {
     faults: [...new Set(kinds.map((kind) => kind.fault))],
     drawEpisodes(context) {
-      const { random, weatherUs } = context;
+      const { random, weatherUs: faultPhaseUs } = context;
       const drafts: (EpisodeDraft & { fault: string })[] = [];
       /** The ends of the faults that are still in force. */
       let endsUs: number[] = [];
       let atUs = drawUs(everyMs, random);
-      while (atUs < weatherUs) {
+      while (atUs < faultPhaseUs) {
         const durationUs = drawUs(lastMs, random);
         const kind = drawKind(kinds, random);
         const draft = kind.draft(context, atUs, durationUs);

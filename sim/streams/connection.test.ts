@@ -160,7 +160,7 @@ const scripts = fc.record({
   endsAtUs: times,
 });
 const rates = fc.integer({ min: 0, max: 300_000 });
-const weathers = fc.record({
+const qualities = fc.record({
   seed: fc.integer({ min: 1, max: 1_000_000 }),
   network: fc.record({ lossPpm: rates, duplicationPpm: rates, reorderPpm: rates }),
   episodes: fc
@@ -183,7 +183,7 @@ const weathers = fc.record({
 
 test('under all network faults data arrives in order and complete, or both ends are told', () => {
   fc.assert(
-    fc.property(scripts, scripts, weathers, (client, server, quality) => {
+    fc.property(scripts, scripts, qualities, (client, server, quality) => {
       const { ends, segments, timersLeft, openLeft } = talk([client, server], {
         ...quality,
         faults: [kill, slow],

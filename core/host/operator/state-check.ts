@@ -1,5 +1,5 @@
 /**
- * Compares this replica's state with those of the others, in rounds. Each replica judges only itself, so one
+ * Compares this replica's state with those of the others, in rounds. Each replica checks only itself, so one
  * that lags is checked, too.
  */
 import type { Configuration } from '../../raft/quorum.ts';

@@ -1,5 +1,5 @@
 /**
- * Makes the TLS connections of a process, and judges the certificates at their other ends.
+ * Makes the TLS connections of a process, and checks the certificates at their other ends.
  *
  * Node is told not to reject a certificate by itself, because it would hang up without a reason for either
  * side. So each caller must ask `judge` before it reads or writes.
@@ -105,7 +105,7 @@ export class MutualTls {
     });
   }
 
-  /** Judges the other end after the handshake. A good connection is closed when its certificate expires. */
+  /** Checks the other end after the handshake. A good connection is closed when its certificate expires. */
   judge(socket: TLSSocket): Verdict {
     const certificate = socket.getPeerX509Certificate();
     if (certificate === undefined) return { problem: 'it showed no certificate' };

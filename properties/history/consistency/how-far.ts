@@ -53,7 +53,7 @@ export function howFar<State, Op, Value>(
   const linearizable = options.linearizable ?? checkLinearizable(model, operations, options);
   const sessionGuarantees = checkSessionGuarantees(model, operations);
   const sequential =
-    linearizable.verdict === 'ok' ? null : judgeSequential(model, operations, sessionGuarantees, options);
+    linearizable.verdict === 'ok' ? null : decideSequential(model, operations, sessionGuarantees, options);
   return {
     linearizable,
     sequential,
@@ -65,7 +65,7 @@ export function howFar<State, Op, Value>(
 /**
  * If sessions are processes, an order that keeps the order of each process satisfies every session guarantee.
  */
-function judgeSequential<State, Op, Value>(
+function decideSequential<State, Op, Value>(
   model: Model<State, Op, Value>,
   operations: readonly Operation<Op, Value>[],
   sessions: SessionGuarantees<Op, Value>,

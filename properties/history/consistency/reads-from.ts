@@ -55,7 +55,7 @@ export interface ReadsFrom {
    * The number of answers that do not show a write: failed comparisons, and absent values where there are
    * deletes.
    */
-  readonly unjudged: number;
+  readonly unchecked: number;
 }
 
 /**
@@ -99,7 +99,7 @@ export function readsFrom(
     versions,
     accesses: accesses.filter((a) => a.wrote >= 0 || a.read >= 0),
     doubts,
-    unjudged: silent - doubts.length,
+    unchecked: silent - doubts.length,
   };
 }
 

@@ -25,7 +25,7 @@
  * consistency", 2004).
  *
  * *Violated* is certain: no order of the writes of that key satisfies the guarantee. *Holds* is certain for
- * the judged answers: such an order exists. If an answer does not say which write it shows, and nothing else
+ * the checked answers: such an order exists. If an answer does not say which write it shows, and nothing else
  * violates the guarantee, the guarantee is *not applicable*.
  */
 import type { Operation } from '../history.ts';
@@ -113,21 +113,21 @@ function check(model: AnyModel, operations: readonly Operation[]): SessionGuaran
   }
   const history = readsFrom(model, model.hindsight, model.prepare?.(operations) ?? operations);
   const observed: Observed = { history, sessions: sessionsOf(history.accesses) };
-  const readYourWrites = judge(history, readYourWritesOrders(observed));
+  const readYourWrites = checker(history, readYourWritesOrders(observed));
   const reads = monotonicReadsOrders(observed);
   const torn = new Set(reads.contradictions().map(([step]) => history.versions[step!.from]!.object));
   const followReads = writesFollowReadsOrders(observed, torn);
   return {
     readYourWrites,
-    monotonicReads: judge(history, reads),
-    monotonicWrites: judge(history, monotonicWritesOrders(observed, torn)),
+    monotonicReads: checker(history, reads),
+    monotonicWrites: checker(history, monotonicWritesOrders(observed, torn)),
     writesFollowReads:
       followReads === null
         ? {
             verdict: 'undecided',
             message: `The reads of ${observed.sessions.all.length} sessions before each of their writes need too much memory.`,
           }
-        : judge(history, followReads),
+        : checker(history, followReads),
   };
 }
 
@@ -145,7 +145,7 @@ function checkDotted(reported: readonly Dotted[]): SessionGuarantees {
   });
 }
 
-function judge(history: ReadsFrom, orders: Orders): GuaranteeResult {
+function checker(history: ReadsFrom, orders: Orders): GuaranteeResult {
   const cycles = orders.contradictions();
   if (cycles.length > 0) return violated(history, simplest(cycles));
   const doubt = history.doubts[0];
@@ -153,10 +153,10 @@ function judge(history: ReadsFrom, orders: Orders): GuaranteeResult {
     return { verdict: 'not-applicable', operations: doubt.operations, message: doubt.message };
   }
   const reads = history.accesses.filter((a) => a.read >= 0).length;
-  if (reads === 0 && history.unjudged > 0) {
+  if (reads === 0 && history.unchecked > 0) {
     return { verdict: 'not-applicable', operations: [], message: 'No response says which write it shows.' };
   }
-  return { verdict: 'holds', reads, unjudged: history.unjudged };
+  return { verdict: 'holds', reads, unjudged: history.unchecked };
 }
 
 /** The cycle with the fewest operations; of several, the one that completed first. */

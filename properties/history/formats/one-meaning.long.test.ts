@@ -1,7 +1,7 @@
 /**
  * One history in all formats that can express it has one verdict, whatever the model: small random histories,
- * judged as they are, then written, read back and judged again. Half of the answers are guesses, so that some
- * histories hold and others do not.
+ * checked as they are, then written, read back and checked again. Half of the answers are guesses, so that
+ * some histories hold and others do not.
  */
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../history.ts';

@@ -28,8 +28,8 @@ describe.skipIf(verdicts.length === 0)(
       expect([format, model]).toEqual(
         file.endsWith('.log') ? ['jepsen-log', 'cas-register'] : ['porcupine', 'kv'],
       );
-      const judge = modelNamed(model!);
-      expect(checkLinearizable(judge, operations).verdict).toBe(linearizable === 'true' ? 'ok' : 'violation');
+      const check = modelNamed(model!);
+      expect(checkLinearizable(check, operations).verdict).toBe(linearizable === 'true' ? 'ok' : 'violation');
     });
 
     test("Porcupine's own lines are written as they were read", () => {

@@ -1,4 +1,4 @@
-/** A custom system may give any answer. Each built-in model must judge it without an error. */
+/** A custom system may give any answer. Each built-in model must check it without an error. */
 import { describe, expect, test } from 'vitest';
 import { checkLinearizable } from './check.ts';
 import { modelNamed, modelNames } from './models-by-name.ts';
@@ -30,7 +30,7 @@ const answers: readonly unknown[] = [
 ];
 
 /** Two equal requests with equal answers, one after the other. */
-function judge(name: string, op: unknown, value: unknown, place: number): string {
+function check(name: string, op: unknown, value: unknown, place: number): string {
   const one = { process: 0, op, outcome: 'ok', value, session: 1 } as const;
   const history = [
     { ...one, id: 1, invokedAt: 1, completedAt: 2, place },
@@ -49,7 +49,7 @@ describe.each(modelNames)('the model %s', (name) => {
   test('judges any answer without an error', () => {
     const verdicts = new Set<string>();
     for (const op of asked) {
-      for (const value of answers) for (const place of [0, 1]) verdicts.add(judge(name, op, value, place));
+      for (const value of answers) for (const place of [0, 1]) verdicts.add(check(name, op, value, place));
     }
     expect([...verdicts]).toContain('violation');
   });

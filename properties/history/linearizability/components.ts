@@ -1,5 +1,5 @@
 /**
- * Splits a history into parts that can be judged separately. Linearizability is local: a history is
+ * Splits a history into parts that can be checked separately. Linearizability is local: a history is
  * linearizable if and only if its part for each object is (Herlihy and Wing 1990, theorem 1). Here an object
  * is a key.
  */

@@ -10,7 +10,7 @@ import type { Op } from './history-check.test-support.ts';
 import { cell, relation, draw, withoutOne } from './history-check.test-support.ts';
 
 /** Feeds a history to a check in real time. Unknown results are reported at times, or never. */
-function judge(history: readonly Operation[], options = {}): HistoryVerdict {
+function checker(history: readonly Operation[], options = {}): HistoryVerdict {
   const check = new HistoryCheck(cell, options);
   const ends = history.flatMap((o) => [
     { at: o.invokedAt, tell: () => check.invoke(o.id, o.op as Op, o.process) },
@@ -33,7 +33,7 @@ describe('the check of a growing history', () => {
       const right = isLinearizableByBruteForce(relation, history);
       if (!right) wrong += 1;
       if (history.some((o) => o.outcome === 'info')) withInfo += 1;
-      expect(judge(history).verdict === 'ok', `seed ${seed}`).toBe(right);
+      expect(checker(history).verdict === 'ok', `seed ${seed}`).toBe(right);
       for (const without of withoutOne) {
         const { verdict } = search(cell as AnyModel, history, 1_000_000, without);
         expect(verdict === 'ok', `seed ${seed}, without ${JSON.stringify(without)}`).toBe(right);
@@ -48,7 +48,7 @@ describe('the check of a growing history', () => {
     let refused = 0;
     for (let seed = 5_001; seed <= 6_000; seed += 1) {
       const history = draw(seed, 100, 9);
-      const { verdict } = judge(history);
+      const { verdict } = checker(history);
       expect(verdict === 'ok', `seed ${seed}`).toBe(isLinearizableByBruteForce(relation, history));
       if (verdict === 'violation') refused += 1;
     }
@@ -123,7 +123,7 @@ describe('the check of a growing history', () => {
 
   test('is undecided when the budget is spent, and says so', () => {
     const history = draw(3, 0, 60);
-    expect(judge(history, { maxStates: 20 })).toMatchObject({
+    expect(checker(history, { maxStates: 20 })).toMatchObject({
       verdict: 'undecided',
       message: 'The linearizability of the history of 0 was not decided within 20 states.',
     });

@@ -1,5 +1,5 @@
 /**
- * Checks a history while it grows. Each key is judged up to its oldest open operation, because only the
+ * Checks a history while it grows. Each key is checked up to its oldest open operation, because only the
  * answer shows when that took effect. So memory holds, for each key, the operations invoked since its oldest
  * open one, one entry for each kind of operation of unknown result, and the possible configurations
  * (frontier.ts). For an idle key it holds only the state.
@@ -36,7 +36,7 @@ export interface HistoryVerdict<Op = unknown, Value = unknown> {
   /** `ok`: every operation that has returned fits. */
   readonly verdict: 'ok' | 'violation' | 'undecided';
   /**
-   * The number of judged operations: those that returned, and those of unknown result that were considered.
+   * The number of checked operations: those that returned, and those of unknown result that were considered.
    */
   readonly operations: number;
   /** How many completed operations belong to a proved prefix of the history of their key. */
@@ -101,7 +101,7 @@ interface Track {
   /** The bounds of the frontier. Its budget is what is left of the whole. */
   readonly bounds: { maxStates: number; readonly beam: number; readonly maxVisited: number };
   /**
-   * Invocations and returns that are not judged yet, in order, starting at `head`. An entry occurs once for
+   * Invocations and returns that are not checked yet, in order, starting at `head`. An entry occurs once for
    * its invocation and once for its return.
    */
   events: Entry[];
@@ -205,7 +205,7 @@ export class HistoryCheck<State, Op, Value> {
     if (entry === undefined) return;
     this.#open.delete(id);
     this.#end(entry, outcome, value);
-    this.#judge(entry.track);
+    this.#check(entry.track);
   }
 
   /** Whether the history is certainly not linearizable, whatever follows. */
@@ -213,7 +213,7 @@ export class HistoryCheck<State, Op, Value> {
     return this.#violation !== null;
   }
 
-  /** The verdict so far. Open operations are not judged, nor later ones on the same key. */
+  /** The verdict so far. Open operations are not checked, nor later ones on the same key. */
   soFar(): HistoryVerdict<Op, Value> {
     const verdict = this.#violation !== null ? 'violation' : this.#undecided !== null ? 'undecided' : 'ok';
     return {
@@ -233,7 +233,7 @@ export class HistoryCheck<State, Op, Value> {
   end(): HistoryVerdict<Op, Value> {
     for (const id of this.#open.ids()) this.#end(this.#open.get(id)!, 'info', undefined);
     this.#open.clear();
-    for (const track of this.#tracks.values()) this.#judge(track);
+    for (const track of this.#tracks.values()) this.#check(track);
     return this.soFar();
   }
 
@@ -298,8 +298,8 @@ export class HistoryCheck<State, Op, Value> {
     if (!track.isOver) track.events.push(entry);
   }
 
-  /** Judges all events of a key that can be judged. */
-  #judge(track: Track): void {
+  /** Checks all events of a key that can be checked. */
+  #check(track: Track): void {
     while (track.head < track.events.length && !track.isOver) {
       const entry = track.events[track.head]!;
       if (entry.ended === 0) break;
@@ -317,7 +317,7 @@ export class HistoryCheck<State, Op, Value> {
     }
   }
 
-  /** Stops judging the key. */
+  /** Stops checking the key. */
   #drop(track: Track): void {
     for (; track.head < track.events.length; track.head += 1) {
       const entry = track.events[track.head]!;

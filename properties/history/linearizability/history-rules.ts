@@ -17,7 +17,7 @@ export interface HistoryRules<State, Op, Value> {
    */
   prepare?(operations: readonly Operation[]): readonly Operation[];
   /**
-   * Whether `prepare` needs other operations to prepare one. Such a model cannot judge a history while it
+   * Whether `prepare` needs other operations to prepare one. Such a model cannot check a history while it
    * grows. Default: no.
    */
   readonly needsWhole?: boolean;

@@ -22,7 +22,7 @@ function watching(properties: readonly Property[], maxStates: number): Watchers 
  * Observes a history of [op, answer, place, from, to], with one process for each. An operation without an
  * answer failed.
  */
-function judge(
+function check(
   steps: readonly (readonly [op: unknown, answer: unknown, place: number, from: number, to: number])[],
   maxStates = 1_000,
   properties: readonly Property[] = [linearizable('register')],
@@ -75,7 +75,7 @@ describe('linearizable-register', () => {
   });
 
   test('holds for a read after its write, whatever the other clients did', () => {
-    const { told, open } = judge([
+    const { told, open } = check([
       [put, { version: 5 }, 5, 1_000_000, 2_000_000],
       [{ f: 'ping' }, 'pong', 0, 2_000_000, 2_500_000],
       [get, { value: 41, version: 5 }, 6, 3_000_000, 4_000_000],
@@ -84,7 +84,7 @@ describe('linearizable-register', () => {
   });
 
   test('reports an acknowledged write that a later read misses, with times and evidence in order', () => {
-    const { told } = judge([
+    const { told } = check([
       [put, { version: 5 }, 5, 1_000_000, 2_000_000],
       [get, { value: null, version: 0 }, 4, 3_000_000, 4_182_000],
     ]);
@@ -108,7 +108,7 @@ describe('linearizable-register', () => {
   });
 
   test('is undecided when a search runs out of budget', () => {
-    const { told, open } = judge(
+    const { told, open } = check(
       [
         [put, { version: 5 }, 0, 1_000_000, 2_000_000],
         [put, { version: 6 }, 0, 1_500_000, 2_500_000],
@@ -123,13 +123,13 @@ describe('linearizable-register', () => {
 
   test('reports how many operations it judged, without those that the model does not know', () => {
     const read = [{ f: 'read' }, 3, 0, 1_000_000, 2_000_000] as const;
-    expect(judge([read])).toEqual({ told: [], open: [], judged: 0, shown: 1 });
-    const both = judge([read], 1_000, [linearizable('lock'), linearizable('cas-register')]);
+    expect(check([read])).toEqual({ told: [], open: [], judged: 0, shown: 1 });
+    const both = check([read], 1_000, [linearizable('lock'), linearizable('cas-register')]);
     expect(both).toMatchObject({ judged: 1, shown: 2 });
     // The model knows the failed operation, but models of locks leave it out when they prepare a history.
     const acquire = { f: 'acquire', lock: 'l', holder: 'h', waitUs: 0 };
     const failed = [acquire, undefined, 0, 1_000_000, 2_000_000] as const;
-    expect(judge([failed], 1_000, [linearizable('lock')])).toMatchObject({ judged: 1, shown: 1 });
+    expect(check([failed], 1_000, [linearizable('lock')])).toMatchObject({ judged: 1, shown: 1 });
   });
 
   test('refuses a model without a step', () => {

@@ -1,6 +1,6 @@
 /**
  * The property `linearizable-MODEL`: the answers to all clients of a run fit one sequential object. It needs
- * only a recorded history, so it also judges real processes.
+ * only a recorded history, so it also checks real processes.
  */
 import { side, type Evidence, type Violation } from '../../finding.ts';
 import { checkedCount } from '../../checked-count.ts';
@@ -33,7 +33,7 @@ export function isLinearizability(property: Property): property is Linearizabili
 }
 
 /**
- * Judges the history after the run. If completions name their place in the log (`completed.place`, or the
+ * Checks the history after the run. If completions name their place in the log (`completed.place`, or the
  * first `applied` for unknown results), it first tries the order of the log. Otherwise, and in runs that
  * always search, it searches for an order within the run's budget.
  *
@@ -42,36 +42,36 @@ export function isLinearizability(property: Property): property is Linearizabili
  *   `step`
  */
 export function linearizable(model: ModelName | AnyModel): LinearizabilityProperty {
-  const judge = typeof model === 'string' ? modelNamed(model) : model;
-  checkFunctions(judge);
+  const check = typeof model === 'string' ? modelNamed(model) : model;
+  checkFunctions(check);
   return {
-    id: `linearizable-${judge.name}`,
-    sentence: `The responses to all clients fit one sequential ${judge.name}, in an order that respects real time.`,
+    id: `linearizable-${check.name}`,
+    sentence: `The responses to all clients fit one sequential ${check.name}, in an order that respects real time.`,
     family: 'histories',
-    assumes: judge.sessionEnds === true ? ['damage<=f', 'drift<=rho'] : ['damage<=f'],
+    assumes: check.sessionEnds === true ? ['damage<=f', 'drift<=rho'] : ['damage<=f'],
     needs: 'nothing',
-    model: judge,
+    model: check,
     watch(context) {
       const checked = checkedCount(context, 'operations');
       const run = context.shared('history', () => new RecordedRun());
       return {
         on: {},
         end() {
-          const ends = judge.sessionEnds === true ? run.sessionEnds : [];
-          const named = namingClients(withObservedSessions(judge, run.shortestSessionUs), hostNamer(context));
+          const ends = check.sessionEnds === true ? run.sessionEnds : [];
+          const named = namingClients(withObservedSessions(check, run.shortestSessionUs), hostNamer(context));
           const result = checkLinearizable(named, [...run.history, ...ends], {
             maxStates: context.maxStates,
             searchAnyway: context.searchAnyway && isCheapToSearch(run.history),
             clientOf: (operation) => clientOf(operation, context),
             ...(context.onProgress === undefined ? {} : { onProgress: context.onProgress }),
           });
-          checked.count += result.verdict === 'ok' ? result.operations : knownTo(judge, run.history);
-          // If no operation could be judged, count those that belong to the model.
+          checked.count += result.verdict === 'ok' ? result.operations : knownTo(check, run.history);
+          // If no operation could be checked, count those that belong to the model.
           const decided = result.verdict === 'ok' ? result.operations : 1;
-          context.judged?.(decided > 0 ? decided : knownTo(judge, run.history), run.history.length);
+          context.judged?.(decided > 0 ? decided : knownTo(check, run.history), run.history.length);
           if (result.verdict === 'undecided') context.undecided(result.message);
           if (result.verdict === 'violation') {
-            context.fail(violationOf(judge, result));
+            context.fail(violationOf(check, result));
           }
         },
       };
@@ -103,7 +103,7 @@ function knownTo(model: AnyModel, history: readonly RecordedOperation[]): number
   return (model.prepare?.(unsure) ?? unsure).filter(({ op }) => model.handles?.(op) !== false).length;
 }
 
-/** The history of a run, recorded once for all properties that judge it. */
+/** The history of a run, recorded once for all properties that check it. */
 class RecordedRun implements Watch {
   readonly #recorder = new HistoryRecorder();
   #history: readonly RecordedOperation[] | null = null;

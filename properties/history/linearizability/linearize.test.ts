@@ -29,7 +29,7 @@ interface Request {
 }
 
 /**
- * Judges by brute force. An operation of unknown result with a value takes effect with that value, or never.
+ * Checks by brute force. An operation of unknown result with a value takes effect with that value, or never.
  */
 function isRight(history: readonly Operation[]): boolean {
   const events = history.map((o) => ({ ...o, op: { op: o.op, value: o.value } as Request }));
@@ -48,13 +48,13 @@ function isRight(history: readonly Operation[]): boolean {
  * Whether the model and real time allow the operations in this order. An operation of unknown result may have
  * its later answer as value.
  */
-function explains(judge: AnyModel, order: readonly Operation[]): boolean {
-  let state: unknown = judge.init();
+function explains(check: AnyModel, order: readonly Operation[]): boolean {
+  let state: unknown = check.init();
   let latestInvocation = -Infinity;
   for (const o of order) {
     if (o.completedAt < latestInvocation) return false;
     latestInvocation = Math.max(latestInvocation, o.invokedAt);
-    state = judge.step(state, o.op, o.value);
+    state = check.step(state, o.op, o.value);
     if (state === null) return false;
   }
   return true;

@@ -35,7 +35,7 @@ export interface Model<State, Op, Value>
    */
   step(state: State, op: Op, value: Value | undefined): State | null;
   /**
-   * The object of an operation. Operations on different keys are independent and judged separately. `null`:
+   * The object of an operation. Operations on different keys are independent and checked separately. `null`:
    * the object without a key. Default: one object.
    */
   key?(op: Op): string | number | null;

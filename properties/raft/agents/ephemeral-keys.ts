@@ -11,7 +11,7 @@ import { seen, type SeenKind } from '../coordination/seen.ts';
 import { SessionClients } from '../coordination/session-clients.ts';
 import { entryEvidence, type KeyEntry } from './change-book.ts';
 
-/** Judges that ephemeral keys end exactly with their sessions. */
+/** Checks that ephemeral keys end exactly with their sessions. */
 export const ephemeralKeys: Property = {
   id: 'ephemeral-keys',
   sentence:
@@ -30,7 +30,7 @@ export const ephemeralKeys: Property = {
     /** The sessions that the present entry has ended. */
     let ended: SeenKind<'sessionEnded'>[] = [];
 
-    function judgeRemoved(removed: KeyEntry, write: KeyEntry): void {
+    function checkRemoved(removed: KeyEntry, write: KeyEntry): void {
       const [end] = ended;
       // An entry that ends sessions carries no `delete`.
       if (end === undefined || ended.some(({ o }) => o.session === write.o.session)) return;
@@ -46,7 +46,7 @@ export const ephemeralKeys: Property = {
       });
     }
 
-    function judgeEnded(end: SeenKind<'sessionEnded'>): void {
+    function checkEnded(end: SeenKind<'sessionEnded'>): void {
       checked.count += 1;
       const { session, index, reason } = end.o;
       const left = [...lastWrites.values()].find(({ o }) => o.session === session);
@@ -61,7 +61,7 @@ export const ephemeralKeys: Property = {
       });
     }
 
-    function judgeAcknowledged(o: ObservationOf<'completed'>, e: Envelope): void {
+    function checkAcknowledged(o: ObservationOf<'completed'>, e: Envelope): void {
       checked.count += 1;
       const { done = true, error } = (o.value ?? {}) as { done?: boolean; error?: string };
       if (o.outcome !== 'ok' || !done || error !== undefined || owners.get(o.place) === o.session) return;
@@ -81,7 +81,7 @@ export const ephemeralKeys: Property = {
           if ((op as { f?: unknown }).f === 'putEphemeral') ephemeralCalls.add(id);
         },
         completed(o, e) {
-          if (ephemeralCalls.delete(o.id)) judgeAcknowledged(o, e);
+          if (ephemeralCalls.delete(o.id)) checkAcknowledged(o, e);
         },
         sessionEnded: order.first((o, e) => ended.push(seen(o, e))),
         keyChanged: order.first((o, e) => {
@@ -90,10 +90,10 @@ export const ephemeralKeys: Property = {
           if (o.value !== null) {
             lastWrites.set(o.key, seen(o, e));
             owners.set(o.index, o.session);
-          } else if (write !== undefined) judgeRemoved(seen(o, e), write);
+          } else if (write !== undefined) checkRemoved(seen(o, e), write);
         }),
         applied: order.first(() => {
-          ended.forEach(judgeEnded);
+          ended.forEach(checkEnded);
           ended = [];
         }),
       },

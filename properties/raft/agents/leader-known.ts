@@ -1,6 +1,6 @@
 /**
- * Clients learn who leads an election from `leader` and `observe`. The properties of locks judge that one
- * leads at a time; this one judges what the others are told.
+ * Clients learn who leads an election from `leader` and `observe`. The properties of locks check that one
+ * leads at a time; this one checks what the others are told.
  */
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import { evidence, side } from '../../finding.ts';
@@ -44,7 +44,7 @@ function textOf(state: LockEntry | undefined): string {
 /** A holder is the client's name for its task, a space, and the candidate's name. */
 const nameIn = (holder: string): string => holder.slice(holder.indexOf(' ') + 1);
 
-/** Judges the answers to `leader`, and what observers hear. */
+/** Checks the answers to `leader`, and what observers hear. */
 export const leaderKnown: Property = {
   id: 'leader-known',
   sentence:
@@ -78,7 +78,7 @@ export const leaderKnown: Property = {
     }
 
     /** Moves on to the earliest state that fits what the client has heard. */
-    function judgeHeard(
+    function checkHeard(
       asked: LeaderQuery,
       heard: string,
       o: Observation & { id: number },
@@ -114,7 +114,7 @@ export const leaderKnown: Property = {
         },
         leaderHeard(o: LeaderHeard, e) {
           const asked = open.get(o.id);
-          if (asked !== undefined) judgeHeard(asked, leaderText(o.name, o.token), o, e);
+          if (asked !== undefined) checkHeard(asked, leaderText(o.name, o.token), o, e);
         },
         completed(o, e) {
           const asked = open.get(o.id);
@@ -122,7 +122,7 @@ export const leaderKnown: Property = {
           if (asked === undefined || o.outcome !== 'ok') return;
           if (asked.f === 'inspect') {
             const { holder, token } = o.value as { holder: string | null; token: number };
-            return judgeHeard(asked, leaderText(nameIn(holder ?? ''), token), o, e);
+            return checkHeard(asked, leaderText(nameIn(holder ?? ''), token), o, e);
           }
           const due = statesOf(book, asked.lock).find(
             (state) => state.o.index > asked.index && state.o.kind === 'lockGranted',

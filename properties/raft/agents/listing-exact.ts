@@ -20,7 +20,7 @@ function lastChanges(book: ChangeBook, prefix: string, index: number): ReadonlyM
 const textOf = (listed: Listed | undefined): string =>
   listed === undefined ? 'no more keys' : `${listed.key} = ${String(listed.value)} @${listed.version}`;
 
-/** Judges the answers to `list`. */
+/** Checks the answers to `list`. */
 export const listingExact: Property = {
   id: 'listing-exact',
   sentence:
@@ -45,7 +45,7 @@ export const listingExact: Property = {
           if (listing === undefined || o.outcome !== 'ok') return;
           checked.count += 1;
           const { prefix, notBefore } = listing;
-          // A stale listing is judged against the state that it had to include.
+          // A stale listing is checked against the state that it had to include.
           const index = Math.max(o.place, notBefore);
           const last = lastChanges(book, prefix, index);
           const present = [...last.values()]

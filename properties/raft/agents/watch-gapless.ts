@@ -39,7 +39,7 @@ function heardText({ type, key, lock, value, token, index }: WatchHeard['change'
   return [type, ...what, 'at', index].join(' ');
 }
 
-/** Judges that watches report each change once, in order. */
+/** Checks that watches report each change once, in order. */
 export const watchGapless: Property = {
   id: 'watch-gapless',
   sentence:
@@ -57,7 +57,7 @@ export const watchGapless: Property = {
     const dueOf = ({ subject, next }: Watched): number =>
       book.entries.findIndex((entry, at) => at >= next && concerns(subject, entry));
 
-    function judgeHeard(watch: Watched, o: WatchHeard, e: Envelope): void {
+    function checkHeard(watch: Watched, o: WatchHeard, e: Envelope): void {
       checked.count += 1;
       const at = dueOf(watch);
       const due = book.entries[at];
@@ -76,7 +76,7 @@ export const watchGapless: Property = {
       });
     }
 
-    function judgeRefusal(
+    function checkRefusal(
       { after, history }: WatchAimed,
       error: unknown,
       o: ObservationOf<'completed'>,
@@ -135,13 +135,13 @@ export const watchGapless: Property = {
         },
         watchHeard(o: WatchHeard, e) {
           const watch = watches.get(o.id);
-          if (watch !== undefined) judgeHeard(watch, o, e);
+          if (watch !== undefined) checkHeard(watch, o, e);
         },
         completed(o, e) {
           const watch = watches.get(o.id);
           watches.delete(o.id);
           const error = (o.value as { readonly error?: unknown } | null)?.error;
-          if (watch?.aim !== undefined) judgeRefusal(watch.aim, error, o, e);
+          if (watch?.aim !== undefined) checkRefusal(watch.aim, error, o, e);
           if (watch === undefined || watch.next < 0 || o.outcome !== 'ok' || error !== undefined) return;
           const due = book.entries[dueOf(watch)];
           if (due === undefined || !book.isOverdue(due, watch.sinceUs, e.at)) return;

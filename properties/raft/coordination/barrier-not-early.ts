@@ -36,7 +36,7 @@ function hintFor({ arrivals, hasRepeat }: EarlyRelease): string | false {
   return hasRepeat && 'One process arrived twice. If it has several participants, add { participant }.';
 }
 
-/** Judges that a barrier waits for enough arrivals, or for its timeout. */
+/** Checks that a barrier waits for enough arrivals, or for its timeout. */
 export const barrierNotEarly: Property = {
   id: 'barrier-not-early',
   sentence:

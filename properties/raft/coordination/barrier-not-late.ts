@@ -8,7 +8,7 @@ import type { Property } from '../../property.ts';
 import { BarrierStates, mayTrip } from './barrier-states.ts';
 import { aboutBarrier, generationOf } from './barrier-words.ts';
 
-/** Judges that a barrier trips as soon as enough participants have arrived. */
+/** Checks that a barrier trips as soon as enough participants have arrived. */
 export const barrierNotLate: Property = {
   id: 'barrier-not-late',
   sentence:

@@ -23,7 +23,7 @@ function endEvidence(end: Seen<Ending>): Evidence {
   return evidence(end.o, end, endText(end.o));
 }
 
-/** Judges that a generation of a barrier ends in one way only. */
+/** Checks that a generation of a barrier ends in one way only. */
 export const barrierOneOutcome: Property = {
   id: 'barrier-one-outcome',
   sentence:

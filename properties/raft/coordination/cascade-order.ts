@@ -6,7 +6,7 @@ import type { Property } from '../../property.ts';
 import { BarrierStates } from './barrier-states.ts';
 import { aboutBarrier, generationOf } from './barrier-words.ts';
 
-/** Judges that a barrier trips after its parent. */
+/** Checks that a barrier trips after its parent. */
 export const cascadeOrder: Property = {
   id: 'cascade-order',
   sentence:

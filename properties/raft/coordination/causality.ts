@@ -197,7 +197,7 @@ function unionOf(own: Writes, others: readonly number[], full: readonly Writes[]
   return all;
 }
 
-/** Judges the clocks of registers that keep concurrent values. */
+/** Checks the clocks of registers that keep concurrent values. */
 export const causality: Property = {
   id: 'causality',
   sentence:

@@ -54,7 +54,7 @@ const barrier: Format<'barrier'> = ({ barrier, generation, index }) => ({
   began: `counted the first arrival for generation ${generation} of barrier ${barrier} at index ${index}`,
 });
 
-/** Judges that a leader ends sessions, waits and generations of barriers in time. */
+/** Checks that a leader ends sessions, waits and generations of barriers in time. */
 export const deadlineNotLate: Property = {
   id: 'deadline-not-late',
   sentence:

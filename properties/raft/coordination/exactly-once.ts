@@ -72,7 +72,7 @@ class Executions {
   }
 }
 
-/** Judges that a request takes effect once, however often it is sent. */
+/** Checks that a request takes effect once, however often it is sent. */
 export const exactlyOnce: Property = {
   id: 'exactly-once',
   sentence:

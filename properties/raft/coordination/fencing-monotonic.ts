@@ -42,7 +42,7 @@ function tokenDidNotRise(lock: string, before: ShownGrant, grant: ShownGrant): V
   };
 }
 
-/** Judges that the fencing tokens of a lock rise. */
+/** Checks that the fencing tokens of a lock rise. */
 export const fencingMonotonic: Property = {
   id: 'fencing-monotonic',
   sentence: 'Each grant of a lock has a higher fencing token than every earlier grant of that lock.',

@@ -18,7 +18,7 @@ interface Line {
   readonly waiters: SeenKind<'lockQueued'>[];
 }
 
-/** Judges that a lock goes to the request that has waited longest. */
+/** Checks that a lock goes to the request that has waited longest. */
 export const fifoGrants: Property = {
   id: 'fifo-grants',
   sentence:

@@ -7,7 +7,7 @@
  *   max(armed at the leader + length · (1 + ρ) / (1 − ρ), start of the leader's unpaused lead) + heartbeat /
  *   (1 − ρ)
  *
- * Each later entry judges the deadlines of clients that are gone. A replica arms a deadline when it applies
+ * Each later entry checks the deadlines of clients that are gone. A replica arms a deadline when it applies
  * the entry that set it, or restores a snapshot that contains it. A session counts from the end of the last
  * possible outage, if that is later.
  */
@@ -92,7 +92,7 @@ export interface LateDeadline<K extends DeadlineKind = DeadlineKind> {
 }
 
 interface Listener {
-  readonly judged: CheckedCount;
+  readonly checked: CheckedCount;
   readonly late: (late: LateDeadline) => void;
 }
 
@@ -103,7 +103,7 @@ interface TimedBarrier {
   deadline: Deadline | null;
 }
 
-/** Follows all deadlines of a run, for the properties that judge them. */
+/** Follows all deadlines of a run, for the properties that check them. */
 export class LateDeadlines implements Watch {
   readonly on: Handlers;
   readonly #order = new LogOrder();
@@ -149,7 +149,7 @@ export class LateDeadlines implements Watch {
     checked: CheckedCount,
     late: (late: LateDeadline<K>) => void,
   ): void {
-    this.#listeners.set(kind, { judged: checked, late: late as Listener['late'] });
+    this.#listeners.set(kind, { checked, late: late as Listener['late'] });
   }
 
   #ofReplicas(): Handlers {
@@ -162,7 +162,7 @@ export class LateDeadlines implements Watch {
       applied: (o, e) => {
         this.#outages.applied(o, e);
         if (o.session > 0 && !o.repeated) this.#renew(this.#sessions.get(o.session), o, e);
-        if (e.at >= this.#notBefore && this.#order.isFirst(o.index, e)) this.#judge(o);
+        if (e.at >= this.#notBefore && this.#order.isFirst(o.index, e)) this.#check(o);
       },
     };
   }
@@ -262,7 +262,7 @@ export class LateDeadlines implements Watch {
 
   #started(kind: DeadlineKind, lengthUs: number, o: DeadlineStarts[DeadlineKind], e: Envelope): Deadline {
     const deadline = new Deadline(kind, lengthUs, o, e);
-    this.#listeners.get(kind)!.judged.count += 1;
+    this.#listeners.get(kind)!.checked.count += 1;
     this.#all.add(deadline);
     this.#lookFrom(deadline);
     return deadline;
@@ -321,8 +321,8 @@ export class LateDeadlines implements Watch {
     return at + lengthUs * this.#stretch + this.#lookUs;
   }
 
-  /** Judges the deadlines that are still in force after an entry. */
-  #judge({ index, term }: ObservationOf<'applied'>): void {
+  /** Checks the deadlines that are still in force after an entry. */
+  #check({ index, term }: ObservationOf<'applied'>): void {
     this.#notBefore = Infinity;
     for (const deadline of this.#all) this.#lookFrom(deadline);
     const append = this.#proposers.of(index, term);

@@ -12,7 +12,7 @@ import { leaseEvidence, type Lease } from './lock-words.ts';
 import { LogOrder } from './log-order.ts';
 import { seen } from './seen.ts';
 
-/** Judges that a lease lasts as long as it was granted for. */
+/** Checks that a lease lasts as long as it was granted for. */
 export const leaseNotEarly: Property = {
   id: 'lease-not-early',
   sentence:

@@ -9,7 +9,7 @@ import { hostNamer, seconds } from '../../words.ts';
 import { appendEvidence, LateDeadlines } from './late-deadlines.ts';
 import { leaseEvidence } from './lock-words.ts';
 
-/** Judges that a leader ends an expired lease in time. */
+/** Checks that a leader ends an expired lease in time. */
 export const leaseNotLate: Property = {
   id: 'lease-not-late',
   sentence:

@@ -1,4 +1,4 @@
-/** The judges of limits share the answer that they judge, and the way in which they report it. */
+/** The checkers of limits share the answer that they check, and the way in which they report it. */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type About, type Evidence } from '../../finding.ts';
 import type { WatchContext } from '../../property.ts';
@@ -19,7 +19,7 @@ export interface Answer {
   readonly endedBefore: number;
 }
 
-/** Judges one limit. */
+/** Checks one limit. */
 export interface Limit {
   /** The errors by which the machine refuses a request for this limit. */
   readonly codes: readonly string[];

@@ -22,7 +22,7 @@ export interface RequestedAmount {
   readonly clause: string;
 }
 
-/** Judges a limit by the requests alone. */
+/** Checks a limit by the requests alone. */
 export class AskedLimit implements Limit {
   readonly codes: readonly string[];
   private readonly context: WatchContext;
@@ -40,15 +40,15 @@ export class AskedLimit implements Limit {
   }
 
   refused(answer: Answer): void {
-    this.judge(this.asked(answer), decisionOf(answer));
+    this.check(this.asked(answer), decisionOf(answer));
   }
 
   accepted(answer: Answer): void {
     const asked = this.asked(answer);
-    if (asked !== null && !isAllowed(asked)) this.judge(asked, decisionOf(answer));
+    if (asked !== null && !isAllowed(asked)) this.check(asked, decisionOf(answer));
   }
 
-  judge(asked: RequestedAmount | null, decision: Decision): void {
+  check(asked: RequestedAmount | null, decision: Decision): void {
     if (asked === null || isAllowed(asked) === (decision.code === null)) return;
     const bounds = boundsOf(asked);
     if (decision.code !== null) {

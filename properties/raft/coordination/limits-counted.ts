@@ -135,11 +135,11 @@ export class CountedLimit implements Limit {
   }
 
   refused(answer: Answer): void {
-    this.judge(this.of === null ? '' : String(answer.value[this.of]), decisionOf(answer));
+    this.check(this.of === null ? '' : String(answer.value[this.of]), decisionOf(answer));
   }
 
   /** A request was refused because there were too many. */
-  judge(name: string, decision: Decision): void {
+  check(name: string, decision: Decision): void {
     const limit = this.limitAt(decision.place);
     // A client that got no session hears of it later. `sessionRefused` says when it was decided.
     if (decision.place === 0) return;

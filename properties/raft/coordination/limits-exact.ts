@@ -20,7 +20,7 @@ import { LogOrder } from './log-order.ts';
 const second = 1_000_000;
 const names = ['key', 'lock', 'holder', 'barrier', 'participant', 'actor'];
 
-/** The judges need these facts about limits, sessions and barriers, which come from transitions. */
+/** The checkers need these facts about limits, sessions and barriers, which come from transitions. */
 interface Known {
   readonly inForce: LimitsInForce;
   readonly ttlOfSession: Map<number, number>;
@@ -117,7 +117,7 @@ interface Open {
   readonly ended: number;
 }
 
-/** Judges that requests are refused for a limit exactly when it is reached. */
+/** Checks that requests are refused for a limit exactly when it is reached. */
 export const limitsExact: Property = {
   id: 'limits-exact',
   sentence:
@@ -135,7 +135,7 @@ export const limitsExact: Property = {
     const oneWait = new OneWaitLimit(context);
     const all: readonly Limit[] = [...Object.values(limits), ...rangesOf(context, known), oneWait, inForce];
     const byCode = new Map(all.flatMap((limit) => limit.codes.map((code) => [code as unknown, limit])));
-    const judgingAccepted = all.filter((limit) => limit.accepted !== undefined);
+    const checkingAccepted = all.filter((limit) => limit.accepted !== undefined);
     const open = new Map<number, Open>();
     const order = new LogOrder();
     return {
@@ -160,7 +160,7 @@ export const limitsExact: Property = {
           }
           // A request that was cancelled before it came was not looked at.
           if (o.outcome === 'ok' && o.place > 0 && !('cancelled' in value))
-            for (const limit of judgingAccepted) limit.accepted!(answer);
+            for (const limit of checkingAccepted) limit.accepted!(answer);
         },
         applied: (o, e) => {
           if (o.number === 0 || o.repeated || !order.isFirst(o.index, e)) return;
@@ -174,14 +174,14 @@ export const limitsExact: Property = {
           known.ttlOfSession.set(session, ttlUs);
           limits.sessions.add('', 1, o, e);
           const proof = evidence(o, e, `opened session ${session} at index ${index}`);
-          limits.sessionTtl.judge(lifetime(ttlUs), { code: null, place: index, about: { session }, proof });
+          limits.sessionTtl.check(lifetime(ttlUs), { code: null, place: index, about: { session }, proof });
         }),
         sessionRefused: order.first((o, e) => {
           const { index, ttlUs, error: code } = o;
           const proof = evidence(o, e, `refused to open a session at index ${index}`);
           const decision = { code, place: index, about: {}, proof };
-          if (code === 'TOO_MANY_SESSIONS') limits.sessions.judge('', decision);
-          else limits.sessionTtl.judge(lifetime(ttlUs), decision);
+          if (code === 'TOO_MANY_SESSIONS') limits.sessions.check('', decision);
+          else limits.sessionTtl.check(lifetime(ttlUs), decision);
         }),
         sessionEnded: order.first((o, e) => limits.sessions.add('', -1, o, e)),
         lockQueued: order.first((o, e) => {

@@ -35,7 +35,7 @@ export class OneWaitLimit implements Limit {
 
   refused(answer: Answer): void {
     const { op, o } = answer;
-    this.#waiting.judge(placeOf(op['lock'], op['holder'], o.session), decisionOf(answer));
+    this.#waiting.check(placeOf(op['lock'], op['holder'], o.session), decisionOf(answer));
   }
 }
 

@@ -1,5 +1,5 @@
 /**
- * The limit of keys. Clients hear of refusals in any order, so this judge goes through the log when the run
+ * The limit of keys. Clients hear of refusals in any order, so this checker goes through the log when the run
  * has ended. Replicas observe writes to plain registers only if they have the option `emitsKeyChanges`.
  * Otherwise the answers must do, and a key that is ephemeral or has a write of unknown result may exist or
  * not.
@@ -82,12 +82,12 @@ export class KeyLimit implements Limit {
 
   end(): void {
     for (const { answered, observed, unsure } of [this.registers, this.siblings]) {
-      if (observed.length === 0) this.judge(answered, unsure);
-      else this.judge([...observed, ...answered.filter(({ did }) => did === 'refused')], new Set());
+      if (observed.length === 0) this.check(answered, unsure);
+      else this.check([...observed, ...answered.filter(({ did }) => did === 'refused')], new Set());
     }
   }
 
-  private judge(steps: readonly Step[], unsure: ReadonlySet<unknown>): void {
+  private check(steps: readonly Step[], unsure: ReadonlySet<unknown>): void {
     const certain = new Set<unknown>();
     for (const step of steps.toSorted((a, b) => a.place - b.place)) {
       const { key, did, place } = step;

@@ -18,7 +18,7 @@ const howFreed = {
   'session-ended': 'was freed with the session of',
 } as const;
 
-/** Judges that a lock has one holder at a time, with an open session. */
+/** Checks that a lock has one holder at a time, with an open session. */
 export const lockExclusion: Property = {
   id: 'lock-exclusion',
   sentence: 'A lock is granted only while it is free, and never to a client whose session has ended.',

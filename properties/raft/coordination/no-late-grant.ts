@@ -3,7 +3,7 @@
  * request gets the lock later, nobody uses the lock, and all others wait for a whole lease. A cancel may
  * overtake its request; then the request is not granted when it comes.
  *
- * This is judged by what clients were told, so it does not depend on what replicas say of cancels.
+ * This is checked by what clients were told, so it does not depend on what replicas say of cancels.
  */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
@@ -42,7 +42,7 @@ const keyOf = ({ session, number }: { readonly session: number; readonly number:
 
 const fieldsOf = (value: unknown): Fields => (value ?? {}) as Fields;
 
-/** Judges that a request for a lock is not granted after its client was told that it would not be. */
+/** Checks that a request for a lock is not granted after its client was told that it would not be. */
 export const noLateGrant: Property = {
   id: 'no-late-grant',
   sentence:
@@ -108,7 +108,7 @@ export const noLateGrant: Property = {
     };
 
     /** Called when an answer has shown more of a request or its cancel. */
-    const judgeCancel = ({ request, cancel }: AcquireAttempt): void => {
+    const checkCancel = ({ request, cancel }: AcquireAttempt): void => {
       if (request === undefined || cancel === undefined) return;
       const { value, place } = cancel.o;
       const { cancelled } = fieldsOf(value);
@@ -142,7 +142,7 @@ export const noLateGrant: Property = {
             if (number === 0) return;
             acquire.request = { session, number };
             if (outcome === 'ok' && fieldsOf(o.value).token === undefined) deny(keyOf(o), seen(o, e));
-            judgeCancel(acquire);
+            checkCancel(acquire);
             return;
           }
           const cancelled = cancels.get(id);
@@ -151,7 +151,7 @@ export const noLateGrant: Property = {
           if (outcome !== 'ok') return;
           if (cancelled.request?.session === 0) cancelled.request = { ...cancelled.request, session };
           cancelled.cancel = seen(o, e);
-          judgeCancel(cancelled);
+          checkCancel(cancelled);
         },
         lockQueued: order.first((o, e) => waits.set(keyOf(o), { queued: seen(o, e), endedAt: 0 })),
         lockWaitEnded: order.first(left),

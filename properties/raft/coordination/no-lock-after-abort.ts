@@ -27,7 +27,7 @@ interface Fields {
   readonly token?: unknown;
 }
 
-/** Judges that a client that has stopped waiting for a lock does not keep it. */
+/** Checks that a client that has stopped waiting for a lock does not keep it. */
 export const noLockAfterAbort: Property = {
   id: 'no-lock-after-abort',
   sentence:

@@ -55,7 +55,7 @@ function oldTokenAccepted(resource: string, lock: string, before: ShownWrite, no
   };
 }
 
-/** Judges that no write passes under an old fencing token. */
+/** Checks that no write passes under an old fencing token. */
 export const noStaleWrite: Property = {
   id: 'no-stale-write',
   sentence:

@@ -1,6 +1,6 @@
 /**
  * A request says how long it will wait for a lock. One that times out sooner loses a place in the queue that
- * it was promised. This is judged by what clients sent and received, because replicas count from when they
+ * it was promised. This is checked by what clients sent and received, because replicas count from when they
  * apply the request, which is later.
  */
 import type { ObservationOf } from '../../../core/observe.ts';
@@ -14,7 +14,7 @@ interface Waiting extends Seen<ObservationOf<'invoked'>> {
   readonly waitUs: number;
 }
 
-/** Judges that a client waits for a lock as long as it asked to. */
+/** Checks that a client waits for a lock as long as it asked to. */
 export const waitNotEarly: Property = {
   id: 'wait-not-early',
   sentence: 'A request for a lock says how long it is willing to wait, and it does not time out sooner.',

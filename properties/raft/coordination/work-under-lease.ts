@@ -16,7 +16,7 @@ function endEvidence(end: SeenKind<'lockFreed'>): Evidence {
   return evidence(end.o, end, `applied entry ${index}, by which ${holding} ${howItEnded[reason]}`);
 }
 
-/** Judges that clients start work only while they hold the lock. */
+/** Checks that clients start work only while they hold the lock. */
 export const workUnderLease: Property = {
   id: 'work-under-lease',
   sentence:

@@ -1,5 +1,5 @@
 /**
- * Finds the leaders of one Raft group of programs that had no majority of votes. It judges after the run,
+ * Finds the leaders of one Raft group of programs that had no majority of votes. It checks after the run,
  * because only then is it known whose votes can be seen at all, and whether a note was merely late.
  */
 import type { RaftMessage } from '../../../core/observe-messages.ts';

@@ -30,7 +30,7 @@ const arrivalDoubt: Doubt = {
 export class Arrivals implements Watch {
   readonly on: Handlers;
   readonly #context: WatchContext;
-  readonly #judged: CheckedCount;
+  readonly #checked: CheckedCount;
   readonly #lateness: Lateness;
   readonly #onEarly: OnEarly;
   /** By generation and barrier, then by participant. */
@@ -46,7 +46,7 @@ export class Arrivals implements Watch {
 
   constructor(context: WatchContext, checked: CheckedCount, onEarly: OnEarly) {
     this.#context = context;
-    this.#judged = checked;
+    this.#checked = checked;
     this.#lateness = Lateness.of(context);
     this.#onEarly = onEarly;
     const passes = new Set<string>();
@@ -97,18 +97,18 @@ export class Arrivals implements Watch {
     if (note.name === 'barrier.arrived') this.#hasLateArrivals = true;
     // A release before all arrivals waits for this note, which says how many it takes.
     const release = this.#firstReleases.get(keyOf(note));
-    if (release !== undefined && arrivals.size === 1) this.#judge(release, [], note.parties);
+    if (release !== undefined && arrivals.size === 1) this.#check(release, [], note.parties);
   }
 
   #release(release: Release): void {
     if (this.#firstReleases.has(keyOf(release))) return;
     this.#firstReleases.set(keyOf(release), release);
     const arrivals = this.#arrivalsFor(release);
-    if (arrivals.length > 0) this.#judge(release, arrivals, Math.min(...arrivals.map((one) => one.parties)));
+    if (arrivals.length > 0) this.#check(release, arrivals, Math.min(...arrivals.map((one) => one.parties)));
   }
 
-  #judge(release: Release, arrivals: readonly Arrival[], parties: number): void {
-    this.#judged.count += 1;
+  #check(release: Release, arrivals: readonly Arrival[], parties: number): void {
+    this.#checked.count += 1;
     if (arrivals.length >= parties) return;
     const early = { release, arrivals, parties, hasRepeat: this.#repeated.has(keyOf(release)) };
     const mayBeLate = this.#hasLateArrivals || this.#context.programs?.canNote?.('barrier.arrived') === true;

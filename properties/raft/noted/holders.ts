@@ -48,7 +48,7 @@ export class Holders implements Watch {
   readonly on: Handlers;
   readonly #lateness: Lateness;
   readonly #driftPpm: number;
-  readonly #judged: CheckedCount;
+  readonly #checked: CheckedCount;
   readonly #context: WatchContext;
   /** By lock. */
   readonly #holdings = new Map<string, Set<Holding>>();
@@ -66,7 +66,7 @@ export class Holders implements Watch {
     this.#lateness = Lateness.of(context);
     // The clocks of the holder and of the server may drift apart.
     this.#driftPpm = 2 * context.rhoPpm;
-    this.#judged = checked;
+    this.#checked = checked;
     this.#context = context;
     this.on = {
       recorded: onNotes(context, {
@@ -105,7 +105,7 @@ export class Holders implements Watch {
     const own = this.#hold(grant, earlier);
     all.add(own);
     this.#innerReleases.acquired(grant);
-    if (grant.at < own.claimedUntilUs) this.#judged.count += 1;
+    if (grant.at < own.claimedUntilUs) this.#checked.count += 1;
     // reports/result/unchecked.ts explains with this count why no grant was checked.
     else this.#context.count('noted-after-lease', 'lock-exclusion');
     const others = [...all].filter((one) => one !== own);

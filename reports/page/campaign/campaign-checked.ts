@@ -1,4 +1,4 @@
-/** Adds up how much each property has judged. The matrix has no room for the units and the reasons. */
+/** Adds up how much each property has checked. The matrix has no room for the units and the reasons. */
 import { groups, sum } from 'd3-array';
 import type { ScenarioTally } from '../../result/tally.ts';
 import { checkedIn, uncheckedIn } from '../../result/unchecked.ts';

@@ -161,7 +161,7 @@ function offTip(where: string, assumes: readonly string[]): string {
 
 const blank: MatrixCell = { state: 'not-checked', count: 0, tip: '', kind: -1 };
 
-/** The cell of a column; of a folded one the worst, with the names of those that judged nothing. */
+/** The cell of a column; of a folded one the worst, with the names of those that checked nothing. */
 function columnCell({ properties }: MatrixColumn, cells: ReadonlyMap<string, MatrixCell>): MatrixCell {
   const shown = properties
     .map((one) => cells.get(one) ?? blank)

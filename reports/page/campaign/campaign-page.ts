@@ -49,7 +49,7 @@ export interface CampaignCount {
   readonly tone: 'plain' | 'violation' | 'undecided';
 }
 
-/** A seed whose run could not be judged. */
+/** A seed whose run could not be checked. */
 export interface ShownTrouble extends Pick<Trouble, 'scenario' | 'seed' | 'message'> {
   /** `is not deterministic`, `could not be run`. */
   readonly what: string;
@@ -116,7 +116,7 @@ export interface MatrixCell {
     | 'not-run'
     | 'not-checked';
   readonly count: number;
-  /** How much a property that passed has judged, if that is known. */
+  /** How much a property that passed has checked, if that is known. */
   readonly judged?: number | undefined;
   readonly tip: string;
   /** Place in `violations` or `undecided` of the page; -1 where there is none. */

@@ -66,9 +66,9 @@ interface Counts {
   readonly violated: number;
   readonly undecided: number;
   readonly known: number;
-  readonly unjudged: number;
+  readonly unchecked: number;
   readonly off: number;
-  readonly held: number;
+  readonly passed: number;
   readonly all: number;
 }
 
@@ -91,20 +91,20 @@ function properties({ scenarios }: CampaignTally): Omit<Counts, 'all'> {
     violated: count('violated'),
     undecided: count('undecided'),
     known: count('known'),
-    unjudged: count('not-judged'),
+    unchecked: count('not-judged'),
     off: count('switched-off'),
-    held: count('held'),
+    passed: count('held'),
   };
 }
 
 /** `3 of 26 properties were violated, in 20 of 12,000 runs; 22 held, 1 is undecided` */
 function propertiesSentence(counts: Counts, { runs, violatingRuns }: CampaignMatrix): string {
-  const { violated, undecided, known, unjudged: unchecked, off, held, all } = counts;
+  const { violated, undecided, known, unchecked, off, passed, all } = counts;
   const were = (count: number): string => (count === 1 ? 'was' : 'were');
   const are = (count: number): string => (count === 1 ? 'is' : 'are');
   const of = (count: number): string => `${exact(count)} of ${counted(all, 'property', 'properties')}`;
   const rest = [
-    ...(held > 0 && violated + undecided > 0 ? [`${exact(held)} passed`] : []),
+    ...(passed > 0 && violated + undecided > 0 ? [`${exact(passed)} passed`] : []),
     ...(undecided > 0 && violated > 0 ? [`${exact(undecided)} ${are(undecided)} undecided`] : []),
     ...(known > 0 ? [`${exact(known)} ${known === 1 ? 'has' : 'have'} known findings`] : []),
     ...(unchecked > 0 ? [`${exact(unchecked)} ${were(unchecked)} not checked`] : []),
@@ -116,11 +116,11 @@ function propertiesSentence(counts: Counts, { runs, violatingRuns }: CampaignMat
   }
   if (undecided > 0)
     return `${of(undecided)} ${are(undecided)} undecided after ${counted(runs, 'run')}${more}`;
-  if (held === all) {
+  if (passed === all) {
     const which = all === 1 ? 'The one property' : `All ${exact(all)} properties`;
     return `${which} passed in ${counted(runs, 'run')}`;
   }
-  return `${of(held)} passed in ${counted(runs, 'run')}${more}`;
+  return `${of(passed)} passed in ${counted(runs, 'run')}${more}`;
 }
 
 /** Problems that outweigh the properties come first. */

@@ -45,7 +45,7 @@ function pageOf(finding: Partial<Finding>): RunPage {
   return runPageOf({
     record,
     finding: whole,
-    story: timeline,
+    timeline,
     about,
     rule: null,
     linearizability: null,
@@ -142,7 +142,7 @@ test('a run that holds or is undecided says so, and has no pair and no slice', (
   const input = {
     record: record.record(),
     finding: null,
-    story: [],
+    timeline: [],
     about,
     rule: null,
     linearizability: null,
@@ -151,18 +151,18 @@ test('a run that holds or is undecided says so, and has no pair and no slice', (
   const held = runPageOf(input);
   expect(held.verdict).toMatchObject({ state: 'held', property: null });
   expect([held.pair, held.timeline.slice]).toEqual([null, []]);
-  expect(runPageOf({ ...input, judged: { properties: 7, switchedOff: [] } }).verdict).toMatchObject({
+  expect(runPageOf({ ...input, checked: { properties: 7, switchedOff: [] } }).verdict).toMatchObject({
     sentence: 'All 7 properties passed.',
     details: [],
   });
   // A property that was skipped never counts as held.
   const partly = { properties: 7, switchedOff: ['lease-not-early', 'lease-not-late'] };
-  expect(runPageOf({ ...input, judged: partly }).verdict).toMatchObject({
+  expect(runPageOf({ ...input, checked: partly }).verdict).toMatchObject({
     sentence: '5 of 7 properties passed; 2 were skipped.',
     details: ['Skipped, because this seed breaks what they assume: lease-not-early, lease-not-late.'],
   });
   const none = { properties: 1, switchedOff: ['lease-not-late'] };
-  expect(runPageOf({ ...input, judged: none }).verdict.sentence).toBe(
+  expect(runPageOf({ ...input, checked: none }).verdict.sentence).toBe(
     '0 of 1 property passed; 1 was skipped.',
   );
   const open = runPageOf({
@@ -192,7 +192,7 @@ test('a run without records has a page', () => {
   const page = runPageOf({
     record,
     finding: null,
-    story: [],
+    timeline: [],
     about,
     rule: null,
     linearizability: null,

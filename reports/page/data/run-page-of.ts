@@ -42,8 +42,8 @@ export interface RunPageInput {
   /** A property that nothing could be concluded about, where none was violated. */
   readonly undecided?: { readonly property: string; readonly message: string } | null;
   /** How many properties the scenario has, and which of them its plan switched off; absent: not known. */
-  readonly judged?: CountedRuns & { readonly properties: number; readonly switchedOff: readonly string[] };
-  readonly story: Timeline;
+  readonly checked?: CountedRuns & { readonly properties: number; readonly switchedOff: readonly string[] };
+  readonly timeline: Timeline;
   /** The code at the places of the finding. */
   readonly code?: readonly CodeExcerpt[];
   readonly explanation?: Explanation | undefined;
@@ -57,13 +57,13 @@ export interface RunPageInput {
 
 /** The page of a run. @param max bounds of what is drawn of a long one */
 export function runPageOf(input: RunPageInput, max: DrawnMax = drawnMax): RunPage {
-  const sources = sourcesOf(input.record, input.finding, input.story);
+  const sources = sourcesOf(input.record, input.finding, input.timeline);
   const slice = causalSlice(sources);
   const ends = slice.length > 0 ? slice : [lastStep(sources)];
   const drawn = drawnSteps(sources, [...ends, ...sources.storySteps], max);
-  const storyEvents = sources.storySteps.map((step) => (step < 0 ? -1 : drawn.placeOf[step]!));
-  const { timeline, known } = timelineOf(sources, drawn, slice, storyEvents);
-  const { finding, about, story, explanation, goOn, isolation, linearizability, whatIf } = input;
+  const timelineEvents = sources.storySteps.map((step) => (step < 0 ? -1 : drawn.placeOf[step]!));
+  const { timeline, known } = timelineOf(sources, drawn, slice, timelineEvents);
+  const { finding, about, timeline: steps, explanation, goOn, isolation, linearizability, whatIf } = input;
   return {
     kind: 'run',
     schema: runPageSchemaVersion,
@@ -71,11 +71,11 @@ export function runPageOf(input: RunPageInput, max: DrawnMax = drawnMax): RunPag
     verdict: verdictOf(input, known),
     // The two steps of a trial are not what was expected and what was observed.
     pair: finding === null || finding.subject !== undefined ? null : conflictPair(known, finding),
-    story,
+    story: steps,
     ...(explanation !== undefined && { explanation }),
     ...(explanation !== undefined && goOn != null && { goOn }),
     ...(isolation !== undefined && { isolation }),
-    storyEvents,
+    storyEvents: timelineEvents,
     timeline,
     linearizability,
     whatIf,
@@ -87,7 +87,7 @@ function lastStep({ record }: PageSources): number {
 }
 
 function verdictOf(
-  { finding, undecided, rule, judged: checked, code = [] }: RunPageInput,
+  { finding, undecided, rule, checked, code = [] }: RunPageInput,
   known: PairSources,
 ): PageVerdict {
   if (finding !== null) {
@@ -117,7 +117,7 @@ function verdictOf(
     ...none,
     state: 'held',
     property: null,
-    sentence: heldSentence(checked),
+    sentence: passedSentence(checked),
     details,
     ...(checked?.counters && {
       judged: checkedIn(checked),
@@ -126,8 +126,8 @@ function verdictOf(
   };
 }
 
-/** A property that was switched off, or judged nothing, never counts as held. */
-function heldSentence(checked: RunPageInput['judged']): string {
+/** A property that was switched off, or checked nothing, never counts as held. */
+function passedSentence(checked: RunPageInput['checked']): string {
   if (checked === undefined) return 'All properties passed.';
   const { properties, switchedOff } = checked;
   if (properties === 0) return 'No property was checked.';
@@ -148,7 +148,7 @@ function timelineOf(
   sources: PageSources,
   drawn: Drawn,
   slice: readonly number[],
-  storyEvents: readonly number[],
+  timelineEvents: readonly number[],
 ): { readonly timeline: Lanes; readonly known: PairSources } {
   const { record, subject } = sources;
   const places = slice.map((step) => drawn.placeOf[step]!);
@@ -166,7 +166,7 @@ function timelineOf(
   const keys = keyLanes({ asked, transitions, times, askers, isViolating, violating, window });
   const timeline = {
     window,
-    events: eventTable(sources, drawn, [...places, ...storyEvents.filter((event) => event >= 0)]),
+    events: eventTable(sources, drawn, [...places, ...timelineEvents.filter((event) => event >= 0)]),
     messages: messageTable(sources, drawn),
     slice: places,
     density: drawn.density,

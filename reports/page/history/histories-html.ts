@@ -14,9 +14,9 @@ import { shortHtml } from '../html/whole-text.ts';
 export interface ListedHistory {
   readonly name: string;
   readonly verdict: 'linearizable' | 'not-linearizable' | 'undecided' | 'bad-input';
-  /** The result, or the reason why it was not judged; '' if there is nothing to say. */
+  /** The result, or the reason why it was not checked; '' if there is nothing to say. */
   readonly message: string;
-  /** `1,204 operations (register)`; '' where it was not judged. */
+  /** `1,204 operations (register)`; '' where it was not checked. */
   readonly size: string;
   readonly href: string | null;
 }

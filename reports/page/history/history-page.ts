@@ -12,7 +12,7 @@ export interface HistoryPage {
   /** The checker's full result; '' if the sentence says it all. */
   readonly message: string;
   readonly model: string;
-  /** The command to judge it again, or to type next; null if there is none. */
+  /** The command to check it again, or to type next; null if there is none. */
   readonly command: string | null;
   /** Headings and texts: counts, format, cost. */
   readonly facts: readonly (readonly [heading: string, text: string])[];
@@ -49,7 +49,7 @@ export interface HistoryViolation {
   /** The smallest history that fails, the last operations of it; and how many there are. */
   readonly smallest: readonly ShownOperation[];
   readonly smallestSize: number;
-  /** The same as a file that can be judged by itself; null where it is too large, or cannot be written. */
+  /** The same as a file that can be checked by itself; null where it is too large, or cannot be written. */
   readonly smallestText: string | null;
   /**
    * Operations on the same object around the violation, in the order of asking. Empty where the history was

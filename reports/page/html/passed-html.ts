@@ -1,4 +1,4 @@
-/** The page of a passing run has no timeline of a violation. It lists the faults, and what was judged. */
+/** The page of a passing run has no timeline of a violation. It lists the faults, and what was checked. */
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
 import type { CheckedProperty } from '../../result/unchecked.ts';
 import { exact, instant } from '../../words/figures.ts';

@@ -19,7 +19,7 @@ const textMax = 90;
 /** So many operations of a passing run are drawn. More would leave no room for their labels. */
 const drawnMax = 12;
 
-/** The whole part. Nothing where the run was not judged by a model. */
+/** The whole part. Nothing where the run was not checked by a model. */
 export function placedHtml({ linearizability: placed, about, verdict }: RunPage): Html {
   if (placed === null) return html``;
   const heading = html`<h2>Linearizability</h2>`;

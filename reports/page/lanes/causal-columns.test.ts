@@ -73,12 +73,12 @@ describe('a long slice', () => {
   test('keeps every step of the story, however early', () => {
     fc.assert(
       fc.property(fc.uniqueArray(fc.nat(299), { minLength: 1, maxLength: 12 }), (some) => {
-        const story = [...some].sort((a, b) => a - b);
-        const { shown, earlier, later } = shownSlice(range(300), story, story.at(-1)!, false);
-        expect(story.every((event) => shown.includes(event))).toBe(true);
+        const timeline = [...some].sort((a, b) => a - b);
+        const { shown, earlier, later } = shownSlice(range(300), timeline, timeline.at(-1)!, false);
+        expect(timeline.every((event) => shown.includes(event))).toBe(true);
         expect([...shown].sort((a, b) => a - b)).toEqual(shown);
         expect(shown.length + earlier + later).toBe(300);
-        expect(shown.length).toBeLessThanOrEqual(shownMax + story.length);
+        expect(shown.length).toBeLessThanOrEqual(shownMax + timeline.length);
       }),
     );
   });

@@ -47,7 +47,7 @@ export interface ShownSlice {
  */
 export function shownSlice(
   slice: readonly number[],
-  storyEvents: readonly number[],
+  timelineEvents: readonly number[],
   conflict: number,
   all: boolean,
 ): ShownSlice {
@@ -55,7 +55,7 @@ export function shownSlice(
   const after = Math.min(slice.length, upperBound(slice, conflict) + afterConflictMax);
   const end = Math.max(after, shownMax);
   const begin = end - shownMax;
-  const reported = new Set(storyEvents);
+  const reported = new Set(timelineEvents);
   const before = slice.slice(0, begin).filter((event) => reported.has(event));
   const behind = slice.slice(end).filter((event) => reported.has(event));
   return {
@@ -69,9 +69,12 @@ export function shownSlice(
  * The visible part of a slice. The conflict is the last step of the timeline, or the end of the slice if that
  * step has no host.
  */
-export function shownOf({ storyEvents, timeline: { slice } }: RunPage, all: boolean): ShownSlice {
-  const last = storyEvents.at(-1) ?? -1;
-  return shownSlice(slice, storyEvents, last >= 0 ? last : (slice.at(-1) ?? 0), all);
+export function shownOf(
+  { storyEvents: timelineEvents, timeline: { slice } }: RunPage,
+  all: boolean,
+): ShownSlice {
+  const last = timelineEvents.at(-1) ?? -1;
+  return shownSlice(slice, timelineEvents, last >= 0 ? last : (slice.at(-1) ?? 0), all);
 }
 
 export function columnsOf(events: EventTable, shown: readonly number[], width: number): CausalColumns {

@@ -39,10 +39,10 @@ export function lanesList(
 
 /** The cursor's new position in a line: the step of the timeline, or else the event. */
 export function formatCursor(page: RunPage, index: EventIndex, event: number, step: number): string {
-  const story = page.story[step - 1];
-  if (story === undefined) return formatEvent(page, index, event);
-  const who = story.node === null ? '' : `${hostName(story.node, page.about)} `;
-  return `Step ${step} of ${page.story.length}: ${oneLine(`${who}${story.text}`, textMax)}, ${instant(story.at)}`;
+  const timeline = page.story[step - 1];
+  if (timeline === undefined) return formatEvent(page, index, event);
+  const who = timeline.node === null ? '' : `${hostName(timeline.node, page.about)} `;
+  return `Step ${step} of ${page.story.length}: ${oneLine(`${who}${timeline.text}`, textMax)}, ${instant(timeline.at)}`;
 }
 
 function laneName(lane: Lane): string {

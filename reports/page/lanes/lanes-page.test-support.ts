@@ -23,7 +23,7 @@ export interface TestRun {
   readonly events: readonly TestEvent[];
   readonly messages?: readonly TestMessage[];
   readonly slice?: readonly number[];
-  readonly storyEvents?: readonly number[];
+  readonly timelineEvents?: readonly number[];
   readonly faults?: readonly FaultSpan[];
   readonly operations?: Partial<OperationTable>;
   readonly more?: Partial<Lanes>;
@@ -36,7 +36,7 @@ export function partition(sides: readonly (readonly number[])[], fromUs = 0, toU
 
 /** Makes the page of a run. */
 export function lanesPage(run: TestRun): RunPage {
-  const { servers, hosts, events, storyEvents = [] } = run;
+  const { servers, hosts, events, timelineEvents = [] } = run;
   const untilUs = Math.max(1, ...events.map(({ at }) => at));
   return {
     kind: 'run',
@@ -57,7 +57,7 @@ export function lanesPage(run: TestRun): RunPage {
       vitestTest: '',
     },
     verdict: {
-      state: storyEvents.length > 0 ? 'violated' : 'held',
+      state: timelineEvents.length > 0 ? 'violated' : 'held',
       property: null,
       rule: null,
       sentence: 'n0 did it',
@@ -66,7 +66,7 @@ export function lanesPage(run: TestRun): RunPage {
       details: [],
     },
     pair: null,
-    story: storyEvents.map((event, i) => ({
+    story: timelineEvents.map((event, i) => ({
       number: i + 1,
       seq: event,
       at: events[event]!.at,
@@ -74,7 +74,7 @@ export function lanesPage(run: TestRun): RunPage {
       text: `did ${i + 1}`,
       rule: 'near',
     })),
-    storyEvents,
+    storyEvents: timelineEvents,
     timeline: timelineOf(run, untilUs),
     linearizability: null,
     whatIf: null,

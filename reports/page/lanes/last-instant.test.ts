@@ -30,7 +30,7 @@ function pageOf(...steps: readonly (readonly Observation[])[]): RunPage {
   return runPageOf({
     record,
     finding: null,
-    story: [],
+    timeline: [],
     rule: null,
     linearizability: null,
     whatIf: null,

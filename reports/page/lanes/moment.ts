@@ -17,16 +17,19 @@ export interface Moment {
 
 /** Where a page opens: on the violation; on the last event where there is no timeline. */
 export function openingMoment(page: RunPage): Moment {
-  const { story, timeline } = page;
-  if (story.length > 0) return { event: eventOfStep(page, story.length), step: story.length, selected: null };
+  const { story: steps, timeline } = page;
+  if (steps.length > 0) return { event: eventOfStep(page, steps.length), step: steps.length, selected: null };
   return { event: Math.max(0, timeline.events.seq.length - 1), step: 0, selected: null };
 }
 
 /** The event of a step; of one that no host did, the last event before it. */
-export function eventOfStep({ storyEvents, story, timeline }: RunPage, step: number): number {
-  const event = storyEvents[step - 1] ?? -1;
+export function eventOfStep(
+  { storyEvents: timelineEvents, story: steps, timeline }: RunPage,
+  step: number,
+): number {
+  const event = timelineEvents[step - 1] ?? -1;
   if (event >= 0) return event;
-  const seq = story[step - 1]?.seq ?? 0;
+  const seq = steps[step - 1]?.seq ?? 0;
   return Math.max(0, upperBound(timeline.events.seq, seq) - 1);
 }
 

@@ -10,14 +10,14 @@ function faultAfterGrant(): RunPage {
   const { timeline } = picture;
   const [lock] = timeline.locks;
   const [held] = lock!.holdings;
-  const story = [0, 2, 3].map((step, i) => ({ ...picture.story[step]!, number: i + 1 }));
+  const steps = [0, 2, 3].map((step, i) => ({ ...picture.story[step]!, number: i + 1 }));
   return {
     ...picture,
-    story,
+    story: steps,
     storyEvents: [0, 2, -1],
     timeline: {
       ...timeline,
-      locks: [{ ...lock!, holdings: [{ ...held!, fromUs: story[1]!.at }] }],
+      locks: [{ ...lock!, holdings: [{ ...held!, fromUs: steps[1]!.at }] }],
     },
   };
 }

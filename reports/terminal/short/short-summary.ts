@@ -80,7 +80,7 @@ function formatWrites({ scenarios }: CampaignTally): string[] {
 /** Lists all that weakens the verdict, such as a function that never succeeded. */
 function formatNotes(campaign: CampaignTally): string[] {
   const { scenarios } = campaign;
-  // Beside a failure, it does not matter which checks had nothing to judge.
+  // Beside a failure, it does not matter which checks had nothing to check.
   const hidden = verdictOf(campaign) === 'violated' ? { judged: {} } : {};
   // If no call works, the line `not covered` has the cause, and warnings would only repeat its effects.
   const withWarnings = scenarios.filter((tally) => !hasNoWorkingCall(tally) || idleIn(tally) === null);

@@ -9,11 +9,11 @@ import { tryFixes } from './fixes/try-fixes.ts';
 import { LeftOutLog } from './plan/caps.ts';
 import { checkOptions, settingsOf, type AtomicCallsOptions, type Settings } from './plan/options.ts';
 import { ID, taskOf } from './plan/task.ts';
-import { CrashJudge } from './trials/crashes.ts';
-import { judgeRepro } from './trials/judge-repro.ts';
-import { SeedJudge } from './trials/judge-seed.ts';
+import { CrashChecker } from './trials/crashes.ts';
+import { checkRepro } from './trials/check-repro.ts';
+import { SeedChecker } from './trials/check-seed.ts';
 import { hostsOf } from './world/hosts.ts';
-import { labOf } from './worlds.ts';
+import { harnessOf } from './worlds.ts';
 
 /**
  * Checks that each request of a client is atomic. Only for `services()`, and it needs no `faults`.
@@ -52,24 +52,24 @@ export function atomicCalls(options: AtomicCallsOptions = {}): Property {
     experiments: [
       trialExperiment({ bodies: options.bodies, skip: options.skip, effort: options.effort }, settingsFor),
     ],
-    steer: (scenario, plan, world) => labOf(scenario, plan, settingsOfPlan(scenario, plan), world),
-    judge(scenario, plan, first, judging) {
+    steer: (scenario, plan, world) => harnessOf(scenario, plan, settingsOfPlan(scenario, plan), world),
+    check(scenario, plan, first, checking) {
       const task = taskOf(plan);
       if (task.type !== 'trial' && task.type !== 'subjects') return first.result;
       const settings = settingsOfPlan(scenario, plan);
       const leftOut = new LeftOutLog(settings.effort);
-      const judge = {
+      const check = {
         roles: task.roles,
         hosts: hostsOf(scenario, plan),
         settings,
         leftOut,
         isRestoring: false,
       };
-      const crashes = new CrashJudge(scenario, judge, judging.run);
+      const crashes = new CrashChecker(scenario, check, checking.run);
       crashes.collect(plan, first);
       return task.type === 'trial'
-        ? judgeRepro(plan, task, first, judge, crashes)
-        : new SeedJudge(plan, task, first, judge, judging, crashes).judge();
+        ? checkRepro(plan, task, first, check, crashes)
+        : new SeedChecker(plan, task, first, check, checking, crashes).check();
     },
   };
   return property;

@@ -15,7 +15,7 @@ import type { Planned } from './script/script-world.ts';
 import { taskOf, withTask, type Task, type TaskOf, type WorkingRoute } from './plan/task.ts';
 import type { PairTrial } from './search/pairs.ts';
 import { placesOfSecrets } from './trials/secrets.ts';
-import type { Lab } from './world/lab.ts';
+import type { TrialHarness } from './world/harness.ts';
 
 const NO_SCRIPT = 'a script forces only a race of two requests';
 
@@ -96,5 +96,5 @@ function findingsOf(plan: ScenarioPlan, { scenario }: PlanContext): readonly Fin
 
 function resultOf<Result>(plan: ScenarioPlan, { scenario }: PlanContext): Result | undefined {
   const { steered } = runSteered(scenario, plan.world.seed, plan, { onProgress: heartbeat });
-  return (steered as Lab<Result>).result;
+  return (steered as TrialHarness<Result>).result;
 }

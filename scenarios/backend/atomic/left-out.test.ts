@@ -8,7 +8,7 @@ import { RecordedSteps } from './recorded-steps.test-support.ts';
 import { withFewCalls } from './few-calls.test-support.ts';
 import { outOfReach } from './survey/limits.ts';
 import { guessedReadsIn } from './survey/survey.ts';
-import type { Lab } from './world/lab.ts';
+import type { TrialHarness } from './world/harness.ts';
 
 /** Runs the trials of an API whose routes all have this handler, which gets the route's `name`. */
 async function resultOf(
@@ -82,7 +82,7 @@ describe('the stub says whether a POST is a write; if it does not, a warning ask
     const recorded = new RecordedSteps('bank', 'outside');
     recorded.add('http', route, ...(effect === undefined ? [] : [{ kind: 'stubAsked', effect }]));
     expect(recorded.steps.answered).toMatchObject([{ writes }]);
-    expect(guessedReadsIn(recorded as unknown as Lab)).toHaveLength(warnings);
+    expect(guessedReadsIn(recorded as unknown as TrialHarness)).toHaveLength(warnings);
   });
 
   test('in a run, only the doubled POST that writes is a violation', async () => {

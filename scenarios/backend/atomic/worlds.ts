@@ -14,7 +14,7 @@ import { routesThatWork } from './trials/alone.ts';
 import { tryFresh } from './trials/fresh-world.ts';
 import { searchAll } from './trials/search-world.ts';
 import { hostsOf, type Hosts } from './world/hosts.ts';
-import { Lab, type Needs, type Script } from './world/lab.ts';
+import { TrialHarness, type Needs, type Script } from './world/harness.ts';
 import { Obstacle, waitOrThrow } from './world/starts.ts';
 import { walkTo } from './world/walk.ts';
 
@@ -23,11 +23,16 @@ type WholeTask = Task &
 
 const SERVERS_START_US = 10_000_000;
 
-export function labOf(scenario: Scenario, plan: ScenarioPlan, settings: Settings, world: () => World): Lab {
+export function harnessOf(
+  scenario: Scenario,
+  plan: ScenarioPlan,
+  settings: Settings,
+  world: () => World,
+): TrialHarness {
   const task = taskOf(plan);
   const hosts = hostsOf(scenario, plan);
-  return new Lab(hosts, world, { ...needsOf(task, hosts), effort: settings.effort }, (lab) =>
-    guarded(lab, task, settings),
+  return new TrialHarness(hosts, world, { ...needsOf(task, hosts), effort: settings.effort }, (harness) =>
+    guarded(harness, task, settings),
   );
 }
 
@@ -59,49 +64,49 @@ function skipsTime(task: WholeTask): boolean {
 }
 
 /** After an obstacle, the result is what the script has set so far. */
-function* guarded(lab: Lab, task: Task, settings: Settings): Script<unknown> {
+function* guarded(harness: TrialHarness, task: Task, settings: Settings): Script<unknown> {
   try {
-    return yield* scriptOf(lab, task as WholeTask, settings);
+    return yield* scriptOf(harness, task as WholeTask, settings);
   } catch (error) {
     if (!(error instanceof Obstacle)) throw error;
-    if (task.type !== 'survey' || lab.result !== undefined) return lab.result;
+    if (task.type !== 'survey' || harness.result !== undefined) return harness.result;
     const why = `no race was tested, because Stormglass cannot restore the data of ${error.message}`;
     return withoutTrials(task.walk, why);
   }
 }
 
-function* scriptOf(lab: Lab, task: WholeTask, settings: Settings): Script<unknown> {
+function* scriptOf(harness: TrialHarness, task: WholeTask, settings: Settings): Script<unknown> {
   const { comparesBody } = settings;
   switch (task.type) {
     case 'fix':
-      return yield* runFixTask(lab, task, settings);
+      return yield* runFixTask(harness, task, settings);
     case 'survey':
-      lab.endAtCrashLoop(withoutTrials(task.walk));
-      return yield* survey(lab, task.walk, settings);
+      harness.endAtCrashLoop(withoutTrials(task.walk));
+      return yield* survey(harness, task.walk, settings);
     case 'schema':
-      yield* lab.sleep(SERVERS_START_US);
-      yield* waitOrThrow(lab, () => lab.data.obstacle());
-      return lab.data.schema();
+      yield* harness.sleep(SERVERS_START_US);
+      yield* waitOrThrow(harness, () => harness.data.obstacle());
+      return harness.data.schema();
     case 'limits': {
       const found: Limit[] = [];
-      lab.result = found;
-      yield* findLimits(lab, task, found);
+      harness.result = found;
+      yield* findLimits(harness, task, found);
       return found;
     }
     case 'ladder':
-      yield* walkTo(lab, task.walk, task.start);
-      return yield* climb(lab, task.ladder);
+      yield* walkTo(harness, task.walk, task.start);
+      return yield* climb(harness, task.ladder);
     case 'alone':
-      return yield* routesThatWork(lab, task);
+      return yield* routesThatWork(harness, task);
     case 'script':
-      return yield* planScript({ lab, roles: task.roles, comparesBody }, task);
+      return yield* planScript({ harness, roles: task.roles, comparesBody }, task);
     case 'trial':
     case 'subjects': {
       const { roles } = task;
-      const bench = { lab, roles, comparesBody };
-      const judge = { roles, hosts: lab.hosts, settings, leftOut: lab.leftOut, isRestoring: true };
-      yield* task.type === 'trial' ? tryFresh(bench, task, judge) : searchAll(bench, task, judge);
-      return lab.result;
+      const bench = { harness, roles, comparesBody };
+      const check = { roles, hosts: harness.hosts, settings, leftOut: harness.leftOut, isRestoring: true };
+      yield* task.type === 'trial' ? tryFresh(bench, task, check) : searchAll(bench, task, check);
+      return harness.result;
     }
   }
 }

@@ -4,7 +4,7 @@
  */
 import { zeroCounts } from '../../../reports/result/counters.ts';
 import type { ScenarioPlan, System } from '../../engine/author/scenario.ts';
-import type { Script } from '../atomic/world/lab.ts';
+import type { Script } from '../atomic/world/harness.ts';
 import type { Explored } from '../atomic/world/route-search.ts';
 import { LOGIN_VALUES } from '../../programs/services/linked-calls.ts';
 import { errorsOf, refusalOf } from './outcomes.ts';

@@ -2,7 +2,7 @@
 import type { ServiceFacts } from '../../../sim/faults.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import type { Lab } from '../atomic/world/lab.ts';
+import type { TrialHarness } from '../atomic/world/harness.ts';
 
 /** @param url as the option has it. @throws ScenarioError */
 export function programOf({ services = [] }: System, url: string | undefined): ServiceFacts {
@@ -22,11 +22,11 @@ export function programOf({ services = [] }: System, url: string | undefined): S
 
 /** Undefined: the program does not listen. */
 export function baseOf(
-  lab: Lab,
+  harness: TrialHarness,
   { name, hosts: [host = -1] }: ServiceFacts,
   url: string | undefined,
 ): string | undefined {
-  const [port] = lab.portsOf(host);
+  const [port] = harness.portsOf(host);
   return port === undefined ? undefined : (url?.replace(/\/$/, '') ?? `http://${name}:${port}`);
 }
 

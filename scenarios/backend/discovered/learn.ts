@@ -3,7 +3,7 @@ import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import type { Learner } from '../../programs/extensions.ts';
 import { learn } from '../../programs/schedule/learning.ts';
-import type { Lab, Script } from '../atomic/world/lab.ts';
+import type { TrialHarness, Script } from '../atomic/world/harness.ts';
 import { baseOf, programOf, spareReplicas, withHost } from './entrance.ts';
 import { checkPatterns, fieldsGivenFor, isWanted, type Choices } from './options.ts';
 import { outcomesOf, type Learnt, type Refusal } from './outcomes.ts';
@@ -61,10 +61,10 @@ function learntFrom(system: System, choices: Choices): Learnt {
       .map((route) => ({ route, cause: 'left out', message: '', line: '' }));
     routeCount = routes.length + leftOut.length;
   }
-  function* searchRoutes(lab: Lab, begin: Begin): Script {
-    const base = baseOf(lab, program, url);
+  function* searchRoutes(harness: TrialHarness, begin: Begin): Script {
+    const base = baseOf(harness, program, url);
     if (base === undefined) return;
-    const attempter = yield* begin(keptDown.length > 0 ? withHost(base, lab.hosts.nameOf(host)) : base);
+    const attempter = yield* begin(keptDown.length > 0 ? withHost(base, harness.hosts.nameOf(host)) : base);
     const router = searcher.watch.routerOf(host);
     const isWatched = searcher.watch.means !== UNWATCHED;
     if (!isWatched && !found.hasStarted) throw startsOnlyUnwatched(program.name);

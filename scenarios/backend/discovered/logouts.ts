@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../../core/observe-requests.ts';
 import type { DataChange } from '../../../properties/atomic/outcome.ts';
-import type { Script } from '../atomic/world/lab.ts';
+import type { Script } from '../atomic/world/harness.ts';
 import type { CallLog, Planned } from './play/call-log.ts';
 import { isDistinct, isOpaque, leavesIn } from './play/cells.ts';
 import type { Player } from './play/player.ts';

@@ -1,7 +1,7 @@
 /** Replays the requests that `discovered()` found on the uninstrumented program, and keeps what works. */
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { showProgress } from '../../engine/run/phases.ts';
-import type { Script } from '../atomic/world/lab.ts';
+import type { Script } from '../atomic/world/harness.ts';
 import { findLogouts } from './logouts.ts';
 import type { Call, Planned, Sent } from './play/call-log.ts';
 import type { Numbers } from './play/fresh.ts';

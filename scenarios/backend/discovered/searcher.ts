@@ -6,7 +6,7 @@
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { inPhase } from '../../engine/run/phases.ts';
-import type { Lab, Script } from '../atomic/world/lab.ts';
+import type { TrialHarness, Script } from '../atomic/world/harness.ts';
 import { compareUnwatched, type Resend } from './disturbance.ts';
 import { CallLog } from './play/call-log.ts';
 import { Catalog } from './play/catalog.ts';
@@ -59,7 +59,7 @@ export class Searcher {
    * @param script adds the routes to the search, and runs it. It starts again in each new world
    * @returns why the search has ended early, if it has
    */
-  search(setting: Setting, script: (lab: Lab, begin: Begin) => Script): string | undefined {
+  search(setting: Setting, script: (harness: TrialHarness, begin: Begin) => Script): string | undefined {
     for (let worlds = 1; worlds <= WORLDS_MAX; worlds += 1) {
       this.#log = undefined;
       try {
@@ -105,8 +105,8 @@ export class Searcher {
       return false;
     }
     return inPhase('learn', 'whether the requests that worked can be repeated', () =>
-      runScript(this.#system, setting, (lab) =>
-        script(new Player({ ...start, base, book, log: new CallLog(lab), waitOutLimit })),
+      runScript(this.#system, setting, (harness) =>
+        script(new Player({ ...start, base, book, log: new CallLog(harness), waitOutLimit })),
       ),
     );
   }
@@ -136,8 +136,8 @@ export class Searcher {
   #startsUnwatched(setting: Setting): boolean {
     const hosts = this.#hosts;
     let listens = false;
-    runScript(this.#system, setting, function* (lab) {
-      listens = hosts.some((host) => lab.portsOf(host).length > 0);
+    runScript(this.#system, setting, function* (harness) {
+      listens = hosts.some((host) => harness.portsOf(host).length > 0);
     });
     return listens;
   }
@@ -146,7 +146,7 @@ export class Searcher {
   #resend(setting: Setting, requests: readonly Tried[], means: Means): ReturnType<Resend> {
     const results: (Tried | undefined)[] = [];
     const base = this.#base;
-    function* sendRest(_: Lab, begin: Begin): Script {
+    function* sendRest(_: TrialHarness, begin: Begin): Script {
       const attempter = yield* begin(base);
       for (const request of requests.slice(results.length)) {
         results.push({ ...request, attempt: null });
@@ -169,25 +169,25 @@ export class Searcher {
     watch: Watch,
     failures: Failures,
     setting: Setting,
-    script: (lab: Lab, begin: Begin) => Script,
+    script: (harness: TrialHarness, begin: Begin) => Script,
   ): string | undefined {
     const crashes: string[] = [];
     const onCrash = (message: string): number => crashes.push(message);
     const watching = watchingWith(watch, failures, crashes);
     return watch.around(() =>
-      runScript(this.#system, { ...setting, onCrash }, (lab) =>
-        script(lab, (base) => this.#begin(lab, base, watching)),
+      runScript(this.#system, { ...setting, onCrash }, (harness) =>
+        script(harness, (base) => this.#begin(harness, base, watching)),
       ),
     );
   }
 
-  *#begin(lab: Lab, base: string, watching: Watching): Script<Attempter> {
-    const log = new CallLog(lab);
+  *#begin(harness: TrialHarness, base: string, watching: Watching): Script<Attempter> {
+    const log = new CallLog(harness);
     this.#log = log;
     this.#base = base;
     yield* log.begin();
     const models = this.#hosts.flatMap((host) => this.watch.modelsOf(host));
-    this.#start ??= { catalog: new Catalog(lab.data.tables(), models), nowMs: lab.wallMs };
+    this.#start ??= { catalog: new Catalog(harness.data.tables(), models), nowMs: harness.wallMs };
     let waits = 0;
     const player: Player = new Player({
       ...this.#start,
@@ -198,8 +198,8 @@ export class Searcher {
         const us = WAITS_US[attempt];
         waits += 1;
         if (us === undefined || waits > WAITS_MAX) return false;
-        lab.steering.skipTime(us);
-        yield* lab.sleep(1_000_000);
+        harness.steering.skipTime(us);
+        yield* harness.sleep(1_000_000);
         if (attempt > 0) player.sessions.forget();
         return true;
       },

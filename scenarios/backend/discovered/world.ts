@@ -8,7 +8,7 @@ import { runSteered } from '../../programs/runtime/run-programs.ts';
 import type { Steerer } from '../../programs/runtime/steerer.ts';
 import { quietPlan } from '../atomic/plan/task.ts';
 import { Hosts } from '../atomic/world/hosts.ts';
-import { Lab, type Script } from '../atomic/world/lab.ts';
+import { TrialHarness, type Script } from '../atomic/world/harness.ts';
 import { Obstacle } from '../atomic/world/starts.ts';
 import { waitForStart } from '../atomic/world/walk.ts';
 
@@ -35,15 +35,15 @@ const EVERY_FINDING = '';
 export function runScript(
   system: System,
   setting: Setting,
-  script: (lab: Lab) => Script,
+  script: (harness: TrialHarness) => Script,
 ): string | undefined {
   const { clients, keptDown = [], onCrash } = setting;
   let obstacle: string | undefined;
-  function* whole(lab: Lab): Script {
-    lab.endAtCrashLoop(undefined);
-    yield* waitForStart(lab);
+  function* whole(harness: TrialHarness): Script {
+    harness.endAtCrashLoop(undefined);
+    yield* waitForStart(harness);
     try {
-      yield* script(lab);
+      yield* script(harness);
     } catch (error) {
       if (!(error instanceof Obstacle)) throw error;
       obstacle = error.message;
@@ -52,7 +52,7 @@ export function runScript(
   const steerer: Property & Pick<Steerer, 'steer'> = {
     ...listening({ exited: ({ code, message }) => code !== 0 && onCrash?.(message ?? '') }),
     steer: (_, { world: plan }, world) =>
-      new Lab(
+      new TrialHarness(
         new Hosts(system.services ?? [], plan),
         world,
         { isTold: false, watchesTimers: false, keptDown },

@@ -62,7 +62,7 @@ function textAt(address: string, download: Scenario): string {
   const plan = download.plan(SEED);
   const { text, answer, crash, isCrashLoop, unserved } = attempt(download, plan, 0);
   if (text !== undefined) return text;
-  // If a restart cures the crash, the seeds judge it.
+  // If a restart cures the crash, the seeds check it.
   if (crash !== undefined && !isCrashLoop) {
     const again = attempt(download, { ...plan, configuration: { restartMs: RESTART_MS } }, STAYS_UP_US);
     if (again.text !== undefined && !again.isCrashLoop) return again.text;

@@ -132,18 +132,18 @@ function planWith(
   { world, configuration }: ScenarioPlan,
   clients: readonly ClientPlan[],
   drafts: readonly Draft[],
-  weatherUs: number,
+  faultPhaseUs: number,
 ): ScenarioPlan {
   return {
     world: {
       ...world,
       network: { ...world.network, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 },
       episodes: drafts.map((draft, i) => ({ id: i + 1, ...draft })),
-      phases: { ...world.phases, weatherUs, quorumUs: 0, allUs: 0 },
+      phases: { ...world.phases, weatherUs: faultPhaseUs, quorumUs: 0, allUs: 0 },
     },
     configuration,
     clients,
-    // A program that fails is started again, and its later steps count. The other runs judge it.
+    // A program that fails is started again, and its later steps count. The other runs check it.
     ignore: [EVERY_FINDING],
   };
 }

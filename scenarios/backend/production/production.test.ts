@@ -113,10 +113,16 @@ test('the first runs of the sweep have all pairs, and later ones combine them', 
       }) as const,
   );
   const pairs = pairsOf(steps, { hosts: [0, 1], programs: [0], mayRepeat: true });
-  const weatherUs = 20_000_000;
-  const sweep = timedSweep({ pairs, recoveries: [] }, dealt(pairs, weatherUs), weatherUs);
+  const faultPhaseUs = 20_000_000;
+  const sweep = timedSweep({ pairs, recoveries: [] }, dealt(pairs, faultPhaseUs), faultPhaseUs);
   const runs = [...Array(16).keys()].map((turn) => {
-    const context = { servers: 2, clients: 1, atlas: [], weatherUs, random: streamOf(turn + 1, 'test') };
+    const context = {
+      servers: 2,
+      clients: 1,
+      atlas: [],
+      weatherUs: faultPhaseUs,
+      random: streamOf(turn + 1, 'test'),
+    };
     const run = sweep.draw(
       { index: turn % sweep.runs, pass: Math.floor(turn / sweep.runs), isRepeat: false },
       context,

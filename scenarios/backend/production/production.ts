@@ -197,10 +197,14 @@ function withDrawn(plan: ScenarioPlan, { drafts, bursts = [] }: Drawn): Scenario
   const endsUs = drafts.map(
     ({ fault, when, durationUs }) => earliestUs(when) + (fault === deployment.id ? 0 : durationUs),
   );
-  const weatherUs = Math.max(phases.weatherUs + (bursts.at(-1) ?? 0), ...endsUs);
+  const faultPhaseUs = Math.max(phases.weatherUs + (bursts.at(-1) ?? 0), ...endsUs);
   return withTimeForGrace({
     ...plan,
-    world: { ...plan.world, episodes: [...episodes, ...added], phases: { ...phases, weatherUs } },
+    world: {
+      ...plan.world,
+      episodes: [...episodes, ...added],
+      phases: { ...phases, weatherUs: faultPhaseUs },
+    },
     clients: plan.clients.map((client) => withBursts(client, bursts)),
   });
 }

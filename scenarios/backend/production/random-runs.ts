@@ -92,12 +92,14 @@ function draw(name: StormName, isLong: boolean, choices: Choices): readonly Draf
   // A shorter load gets as many faults, closer together.
   const { context } = choices;
   const storm: Storm = storms[name];
-  const weatherUs = Math.max(context.weatherUs, storm.isSteady === true ? 0 : STORM_US);
-  const sooner = (us: number): number => Math.floor(us * (context.weatherUs / weatherUs));
-  return drawFrom(storm.make(targets, isLong), { ...context, weatherUs }).map(({ when, ...draft }) => ({
-    ...draft,
-    when: 'atUs' in when ? { atUs: sooner(when.atUs) } : { ...when, afterUs: sooner(when.afterUs) },
-  }));
+  const faultPhaseUs = Math.max(context.weatherUs, storm.isSteady === true ? 0 : STORM_US);
+  const sooner = (us: number): number => Math.floor(us * (context.weatherUs / faultPhaseUs));
+  return drawFrom(storm.make(targets, isLong), { ...context, weatherUs: faultPhaseUs }).map(
+    ({ when, ...draft }) => ({
+      ...draft,
+      when: 'atUs' in when ? { atUs: sooner(when.atUs) } : { ...when, afterUs: sooner(when.afterUs) },
+    }),
+  );
 }
 
 /** The names of the hosts that a storm may hit. */

@@ -53,10 +53,10 @@ export function sweepOf(context: PlanContext, allowed: readonly number[], repeat
     recoveries: recoveriesOf(context, { ...reach, pairs, databases: hostsOf(isDatabase) }),
   };
   const drawn = context.drawn(BASELINE_SEED);
-  const { weatherUs } = drawn.world.phases;
-  const timed = dealt(pairs, weatherUs);
+  const { weatherUs: faultPhaseUs } = drawn.world.phases;
+  const timed = dealt(pairs, faultPhaseUs);
   const isStaged = workload !== undefined && mayStage(facts.calls, drawn) && timed.length > TIMED_RUNS_MAX;
-  return isStaged ? stagedSweep(listed, facts) : timedSweep(listed, timed, weatherUs);
+  return isStaged ? stagedSweep(listed, facts) : timedSweep(listed, timed, faultPhaseUs);
 }
 
 /** A stage waits for the end of its calls. So a single client with `perSecond` would lose all overlap. */
@@ -69,17 +69,17 @@ function combinesPairs({ pass, isRepeat }: Turn): boolean {
 }
 
 /** @forTests */
-export function timedSweep(listed: Listed, timed: readonly (readonly Pair[])[], weatherUs: number): Sweep {
-  const ofRecoveries = recoveryRuns(listed.recoveries, weatherUs);
+export function timedSweep(listed: Listed, timed: readonly (readonly Pair[])[], faultPhaseUs: number): Sweep {
+  const ofRecoveries = recoveryRuns(listed.recoveries, faultPhaseUs);
   return {
     ...listed,
     runs: timed.length + ofRecoveries.length,
     draw(turn, { random }) {
-      if (combinesPairs(turn)) return { drafts: combined(listed.pairs, weatherUs, random) };
+      if (combinesPairs(turn)) return { drafts: combined(listed.pairs, faultPhaseUs, random) };
       const drawNth = (): number => (turn.pass === 0 ? 1 : random.between(1, SINGLE_NTH_MAX));
       const pairs = timed[turn.index];
       const drafts =
-        pairs === undefined ? ofRecoveries[turn.index - timed.length] : inTurn(pairs, weatherUs, drawNth);
+        pairs === undefined ? ofRecoveries[turn.index - timed.length] : inTurn(pairs, faultPhaseUs, drawNth);
       assert(drafts !== undefined, 'a turn names one of the runs');
       return { drafts };
     },
@@ -93,8 +93,8 @@ function stagedSweep(listed: Listed, facts: BaselineFacts): Sweep {
   return {
     ...listed,
     runs: runs.length,
-    draw(turn, { clients, random, weatherUs }, ownSeed) {
-      if (combinesPairs(turn) || clients === 0) return { drafts: combined(pairs, weatherUs, random) };
+    draw(turn, { clients, random, weatherUs: faultPhaseUs }, ownSeed) {
+      if (combinesPairs(turn) || clients === 0) return { drafts: combined(pairs, faultPhaseUs, random) };
       const isFirst = turn.pass === 0;
       const dealtRun = runs[turn.index];
       assert(dealtRun !== undefined, 'a turn names one of the runs');

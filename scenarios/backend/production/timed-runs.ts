@@ -19,24 +19,24 @@ const COMBINED_NTH_MAX = 2;
 /** The most pairs that are combined with a first one. */
 const COMPANIONS_MAX = 2;
 
-export function dealt(pairs: readonly Pair[], weatherUs: number): readonly (readonly Pair[])[] {
+export function dealt(pairs: readonly Pair[], faultPhaseUs: number): readonly (readonly Pair[])[] {
   const kind = (pair: Pair): string => (pair.step.gapUs === null ? 'start' : kindOf(pair));
   const hasRoom = (run: readonly Pair[]): boolean =>
     (run.every((pair) => kind(pair) === 'answer') || run.length <= RESTARTS_MAX) &&
-    run.reduce((us, each) => us + timeOf(each), START_US + END_US) <= weatherUs;
+    run.reduce((us, each) => us + timeOf(each), START_US + END_US) <= faultPhaseUs;
   return inRuns(pairs, kind, hasRoom);
 }
 
 /** The episodes of each run that tries recoveries. Crashes come in runs of their own, as in `dealt`. */
-export function recoveryRuns(recoveries: readonly Recovery[], weatherUs: number): readonly Draft[][] {
+export function recoveryRuns(recoveries: readonly Recovery[], faultPhaseUs: number): readonly Draft[][] {
   const runs: Draft[][] = [];
   const open = new Map<Pair['how'], { readonly drafts: Draft[]; atUs: number }>();
   for (const [i, recovery] of recoveries.entries()) {
     const { first, second } = recovery;
     const takesUs = timeOf(first) + timeOf(second);
     let run = open.get(second.how);
-    if (run === undefined || run.atUs + takesUs > weatherUs) {
-      open.set(second.how, (run = { drafts: [], atUs: firstPairUs(weatherUs) }));
+    if (run === undefined || run.atUs + takesUs > faultPhaseUs) {
+      open.set(second.how, (run = { drafts: [], atUs: firstPairUs(faultPhaseUs) }));
       runs.push(run.drafts);
     }
     // The step of the second fault does not come before the first, so both wait from the same time on.
@@ -47,11 +47,11 @@ export function recoveryRuns(recoveries: readonly Recovery[], weatherUs: number)
 }
 
 /** A short run spends only a quarter of its time on the start. */
-function firstPairUs(weatherUs: number): number {
-  return Math.min(START_US, weatherUs >> 2);
+function firstPairUs(faultPhaseUs: number): number {
+  return Math.min(START_US, faultPhaseUs >> 2);
 }
 
-export function inTurn(pairs: readonly Pair[], weatherUs: number, drawNth: () => number): Draft[] {
+export function inTurn(pairs: readonly Pair[], faultPhaseUs: number, drawNth: () => number): Draft[] {
   // The pairs of a run are of one kind, so all their steps recur, or none does.
   if (pairs.some(({ step }) => step.gapUs === null)) return pairs.map((pair) => episodeOf(pair, 0));
   const rarestFirst = pairs.toSorted((a, b) => (b.step.gapUs ?? 0) - (a.step.gapUs ?? 0));
@@ -59,9 +59,9 @@ export function inTurn(pairs: readonly Pair[], weatherUs: number, drawNth: () =>
     rarestFirst.filter(({ how }) => how === 'lose' || how === 'leave'),
   );
   const drafts: Draft[] = [];
-  let atUs = firstPairUs(weatherUs);
+  let atUs = firstPairUs(faultPhaseUs);
   for (const pair of [...rarestFirst, ...again.flat()]) {
-    if (drafts.length >= pairs.length && atUs > weatherUs - END_US) break;
+    if (drafts.length >= pairs.length && atUs > faultPhaseUs - END_US) break;
     drafts.push(episodeOf(pair, atUs, drawNth()));
     atUs += timeOf(pair);
   }
@@ -69,11 +69,11 @@ export function inTurn(pairs: readonly Pair[], weatherUs: number, drawNth: () =>
 }
 
 /** Two or three pairs at a time: the later ones meet the retries and the recovery from the first. */
-export function combined(pairs: readonly Pair[], weatherUs: number, random: Random): Draft[] {
+export function combined(pairs: readonly Pair[], faultPhaseUs: number, random: Random): Draft[] {
   const usual = pairs.filter(({ step }) => step.gapUs !== null);
   const drafts: Draft[] = [];
   let restarts = 0;
-  let atUs = firstPairUs(weatherUs);
+  let atUs = firstPairUs(faultPhaseUs);
   do {
     const first = oneOf(usual.length > 0 ? usual : pairs, random);
     // The start comes again after a crash.
@@ -90,6 +90,6 @@ export function combined(pairs: readonly Pair[], weatherUs: number, random: Rand
       ),
     );
     atUs += Math.max(START_US, ...allowed.map(timeOf));
-  } while (atUs < weatherUs - END_US);
+  } while (atUs < faultPhaseUs - END_US);
   return drafts;
 }

@@ -98,7 +98,7 @@ function answered<T>(asking: Asking<T>, system: System, to: string, isWhole: boo
   let unreached: string | undefined;
   let isOver = false;
   const { unserved = 'the run has ended before', refusals = [] } = runSeed(world, SEED, {
-    // A program that fails is started again. The seeds judge that.
+    // A program that fails is started again. The seeds check that.
     plan: { ...world.plan(SEED), configuration: { restartMs: RESTART_MS }, ignore: [EVERY_FINDING] },
     tellStory: false,
     onProgress: heartbeat,

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { parseHistory } from '../../../properties/history/formats/parse-history.ts';
-import { judgeStream } from './judge-stream.ts';
-import { judgeOperations, type JudgeOptions } from './judge-operations.ts';
+import { checkStream } from './check-stream.ts';
+import { checkOperations, type HistoryCheckOptions } from './check-operations.ts';
 
-const options: JudgeOptions = { named: null, maxStates: undefined, howFar: false, onProgress() {} };
+const options: HistoryCheckOptions = { named: null, maxStates: undefined, howFar: false, onProgress() {} };
 
 const read = (value: string): string => `0 :invoke :read nil\n0 :ok :read ${value}\n`;
 const write = (value: number, end = 'ok'): string => `0 :invoke :write ${value}\n0 :${end} :write ${value}\n`;
 const cas = (pair: string): string => `0 :invoke :cas ${pair}\n0 :ok :cas ${pair}\n`;
 
-const checked = (text: string, more: Partial<JudgeOptions> = {}) =>
-  judgeOperations('history.txt', parseHistory(text), { ...options, ...more }, { readMs: 0 });
+const checked = (text: string, more: Partial<HistoryCheckOptions> = {}) =>
+  checkOperations('history.txt', parseHistory(text), { ...options, ...more }, { readMs: 0 });
 
 test.each([read('0'), cas('[0 3]'), cas('[0 0]')])(
   'a register that shows 0 first begins with 0: %j',
@@ -43,6 +43,6 @@ test.each([1, 300])('a stream with %i writes gets the same verdict', async (writ
   async function* source(): AsyncIterable<Uint8Array> {
     yield await Promise.resolve(Buffer.from(read('0') + write(1).repeat(writes)));
   }
-  const { result } = await judgeStream('-', source(), options, () => {}, new AbortController().signal);
+  const { result } = await checkStream('-', source(), options, () => {}, new AbortController().signal);
   expect(result.verdict).toBe('ok');
 });

@@ -5,7 +5,7 @@ import { verdictOfFile, type FileOutcome, type HistoryVerdict } from './check-wo
 
 /** Bad input is no verdict of a campaign, so `reports/result/verdict.ts` has no code for it. */
 const badInput = 2;
-/** Exit codes, the most important first: a history that could not be judged outweighs a violation. */
+/** Exit codes, the most important first: a history that could not be checked outweighs a violation. */
 export const codes: readonly (readonly [HistoryVerdict, number])[] = [
   ['bad-input', badInput],
   ['not-linearizable', exitCodes.violated],

@@ -21,19 +21,19 @@ import { documentOf } from './check-document.ts';
 import { checkAgain, factsOf, formatHistory, verdictOfFile } from './check-words.ts';
 import type { FileOutcome, WrittenFiles } from './check-words.ts';
 import { shownName, standardInput } from './history-input.ts';
-import type { CheckedHistory } from './judge-operations.ts';
+import type { CheckedHistory } from './check-operations.ts';
 
 const plain = style(false);
 
 export interface WrittenReports {
-  /** In the order of the histories; `null` for a history that was not judged. */
+  /** In the order of the histories; `null` for a history that was not checked. */
   readonly each: readonly (WrittenFiles | null)[];
   readonly all: readonly string[];
 }
 
 /**
  * Writes all files. Each file is written completely or not at all.
- * @param wallMs time for reading and judging
+ * @param wallMs time for reading and checking
  * @throws InputError OUT_NOT_WRITABLE
  */
 export function writeReports(

@@ -8,7 +8,7 @@ import { columns, counted, exact, hanging } from '../../../reports/words/figures
 import type { Style } from '../../../reports/words/style.ts';
 import type { InputProblem } from '../../engine/input/input-error.ts';
 import { shownName, standardInput } from './history-input.ts';
-import type { CheckedHistory } from './judge-operations.ts';
+import type { CheckedHistory } from './check-operations.ts';
 import { typedValue } from './choose-model.ts';
 
 export type FileOutcome = CheckedHistory | { readonly file: string; readonly problem: InputProblem };
@@ -71,9 +71,9 @@ export interface WrittenFiles {
 /** The facts about a history, as pairs of heading and text. The terminal and the page show the same. */
 export function factsOf(checked: CheckedHistory): readonly (readonly [heading: string, text: string])[] {
   const { counts, model, modelFrom, modelFile, result, howFar, readMs, checkMs, streamed, cut } = checked;
-  const { ok, failed, unknown, processes, notJudged, names } = counts;
+  const { ok, failed, unknown, processes, notChecked, names } = counts;
   const ended = `${exact(ok)} ok, ${exact(failed)} failed, ${exact(unknown)} with an unknown outcome, by ${counted(processes, 'process', 'processes')}`;
-  const others = notJudged === 0 ? '' : `; ${exact(notJudged)} of other kinds, not checked`;
+  const others = notChecked === 0 ? '' : `; ${exact(notChecked)} of other kinds, not checked`;
   const from =
     modelFrom === 'guess'
       ? `guessed from ${names.join(', ')}`
@@ -139,7 +139,7 @@ function beforeIt({ operations, state }: LinearizablePrefix): string {
   return `${counted(operations.length, 'operation')} before the failure can be linearized. The state after that: ${state}`;
 }
 
-/** The command that judges a history again; for an undecided one, with a larger budget. */
+/** The command that checks a history again; for an undecided one, with a larger budget. */
 export function checkAgain(checked: CheckedHistory): string {
   const { file, result } = checked;
   const fed = file === standardInput ? ' < HISTORY' : '';

@@ -1,8 +1,8 @@
 /**
- * Judges a history while it arrives: from standard input, from a pipe, or from a file that is too large for
+ * Checks a history while it arrives: from standard input, from a pipe, or from a file that is too large for
  * memory. It reports a violation as soon as it is certain. Memory holds the state of the checker
  * (`HistoryCheck`) and a bounded number of operations. With these a violation is explained as fully as for a
- * file. If the check event by event falls behind, the history *waits*: it is kept, and judged as a whole.
+ * file. If the check event by event falls behind, the history *waits*: it is kept, and checked as a whole.
  */
 import type { Outcome } from '../../../core/observe.ts';
 import { onlyModel } from '../../../properties/history/formats/guess-model.ts';
@@ -30,8 +30,8 @@ import { strictCasWarning } from './failed-cas.ts';
 import { shownName, unreadable } from './history-input.ts';
 import { whichModel, withFirstValue } from './choose-model.ts';
 import { checkFit, refused, unsaid } from './model-fit.ts';
-import { judgeOperations } from './judge-operations.ts';
-import type { CheckedHistory, JudgeOptions } from './judge-operations.ts';
+import { checkOperations } from './check-operations.ts';
+import type { CheckedHistory, HistoryCheckOptions } from './check-operations.ts';
 import { builtInModel } from './load-model.ts';
 import { OperationTally } from './operation-tally.ts';
 import { refuseOtherWorkload } from './other-workloads.ts';
@@ -40,11 +40,11 @@ export interface GrowthBounds {
   readonly keepMax: number;
   /** The only model that fits the whole history, if all of it has been read before. */
   readonly guess?: string;
-  /** Whether the history may be kept and judged as a whole, if it is too hard to judge event by event. */
+  /** Whether the history may be kept and checked as a whole, if it is too hard to check event by event. */
   readonly mayWait?: boolean;
 }
 
-/** A stream that is judged event by event is kept up to this many operations. */
+/** A stream that is checked event by event is kept up to this many operations. */
 export const streamKeptMax = 200_000;
 /** The check event by event has fallen behind if it needs more states than these. */
 const keepingUp = { states: 100_000, statesPerOperation: 100 };
@@ -55,14 +55,14 @@ const keepingUp = { states: 100_000, statesPerOperation: 100 };
  */
 const guessedFrom = 200;
 /**
- * A model with a monitor, such as a queue, is judged much faster as a whole than event by event. So only the
+ * A model with a monitor, such as a queue, is checked much faster as a whole than event by event. So only the
  * beginning of its stream is searched, which ends the check early if the system is plainly broken.
  */
 const beforeMonitor = { operations: 5_000, states: 50_000 };
 
 export class GrowingHistory {
   readonly #file: string;
-  readonly #options: JudgeOptions;
+  readonly #options: HistoryCheckOptions;
   readonly #bounds: GrowthBounds;
   readonly #reader: HistoryReader;
   readonly #clues: EventClues;
@@ -79,14 +79,14 @@ export class GrowingHistory {
   #strictCheck: HistoryCheck<unknown, unknown, unknown> | null = null;
   /** Operations of the model that have not returned yet. */
   readonly #questions = new Map<number, unknown>();
-  /** The history can only be judged at its end. */
+  /** The history can only be checked at its end. */
   #isWhole = false;
   #isWaiting = false;
   /** A look at the waiting history has found a violation. */
   #isRefutedAsWhole = false;
   #grounds: Grounds | null = null;
 
-  constructor(file: string, options: JudgeOptions, bounds: GrowthBounds) {
+  constructor(file: string, options: HistoryCheckOptions, bounds: GrowthBounds) {
     this.#file = file;
     this.#options = options;
     this.#bounds = bounds;
@@ -120,7 +120,7 @@ export class GrowingHistory {
     return this.#isWaiting || (this.#bounds.mayWait === true && this.#kept !== null && !this.#isWhole);
   }
 
-  /** Judges a waiting history as far as it has arrived. Open operations count as those of unknown outcome. */
+  /** Checks a waiting history as far as it has arrived. Open operations count as those of unknown outcome. */
   lookForViolation(): void {
     const { maxStates } = this.#options;
     const limits = { verdictOnly: true, ...(maxStates !== undefined && { maxStates }) };
@@ -156,13 +156,13 @@ export class GrowingHistory {
     const cut = isOver ? 'violation' : isInterrupted ? 'interrupted' : null;
     const kept = this.#kept;
     if (this.#isWhole || this.#check === null) {
-      return { ...judgeOperations(this.#file, this.#whole(), this.#options, this.#times()), cut };
+      return { ...checkOperations(this.#file, this.#whole(), this.#options, this.#times()), cut };
     }
     const counts = this.#tally.counts();
     checkFit(this.#file, this.#model!, counts);
     const streamed = this.#asked(() => this.#check!.end());
     if (streamed.verdict !== 'ok' && kept !== null) {
-      const checked = judgeOperations(this.#file, this.#whole(), this.#options, this.#times());
+      const checked = checkOperations(this.#file, this.#whole(), this.#options, this.#times());
       if (streamed.verdict === 'violation' && checked.result.verdict === 'ok') {
         throw new Error(`invariant broken: ${streamed.message} The whole history is linearizable.`);
       }
@@ -188,7 +188,7 @@ export class GrowingHistory {
       faults: this.#reader.faults,
       warning: joinWarnings([
         isUntested ? untestedWarning(this.#model!, counts) : null,
-        isOk && counts.notJudged > 0 ? uncheckedWarning(this.#model!, this.#tally.unjudgedNames()) : null,
+        isOk && counts.notChecked > 0 ? uncheckedWarning(this.#model!, this.#tally.uncheckedNames()) : null,
         failsIfStrict ? strictCasWarning : null,
       ]),
       strictCas: this.#options.strictCas,
@@ -275,7 +275,7 @@ export class GrowingHistory {
     });
   }
 
-  /** Gives up judging event by event if this event rules that out, or shows that the guess was wrong. */
+  /** Gives up checking event by event if this event rules that out, or shows that the guess was wrong. */
   #reconsider(event: HistoryEvent): void {
     const { models } = this.#clues;
     const isGuess = this.#modelFrom === 'guess' && this.#bounds.guess === undefined;
@@ -308,7 +308,7 @@ export class GrowingHistory {
       const { models } = this.#clues;
       if (models.isHopeless()) throw whichModel(this.#file, this.#tally.counts().names, models.fitting());
       const guess = this.#bounds.guess ?? onlyModel(models.fitting());
-      // If several models fit, each of them has to judge the whole history.
+      // If several models fit, each of them has to check the whole history.
       this.#isWhole = guess === null;
       if (guess === null) return;
       [this.#model, this.#modelFrom] = [builtInModel(guess), 'guess'];

@@ -47,9 +47,9 @@ export function unsaid(file: string, line: number | undefined, missing: string):
 export function checkFit(
   file: string,
   model: AnyModel,
-  { isKnown, notJudged, ok, unknown, names }: OperationCounts,
+  { isKnown, notChecked, ok, unknown, names }: OperationCounts,
 ): void {
-  if (isKnown && (notJudged === 0 || notJudged < ok + unknown)) return;
+  if (isKnown && (notChecked === 0 || notChecked < ok + unknown)) return;
   throw new InputError(
     'UNFIT_MODEL',
     `${shownName(file)} has no operation that the model ${model.name} knows (${names.join(', ')}).`,

@@ -10,7 +10,7 @@ export interface OperationCounts {
   readonly unknown: number;
   readonly processes: number;
   /** Operations that the model does not know. */
-  readonly notJudged: number;
+  readonly notChecked: number;
   /** Whether the model knows any operation, including failed ones. */
   readonly isKnown: boolean;
   readonly names: readonly string[];
@@ -20,7 +20,7 @@ export interface OperationCounts {
  * Counts the operations that the model knows and that did not fail. `prepare` may add what the model needs to
  * recognise them.
  */
-function checkedBy(model: AnyModel, operations: readonly Operation[]): { judged: number; isKnown: boolean } {
+function checkedBy(model: AnyModel, operations: readonly Operation[]): { checked: number; isKnown: boolean } {
   const ids = new Set<number>();
   let checked = 0;
   let isKnown = false;
@@ -33,7 +33,7 @@ function checkedBy(model: AnyModel, operations: readonly Operation[]): { judged:
     // After `prepare`, several entries may come from one operation.
     if (prepared !== operations) ids.add(id);
   }
-  return { judged: prepared === operations ? checked : ids.size, isKnown };
+  return { checked: prepared === operations ? checked : ids.size, isKnown };
 }
 
 export const namesMax = 8;
@@ -57,7 +57,7 @@ export function nameOfOperation(op: unknown): string {
 }
 
 export function countOperations(model: AnyModel, operations: readonly Operation[]): OperationCounts {
-  const { judged: checked, isKnown } = checkedBy(model, operations);
+  const { checked, isKnown } = checkedBy(model, operations);
   const ended = { ok: 0, fail: 0, info: 0 };
   const processes = new Set<number>();
   for (const { outcome, process } of operations) {
@@ -70,7 +70,7 @@ export function countOperations(model: AnyModel, operations: readonly Operation[
     failed: ended.fail,
     unknown: ended.info,
     processes: processes.size,
-    notJudged: Math.max(0, ended.ok + ended.info - checked),
+    notChecked: Math.max(0, ended.ok + ended.info - checked),
     isKnown,
     names: operationNamesIn(operations),
   };

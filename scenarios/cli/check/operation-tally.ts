@@ -33,12 +33,12 @@ export class OperationTally {
       if (this.#processes.size < processesMax) this.#processes.add(event.process);
       if (this.#names.size < namesMax) this.#names.add(nameOfOperation(event.op));
     } else this.#ended[event.type] += 1;
-    if (model !== null) this.#judge(event, model);
+    if (model !== null) this.#check(event, model);
   }
 
   /** Counts the events that came before the model was known. */
   recount(events: readonly HistoryEvent[], model: AnyModel): void {
-    for (const event of events) this.#judge(event, model);
+    for (const event of events) this.#check(event, model);
   }
 
   counts(): OperationCounts {
@@ -49,18 +49,18 @@ export class OperationTally {
       failed: fail,
       unknown: this.#total - ok - fail,
       processes: this.#processes.size,
-      notJudged: this.#notChecked,
+      notChecked: this.#notChecked,
       isKnown: this.#isKnown,
       names: [...this.#names],
     };
   }
 
-  /** The names of the operations that `notJudged` counts. */
-  unjudgedNames(): readonly string[] {
+  /** The names of the operations that `notChecked` counts. */
+  uncheckedNames(): readonly string[] {
     return [...new Set([...this.#unchecked, ...this.#foreign.values()])].slice(0, namesMax);
   }
 
-  #judge(event: HistoryEvent, model: AnyModel): void {
+  #check(event: HistoryEvent, model: AnyModel): void {
     if (event.type === 'operation') return;
     if (event.type === 'invoke') {
       if (model.handles?.(event.op) !== false) {

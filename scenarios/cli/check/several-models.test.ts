@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseHistory } from '../../../properties/history/formats/parse-history.ts';
 import type { Operation } from '../../../properties/history/history.ts';
 import { modelNamed } from '../../../properties/history/linearizability/models-by-name.ts';
-import { judgeOperations } from './judge-operations.ts';
+import { checkOperations } from './check-operations.ts';
 import { commonVerdict, strictnessFor, type ModelVerdict } from './several-models.ts';
 
 type Verdict = ModelVerdict['result']['verdict'];
@@ -38,7 +38,7 @@ test('a lock with an owner is stricter than a semaphore only while it refuses no
 function checked(...calls: readonly (readonly [f: string, asked: string, answer: string])[]) {
   const lines = calls.map(([f, asked, answer]) => `0 :invoke :${f} ${asked}\n0 :ok :${f} ${answer}\n`);
   const options = { named: null, maxStates: undefined, howFar: false, onProgress() {} };
-  return judgeOperations('history.txt', parseHistory(lines.join('')), options, { readMs: 0 });
+  return checkOperations('history.txt', parseHistory(lines.join('')), options, { readMs: 0 });
 }
 
 test('if the models disagree, the error has the verdict of each', () => {
@@ -73,7 +73,7 @@ test('with the model named, a read of nil gets advice, and an unknown read a war
   const withRead = (f: string) => {
     const history = parseHistory(`0 :invoke :add 1\n0 :ok :add 1\n0 :invoke :${f} nil\n0 :ok :${f} nil\n`);
     const options = { named, maxStates: undefined, howFar: false, onProgress() {} };
-    return judgeOperations('history.txt', history, options, { readMs: 0 });
+    return checkOperations('history.txt', history, options, { readMs: 0 });
   };
   expect(withRead('read').result).toHaveProperty(
     'message',

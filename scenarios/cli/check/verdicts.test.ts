@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { cellName, gridHistory, type GridCell } from '../../dev/bench/checker/grid-history.ts';
 import { installPackage, runCommand } from '../installed-package.test-support.ts';
-import { judgeStream } from './judge-stream.ts';
+import { checkStream } from './check-stream.ts';
 
 let folder = '';
 beforeAll(() => {
@@ -57,7 +57,7 @@ describe.each(hard.map((cell) => [cellName(cell), cell] as const))('the history 
   });
 
   test('is decided as a stream', async () => {
-    const { result } = await judgeStream('-', inParts(gridHistory(cell)), options, () => {}, going);
+    const { result } = await checkStream('-', inParts(gridHistory(cell)), options, () => {}, going);
     expect(result.verdict).toBe(cell.hasStaleRead ? 'violation' : 'ok');
   });
 });
@@ -67,13 +67,13 @@ test('a hard stream that stays open ends at its violation', async () => {
     yield* inParts(gridHistory(hard[3]!));
     await new Promise(() => {});
   }
-  const checked = await judgeStream('-', open(), options, () => {}, going);
+  const checked = await checkStream('-', open(), options, () => {}, going);
   expect(checked).toMatchObject({ cut: 'violation', result: { verdict: 'violation' } });
 });
 
 test('a hard stream that outgrows the memory is checked event by event after all', async () => {
   const limited = { ...options, maxStates: 1_000 };
-  const checked = await judgeStream(
+  const checked = await checkStream(
     '-',
     inParts(gridHistory(hard[2]!)),
     limited,
@@ -169,7 +169,7 @@ describe('a history in which no response could have been wrong', () => {
       '1 linearizable, 0 not linearizable, 1 in which nothing was tested',
     );
     const stream = inParts(readFileSync(join(folder, 'no-read.edn'), 'utf8'));
-    expect((await judgeStream('-', stream, options, () => {}, going)).isUntested).toBe(true);
+    expect((await checkStream('-', stream, options, () => {}, going)).isUntested).toBe(true);
   });
 
   test.each([

@@ -5,7 +5,7 @@ import type { NotLinearizable } from '../../../properties/history/linearizabilit
 import { defaultMaxStates } from '../../../properties/history/linearizability/decide.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import { counted } from '../../../reports/words/figures.ts';
-import type { CheckedHistory, JudgeOptions } from './judge-operations.ts';
+import type { CheckedHistory, HistoryCheckOptions } from './check-operations.ts';
 import { refused } from './model-fit.ts';
 
 /**
@@ -26,7 +26,7 @@ export function withWeakerLevels(
   checked: CheckedHistory,
   model: AnyModel,
   operations: readonly Operation[],
-  { maxStates = 0, onProgress }: JudgeOptions,
+  { maxStates = 0, onProgress }: HistoryCheckOptions,
 ): CheckedHistory {
   const started = performance.now();
   const { result, counts } = checked;

@@ -20,7 +20,7 @@ import { coversOfKnown, readKnown } from './known.ts';
 
 type Subject = Pick<ReplayOptions, 'ref' | 'watchdogMs'>;
 
-interface Judged {
+interface Checked {
   readonly finding: Finding;
   /** All that name it, also in the repros of earlier releases. */
   readonly fingerprints: readonly string[];
@@ -30,7 +30,7 @@ interface Judged {
 export class KnownInReplay {
   readonly #accepted: ReadonlySet<string>;
   readonly #outlet: Outlet;
-  #allowed: readonly Judged[] = [];
+  #allowed: readonly Checked[] = [];
   #described: Promise<readonly ScenarioDescription[]> | undefined;
 
   private constructor(accepted: ReadonlySet<string>, outlet: Outlet) {
@@ -45,9 +45,9 @@ export class KnownInReplay {
   }
 
   /** Says whether the findings of a replay are known. Takes and returns its exit code. */
-  async judge(replayed: Replayed, what: ReplayOptions, code: number): Promise<number> {
+  async check(replayed: Replayed, what: ReplayOptions, code: number): Promise<number> {
     if (code !== exitCodes.violated) return code;
-    const checked = await this.#judged(replayed, what);
+    const checked = await this.#checked(replayed, what);
     const fresh = checked.find(({ isKnown }) => !isKnown);
     if (fresh !== undefined) {
       const why = this.#accepted.size === 0 ? 'no finding has been accepted' : 'it is not';
@@ -86,7 +86,7 @@ export class KnownInReplay {
     for (const seed of seeds) {
       if (this.#accepted.size === 0 || stop.aborted) return seed;
       const what = { ...subject, seed, repro: reproWithSeed(repro, seed), isOtherSeed: true };
-      const checked = await this.#judged(await replayRun(what, acquireWorker), subject);
+      const checked = await this.#checked(await replayRun(what, acquireWorker), subject);
       // A failure that does not come again cannot be called known.
       if (checked.length === 0 || checked.some(({ isKnown }) => !isKnown)) return seed;
     }
@@ -94,7 +94,7 @@ export class KnownInReplay {
     return null;
   }
 
-  async #judged(replayed: Replayed, { ref, watchdogMs }: Subject): Promise<readonly Judged[]> {
+  async #checked(replayed: Replayed, { ref, watchdogMs }: Subject): Promise<readonly Checked[]> {
     this.#described ??= describeSources([sourceOf(ref)], acquireWorker, watchdogMs);
     const scenario = (await this.#described).find(({ name }) => name === ref.name);
     const { identityIn } = await import('../../engine/findings/known.ts');

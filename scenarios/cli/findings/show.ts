@@ -47,8 +47,8 @@ export async function show(args: ArgumentsOf<'show'>): Promise<number> {
   if (args['try-fixes']) return showTriedFixes(campaign, listed, out, config, outlet);
   if (listed.status !== 'warning') outlet.say(formatInFull(listed, sources, style));
   else {
-    const code = formatCodeFrame(placesOf(listed.suspicion), sources, codeLinesMax, style);
-    outlet.say(formatWarningKind(listed.suspicion, listed.scenario, style, code));
+    const code = formatCodeFrame(placesOf(listed.warning), sources, codeLinesMax, style);
+    outlet.say(formatWarningKind(listed.warning, listed.scenario, style, code));
   }
   return 0;
 }

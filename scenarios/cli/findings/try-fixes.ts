@@ -50,7 +50,7 @@ export async function showTriedFixes(
     const path = listed.status === 'warning' ? null : listed.kind.told.repro;
     if (listed.status === 'warning' || path === null)
       throw new InputError('REPRO_NOT_FOUND', `finding ${number} has no repro, on which fixes are tried.`, [
-        `try: ${listed.status === 'warning' ? listed.suspicion.toRule : 'fix or accept other findings'}, and run again`,
+        `try: ${listed.status === 'warning' ? listed.warning.toRule : 'fix or accept other findings'}, and run again`,
       ]);
     tuneEngine();
     const repro = await reproAt(path);

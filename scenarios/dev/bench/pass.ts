@@ -8,10 +8,10 @@ import { runSeed } from '../../engine/run/run-seed.ts';
 export interface Pass {
   readonly results: readonly SeedResult[];
   readonly virtualS: number;
-  /** Set-up and all online checks are included, the judgement after a run is not. */
+  /** Set-up and all online checks are included, the check after a run is not. */
   readonly wallS: number;
-  readonly judgeS: number;
-  /** Processor time of this process, judgement included. Time in which other processes run does not count. */
+  readonly checkS: number;
+  /** Processor time of this process, check included. Time in which other processes run does not count. */
   readonly cpuMs: number;
   /** The sum of the seeds' hashes, as in a campaign. */
   readonly hash: string;
@@ -25,12 +25,12 @@ export function runSeeds(world: Scenario, seeds: number): Pass {
   for (let seed = 1; seed <= seeds; seed += 1) results.push(runSeed(world, seed));
   const tookS = (performance.now() - beganMs) / 1e3;
   const { user, system } = process.cpuUsage(cpu);
-  const judgeS = sum(results, ({ judgeMs }) => judgeMs) / 1e3;
+  const checkS = sum(results, ({ judgeMs: checkMs }) => checkMs) / 1e3;
   return {
     results,
     virtualS: sum(results, ({ virtualUs }) => virtualUs) / 1e6,
-    wallS: tookS - judgeS,
-    judgeS,
+    wallS: tookS - checkS,
+    checkS,
     cpuMs: (user + system) / 1e3,
     hash: results.reduce((all, { hash }) => addHashes(all, hash), emptyHash),
   };

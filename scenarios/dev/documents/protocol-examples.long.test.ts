@@ -5,7 +5,7 @@ import { project } from './protocol-examples.test-support.ts';
 test('the register is not linearizable, and holds without the line of the mistake', async () => {
   await project.expectAsShown('run --scenario register.ts --seed 3 --no-shrink', 1);
   const fixed = project.files.get('register.ts')!.replace(/^.*\/\/ The mistake\.\n/m, '');
-  // Coverage is judged, too.
+  // Coverage is checked, too.
   project.write('fixed.ts', fixed.replace('export default scenario({', '$& minSeeds: 10,'));
   await project.expectToHold('fixed.ts', 10);
 });

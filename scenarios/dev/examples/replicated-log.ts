@@ -125,7 +125,7 @@ interface Held {
   readonly stored: Map<number, { readonly boot: number; readonly entries: Set<number> }>;
 }
 
-/** Judged at the end, when all faults are healed and followers have had time to catch up. */
+/** Checked at the end, when all faults are healed and followers have had time to catch up. */
 const nothingLost = property<Held>('nothing-lost', {
   scope: 'world',
   sentence: 'Every follower ends up with every entry that a client was told to be appended.',
@@ -167,9 +167,9 @@ export const replicatedLog = (trustsWrites = false): Scenario =>
     healMs: { quorum: 0, all: 4_000 },
     process: replicatedLogSystem(trustsWrites),
     workload: {
-      draw: ({ random, weatherUs }) => ({
+      draw: ({ random, weatherUs: faultPhaseUs }) => ({
         mode: 'closed',
-        operations: Array.from({ length: weatherUs / 20_000 }, () => ({
+        operations: Array.from({ length: faultPhaseUs / 20_000 }, () => ({
           waitUs: random.below(40_000),
           op: { f: 'append', value: random.below(256) },
         })),

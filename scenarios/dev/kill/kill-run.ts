@@ -1,7 +1,7 @@
 /**
  * The kill test: three real replicas run as processes on loopback under load. They are killed during writes,
  * sometimes all at once, and paused and resumed. Then the history of the clients and the observations of the
- * replicas are judged.
+ * replicas are checked.
  */
 import { randomInt } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
@@ -10,8 +10,8 @@ import { systemClock } from '../../../core/host/clock.ts';
 import { GroupClient } from '../../../core/host/index.ts';
 import { freePorts } from '../bench/host/free-ports.ts';
 import { hangUpInQueue } from './hang-up.ts';
-import { judge } from './judge.ts';
-import type { Judgement } from './judge.ts';
+import { check } from './check-observations.ts';
+import type { KillVerdict } from './check-observations.ts';
 import { Load } from './load.ts';
 import { ReplicaProcess } from './processes.ts';
 import type { DiskMode } from './processes.ts';
@@ -51,7 +51,7 @@ export interface Slips {
   readonly missed: string[];
 }
 
-export interface KillReport extends Judgement {
+export interface KillReport extends KillVerdict {
   readonly kills: number;
   /** Kills that hit the leader. */
   readonly leadersKilled: number;
@@ -94,7 +94,7 @@ export async function killRun(options: KillOptions): Promise<KillReport> {
     await Promise.all(replicas.map((replica) => replica.kill()));
   }
   return {
-    ...judge(
+    ...check(
       replicas.map((replica) => replica.observed),
       load.history,
       servers + clients,

@@ -79,7 +79,7 @@ export class ReplicaProcess {
   }
 
   /**
-   * Starts a process that should be refused, and kills it if it runs on. Its observations are not judged: an
+   * Starts a process that should be refused, and kills it if it runs on. Its observations are not checked: an
    * old copy has lost entries by design.
    * @returns its error output
    */

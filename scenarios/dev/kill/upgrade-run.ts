@@ -6,7 +6,7 @@ import { GroupClient } from '../../../core/host/index.ts';
 import { groupStatus } from '../../../core/host/operator/group-status.ts';
 import { ownLevel } from '../../../core/level.ts';
 import { freePorts } from '../bench/host/free-ports.ts';
-import { judge } from './judge.ts';
+import { check } from './check-observations.ts';
 import { Ledger } from './ledger.ts';
 import { Load } from './load.ts';
 import { ReplicaProcess } from './processes.ts';
@@ -64,7 +64,7 @@ export async function upgradeRun(
     if (isOlder) problems.push(...(await useNewEntry(operator, replicas, release, say)));
     else await Promise.all(replicas.map((replica) => replica.kill('SIGTERM')));
     const recordings = replicas.map(({ observed }) => observed);
-    const { findings, undecided, observations } = judge(recordings, load.history, peers.length + clients);
+    const { findings, undecided, observations } = check(recordings, load.history, peers.length + clients);
     say(`${observations} observations judged: ${findings.length} violations, ${undecided.length} undecided`);
     return [
       ...problems,

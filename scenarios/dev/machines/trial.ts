@@ -1,6 +1,6 @@
 /**
  * Three replicas and their clients run on four machines, with TLS and host names, through one fault after
- * another. Then the history, the replicas' observations and a watch are judged.
+ * another. Then the history, the replicas' observations and a watch are checked.
  */
 import { execFileSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -10,7 +10,7 @@ import type { Change } from '../../../core/host/index.ts';
 import type { ObservationOf } from '../../../core/observe.ts';
 import { readObservations } from '../../engine/recording/observation-file.ts';
 import type { RecordedObservation } from '../../engine/recording/observation-file.ts';
-import { judge } from '../kill/judge.ts';
+import { check } from '../kill/check-observations.ts';
 import { Load } from '../kill/load.ts';
 import { faults } from './faults.ts';
 import type { Fault, Scene } from './faults.ts';
@@ -71,7 +71,7 @@ export async function trial(folder: string, rounds: number): Promise<TrialReport
   await Promise.all(replicas.map((one) => one.kill()));
 
   const files = replicas.map(({ observed }) => observed);
-  const { findings, undecided, observations } = judge(files, load.history, replicas.length + clients);
+  const { findings, undecided, observations } = check(files, load.history, replicas.length + clients);
   const calls = callsOf(load.history);
   const progress = progressOf(load.history, watcher.instants, files);
   return {

@@ -29,7 +29,7 @@ const LONGEST_MS = 86_400_000;
  * Time after the faults for `atEnd` functions; half of it is for calls that hang. The run ends as soon as the
  * functions have ended.
  */
-const JUDGED_MS = 60_000;
+const CHECKED_MS = 60_000;
 const fields: NamesOf<Omit<ScenarioSpec, 'extraFaults'>> = {
   name: true,
   summary: true,
@@ -217,11 +217,11 @@ export function scenario(spec: ScenarioSpec): Scenario {
   checkFunctions(name, system, [...(spec.workload?.functions ?? []), ...atEnd]);
   const progressBoundMs = spec.progressBoundMs ?? 10_000;
   checkMs(name, 'progressBoundMs', progressBoundMs, 1);
-  const judgesProgress = spec.properties.some((property) => property.id === 'progress');
-  const healed = judgesProgress ? progressBoundMs + 1_000 : 0;
+  const checksProgress = spec.properties.some((property) => property.id === 'progress');
+  const healed = checksProgress ? progressBoundMs + 1_000 : 0;
   const heal = spec.healMs ?? {
     quorum: healed,
-    all: Math.max(healed, atEnd.length > 0 ? JUDGED_MS : 0),
+    all: Math.max(healed, atEnd.length > 0 ? CHECKED_MS : 0),
   };
   checkNames(`scenario "${name}": healMs`, heal, { quorum: true, all: true });
   checkMs(name, 'healMs.quorum', heal.quorum, 0);
@@ -268,7 +268,7 @@ export function scenario(spec: ScenarioSpec): Scenario {
     system,
     nodes,
     clients,
-    weatherUs: spec.durationMs * 1_000,
+    faultPhaseUs: spec.durationMs * 1_000,
     quorumUs: heal.quorum * 1_000,
     allUs: heal.all * 1_000,
     workload: spec.workload,

@@ -2,8 +2,8 @@
  * Draws the plan of a seed: everything about a run that is decided before it starts. Each part draws from its
  * own random stream, so a change to one part (one more client, another fault) does not change the others.
  *
- * A run has three phases: faults happen for `weatherUs`, a quorum is healed for `quorumUs`, and then all is
- * healed for `allUs`.
+ * A run has three phases: faults happen for `faultPhaseUs`, a quorum is healed for `quorumUs`, and then all
+ * is healed for `allUs`.
  *
  * | stream | decides |
  * |---|---|
@@ -41,11 +41,11 @@ export interface PlanSource {
   readonly system: System;
   readonly nodes: Range;
   readonly clients: Range;
-  readonly weatherUs: number;
+  readonly faultPhaseUs: number;
   readonly quorumUs: number;
   readonly allUs: number;
   readonly workload: Workload | undefined;
-  /** Functions that judge the outcome. After all faults are healed, clients call nothing else. */
+  /** Functions that check the outcome. After all faults are healed, clients call nothing else. */
   readonly atEnd: readonly string[];
   readonly nemeses: readonly (Fault | Nemesis)[];
   readonly network: Partial<NetworkPlan>;
@@ -68,7 +68,7 @@ type StreamFor = (part: string) => Stream;
  */
 export function drawPlan(source: PlanSource, seed: number, streams = 'plan'): ScenarioPlan {
   const stream: StreamFor = (part) => streamOf(seed, `${streams}/${part}`);
-  const { system, weatherUs, quorumUs, allUs } = source;
+  const { system, faultPhaseUs, quorumUs, allUs } = source;
   const cluster = stream('cluster');
   const servers = drawRange(source.nodes, cluster);
   const clients = drawRange(source.clients, cluster);
@@ -112,7 +112,7 @@ export function drawPlan(source: PlanSource, seed: number, streams = 'plan'): Sc
       },
       clocks: drawClocks(servers + clients, drift, conditions, stream('clocks')),
       episodes,
-      phases: { weatherUs, quorumUs, allUs, quorum },
+      phases: { weatherUs: faultPhaseUs, quorumUs, allUs, quorum },
       ...(atlas.length > 0 && { atlas }),
     },
     configuration,
@@ -124,14 +124,14 @@ export function drawPlan(source: PlanSource, seed: number, streams = 'plan'): Sc
 
 /** The operations of each client, and the pauses between them. */
 function drawLoads(
-  { workload, weatherUs, quorumUs, allUs, atEnd }: PlanSource,
+  { workload, faultPhaseUs, quorumUs, allUs, atEnd }: PlanSource,
   stream: StreamFor,
   cluster: { readonly servers: number; readonly clients: number; readonly groups?: readonly Group[] },
 ): ClientPlan[] {
-  const totalUs = weatherUs + quorumUs + (atEnd.length > 0 ? 0 : allUs);
+  const totalUs = faultPhaseUs + quorumUs + (atEnd.length > 0 ? 0 : allUs);
   return Array.from({ length: cluster.clients }, (_, client) => {
     const random = stream(`clients/${client}`);
-    const context = { ...cluster, client, weatherUs, totalUs, random, common: stream('load') };
+    const context = { ...cluster, client, weatherUs: faultPhaseUs, totalUs, random, common: stream('load') };
     return workload?.draw(context) ?? { mode: 'closed', operations: [] };
   });
 }
@@ -236,8 +236,16 @@ function drawEpisodes(
   const episodes: Episode[] = [];
   for (const [position, nemesis] of source.nemeses.entries()) {
     const random = stream(`faults/${position}`);
-    const { weatherUs, system } = source;
-    const context = { servers, clients, weatherUs, random, atlas, services: system.services, seed };
+    const { faultPhaseUs, system } = source;
+    const context = {
+      servers,
+      clients,
+      weatherUs: faultPhaseUs,
+      random,
+      atlas,
+      services: system.services,
+      seed,
+    };
     for (const draft of drawFrom(nemesis, context)) {
       const selector = selectorOf(draft.target);
       const missing = selector === null ? null : missingSelector(source.system, selector);
@@ -257,7 +265,7 @@ function drawEpisodes(
 /** When a quorum is healed, cuts it off from all other hosts: healing does not touch the links to them. */
 export function cutOffRest(
   id: number,
-  source: Pick<PlanSource, 'weatherUs' | 'quorumUs'>,
+  source: Pick<PlanSource, 'faultPhaseUs' | 'quorumUs'>,
   hosts: number,
   quorum: readonly number[],
   random: Stream,
@@ -267,7 +275,7 @@ export function cutOffRest(
   return {
     id,
     fault: restCutOff.id,
-    when: { atUs: source.weatherUs - 1 },
+    when: { atUs: source.faultPhaseUs - 1 },
     durationUs: source.quorumUs + 1,
     target: { hosts: rest },
     args: { passing: random.below(3) },

@@ -132,7 +132,7 @@ export interface ExactMessage {
   readonly copies?: number;
 }
 
-/** Coverage is not judged: a run that its author wrote is not a sample. */
+/** Coverage is not checked: a run that its author wrote is not a sample. */
 const neverChecked = Number.MAX_SAFE_INTEGER;
 const clientsMax = 64;
 const everyBuiltIn = Object.values(builtInFaults).flat();
@@ -227,7 +227,7 @@ class Exactly {
   scenario(): Scenario {
     const { servers, untilMs, healMs = { quorum: 0, all: 0 }, quorum, groups, configuration } = this.#run;
     const { system, properties } = this.#scenario;
-    const weatherUs = this.#us('untilMs', untilMs);
+    const faultPhaseUs = this.#us('untilMs', untilMs);
     const quorumUs = this.#us('healMs.quorum', healMs.quorum);
     const allUs = this.#us('healMs.all', healMs.all);
     const faults = (this.#run.faults ?? []).map((fault, i) => this.#fault(`faults[${i}]`, fault));
@@ -252,7 +252,7 @@ class Exactly {
     if (atEnd.length > 0 && allUs > 0) this.#clients = Math.max(1, this.#clients);
     const hosts = servers + this.#clients;
     const all = [...Array(hosts).keys()];
-    const phases = { weatherUs, quorumUs, allUs, quorum: firstHealed ?? all };
+    const phases = { weatherUs: faultPhaseUs, quorumUs, allUs, quorum: firstHealed ?? all };
     const damaged = faults.filter(({ known }) => known.damages === true);
     const atlas = [...new Set(damaged.flatMap(({ episode: { target } }) => hostsIn(target) ?? all))]
       .filter((host) => host < servers)
@@ -273,7 +273,9 @@ class Exactly {
       const episodes = faults.map(({ episode }, i) => ({ id: i + 1, ...episode }));
       if (quorumUs > 0 && phases.quorum.length < hosts) {
         const random = streamOf(seed, 'plan/phases');
-        episodes.push(cutOffRest(episodes.length + 1, phases, hosts, phases.quorum, random));
+        episodes.push(
+          cutOffRest(episodes.length + 1, { faultPhaseUs, quorumUs }, hosts, phases.quorum, random),
+        );
       }
       const clocks = drawClocks(hosts, 0, traitsOf(system).conditions, streamOf(seed, 'plan/clocks')).map(
         (clock, host): ClockPlan => ({

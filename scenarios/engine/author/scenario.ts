@@ -55,7 +55,7 @@ export interface ClientProcess extends Process {
   /** Whether the planned operations must still wait, because the system is starting. */
   readonly isWaiting?: () => boolean;
   /**
-   * Calls a function that judges the system at the end (`atEnd`).
+   * Calls a function that checks the system at the end (`atEnd`).
    * @param ended receives the thrown error, or null, and what to do about it. With `obstacle`, such as `db
    *   refused the connection`, the function could not run: it is tried again
    */
@@ -243,7 +243,7 @@ export interface ScenarioSpec {
    * `atEnd()`, up to a minute after all is healed.
    */
   readonly healMs?: { readonly quorum: number; readonly all: number };
-  /** Number of seeds from which coverage is judged (default 50). */
+  /** Number of seeds from which coverage is checked (default 50). */
   readonly minSeeds?: number;
   // eslint-disable-next-line @typescript-eslint/no-explicit-any -- any configuration will do
   readonly process: System<any> | ((ports: Ports) => Process);

@@ -34,6 +34,6 @@ export function withAfterwardsOf(drawn: ScenarioPlan, plan: ScenarioPlan): Scena
 
 /** When the usual load ends, in a plan that settles. Null: it does not settle, or was cut before that. */
 export function settlesFromUs({ world: { phases } }: ScenarioPlan): number | null {
-  const { weatherUs, quorumUs, allUs, settlesAfterUs } = phases;
-  return settlesAfterUs === undefined || allUs === 0 ? null : weatherUs + quorumUs + settlesAfterUs;
+  const { weatherUs: faultPhaseUs, quorumUs, allUs, settlesAfterUs } = phases;
+  return settlesAfterUs === undefined || allUs === 0 ? null : faultPhaseUs + quorumUs + settlesAfterUs;
 }

@@ -69,7 +69,7 @@ function drawVariedPlan(source: PlanSource, seed: number, freedom: Freedom): Sce
   const facts = { isExtreme, driftsWithin: (ppm: number) => driftStaysWithin(plan.world, ppm) };
   const configuration = knobs.turn(plan.configuration, random, facts);
   if (!has(percentWith.lightLoadAfterFaults) || !freedom.maySkipHealing) return { ...plan, configuration };
-  const slowsDown = { fromUs: source.weatherUs, waitUs: LIGHT_LOAD_WAIT_US };
+  const slowsDown = { fromUs: source.faultPhaseUs, waitUs: LIGHT_LOAD_WAIT_US };
   return { ...plan, configuration, clients: plan.clients.map((client) => ({ ...client, slowsDown })) };
 }
 

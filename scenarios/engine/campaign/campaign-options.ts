@@ -56,7 +56,7 @@ export interface CampaignWatch {
   /**
    * The first violation of the campaign has its timeline. Reports can show it while other seeds still run.
    */
-  onFirstStory?(kind: ViolationKind): void;
+  onFirstTimeline?(kind: ViolationKind): void;
   /**
    * All seeds of a scenario have ended; called in the order of the scenarios, and not before the timeline of
    * an earlier violation.

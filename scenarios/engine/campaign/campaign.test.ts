@@ -23,7 +23,7 @@ function described(name: string): ScenarioDescription {
     properties: [],
     assumptions: [],
     faults: [],
-    reach: [],
+    goals: [],
     progressBoundUs: null,
   };
 }
@@ -151,7 +151,7 @@ describe('a campaign', () => {
         { ...options, workers },
         pretend((request) => ran(request, request.ref.name === 'two' && request.seed >= 7)),
         {
-          onFirstStory: ({ told }) =>
+          onFirstTimeline: ({ told }) =>
             heard.push(`${told.scenario} ${told.seed}: ${told.lastEvents[0]?.text}`),
           onScenario: ({ about }) => heard.push(about.name),
         },
@@ -171,7 +171,7 @@ describe('a campaign', () => {
       release() {},
     });
     await runCampaign(options, lost, {
-      onFirstStory: () => heard.push('told'),
+      onFirstTimeline: () => heard.push('told'),
       onScenario: ({ about }) => heard.push(about.name),
     });
     expect(heard).toEqual(['one', 'two']);

@@ -25,7 +25,7 @@ export class FollowUps {
   readonly #options: CampaignOptions;
   readonly #watch: CampaignWatch;
   readonly #totals: Totals;
-  readonly #stories: FollowUp[] = [];
+  readonly #timelines: FollowUp[] = [];
   readonly #warnings: FollowUp[] = [];
   /** The first violation, while it waits for its timeline. Undefined: there is none yet. Null: it has one. */
   #first: ViolationKind | null | undefined;
@@ -39,7 +39,7 @@ export class FollowUps {
   }
 
   get isEmpty(): boolean {
-    return this.#stories.length + this.#warnings.length === 0;
+    return this.#timelines.length + this.#warnings.length === 0;
   }
 
   /** Call it when a result was added. Seeds are added in order, so no later one takes the place of this. */
@@ -51,7 +51,7 @@ export class FollowUps {
       // A trial tells all in its details, and a run that has ended tells only its first finding.
       if (own === undefined ? at !== 0 : own.plan.trials !== undefined || own.isEndless === true) continue;
       if (own !== undefined) kind.told = { ...kind.told, seeks: own.plan.seeks, inForce: own.result.inForce };
-      this.#stories.push({ task, kind });
+      this.#timelines.push({ task, kind });
       if (this.#first === undefined) this.#first = kind;
     }
     if (unplacedWarnings(tally, task.seed).length > 0) this.#warnings.push({ task });
@@ -65,11 +65,14 @@ export class FollowUps {
 
   /** Returns false if the worker was lost. The finding then stays as it is. */
   async makeNext(worker: RunWorker): Promise<boolean> {
-    const { task, kind } = defined(this.#stories.shift() ?? this.#warnings.shift(), 'a follow-up is waiting');
+    const { task, kind } = defined(
+      this.#timelines.shift() ?? this.#warnings.shift(),
+      'a follow-up is waiting',
+    );
     if (kind === undefined) return this.#placeWarnings(worker, task);
     const hasTimeline = await this.#addTimeline(worker, task, kind);
     if (kind === this.#first) {
-      if (hasTimeline) this.#watch.onFirstStory?.(kind);
+      if (hasTimeline) this.#watch.onFirstTimeline?.(kind);
       this.#first = null;
       for (const ended of this.#ended.splice(0)) this.#watch.onScenario?.(ended);
     }
@@ -119,8 +122,11 @@ export class FollowUps {
 }
 
 /** The warnings of this seed that no lower one has, and whose lines only stack traces can tell. */
-function unplacedWarnings({ suspicions = [] }: ScenarioTally, seed: number): readonly WarningKind[] {
-  return suspicions.filter(
+function unplacedWarnings(
+  { suspicions: warnings = [] }: ScenarioTally,
+  seed: number,
+): readonly WarningKind[] {
+  return warnings.filter(
     (one) =>
       one.seed === seed &&
       one.finding.subject === undefined &&

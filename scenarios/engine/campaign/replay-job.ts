@@ -127,7 +127,7 @@ export function replayJob(
         history: {
           operations: recorder.history(),
           sessionEnds: recorder.sessionEnds(),
-          judgedBy: scenario.properties.filter(isLinearizability).map(({ model }) => ({
+          checkedBy: scenario.properties.filter(isLinearizability).map(({ model }) => ({
             name: model.name,
             builtIn: isBuiltIn(model),
           })),

@@ -35,10 +35,10 @@ export interface RecordedHistory {
   /** Observed ends of sessions, as operations without a client. */
   readonly sessionEnds: readonly RecordedOperation[];
   /**
-   * The models by which the scenario judges the history. `builtIn`: exactly the built-in model of that name,
+   * The models by which the scenario checks the history. `builtIn`: exactly the built-in model of that name,
    * not a variant and not a user's.
    */
-  readonly judgedBy: readonly { readonly name: string; readonly builtIn: boolean }[];
+  readonly checkedBy: readonly { readonly name: string; readonly builtIn: boolean }[];
 }
 
 export type RunExports = { readonly [F in ExportFormat]?: string };
@@ -250,7 +250,7 @@ export type ThreadState = { readonly type: 'busy' } | { readonly type: 'rested' 
  * Slots of the shared life signs of a worker: a count that rises while it runs, and the virtual time reached,
  * in ms. With `locate` also the number of the current event (0: none yet), its host, and the part of its time
  * below one ms. `reporting` is 1 when the run is over and its reports are being made. `thread` is the
- * worker's thread, as the system knows it. `ownWork` is 1 while it starts, compiles, or judges a trial.
+ * worker's thread, as the system knows it. `ownWork` is 1 while it starts, compiles, or checks a trial.
  */
 export const heartbeats = {
   beats: 0,

@@ -93,8 +93,8 @@ export class WorkerService implements WorkerTools {
 
 /**
  * Some errors of a user appear only when a plan is drawn (a fault aims at an unknown selector), when a run is
- * checked (a property returns no state), or when its history is judged (the model does not fit an operation).
- * They have a code and advice.
+ * checked (a property returns no state), or when its history is checked (the model does not fit an
+ * operation). They have a code and advice.
  */
 function problemOf(error: unknown): Reply {
   if (error instanceof InputError) return { type: 'refused', problem: error.problem };

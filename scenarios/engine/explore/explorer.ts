@@ -23,7 +23,7 @@ export interface Explored {
    * The first event that was another one when the same schedule ran again; null: none was, or it ran once.
    */
   readonly difference: string | null;
-  /** Properties that are not judged, or not in the end. */
+  /** Properties that are not checked, or not in the end. */
   readonly switchedOff: readonly string[];
 }
 

@@ -36,7 +36,7 @@ export interface SearchResult {
   readonly violation: FoundSchedule | null;
   /** A schedule that did not run the same again: the first event that differs. */
   readonly difference: string | null;
-  /** Properties that are not judged, or not in the end. */
+  /** Properties that are not checked, or not in the end. */
   readonly switchedOff: readonly string[];
 }
 

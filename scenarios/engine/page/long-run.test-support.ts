@@ -72,7 +72,7 @@ export function longRun(durationMs: number): RunPageInput {
   return {
     record,
     finding,
-    story: result.story ?? [],
+    timeline: result.story ?? [],
     about: aboutOf(record, result.hash),
     rule: long.properties[0]!.sentence,
     linearizability: null,

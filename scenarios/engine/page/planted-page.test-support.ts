@@ -35,7 +35,7 @@ export function plantedPage(property: string, bugId: string, name: string, known
     const page = runPageOf({
       record,
       finding,
-      story: result.story ?? [],
+      timeline: result.story ?? [],
       about: aboutOf(record, result.hash),
       rule: alone[0]?.sentence ?? null,
       linearizability: null,
@@ -92,13 +92,13 @@ export function aboutOf(record: RunRecord, hash: string | null): RunAbout {
   };
 }
 
-/** The page of a run of a scenario of the catalogue, of which nothing is judged. */
+/** The page of a run of a scenario of the catalogue, of which nothing is checked. */
 export function plainPage(name: string, seed: number): RunPage {
   const catalogue = catalogued(name);
   const plan = catalogue.plan(seed);
   const recorder = recorderOf(catalogue, plan);
   const { hash } = runSeed({ ...catalogue, properties: [] }, seed, { plan, recorder, judgeHistory: false });
   const record = recorder.record(name, seed, plan.world);
-  const nothing = { finding: null, story: [], rule: null, linearizability: null, whatIf: null };
+  const nothing = { finding: null, timeline: [], rule: null, linearizability: null, whatIf: null };
   return runPageOf({ record, about: aboutOf(record, hash), ...nothing });
 }

@@ -78,8 +78,8 @@ describe.each(planted.map(([property]) => property))('the page of a violated %s'
 });
 
 /** The place of the last step of the timeline: the violation. */
-function violation({ storyEvents }: RunPage): number {
-  return storyEvents.findLast((event) => event >= 0)!;
+function violation({ storyEvents: timelineEvents }: RunPage): number {
+  return timelineEvents.findLast((event) => event >= 0)!;
 }
 
 /** The lock of that name, and the holding of a token. */

@@ -22,7 +22,7 @@ function stalePage(): RunPage {
   return runPageOf({
     record,
     finding: facts.result.findings[0]!,
-    story: facts.story,
+    timeline: facts.timeline,
     about: aboutOf(record, facts.result.hash),
     rule: scenario.properties[0]!.sentence,
     linearizability: null,

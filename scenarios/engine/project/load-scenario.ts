@@ -24,7 +24,7 @@ export interface LoadedScenario {
 
 /** Describes a scenario without running it. */
 export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 'ref'> {
-  const { name, summary, minSeeds, properties, faults, reach, progressBoundUs } = scenario;
+  const { name, summary, minSeeds, properties, faults, reach: goals, progressBoundUs } = scenario;
   const { mixed, extraFaults = [] } = scenario;
   const added = extraFaults.filter((fault) => !faults.includes(fault)).map(({ id }) => id);
   const optional = [...(mixed?.optional ?? []), ...added];
@@ -46,7 +46,7 @@ export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 
     faults: [...new Set(faults.map(({ id }) => id))],
     ...(optional.length > 0 && { optionalFaults: optional }),
     ...(scenario.card !== undefined && { card: scenario.card }),
-    reach: reach.map(({ name, sentence }) => ({ name, sentence })),
+    goals: goals.map(({ name, sentence }) => ({ name, sentence })),
     progressBoundUs: properties.some(({ id }) => id === 'progress') ? progressBoundUs : null,
     details: detailsOf(scenario),
     ...(scenario.system.hostNames !== undefined && { ofPrograms: true }),

@@ -57,7 +57,7 @@ export interface ScenarioDescription {
   /** The real folders from which the places of its programs are named. */
   readonly folders?: readonly string[];
   readonly faults: readonly string[];
-  readonly reach: readonly { readonly name: string; readonly sentence: string }[];
+  readonly goals: readonly { readonly name: string; readonly sentence: string }[];
   /** Bound of the `progress` property; null if the scenario does not use it. */
   readonly progressBoundUs: number | null;
   /** For `list NAME`. Results do not keep them. */

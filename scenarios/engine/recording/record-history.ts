@@ -24,10 +24,10 @@ export interface RecordedModel<Op, Value> {
   readOnly?(op: Op, value: Value | undefined): boolean;
 }
 
-/** How `recordHistory` judges the end of a call. */
+/** How `recordHistory` checks the end of a call. */
 export interface RecordOptions<Op = unknown, Value = unknown> {
   /**
-   * The model that will judge the history, or its name. It defines the types of operations and the default
+   * The model that will check the history, or its name. It defines the types of operations and the default
    * for `readOnly`.
    */
   readonly model?: RecordedModel<Op, Value> | ModelName;

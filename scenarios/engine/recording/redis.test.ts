@@ -1,5 +1,5 @@
 /**
- * Judges a real system: clients of Redis on loopback, recorded through a proxy that delays and cuts. The seed
+ * Checks a real system: clients of Redis on loopback, recorded through a proxy that delays and cuts. The seed
  * draws the cuts, but the times depend on the machine. So each assertion must hold for any history.
  */
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -73,7 +73,7 @@ export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildTi
   const page = runPageOf({
     record,
     finding,
-    story: timeline,
+    timeline,
     code:
       finding?.trial === undefined
         ? []
@@ -82,7 +82,7 @@ export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildTi
     goOn: request.goOn,
     rule,
     undecided: finding === null ? (open ?? null) : null,
-    judged: {
+    checked: {
       properties: scenario.properties.length,
       switchedOff: result.switchedOff,
       counters: result.counters,
@@ -102,7 +102,7 @@ export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildTi
   const facts = {
     plan,
     result: reported,
-    story: timeline,
+    timeline,
     steps: record.steps,
     decisions,
     progressBoundUs,
@@ -115,7 +115,7 @@ function timelineOf({ result, record }: RecordedRun, finding: Finding, tell: typ
   return finding === result.findings[0] && result.story !== undefined ? result.story : tell(record, finding);
 }
 
-/** The history of clients, judged again in a run that goes to its end. */
+/** The history of clients, checked again in a run that goes to its end. */
 function placed(run: RecordedRun, finding: Finding | null): PlacedHistory | null {
   const { scenario, seed, plan, pinned, result, onProgress } = run;
   // Only the calls that were open at the violation need their responses, and a run of programs is slow.

@@ -7,7 +7,7 @@ import { runSeed } from '../run/run-seed.ts';
 import { placedHistory } from './placed-history.ts';
 
 /**
- * Runs the bug from a seed on until the property reports it, and judges that history by all models of the
+ * Runs the bug from a seed on until the property reports it, and checks that history by all models of the
  * scenario.
  */
 export function placedRun(property: string, bugId: string, name: string, known: number) {

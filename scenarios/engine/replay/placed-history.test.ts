@@ -1,4 +1,4 @@
-/** Runs of planted bugs, judged again for the page. */
+/** Runs of planted bugs, checked again for the page. */
 import { describe, expect, test } from 'vitest';
 import { HistoryRecorder } from '../../../properties/history/history.ts';
 import { linearizable } from '../../../properties/index.ts';

@@ -51,7 +51,7 @@ interface Heard {
 }
 
 /**
- * Runs a seed again and judges its history by the models of the scenario's properties.
+ * Runs a seed again and checks its history by the models of the scenario's properties.
  *
  * @param finding the violation; null if all held
  * @param switchedOff properties that the plan switched off; their models are not used
@@ -67,22 +67,22 @@ export function placedHistory(
   options: SameRun = {},
   history?: HistoryRecorder,
 ): PlacedHistory | null {
-  const judges = scenario.properties
+  const checks = scenario.properties
     .filter(isLinearizability)
     .filter((property) => !switchedOff.includes(property.id))
     .toSorted((a, b) => Number(b.id === finding?.property) - Number(a.id === finding?.property))
     .map((property) => property.model);
-  if (judges.length === 0) return null;
+  if (checks.length === 0) return null;
   const plan = options.plan ?? scenario.plan(seed);
   const heard =
     history === undefined
       ? hear(scenario, seed, plan, finding?.seq ?? Infinity, options)
       : [{ whole: history, before: history }];
   const sessionUs = Math.min(...heard.map(({ whole }) => whole.shortestSessionUs));
-  const models = judges.map((model) =>
+  const models = checks.map((model) =>
     namingClients(withObservedSessions(model, sessionUs), (host) => hostName(host, plan.world)),
   );
-  const judging = {
+  const checking = {
     maxStates: STATES_MAX,
     ...(options.onProgress && { onProgress: () => options.onProgress?.(0) }),
   };
@@ -90,7 +90,7 @@ export function placedHistory(
   for (const { whole } of heard) {
     for (const model of models) {
       const operations = historyFor(model, whole);
-      const result = checkLinearizable(model, operations, judging);
+      const result = checkLinearizable(model, operations, checking);
       if (result.verdict === 'undecided' && `linearizable-${model.name}` === finding?.property)
         undecided = openHistory(model, operations.length, result.message);
       if (result.verdict !== 'violation') continue;

@@ -9,8 +9,8 @@
  * | operations | of each client: all, halves … from the end and from the beginning |
  * | groups | one of several, with its operations |
  * | hosts | the last client; the last server, if no fault and no group refers to it |
- * | durations | time after the last fault, then half of the time with faults; the healed phases; half of a fault |
- * | weather | clock drift, loss, duplication, reordering, slow links and disks |
+ * | durations | time after the last fault, then half of the time with faults; the healed phases; half of a
+ * fault | | weather | clock drift, loss, duplication, reordering, slow links and disks |
  */
 import { restCutOff } from '../../../sim/nemesis/partitions.ts';
 import type { ClockPlan, DelaySpec, Episode, PhasePlan } from '../../../sim/plan.ts';
@@ -199,8 +199,8 @@ export function withPhases(plan: ScenarioPlan, change: Partial<PhasePlan>): Scen
 
 function* shorter(plan: ScenarioPlan): Generator<ScenarioPlan> {
   const { phases, episodes } = plan.world;
-  for (const weatherUs of [Math.floor(phases.weatherUs / 4), Math.floor(phases.weatherUs / 2)]) {
-    if (weatherUs >= shortestFaultPhaseUs) yield withPhases(plan, { weatherUs });
+  for (const faultPhaseUs of [Math.floor(phases.weatherUs / 4), Math.floor(phases.weatherUs / 2)]) {
+    if (faultPhaseUs >= shortestFaultPhaseUs) yield withPhases(plan, { weatherUs: faultPhaseUs });
   }
   if (phases.allUs > 0) yield withPhases(plan, { allUs: 0 });
   if (phases.quorumUs > 0) yield withPhases(plan, { quorumUs: 0 });

@@ -17,7 +17,7 @@ export interface Violating {
   readonly record: RunRecord;
 }
 
-/** Runs a seed of a scenario of the catalogue with a planted bug. One property judges it, or all. */
+/** Runs a seed of a scenario of the catalogue with a planted bug. One property checks it, or all. */
 export function violating(property: string | null, bugId: string, name: string, seed: number): Violating {
   const whole = catalogued(name);
   const properties = whole.properties.filter(({ id }) => property === null || id === property);
@@ -33,7 +33,7 @@ export function violating(property: string | null, bugId: string, name: string, 
   return {
     scenario,
     record,
-    facts: { plan, result, story: result.story!, steps: record.steps, progressBoundUs },
+    facts: { plan, result, timeline: result.story!, steps: record.steps, progressBoundUs },
   };
 }
 

@@ -24,11 +24,11 @@ describe('a lease that starts again when its leader is lost', () => {
   test('is violated with any random numbers, because faults are its cause', () => {
     const { reseeded } = reported;
     expect(reseeded!.instants.every(({ violated }) => violated === reseeded!.runs)).toBe(true);
-    expect(reseeded).toMatchObject({ inevitableStep: 1, inevitableUs: facts.story[0]!.at });
+    expect(reseeded).toMatchObject({ inevitableStep: 1, inevitableUs: facts.timeline[0]!.at });
   });
 
   test('is repeated only until a little after the violation', () => {
-    expect(question.subject).toMatchObject({ property: 'lease-not-late', atUs: facts.story.at(-1)!.at });
+    expect(question.subject).toMatchObject({ property: 'lease-not-late', atUs: facts.timeline.at(-1)!.at });
     expect(question.subject.untilUs).toBe(facts.result.findings[0]!.at + graceUs);
     expect(question.instants.every(({ seq }) => seq < question.subject.seq)).toBe(true);
     expect(question.without.every(({ fromUs }) => fromUs <= question.subject.atUs)).toBe(true);
@@ -44,7 +44,7 @@ describe('a stale vote that is counted', () => {
     const { instants, runs, inevitableStep, inevitableUs } = reported.reseeded!;
     expect(instants[0]!.violated).toBe(0);
     expect(instants.at(-1)!.violated).toBe(runs);
-    const step = facts.story.find(({ number }) => number === inevitableStep)!;
+    const step = facts.timeline.find(({ number }) => number === inevitableStep)!;
     expect(step.text).toBe('voted for n2 in term 6');
     expect(step.at).toBe(inevitableUs);
     // All runs that were reseeded later are violated, and some that were reseeded earlier are not.
@@ -171,7 +171,7 @@ describe('bounds', () => {
     const plan = held.plan(1);
     const result = runSeed(held, 1, { judgeHistory: false });
     expect(() =>
-      askWhatIf({ plan, result, story: [], steps: { seq: [], at: [] }, progressBoundUs: 0 }),
+      askWhatIf({ plan, result, timeline: [], steps: { seq: [], at: [] }, progressBoundUs: 0 }),
     ).toThrow('this run passed');
   });
 });

@@ -5,8 +5,8 @@
  *
  * All runs stop `graceUs` after the violation: a violation that another fault causes a minute later says
  * nothing about this one. For `progress` they continue for the scenario's bound, because it is only detected
- * then. In a run that stops early, only judgements of histories are valid, because they hold for any
- * beginning of a run. If the violation comes from another judgement at the end, the runs go on to the end of
+ * then. In a run that stops early, only checks of histories are valid, because they hold for any
+ * beginning of a run. If the violation comes from another check at the end, the runs go on to the end of
  * the plan.
  *
  * Other faults strike the same hosts at the same time (`resolutions`, as pinned in a repro), so that only one
@@ -105,7 +105,7 @@ export interface WhatIfQuestion {
 export interface WhatIfFacts {
   readonly plan: ScenarioPlan;
   readonly result: SeedResult;
-  readonly story: Timeline;
+  readonly timeline: Timeline;
   /** The scenario's bound for operations in a healed phase. */
   readonly progressBoundUs: number;
   /** The run's recorded events, in order. */
@@ -125,11 +125,11 @@ export function askWhatIf(
   facts: WhatIfFacts,
   eventsMax: number = facts.triesCalm === true ? programEventsMax : standardEventsMax,
 ): WhatIfQuestion {
-  const { plan, result, story: timeline } = facts;
+  const { plan, result, timeline } = facts;
   const [finding] = result.findings;
   if (finding === undefined) throw new Error('what if is asked about a violation; this run passed');
   const lengthUs = planLengthUs(plan.world);
-  const ofHistory = judgesHistories(finding.property);
+  const ofHistory = checksHistories(finding.property);
   // A finding during the run ends it there.
   const atEnd = result.virtualUs >= lengthUs && !ofHistory;
   const reported = timeline.at(-1) ?? finding;
@@ -139,8 +139,8 @@ export function askWhatIf(
   const conflict = atEnd || ofHistory || isShownWhole ? reported : finding;
   const foundUs = ofHistory ? conflict.at : finding.at;
   // The functions at the end may run much later in another run.
-  const { weatherUs, settlesAfterUs } = plan.world.phases;
-  const hasSettled = settlesAfterUs !== undefined && finding.at > weatherUs;
+  const { weatherUs: faultPhaseUs, settlesAfterUs } = plan.world.phases;
+  const hasSettled = settlesAfterUs !== undefined && finding.at > faultPhaseUs;
   const checkedLast = hasSettled || plan.atEnd?.includes(finding.property) === true;
   // So may a stage of the load.
   const usualUs = checkedLast || plan.stages !== undefined ? lengthUs : graceUs;
@@ -182,10 +182,10 @@ function wholeSteps(runs: number): number {
 }
 
 /**
- * Whether the property judges histories, so that its verdict is valid for any beginning of a run: open
+ * Whether the property checks histories, so that its verdict is valid for any beginning of a run: open
  * operations may still end.
  */
-function judgesHistories(property: string): boolean {
+function checksHistories(property: string): boolean {
   return property.startsWith('linearizable-');
 }
 
@@ -329,9 +329,9 @@ function differenceOf(before: Violation, now: Violation): string {
   return [where, when].filter((words) => words !== '').join(', ');
 }
 
-/** The property without judgements that are invalid for a run that stops early. */
+/** The property without checks that are invalid for a run that stops early. */
 function ofBeginnings(property: Property): Property {
-  if (judgesHistories(property.id)) return property;
+  if (checksHistories(property.id)) return property;
   return { ...property, watch: (context) => ({ on: property.watch(context).on }) };
 }
 

@@ -39,7 +39,7 @@ export class Checkers {
   readonly #measures = new RunMeasures();
   readonly #reach: Record<string, number>;
   readonly #startedAt = performance.now();
-  #judgeMs = 0;
+  #checkMs = 0;
   /** Null until `watch()`. The checkers come first, because the world needs their `observe`. */
   #world: World | null = null;
 
@@ -78,7 +78,7 @@ export class Checkers {
   end({ nowUs: at, events: seq }: World): void {
     const from = performance.now();
     if (this.watchers.findings.length === 0) this.watchers.end({ at, node: 0, group: 0, boot: 0, seq });
-    this.#judgeMs = performance.now() - from;
+    this.#checkMs = performance.now() - from;
   }
 
   faultsAround(finding: Finding): FaultData[] {
@@ -100,7 +100,7 @@ export class Checkers {
       events: world.events,
       virtualUs: world.nowUs,
       elapsedMs: performance.now() - this.#startedAt,
-      judgeMs: this.#judgeMs,
+      judgeMs: this.#checkMs,
       findings,
       ...(warnings.length > 0 && { suspicions: warnings }),
       ...(counters !== undefined && { counters }),
@@ -157,14 +157,14 @@ function countGoals(
   stats: () => WorldStats,
 ): { readonly reach: Record<string, number>; readonly handlers: readonly Handlers[] } {
   // No prototype, so that `__proto__` is an ordinary name.
-  const reach = Object.create(null) as Record<string, number>;
+  const goals = Object.create(null) as Record<string, number>;
   const handlers = scenario.reach.map((item) => {
-    reach[item.name] = 0;
+    goals[item.name] = 0;
     const hit = (): void => {
-      reach[item.name] = defined(reach[item.name], 'each goal has a count') + 1;
+      goals[item.name] = defined(goals[item.name], 'each goal has a count') + 1;
     };
     const watch = (): Handlers => item.watch(hit, stats).on as Handlers;
     return groups !== undefined && item.acrossGroups !== true ? routed(groups, watch) : watch();
   });
-  return { reach, handlers };
+  return { reach: goals, handlers };
 }

@@ -75,8 +75,8 @@ export class Clients {
       return caller.client;
     });
     const driven = this.drive(caller, loaded);
-    const judges = this.finalCalls !== null && ports.node === world.servers;
-    return judges ? this.finalCalls.drivenBy(ports, caller.client, driven) : driven;
+    const checks = this.finalCalls !== null && ports.node === world.servers;
+    return checks ? this.finalCalls.drivenBy(ports, caller.client, driven) : driven;
   }
 
   /** A subclass may wrap the process of a client, to make calls that the plan does not list. */

@@ -53,11 +53,11 @@ export class FinalCalls {
   ) {
     this.#framesOf = framesOf;
     this.#loadIsOver = loadIsOver;
-    const { weatherUs, quorumUs, allUs } = plan.world.phases;
+    const { weatherUs: faultPhaseUs, quorumUs, allUs } = plan.world.phases;
     this.#names = names;
     this.#loads = loads;
     this.#world = world;
-    this.#healedAtUs = weatherUs + quorumUs;
+    this.#healedAtUs = faultPhaseUs + quorumUs;
     this.#latestUs = this.#healedAtUs + Math.floor(allUs / 2);
     this.#endUs = this.#healedAtUs + allUs;
   }

@@ -69,10 +69,10 @@ test('terminal, page, JUnit and result document show the finding of a new proper
   const recorder = recorderOf(payments, plan);
   const result = runSeed(payments, 1, { plan, recorder });
   const [finding] = result.findings;
-  const { reach, ...known } = describeScenario(payments);
+  const { goals, ...known } = describeScenario(payments);
   const about = {
     ...known,
-    reach: reach.map(({ name }) => name),
+    reach: goals.map(({ name }) => name),
     file: 'payments.ts',
     line: null,
     digest: null,
@@ -88,7 +88,7 @@ test('terminal, page, JUnit and result document show the finding of a new proper
   const page = runPageOf({
     record,
     finding: finding!,
-    story: result.story ?? [],
+    timeline: result.story ?? [],
     about: aboutOf(record, result.hash),
     rule: paidOnce.sentence,
     linearizability: null,

@@ -12,7 +12,7 @@ import { scenario } from '../author/define.ts';
 import { runSeed } from './run-seed.ts';
 import type { ClientProcess, Done, Scenario } from '../author/scenario.ts';
 
-function firstStory(one: Scenario, servers: number): string[] {
+function firstTimeline(one: Scenario, servers: number): string[] {
   for (let seed = 1; seed <= 30; seed += 1) {
     const { story: timeline, findings } = runSeed(one, seed);
     if (findings.length > 0) return timeline!.map((step) => timelineSentence(step, { servers }));
@@ -70,7 +70,7 @@ describe('the story of a lease whose renewal is lost', () => {
       workload: { draw: () => ({ mode: 'closed', operations }) },
       properties: [linearizable('mutex')],
     });
-    expect(firstStory(lease, 1)).toContainEqual(
+    expect(firstTimeline(lease, 1)).toContainEqual(
       expect.stringMatching(/^c0 sent n0 a message that was lost: .*"extend"/),
     );
   });
@@ -123,7 +123,7 @@ describe('the story of a leader that never checks whether it still leads', () =>
       process: (ports) => (ports.node === 0 ? registry(ports) : member(ports)),
       faults: [pauses({ everyMs: [2_000, 4_000], lastMs: [1_200, 2_500] })],
     });
-    const lines = firstStory(latch, 3);
+    const lines = firstTimeline(latch, 3);
     expect(lines).toContainEqual(
       expect.stringMatching(/^n\d emitted the observation "leads", and \d+ times more since$/),
     );

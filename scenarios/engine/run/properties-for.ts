@@ -1,4 +1,4 @@
-/** Decides which properties judge a run. One whose assumption the plan breaks is switched off. */
+/** Decides which properties check a run. One whose assumption the plan breaks is switched off. */
 import type { Assumption, Property } from '../../../properties/property.ts';
 import { isAtEnd } from '../author/at-end.ts';
 import { driftStaysWithin } from '../author/conditions.ts';
@@ -41,15 +41,15 @@ export function propertiesFor(
   for (const property of all) {
     // Plans of old repros may not name the function.
     const isAsked = !isAtEnd(property) || plan.atEnd?.includes(property.calls) === true;
-    const judgesHistory = property.id.startsWith('linearizable-');
+    const checksHistory = property.id.startsWith('linearizable-');
     const isCut =
       property.settleMs !== undefined ? settlesFromUs(plan) === null : plan.world.schedule !== undefined;
     const isUnfit =
       property.assumes.some((assumption) => broken.has(assumption)) ||
       (skipsHealing && property.id === 'progress');
     if (!isAsked || isUnfit) off.push(property.id);
-    else if (options.judgeHistory !== false || !judgesHistory)
-      on.push(!isCut || judgesHistory ? property : withoutEnd(property, off));
+    else if (options.judgeHistory !== false || !checksHistory)
+      on.push(!isCut || checksHistory ? property : withoutEnd(property, off));
   }
   return { on, off };
 }

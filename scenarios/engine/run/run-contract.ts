@@ -13,7 +13,7 @@ import type { DataPattern, FoundData } from './dump-data.ts';
 import type { RunRecorder } from './run-recorder.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 
-/** All options are optional. By default the plan is drawn from the seed, and the run is judged. */
+/** All options are optional. By default the plan is drawn from the seed, and the run is checked. */
 export interface RunOptions {
   /** A plan from a repro, instead of drawing one. */
   readonly plan?: ScenarioPlan;
@@ -26,7 +26,7 @@ export interface RunOptions {
    * Continue with other random numbers after an event. The plan and the clients' operations stay the same.
    */
   readonly reseedAt?: ReseedAt;
-  /** Stop at this virtual time in microseconds, and judge what happened until then. */
+  /** Stop at this virtual time in microseconds, and check what happened until then. */
   readonly untilUs?: number;
   /**
    * If a run of Raft passes but has a near miss, run the seed again with the faults that finish it. If no
@@ -50,14 +50,14 @@ export interface RunOptions {
   /** Called with the text of every event (replay --trace). */
   readonly onEvent?: (event: TracedEvent, delivered: DeliveredMessage | null) => void;
   /**
-   * Called once a virtual second, several times a second while the history is judged, and every few thousand
+   * Called once a virtual second, several times a second while the history is checked, and every few thousand
    * events while a violation is replayed for its timeline. A worker uses it to show that it is alive.
    */
   readonly onProgress?: (virtualUs: number) => void;
   /** Runs each virtual second by calling `run`, so that a caller can stop an endless one. */
   readonly eachSecond?: (run: () => void) => void;
   /**
-   * Called right before each event is passed to a process; 0: the run is over and judged. If an event never
+   * Called right before each event is passed to a process; 0: the run is over and checked. If an event never
    * ends, it is the last one reported. Costs time.
    */
   readonly onEntering?: (seq: number, atUs: number, host: number) => void;
@@ -69,7 +69,7 @@ export interface RunOptions {
   readonly onStoryRecord?: (record: RunRecord) => void;
   /** Looks at a run that follows a schedule, and receives its observations. @internal */
   readonly scout?: Scout & Pick<RunRecorder, 'observe'>;
-  /** Stop after this event, and do not judge the history. */
+  /** Stop after this event, and do not check the history. */
   readonly until?: number;
   /** With `until`: hosts whose state is returned. */
   readonly dump?: readonly number[];
@@ -77,7 +77,7 @@ export interface RunOptions {
   readonly dumpData?: readonly DataPattern[] | undefined;
   /** With `until`: called right before that event is handled. */
   readonly onBeforeLast?: () => void;
-  /** Judge the history after the run (linearizability); default true. */
+  /** Check the history after the run (linearizability); default true. */
   readonly judgeHistory?: boolean;
 }
 
@@ -94,7 +94,7 @@ export interface SeedResult extends SeedOutcome {
   readonly hash: string;
   /** Rolling hash every 1,000 events, hex. A replay must match all of them. */
   readonly checkpoints: readonly string[];
-  /** Part of `elapsedMs`: judging the history. */
+  /** Part of `elapsedMs`: checking the history. */
   readonly judgeMs: number;
   readonly counts: RunCounts;
   readonly resolutions: readonly Resolution[];

@@ -1,6 +1,6 @@
 /**
  * Measures a run from its observations: how long groups had no leader or could not commit, and how long
- * operations, leases and barriers took. It does not judge. Intervals that do not end within the run are not
+ * operations, leases and barriers took. It does not check. Intervals that do not end within the run are not
  * counted.
  */
 import type { Envelope, Observation, ObservationOf } from '../../../core/observe.ts';

@@ -39,8 +39,8 @@ describe('a run', () => {
   });
 
   test('reaches crashed-in-fsync only if an fsync was in flight', () => {
-    const { reach, counts } = runSeed(crashDuringFsync, 4);
-    expect(reach['crashed-in-fsync']).toBe(counts.crashesInFsync);
+    const { reach: goals, counts } = runSeed(crashDuringFsync, 4);
+    expect(goals['crashed-in-fsync']).toBe(counts.crashesInFsync);
     expect(counts.crashesInFsync).toBeGreaterThan(0);
     expect(counts.crashesInFsync).toBeLessThan(counts.crashes);
   });
@@ -103,9 +103,9 @@ describe('a run', () => {
       })),
     });
     const renamed = { ...calm, faults: odd.map((id) => ({ id, start() {}, stop() {} })) };
-    const { reach, faults } = runSeed(renamed, 1);
-    expect(Object.keys(reach)).toEqual(odd);
-    expect(Object.values(reach).every((hits) => hits > 0)).toBe(true);
+    const { reach: goals, faults } = runSeed(renamed, 1);
+    expect(Object.keys(goals)).toEqual(odd);
+    expect(Object.values(goals).every((hits) => hits > 0)).toBe(true);
     expect(Object.entries(faults)).toEqual(odd.map((id) => [id, 0]));
   });
 

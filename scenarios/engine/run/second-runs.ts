@@ -81,8 +81,8 @@ export function withSecondRuns(run: Run, runOnce: RunOnce): SeedResult {
 
 /** Leaves out those who listen to the first run, because they could not tell a second one from it. */
 export function optionsOfSecondRun(options: RunOptions): RunOptions {
-  const { tellStory, findIsolation, onProgress, eachSecond, onEntering } = options;
-  return { tellStory, findIsolation, onProgress, eachSecond, onEntering } as RunOptions;
+  const { tellStory: withTimeline, findIsolation, onProgress, eachSecond, onEntering } = options;
+  return { tellStory: withTimeline, findIsolation, onProgress, eachSecond, onEntering } as RunOptions;
 }
 
 function watched(run: Run, { property }: NearMisses, runOnce: RunOnce): SeedResult {
@@ -111,11 +111,11 @@ function triesFor(
   { resolutions }: SeedResult,
   electionUs: number,
 ): readonly Try[] {
-  const { weatherUs } = plan.world.phases;
-  const moreUs = Math.max(MORE_US_MIN, Math.min(ELECTIONS * electionUs, weatherUs));
+  const { weatherUs: faultPhaseUs } = plan.world.phases;
+  const moreUs = Math.max(MORE_US_MIN, Math.min(ELECTIONS * electionUs, faultPhaseUs));
   const rankOf = (miss: NearMiss): number => misses.filter(({ kind }) => kind === miss.kind).indexOf(miss);
   // A plan cannot start faults once the healing has begun.
-  const early = misses.filter((miss) => miss.atUs < weatherUs && rankOf(miss) < RUNS_MAX);
+  const early = misses.filter((miss) => miss.atUs < faultPhaseUs && rankOf(miss) < RUNS_MAX);
   return early
     .flatMap((miss) =>
       finishingPlans(miss, { plan, resolutions, moreUs }).map((next, i) => ({
@@ -146,10 +146,10 @@ function unlessRefused(run: () => SeedResult): SeedResult | null {
  */
 function confirms(finding: Finding | undefined, miss: NearMiss, { properties, faults }: Scenario): boolean {
   const mayCut = miss.isCertain || faults.some(({ id }) => partitionFaults.includes(id));
-  const judges = mayCut
+  const checks = mayCut
     ? [...raftSafety, ...properties.filter(isLinearizability)]
     : raftSafety.filter(({ id }) => id !== processAlive.id);
-  return judges.some(({ id }) => id === finding?.property);
+  return checks.some(({ id }) => id === finding?.property);
 }
 
 /** How many second runs the seed has had. */

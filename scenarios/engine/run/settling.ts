@@ -47,7 +47,7 @@ export class Settling {
       Math.max(0, restedUs),
       restedUs >= 0,
     );
-    const judges = finalCalls?.haveEnded === false && restedUs < this.#atEndUs;
-    return restedUs >= 0 && !waits && !judges;
+    const checks = finalCalls?.haveEnded === false && restedUs < this.#atEndUs;
+    return restedUs >= 0 && !waits && !checks;
   }
 }

@@ -80,8 +80,8 @@ test('two hundred leases that expire together end together', () => {
     reach: ['lease-expired'],
   });
   for (let seed = 1; seed <= 3; seed += 1) {
-    const { findings, reach } = runSeed(many, seed);
+    const { findings, reach: goals } = runSeed(many, seed);
     expect(findings).toEqual([]);
-    expect(reach['lease-expired']).toBeGreaterThanOrEqual(8 * each);
+    expect(goals['lease-expired']).toBeGreaterThanOrEqual(8 * each);
   }
 });

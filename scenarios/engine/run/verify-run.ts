@@ -13,7 +13,7 @@ import type { Run } from './system-runtime.ts';
 
 /**
  * Whether two worlds of a seed did the same, event by event; else the first event that differs. `divergence`
- * is null if the two agree with each other, but not with the run that was judged.
+ * is null if the two agree with each other, but not with the run that was checked.
  */
 export type Verification =
   | { readonly same: true }
@@ -25,7 +25,7 @@ export type RunChoices = Pick<RunOptions, 'decisions' | 'resolutions'> & { reado
 /**
  * Steps two worlds of the same run in lockstep, to find code that depends on anything but the seed. State
  * that outlives a run (a counter in a module) may affect both worlds alike, so they are also compared with
- * the run that was judged. A run with native addons has no such promise, and is not checked.
+ * the run that was checked. A run with native addons has no such promise, and is not checked.
  * @param onProgress called now and then with the virtual time, so that a worker can show that it is alive
  * @param checked hash of that run if it reached its end, else null
  * @param events of that run. One that settles has ended there; by default, it ends with its load

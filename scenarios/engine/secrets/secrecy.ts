@@ -35,7 +35,7 @@ const madeUpPassword = /^Made-Up-\d+-pw!$/;
 
 export const privateKey = /-----BEGIN [A-Z\d ]*PRIVATE KEY[A-Z ]*-----[^]{16,16000}?-----END [A-Z\d ]+-----/g;
 
-/** @param inner how the value holds fields of its own, each of which is judged, too */
+/** @param inner how the value holds fields of its own, each of which is checked, too */
 export function secrecyOf(field: NamedValue, inner: 'none' | 'json' | 'base64' = 'none'): Secrecy {
   const { place, names, value } = field;
   if (value === '') return 'plain';

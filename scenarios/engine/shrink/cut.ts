@@ -11,12 +11,12 @@ const SPARE_US = 500_000;
 
 /** When the violation happened; null: after the time of the faults and the load. */
 export function violationUs({ run, finding }: Shown): number | null {
-  const { weatherUs } = run.plan.world.phases;
-  if (finding.at < weatherUs) return finding.at;
-  // A history is judged after the run. Other verdicts at the end may need all of its time.
-  const isOfHistory = finding.wrongAnswer !== undefined || !judgesLast(run.plan);
+  const { weatherUs: faultPhaseUs } = run.plan.world.phases;
+  if (finding.at < faultPhaseUs) return finding.at;
+  // A history is checked after the run. Other verdicts at the end may need all of its time.
+  const isOfHistory = finding.wrongAnswer !== undefined || !checksLast(run.plan);
   const lastUs = Math.max(...finding.evidence.map(({ at }) => at));
-  return isOfHistory && lastUs >= 0 && lastUs < weatherUs ? lastUs : null;
+  return isOfHistory && lastUs >= 0 && lastUs < faultPhaseUs ? lastUs : null;
 }
 
 /** No fault and no operation begins after the violation. Up to it, the run stays the same. */
@@ -35,10 +35,10 @@ export function cutAtViolation(shown: Shown): ScenarioPlan {
 
 /** The faults and the load end soon after this instant. Checks at the end keep their healed phases. */
 export function endingAfter(plan: ScenarioPlan, atUs: number): ScenarioPlan {
-  const weatherUs = Math.min(atUs + SPARE_US, plan.world.phases.weatherUs);
-  return judgesLast(plan) ? withPhases(plan, { weatherUs }) : endingAt(plan, weatherUs);
+  const faultPhaseUs = Math.min(atUs + SPARE_US, plan.world.phases.weatherUs);
+  return checksLast(plan) ? withPhases(plan, { weatherUs: faultPhaseUs }) : endingAt(plan, faultPhaseUs);
 }
 
-export function judgesLast({ atEnd, world }: ScenarioPlan): boolean {
+export function checksLast({ atEnd, world }: ScenarioPlan): boolean {
   return atEnd !== undefined || world.phases.settlesAfterUs !== undefined;
 }

@@ -19,7 +19,7 @@ import type { Pinned } from '../replay/repro-fit.ts';
 import type { Sought } from '../run/same-violation.ts';
 import { hasSecondRuns, isOfLostEntry } from '../run/second-runs.ts';
 import { aimedKills } from './aimed-kill.ts';
-import { cutAtViolation, judgesLast } from './cut.ts';
+import { cutAtViolation, checksLast } from './cut.ts';
 import { drawnOptions, withOnlyOptions } from './drawn-options.ts';
 import { searchExcerpts } from './excerpt-search.ts';
 import { isLong, needsTimeline } from './excerpts.ts';
@@ -43,7 +43,7 @@ const patienceLeast = 10_000;
 const patienceMost = 300_000;
 /** With little patience, a step ends after this many plans in a row that pass. */
 const failuresMax = 24;
-/** From this many operations on, a few of the last ones are tried before each is judged. */
+/** From this many operations on, a few of the last ones are tried before each is checked. */
 const manyOperations = 32;
 /** Single messages are looked at in runs with at most so many. */
 const messagesMax = 4_000;
@@ -379,7 +379,7 @@ class Shrinking {
   #endSooner(): void {
     const { finding, result } = this.#best;
     const { phases } = this.#plan.world;
-    if (judgesLast(this.#plan) && finding.at > phases.weatherUs) return this.#healSooner();
+    if (checksLast(this.#plan) && finding.at > phases.weatherUs) return this.#healSooner();
     const endUs = phases.weatherUs + phases.quorumUs + phases.allUs;
     // A finding made after the run is about its evidence.
     const happenedUs = finding.seq < result.events ? finding.at : (finding.evidence.at(-1)?.at ?? finding.at);
@@ -391,9 +391,9 @@ class Shrinking {
   /** A check at the end of a run needs the time in which all is healed. */
   #healSooner(): void {
     const last = smaller.lastOperationUs(this.#best);
-    for (const weatherUs of [last + 100_000, last + 2_000_000]) {
-      const isSooner = weatherUs < this.#plan.world.phases.weatherUs - 500_000;
-      if (isSooner && this.#keeps(withPhases(this.#plan, { weatherUs }), 0)) return;
+    for (const faultPhaseUs of [last + 100_000, last + 2_000_000]) {
+      const isSooner = faultPhaseUs < this.#plan.world.phases.weatherUs - 500_000;
+      if (isSooner && this.#keeps(withPhases(this.#plan, { weatherUs: faultPhaseUs }), 0)) return;
     }
   }
 

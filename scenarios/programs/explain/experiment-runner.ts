@@ -101,7 +101,7 @@ export class ExperimentRunner {
     return this.#runsMax - this.#runs;
   }
   /** The number of runs that held. */
-  get held(): number {
+  get passed(): number {
     return [...this.#experiments.values()].filter(({ verdict }) => verdict === 'held').length;
   }
 
@@ -118,11 +118,11 @@ export class ExperimentRunner {
     if (this.runsLeft < 1) throw new OutOfRuns();
     this.#options.onRun();
     this.#runs += 1;
-    this.#experiments.set(key, (experiment = this.#judged(setup)));
+    this.#experiments.set(key, (experiment = this.#checked(setup)));
     return experiment;
   }
 
-  #judged(setup: Setup): ExperimentRun {
+  #checked(setup: Setup): ExperimentRun {
     const again = recorded(
       this.#scenario,
       setup,

@@ -122,10 +122,10 @@ function explained(runner: ExperimentRunner, known: Known): Explained {
     runs: runner.runs,
     isComplete,
   };
-  return { story: told.story, explanation };
+  return { story: told.timeline, explanation };
 }
 
-function withoutResult({ runs, held }: ExperimentRunner, { isSearched }: Known): string {
+function withoutResult({ runs, passed: held }: ExperimentRunner, { isSearched }: Known): string {
   if (isSearched)
     return `No cause was found: in ${counted(runs, 'run')}, no small change removed the violation reliably.`;
   if (runs === 0) return 'The search for a cause ended before its first run.';

@@ -27,7 +27,7 @@ function explainedPage(): RunPage {
   const page = runPageOf({
     record,
     finding: soldTwice,
-    story: timeline,
+    timeline,
     explanation,
     goOn,
     about,

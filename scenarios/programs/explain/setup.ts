@@ -34,13 +34,13 @@ export function setupOf(plan: ScenarioPlan, decisions: readonly Decision[], reco
     const last = client.operations.findLastIndex((_, position) => begun.has(plannedId(i, position)));
     return { ...client, operations: client.operations.slice(0, last + 1) };
   });
-  const { weatherUs, quorumUs, allUs } = plan.world.phases;
+  const { weatherUs: faultPhaseUs, quorumUs, allUs } = plan.world.phases;
   const own = faultsOf(plan);
   const episodes = plan.world.episodes.flatMap((episode): readonly Episode[] => {
     if (!own.includes(episode)) return [episode];
     const fault = record.faults.find((one) => one.episode === episode.id);
     if (fault === undefined) return [];
-    const endUs = Math.min(fault.toUs, quorumUs + allUs === 0 ? Infinity : weatherUs + quorumUs);
+    const endUs = Math.min(fault.toUs, quorumUs + allUs === 0 ? Infinity : faultPhaseUs + quorumUs);
     const durationUs = Math.max(1, Math.min(episode.durationUs, endUs - fault.fromUs));
     if (needsRequest(episode)) return [episode];
     // A planned fault comes before the other events of its instant, a triggered one after its trigger.
@@ -53,8 +53,8 @@ export function setupOf(plan: ScenarioPlan, decisions: readonly Decision[], reco
 
 /** Whether this instant lies in the extra time of an experiment, beyond the usual drift. */
 export function isInSlack({ plan }: Setup, atUs: number): boolean {
-  const { weatherUs, quorumUs, allUs } = plan.world.phases;
-  return quorumUs + allUs === 0 && atUs > weatherUs - slackUs + driftUs;
+  const { weatherUs: faultPhaseUs, quorumUs, allUs } = plan.world.phases;
+  return quorumUs + allUs === 0 && atUs > faultPhaseUs - slackUs + driftUs;
 }
 
 /** Healing and the final checks come later, so that what was moved still has its time. */

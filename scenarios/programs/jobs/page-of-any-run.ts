@@ -15,7 +15,7 @@ export function pageOfAnyRun(run: RecordedRun, request: PageRequest): MadePage {
   const made = pageOfRun(run, request, (record, finding) =>
     conflictOf(record, finding).length === 0
       ? []
-      : programTimeline(record, logOf(record, finding), finding).story,
+      : programTimeline(record, logOf(record, finding), finding).timeline,
   );
   return { ...made, page: withProgramParts(made.page, run.record) };
 }

@@ -22,7 +22,7 @@ const client = `
   export const data = () => { throw Object.assign(new Error('charged twice'), { about: { order: 8, left: null } }); };`;
 
 /**
- * The first violation of a run whose clients call `pay({ order: 7 })`, and whose end is judged by a function
+ * The first violation of a run whose clients call `pay({ order: 7 })`, and whose end is checked by a function
  * of the client.
  */
 async function checkedBy(name: string): Promise<Finding> {

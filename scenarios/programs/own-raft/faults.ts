@@ -26,10 +26,10 @@ export function usualFaults({ replicas, aim, ...options }: Settings): readonly N
   return aimedRaftFaults(options, aim).map((nemesis) => ({
     ...nemesis,
     drawEpisodes(context) {
-      const weatherUs = Math.max(1, context.weatherUs - calmUs);
+      const faultPhaseUs = Math.max(1, context.weatherUs - calmUs);
       const atlas = context.atlas.filter((host) => host < replicas);
       return nemesis
-        .drawEpisodes({ ...context, servers: replicas, atlas, weatherUs })
+        .drawEpisodes({ ...context, servers: replicas, atlas, weatherUs: faultPhaseUs })
         .map((draft) => delayed(draft, calmUs, leadsUs))
         .map((draft) => amongReplicas(draft, replicas, context.servers - replicas));
     },

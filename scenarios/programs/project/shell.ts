@@ -1,4 +1,4 @@
-/** Splits the text of a shell script into its simple commands. Conditions and loops are not judged. */
+/** Splits the text of a shell script into its simple commands. Conditions and loops are not checked. */
 // The package's main entry changes the type of `Array.join` for all files.
 import parse from 'shell-quote/parse.js';
 import { interpolate, type Variables } from './env-files.ts';

@@ -110,7 +110,7 @@ function propertiesOfPrograms(run: Run): ChosenProperties {
     off: scenario.properties.filter((one) => !on.includes(one)).map(({ id }) => id),
   });
   if (plan.isUnjudged === true) return only([]);
-  // Trials put data back and have no load, so other properties cannot judge them.
+  // Trials put data back and have no load, so other properties cannot check them.
   if (plan.trials !== undefined) return only([steererOf(scenario)!, processAlive]);
   const all = scenario.properties.map((one) => propertyFor(plan, one));
   return propertiesFor(run, all);

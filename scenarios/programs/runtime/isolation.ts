@@ -17,7 +17,7 @@ export interface Again {
   /** Up to the violation, or until this is true. */
   readonly runUntil: (isOver: () => boolean) => void;
   /** Runs to the end. @returns the messages of all violations, also of doubtful ones */
-  readonly judge: () => readonly string[];
+  readonly check: () => readonly string[];
 }
 
 /** Returns advice for the user; null if transactions are not the cause, or that is not certain. */
@@ -47,11 +47,11 @@ function firstRefused(record: RunRecord, begunBy: ReadonlySet<string>, { runUnti
   return refused;
 }
 
-function isGoneOneByOne(begunBy: ReadonlySet<string>, { message }: Finding, { judge }: Again): boolean {
-  const left = runWith({ oneByOne: begunBy }, judge);
+function isGoneOneByOne(begunBy: ReadonlySet<string>, { message }: Finding, { check }: Again): boolean {
+  const left = runWith({ oneByOne: begunBy }, check);
   if (left.length === 0 || left.includes(message)) return left.length === 0;
   // Other transactions may have made the same mistake.
-  return runWith({ oneByOne: 'all' }, judge).length === 0;
+  return runWith({ oneByOne: 'all' }, check).length === 0;
 }
 
 function runWith<T>(overrides: ServerOverrides, run: () => T): T {

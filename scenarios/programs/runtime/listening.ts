@@ -1,6 +1,6 @@
 import type { Handlers, Property } from '../../../properties/property.ts';
 
-/** A property that judges nothing, for a run that only collects facts. */
+/** A property that checks nothing, for a run that only collects facts. */
 export function listening(on: Handlers): Property {
   return {
     id: 'listener',

@@ -1,7 +1,7 @@
 import type { Property } from '../../../properties/property.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 
-/** A property that judges by something in the plan. */
+/** A property that checks by something in the plan. */
 export interface PlanReader {
   forPlan(plan: ScenarioPlan): Property;
 }

@@ -186,7 +186,7 @@ function probesOf(scenario: Scenario, run: (plan: ScenarioPlan) => SeedResult): 
   };
   return learn(scenario, {
     what: 'which features the programs only probe',
-    // The scenario's own properties judge these runs, and no key can describe a function.
+    // The scenario's own properties check these runs, and no key can describe a function.
     inputs: () => [plans(), scenario.properties.map(({ id, watch }) => [id, watch])],
     run: () => withOverrides({}, probes),
   });

@@ -65,7 +65,7 @@ function runTrials(run: Run): SeedResult {
   const steerer = steererOf(scenario);
   assert(steerer !== undefined, 'its world was steered');
   const result = completed(
-    steerer.judge(scenario, plan, first, {
+    steerer.check(scenario, plan, first, {
       run(other) {
         const further = runSteered(scenario, seed, other, signsOfLife(options));
         refusals.push(...(further.result.refusals ?? []));

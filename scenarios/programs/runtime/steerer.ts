@@ -1,5 +1,5 @@
 /**
- * A plan with `trials` has no load and no episodes. A property steers its world with a script, and judges it
+ * A plan with `trials` has no load and no episodes. A property steers its world with a script, and checks it
  * by further runs. `atomicCalls()` is such a property.
  */
 import type { Envelope, Observation } from '../../../core/observe.ts';
@@ -16,7 +16,7 @@ import type { SeedResult } from '../../engine/run/run-contract.ts';
 export interface Steerer {
   steer(scenario: Scenario, plan: ScenarioPlan, world: () => World): SteeredWorld;
   /** @param first the run of the plan itself */
-  judge(scenario: Scenario, plan: ScenarioPlan, first: SteeredRun, judging: Judging): SeedResult;
+  check(scenario: Scenario, plan: ScenarioPlan, first: SteeredRun, checking: Checking): SeedResult;
   /** @returns the same fixes, with their verdicts */
   tryFixes?(scenario: Scenario, asked: FixesToTry): Fixes;
 }
@@ -29,7 +29,7 @@ export interface FixesToTry {
   readonly run: RunSteered;
 }
 
-export interface Judging {
+export interface Checking {
   /** Makes a further run. */
   readonly run: RunSteered;
   /** Takes the result so far, each time that it has a new finding. */

@@ -26,7 +26,7 @@ export function explainPrograms(run: Run, finding: Finding): LedTo {
   const record = recordUpTo(run, finding, last);
   run.options.onStoryRecord?.(record);
   const log = logOf(record, finding);
-  const { story: timeline } = programTimeline(record, log, finding);
+  const { timeline } = programTimeline(record, log, finding);
   const isolation =
     run.options.findIsolation === false ? null : isolationOf(record, timeline, finding, again(run, finding));
   return {
@@ -89,7 +89,7 @@ function again(run: Run, finding: Finding): Again {
       const { world } = makeProgramWorld({ ...run, options: recording }, ignore);
       stepWhile(world, () => !isOver() && world.nowUs <= happenedAtUs(finding), options.onProgress);
     },
-    judge() {
+    check() {
       const same = { ...repeating(options), recorder: recorderOf(scenario, plan) };
       const { findings, undecided } = checkedRun({ scenario, seed: plan.world.seed, plan, options: same });
       return [...findings, ...undecided].map(({ message }) => message);

@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
 import { balancer, calls, deployments, scenario, services } from '../../index.ts';
-import { files, shop, firstStory } from './balancer.test-support.ts';
+import { files, shop, firstTimeline } from './balancer.test-support.ts';
 
 test('a server that closes idle connections before the balancer does causes a 502', async () => {
-  const timeline = await firstStory(shop(500, { healthPath: '/health' }));
+  const timeline = await firstTimeline(shop(500, { healthPath: '/health' }));
   expect(timeline).toMatch(/502 for POST \S+ shop-\d closed a keep-alive connection without a response/);
-  expect(await firstStory(shop(65_000))).toBeNull();
+  expect(await firstTimeline(shop(65_000))).toBeNull();
 });
 
 test.each([1, 2])(
@@ -25,6 +25,6 @@ test.each([1, 2])(
       faults: [deployments()],
       properties: [],
     });
-    expect(await firstStory(deployed)).toBeNull();
+    expect(await firstTimeline(deployed)).toBeNull();
   },
 );

@@ -43,7 +43,7 @@ export const shop = (keepMs: number, options: Partial<BalancerOptions> = {}) =>
     properties: [],
   });
 
-export async function firstStory(one: ReturnType<typeof shop>): Promise<string | null> {
+export async function firstTimeline(one: ReturnType<typeof shop>): Promise<string | null> {
   for (const seed of [1, 2, 3]) {
     const { findings, story: timeline } = await inMacrotask(() => runSeed(one, seed));
     if (findings.length > 0)

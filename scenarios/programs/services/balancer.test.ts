@@ -7,7 +7,7 @@ import { atEnd, balancer, calls, newAddresses, scenario, services } from '../../
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { recorderOf } from '../../engine/run/what-led-to.ts';
-import { files, shop, firstStory } from './balancer.test-support.ts';
+import { files, shop, firstTimeline } from './balancer.test-support.ts';
 
 test('a recorded run follows requests through the balancer, and leaves out its health checks', async () => {
   const one = shop(65_000, { healthPath: '/health' });
@@ -62,7 +62,7 @@ test('the balancer follows a replica to its new address', async () => {
     faults: [newAddresses({ only: 'shop' })],
     properties: [atEnd('shopIsBack')],
   });
-  expect(await firstStory(moving)).toBeNull();
+  expect(await firstTimeline(moving)).toBeNull();
 });
 
 test.each<[unknown, string]>([

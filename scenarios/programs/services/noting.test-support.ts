@@ -56,6 +56,6 @@ export function noting(
   });
 }
 
-export function resultOf(world: Scenario, tellStory = false): Promise<SeedResult> {
-  return inMacrotask(() => runSeed(world, 1, { tellStory }));
+export function resultOf(world: Scenario, withTimeline = false): Promise<SeedResult> {
+  return inMacrotask(() => runSeed(world, 1, { tellStory: withTimeline }));
 }

@@ -33,8 +33,8 @@ export function withoutFaults(plan: ScenarioPlan): ScenarioPlan {
   return withWorld(plan, { network, episodes: [] });
 }
 
-export function lasting(plan: ScenarioPlan, weatherUs: number): ScenarioPlan {
-  return withWorld(plan, { phases: { weatherUs, quorumUs: 0, allUs: 0, quorum: [] } });
+export function lasting(plan: ScenarioPlan, faultPhaseUs: number): ScenarioPlan {
+  return withWorld(plan, { phases: { weatherUs: faultPhaseUs, quorumUs: 0, allUs: 0, quorum: [] } });
 }
 
 export function startPlanOf({ world, clients }: ScenarioPlan, later = firstOfEachFunction): ScenarioPlan {
@@ -71,7 +71,7 @@ function runStart(scenario: Scenario, plan: ScenarioPlan): Start {
     },
   });
   let nowUs = 0;
-  // A worker may crash while the calls work. The seeds judge that, with all the rest.
+  // A worker may crash while the calls work. The seeds check that, with all the rest.
   const isDown = (): boolean =>
     watch.isCrashLoop(nowUs) &&
     planned > 0 &&

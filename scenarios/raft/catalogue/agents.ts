@@ -16,8 +16,8 @@ import { extraFaults } from './extra-faults.ts';
 import { replicated } from './standards.ts';
 
 /**
- * Progress of single operations is not judged: who ends a session does not learn how its other requests
- * ended. The properties of watches and observers judge that these catch up after the healing.
+ * Progress of single operations is not checked: who ends a session does not learn how its other requests
+ * ended. The properties of watches and observers check that these catch up after the healing.
  */
 const properties = [...raftSafety, ...agentProperties, deadlineNotLate, limitsExact];
 
@@ -34,8 +34,8 @@ const atTimesQuiet = (workload: Workload): Workload => withQuietClients(workload
 /** Cuts each server off for about as long as a session lives. A restart would begin their times anew. */
 const longOutage: Nemesis = {
   faults: [isolated],
-  drawEpisodes({ servers, weatherUs, random }) {
-    const when = { atUs: random.between(0, Math.floor(weatherUs / 2)) };
+  drawEpisodes({ servers, weatherUs: faultPhaseUs, random }) {
+    const when = { atUs: random.between(0, Math.floor(faultPhaseUs / 2)) };
     const durationUs = random.between(9_000_000, 13_000_000);
     return Array.from({ length: servers }, (_, host) => ({
       fault: isolated.id,

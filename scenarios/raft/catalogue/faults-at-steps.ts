@@ -101,7 +101,7 @@ const blows = [crash, powerCut, powerCut, pause, isolated];
 function blowAt(
   match: Pattern,
   nth: number,
-  { random, weatherUs }: DrawContext,
+  { random, weatherUs: faultPhaseUs }: DrawContext,
 ): EpisodeDraft & { readonly fault: string } {
   return {
     fault: oneOf(blows, random).id,
@@ -109,7 +109,7 @@ function blowAt(
       match,
       nth,
       // A rare step may never come again, so half of the triggers wait from near the start.
-      afterUs: random.between(0, Math.floor(weatherUs / oneOf([1, 4], random))),
+      afterUs: random.between(0, Math.floor(faultPhaseUs / oneOf([1, 4], random))),
       delayUs: random.below(oneOf([1, 1_000, 10_000, 100_000], random)),
     },
     durationUs: random.between(1_000, oneOf([20_000, 100_000, 1_000_000], random)),

@@ -20,9 +20,9 @@ function reportingAtEnd(property: Property): Property {
   };
 }
 
-export function impliedCheckers({ properties, faults, reach, spec }: Scenario): readonly Property[] {
+export function impliedCheckers({ properties, faults, reach: goals, spec }: Scenario): readonly Property[] {
   const heals = spec?.healMs !== undefined;
-  const transfers = reach.some(({ name }) => name === 'leadership-transferred');
+  const transfers = goals.some(({ name }) => name === 'leadership-transferred');
   const damages = faults.some((fault) => fault.damages === true);
   const implied = [
     ...(heals ? [progressOfMembers] : []),

@@ -55,7 +55,7 @@ const cutOffLeaders = partitions({
   kinds: { isolatedLeader: 4, isolatedAtTransfer: 3, oneWay: 1, split: 1 },
 });
 
-/** Progress is not judged: elections depend on clocks, and here they take seconds. */
+/** Progress is not checked: elections depend on clocks, and here they take seconds. */
 export const leaseReads: readonly Scenario[] = [
   scenario({
     name: 'lease-reads',

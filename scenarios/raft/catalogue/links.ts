@@ -70,7 +70,7 @@ export const links: readonly Scenario[] = [
     ],
     reach: ['re-elected', 'vote-split', 'reply-remembered', 'operation-unknown'],
   }),
-  /** The network stays like this while progress is judged. */
+  /** The network stays like this while progress is checked. */
   replicated({
     name: 'duplicated-and-reordered',
     summary:

@@ -170,7 +170,7 @@ export const locks: readonly Scenario[] = [
       crashes({ everyMs: [5_000, 12_000], downMs: [200, 1_500], leader: 0.8 }),
     ],
     // The model of the lock expects leases of their full length. Elections depend on clocks too, so progress
-    // is not judged.
+    // is not checked.
     properties: lockSafety.filter(({ id }) => id !== 'linearizable-lock' && id !== 'progress'),
     reach: ['lease-expired', 'granted-from-queue', 'stale-token-refused'],
   }),
@@ -305,10 +305,10 @@ export const locks: readonly Scenario[] = [
    * are refused until others expire. A thousand sessions then end in few entries, with their locks and places
    * in queues.
    *
-   * Progress is not judged: a server that restarts counts the time of a session again, so a group can stay
+   * Progress is not checked: a server that restarts counts the time of a session again, so a group can stay
    * full for the whole length of a session. The history of the locks is not searched either: a client that
    * dies before it knows its session leaves requests that no order can place, and here there are hundreds.
-   * Exclusion, tokens, order and leases are judged in the order of the log.
+   * Exclusion, tokens, order and leases are checked in the order of the log.
    */
   scenario({
     name: 'session-storm',

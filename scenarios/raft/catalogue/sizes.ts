@@ -70,7 +70,7 @@ export const sizes: readonly Scenario[] = [
   }),
   /**
    * A host takes down a member of each of its groups. The groups must not mix anything up: each elects,
-   * serves and is judged by itself.
+   * serves and is checked by itself.
    */
   replicated({
     name: 'three-groups',

@@ -15,7 +15,7 @@ const faults = [
   outages({ perMs: 5_000, lastMs: [1_000, 3_000], atMs: [500, 3_000] }),
   partitions({ everyMs: [2_000, 5_000], lastMs: [300, 1_500] }),
 ];
-const reach = [
+const goals = [
   'applied-during-snapshot',
   'crashed-during-snapshot',
   'snapshot-installed',
@@ -36,7 +36,7 @@ export const slices: readonly Scenario[] = [
       rottingSnapshots({ everyMs: [50, 300] }),
       fullDisks({ everyMs: [3_000, 8_000], lastMs: [50, 400] }),
     ],
-    reach: [...reach, 'snapshot-rewritten'],
+    reach: [...goals, 'snapshot-rewritten'],
   }),
   replicated({
     name: 'coordination-in-slices',
@@ -53,6 +53,6 @@ export const slices: readonly Scenario[] = [
     ),
     faults,
     properties: coordinationSafety,
-    reach,
+    reach: goals,
   }),
 ];

@@ -93,7 +93,7 @@ export const siblingSafety: readonly Property[] = [
   progress,
 ];
 
-/** Each phase is long enough to judge an operation that a client would give up on after 5 s. */
+/** Each phase is long enough to check an operation that a client would give up on after 5 s. */
 export const healing = {
   progressBoundMs: 5_000,
   healMs: { quorum: 6_000, all: 6_000 },

@@ -1,6 +1,6 @@
 /**
  * Coverage goals: what a campaign must have seen for its verdict to mean anything. A coverage goal is an
- * observation, or a short pattern of observations. It does not judge right or wrong.
+ * observation, or a short pattern of observations. It does not check right or wrong.
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { limits } from '../../../core/errors.ts';

@@ -1,6 +1,6 @@
 /**
  * The replica with clients that also watch and observe, by the same logic as the client library. They emit
- * what they hear, and properties judge that. Their polls are no part of the history.
+ * what they hear, and properties check that. Their polls are no part of the history.
  */
 import { Observer } from '../../../core/client/election.ts';
 import { Watch } from '../../../core/client/watch.ts';

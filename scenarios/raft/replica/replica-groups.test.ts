@@ -120,8 +120,8 @@ describe('groups on the same hosts', () => {
   });
 
   test('have separate reaches: leaders of two groups are not two leaders of one', () => {
-    const reach = ['two-leaders', 'groups-led-apart', 'leader-elected'];
-    const result = runSeed(scenario({ ...calm, properties: [], reach }), 3);
+    const goals = ['two-leaders', 'groups-led-apart', 'leader-elected'];
+    const result = runSeed(scenario({ ...calm, properties: [], reach: goals }), 3);
     expect(result.reach['two-leaders']).toBe(0);
     expect(result.reach['groups-led-apart']).toBeGreaterThan(0);
     expect(result.reach['leader-elected']).toBeGreaterThanOrEqual(3);

@@ -42,14 +42,14 @@ export function withQuietClients(
   return {
     ...workload,
     draw(context) {
-      const { client, random, weatherUs } = context;
+      const { client, random, weatherUs: faultPhaseUs } = context;
       const plan = workload.draw(context);
       if (client === 0 || random.below(5) >= 2) return plan;
       const lastUs = drawRange(lastMs, random) * 1_000;
       const count = oneOf([1, random.between(15, 40)], random);
       const read = { waitUs: Math.ceil(lastUs / count), op: oneOf(reads, random) };
       // Plans have more operations than a client gets to, so the pause begins early.
-      const at = countWithin(plan.operations, random.between(0, Math.floor(weatherUs / 5)));
+      const at = countWithin(plan.operations, random.between(0, Math.floor(faultPhaseUs / 5)));
       return {
         ...plan,
         operations: plan.operations.toSpliced(at, 0, ...Array.from({ length: count }, () => read)),

@@ -41,7 +41,7 @@ const checked = new Map<string, boolean>();
 
 /**
  * Whether a module that the program's library imports is the program's own, too. Node moves code to new
- * modules, so one that no list names is judged by its source: it is the program's own if it uses a binding,
+ * modules, so one that no list names is checked by its source: it is the program's own if it uses a binding,
  * or imports such a module.
  */
 export function needsOwn(id: string): boolean {

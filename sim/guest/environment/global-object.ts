@@ -45,8 +45,8 @@ export function makeGlobalObject(own: Readonly<Holder>, seen: SeenNode): object 
 }
 
 /**
- * Hides the globals that not every program may find: newer ones, those that nobody has judged, and those of a
- * test runner. Call it before each run.
+ * Hides the globals that not every program may find: newer ones, those that nobody has checked, and those of
+ * a test runner. Call it before each run.
  */
 export function hideGlobals(): void {
   const oldest = { ...unnamedNode, isNamed: true };

@@ -1,5 +1,5 @@
 /**
- * Hides the members of shared objects that nobody has judged. A new version of Node may add one that reads
+ * Hides the members of shared objects that nobody has checked. A new version of Node may add one that reads
  * the real clock.
  */
 import { createRequire } from 'node:module';

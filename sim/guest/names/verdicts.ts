@@ -1,6 +1,6 @@
 /**
  * Decides which names of Node a program finds. A name that no table lists is absent, so what Node adds cannot
- * reach a run before somebody has judged it.
+ * reach a run before somebody has checked it.
  */
 import type { SeenNode } from '../program/seen-node.ts';
 import { globals } from './globals.ts';
@@ -43,7 +43,7 @@ export function verdictsOf(holder: string): ReadonlyMap<string, Verdict> {
   return verdicts;
 }
 
-/** Undefined: nobody has judged it. */
+/** Undefined: nobody has checked it. */
 export function verdictOf(holder: string, name: string): Verdict | undefined {
   const verdicts = verdictsOf(holder);
   return verdicts.get(name) ?? verdicts.get(name.replace(/_.*/, '_*')) ?? verdicts.get('*');
@@ -61,7 +61,7 @@ export function isVisible(verdict: Verdict | undefined, seen: SeenNode): boolean
   return verdict !== undefined && verdict.kind !== 'absent' && isInVersion(verdict, seen);
 }
 
-/** All modules that somebody has judged. */
+/** All modules that somebody has checked. */
 export const moduleNames: readonly string[] = [modules, aliases, streamClasses, refusedModules]
   .flatMap((table) => Object.keys(table))
   .sort();

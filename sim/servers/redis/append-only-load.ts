@@ -1,5 +1,5 @@
 /**
- * Reads the append-only file when the server starts. It judges a damaged file as Redis does: a missing end is
+ * Reads the append-only file when the server starts. It checks a damaged file as Redis does: a missing end is
  * cut off, anything else is refused.
  */
 import fs from 'node:fs';

@@ -26,8 +26,8 @@ export function refusalOf(server: Server, command: Command, name: string): Redis
 }
 
 /**
- * Redis judges a script by the flags of its first line, whatever it would do.
- * @param flags null without such a line: then each command of the script is judged on its own
+ * Redis checks a script by the flags of its first line, whatever it would do.
+ * @param flags null without such a line: then each command of the script is checked on its own
  * @returns null if it can run
  */
 export function refusalOfScript(server: Server, flags: ReadonlySet<string> | null): RedisError | null {

@@ -11,7 +11,7 @@ import type { Instance } from './instance.ts';
 import { Master } from './instance.ts';
 import { Sentinel } from './sentinel.ts';
 import { change, Store } from './store.ts';
-import { judge, stayInTouch } from './watching.ts';
+import { check, stayInTouch } from './watching.ts';
 
 /** How often a second it looks around, drawn anew each time. So Sentinels do not keep step. */
 const TIMES_A_SECOND = 10;
@@ -77,7 +77,7 @@ function look(sentinel: Sentinel): void {
   const isTilted = sentinel.isTilted();
   const visit = (instance: Instance): void => {
     stayInTouch(sentinel, instance);
-    if (!isTilted) judge(sentinel, instance);
+    if (!isTilted) check(sentinel, instance);
   };
   for (const master of sentinel.masters.values()) {
     visit(master);

@@ -94,8 +94,8 @@ function introduce(sentinel: Sentinel, instance: Instance, connection: Connectio
   connection.send(['CLIENT', 'SETNAME', `sentinel-${sentinel.id.slice(0, 8)}-${use}`]);
 }
 
-/** Judges whether this Sentinel gets no answers. */
-export function judge(sentinel: Sentinel, instance: Instance): void {
+/** Checks whether this Sentinel gets no answers. */
+export function check(sentinel: Sentinel, instance: Instance): void {
   const { link, downAfterMs } = instance;
   const nowMs = Date.now();
   replaceSilent(link, downAfterMs, nowMs);

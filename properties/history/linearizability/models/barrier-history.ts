@@ -1,5 +1,5 @@
 /**
- * Prepares a history of barriers, so that the model can judge each tree by itself. An arrival becomes two
+ * Prepares a history of barriers, so that the model can check each tree by itself. An arrival becomes two
  * operations. The end of a session becomes one operation for each tree that it affects.
  */
 import { countWhile } from '../../../count-while.ts';
@@ -28,7 +28,7 @@ export type BarrierRequest =
   /** Ends the session that sends it. */
   | { readonly f: 'close' };
 
-/** An operation as the model judges it. */
+/** An operation as the model checks it. */
 export interface BarrierOp {
   readonly f: 'create' | 'destroy' | 'register' | 'deregister' | 'arriveIn' | 'arriveOut' | 'reset' | 'end';
   /** The tree, named after one of its barriers. */

@@ -25,11 +25,11 @@ function historyOf(steps: readonly Step[]): Operation[] {
   }));
 }
 
-function judge(steps: readonly Step[]) {
+function check(steps: readonly Step[]) {
   return checkLinearizable(barrier as unknown as AnyModel, historyOf(steps));
 }
 
-const verdict = (steps: readonly Step[]): string => judge(steps).verdict;
+const verdict = (steps: readonly Step[]): string => check(steps).verdict;
 
 const of = (name: string, creation: number) => ({
   register: (participant: string) => ({ f: 'register', barrier: name, creation, participant }),
@@ -96,7 +96,7 @@ describe('a barrier', () => {
   });
 
   test('does not trip while a participant is missing', () => {
-    const result = judge([...two, [1, b.arrive('p1', 1), tripped(), 1, 2]]);
+    const result = check([...two, [1, b.arrive('p1', 1), tripped(), 1, 2]]);
     expect(result).toMatchObject({
       verdict: 'violation',
       key: 'b',
@@ -311,7 +311,7 @@ describe('many participants that arrive at once', () => {
   };
 
   test('give one state, whichever of them tripped the barrier: no sets of arrivals are tried', () => {
-    const result = judge(crowd([1, 2, 3]));
+    const result = check(crowd([1, 2, 3]));
     expect(result.verdict).toBe('ok');
     expect(result.states).toBeLessThan(40_000);
   });
@@ -479,7 +479,7 @@ describe('a tree of barriers', () => {
   test('is judged separately from other trees', () => {
     const other = of('x', 2);
     expect(
-      judge([
+      check([
         ...tree,
         [3, create('x'), made(2), 1, 2],
         [3, other.register('p'), joined(), 3, 4],

@@ -1,5 +1,5 @@
 /**
- * Compares a model with a simple implementation of the same object: random small histories are judged by the
+ * Compares a model with a simple implementation of the same object: random small histories are checked by the
  * search and by a slow, obviously correct checker (`brute-force.test-support.ts`). The implementation shares
  * no code with the model.
  *
@@ -53,7 +53,7 @@ export interface Spelled<S, Op> {
  */
 const usual = 220;
 const flippedUsual = 200;
-/** For this many violations, the reduced history is judged as well. */
+/** For this many violations, the reduced history is checked as well. */
 const shownMax = 200;
 const asked = Number(process.env['STORMGLASS_DIFFERENTIAL'] ?? 0);
 /** The number of concurrent operations. */
@@ -183,7 +183,7 @@ function isRight<S, Op>(object: Spelled<S, Op>, history: readonly Operation[]): 
   );
 }
 
-/** Draws a history of this size, and judges it by brute force. */
+/** Draws a history of this size, and checks it by brute force. */
 function checked<S, Op>(
   object: Spelled<S, Op>,
   seed: number,

@@ -68,7 +68,7 @@ export function demandValue(value: unknown): string | null {
     : null;
 }
 
-/** The history contains an operation that the model cannot judge. */
+/** The history contains an operation that the model cannot check. */
 export class BadOperation extends Error {
   readonly code = 'BAD_OPERATION';
   readonly operation: number;
@@ -83,7 +83,7 @@ export class BadOperation extends Error {
 }
 
 /**
- * Checks that the model can judge each operation that it handles, and returns them unchanged.
+ * Checks that the model can check each operation that it handles, and returns them unchanged.
  *
  * @param demand what is wrong with an operation; `null` if nothing is
  * @throws BadOperation for the first invalid operation

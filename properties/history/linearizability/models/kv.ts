@@ -1,5 +1,6 @@
 /**
- * A key-value store of strings: `get`, `put`, and `append` (Porcupine's `kv`, the lab service of MIT's course
+ * A key-value store of strings: `get`, `put`, and `append` (Porcupine's `kv`, the harness service of MIT's
+ * course
  * 6.824). A key that was never written holds the empty string.
  */
 import type { Model } from '../model.ts';

@@ -25,7 +25,7 @@ function historyOf(steps: readonly Step[]): Operation[] {
   }));
 }
 
-function judge(steps: readonly Step[]) {
+function check(steps: readonly Step[]) {
   return checkLinearizable(lock as unknown as AnyModel, historyOf(steps));
 }
 
@@ -49,7 +49,7 @@ const stale = { error: 'STALE_TOKEN' };
 describe('a lock', () => {
   test('is released by one owner and granted to the next, with a greater token', () => {
     expect(
-      judge([
+      check([
         [1, acquire, granted(5), 1, 2],
         [1, guarded(5), { version: 6 }, 2.1, 2.2],
         [1, release(5), released, 3, 4],
@@ -59,7 +59,7 @@ describe('a lock', () => {
   });
 
   test('never has two owners: a second grant needs a release or an expiry before it', () => {
-    const result = judge([
+    const result = check([
       [1, acquire, granted(5), 1, 2],
       [2, acquire, granted(7), 3, 4],
     ]);
@@ -78,7 +78,7 @@ describe('a lock', () => {
 
   test('may expire once the lease may be over, not before', () => {
     const grantedAgainAt = (from: number, to: number) =>
-      judge([
+      check([
         [1, acquire, granted(5), 1, 2],
         [2, acquire, granted(7), from, to],
       ]).verdict;
@@ -88,7 +88,7 @@ describe('a lock', () => {
 
   test('expires later after an acknowledged renewal, and maybe earlier after an unanswered shorter one', () => {
     const afterRenewal = (renewal: Step, from: number, to: number) =>
-      judge([[1, acquire, granted(5), 1, 2], renewal, [2, acquire, granted(7), from, to]]).verdict;
+      check([[1, acquire, granted(5), 1, 2], renewal, [2, acquire, granted(7), from, to]]).verdict;
     const heard: Step = [1, renew(5), renewed, 6, 7];
     expect(afterRenewal(heard, 14, 15.9)).toBe('violation');
     expect(afterRenewal(heard, 14, 16)).toBe('ok');
@@ -105,14 +105,14 @@ describe('a lock', () => {
     const named = { ...acquire, ttlUs: 10 * second };
     const nextOf4 = { ttlUs: 10 * second, nextTtlUs: 4 * second };
     const afterNamed = (to: number) =>
-      judge([
+      check([
         [1, named, granted(5), 1, 1.5],
         [1, renew(5), {}, 2, null],
         [2, acquire, granted(7), 7, to],
       ]).verdict;
     expect([afterNamed(10.9), afterNamed(11)]).toEqual(['violation', 'ok']);
     const afterNotice = (to: number) =>
-      judge([
+      check([
         [1, acquire, granted(5), 1, 1.5],
         [1, renew(5), nextOf4, 2, 3],
         [1, renew(5), {}, 4, null],
@@ -123,7 +123,7 @@ describe('a lock', () => {
 
   test('cannot have a token that was already stale, even if the grant was not answered', () => {
     const then = (answer: object) =>
-      judge([
+      check([
         [1, acquire, {}, 1, null],
         [2, tryAcquire, busy, 2, 3],
         [2, guarded(5), stale, 4, 5],
@@ -134,7 +134,7 @@ describe('a lock', () => {
 
   test('counts the lease of a queued request from the grant, not from the request', () => {
     const afterQueue = (from: number, to: number) =>
-      judge([
+      check([
         [1, acquire, granted(5), 1, 2],
         [2, enqueue(1), queued, 3, 4],
         [2, grant(1), granted(9), 3, 10],
@@ -147,7 +147,7 @@ describe('a lock', () => {
 
   test('gives rising tokens', () => {
     const next = (token: number) =>
-      judge([
+      check([
         [1, acquire, granted(5), 1, 2],
         [1, release(5), released, 3, 4],
         [2, acquire, granted(token), 5, 6],
@@ -157,7 +157,7 @@ describe('a lock', () => {
 
   test('gives a token to a grant without an answer, too', () => {
     const next = (token: number) =>
-      judge([
+      check([
         [1, acquire, granted(5), 1, 2],
         [1, release(5), released, 3, 4],
         [2, acquire, {}, 5, null],
@@ -169,7 +169,7 @@ describe('a lock', () => {
 
   test('lets no operation pass with a stale token, or with one that never existed', () => {
     const under = (token: number, answer: object) =>
-      judge([
+      check([
         [1, acquire, granted(5), 1, 2],
         [1, release(5), released, 3, 4],
         [2, acquire, granted(9), 5, 6],
@@ -182,7 +182,7 @@ describe('a lock', () => {
 
   test('refuses a release or renewal with a stale token', () => {
     const after = (op: object, answer: object) =>
-      judge([
+      check([
         [1, acquire, granted(5), 1, 2],
         [2, acquire, granted(9), 11, 12],
         [1, op, answer, 13, 14],
@@ -197,7 +197,7 @@ describe('a lock', () => {
 
   test('does not call the current token stale', () => {
     const refusedAt = (to: number) =>
-      judge([
+      check([
         [1, acquire, granted(5), 1, 2],
         [1, renew(5), stale, 3, to],
       ]).verdict;
@@ -206,7 +206,7 @@ describe('a lock', () => {
 
   test('counts acquires and releases of its owner, under one token', () => {
     const twice = (second: object, first: object) =>
-      judge([
+      check([
         [1, acquire, granted(5), 1, 2],
         [1, acquire, second, 2.1, 2.2],
         [1, release(5), first, 3, 3.1],
@@ -223,7 +223,7 @@ describe('a lock', () => {
 
   test('tells holders of one session apart', () => {
     const other = { ...acquire, holder: 'another' };
-    const outcome = judge([
+    const outcome = check([
       [1, acquire, granted(5), 1, 2],
       [1, other, granted(5, 2), 3, 4],
     ]).verdict;
@@ -241,7 +241,7 @@ describe('the queue of a lock', () => {
 
   test('is served in order', () => {
     expect(
-      judge([
+      check([
         ...two,
         [2, grant(1), granted(8), 3, 8],
         [2, release(8), released, 9, 10],
@@ -252,7 +252,7 @@ describe('the queue of a lock', () => {
 
   test('is unfair if the second request gets the lock before the first, after both were queued', () => {
     expect(
-      judge([
+      check([
         ...two,
         [3, grant(2), granted(8), 5, 8],
         [3, release(8), released, 9, 10],
@@ -263,7 +263,7 @@ describe('the queue of a lock', () => {
 
   test('has no order among requests that were queued at the same time', () => {
     expect(
-      judge([
+      check([
         [1, acquire, granted(5), 1, 2],
         [2, enqueue(1), queued, 3, 6],
         [3, enqueue(2), queued, 5, 5.5],
@@ -277,7 +277,7 @@ describe('the queue of a lock', () => {
 
   test('is not bypassed by later requests', () => {
     const barging = (op: object, from: number) =>
-      judge([
+      check([
         ...two.slice(0, 2),
         [4, op, granted(8), from, 8],
         [1, release(5), released, 7, 7.5],
@@ -292,13 +292,13 @@ describe('the queue of a lock', () => {
 
   test('lets a request leave if it is cancelled, timed out, or never answered', () => {
     const second: Step = [3, grant(2), granted(8), 5, 9];
-    expect(judge([...two, [2, grant(1), { cancelled: true }, 3, 6.5], second]).verdict).toBe('ok');
-    expect(judge([...two, [2, grant(1), { timeout: true }, 3, 8.5], second]).verdict).toBe('ok');
-    expect(judge([...two, [2, grant(1), {}, 3, null], second]).verdict).toBe('ok');
+    expect(check([...two, [2, grant(1), { cancelled: true }, 3, 6.5], second]).verdict).toBe('ok');
+    expect(check([...two, [2, grant(1), { timeout: true }, 3, 8.5], second]).verdict).toBe('ok');
+    expect(check([...two, [2, grant(1), {}, 3, null], second]).verdict).toBe('ok');
   });
 
   test('grants nothing to a cancelled request', () => {
-    const result = judge([
+    const result = check([
       ...two.slice(0, 2),
       [2, grant(1), { cancelled: true }, 3, 5],
       [1, release(5), released, 7, 7.5],
@@ -306,24 +306,24 @@ describe('the queue of a lock', () => {
       [3, tryAcquire, busy, 10, 11],
     ]);
     expect(result.verdict).toBe('ok');
-    expect(judge([...two.slice(0, 2), [3, grant(7), granted(9), 5, 9]]).verdict).toBe('violation');
+    expect(check([...two.slice(0, 2), [3, grant(7), granted(9), 5, 9]]).verdict).toBe('violation');
   });
 
   test('exists only while another client has the lock', () => {
-    expect(judge([[2, enqueue(1), queued, 3, 4]]).verdict).toBe('violation');
-    expect(judge([[2, tryAcquire, busy, 3, 4]]).verdict).toBe('violation');
+    expect(check([[2, enqueue(1), queued, 3, 4]]).verdict).toBe('violation');
+    expect(check([[2, tryAcquire, busy, 3, 4]]).verdict).toBe('violation');
   });
 });
 
 describe('an operation without an answer', () => {
   test('may have acquired the lock, or not', () => {
     const unheard: Step = [1, acquire, {}, 1, null];
-    expect(judge([unheard, [2, tryAcquire, busy, 2, 3]]).verdict).toBe('ok');
-    expect(judge([unheard, [2, tryAcquire, granted(4), 2, 3]]).verdict).toBe('ok');
-    expect(judge([unheard, [2, tryAcquire, busy, 2, 3], [2, tryAcquire, granted(4), 4, 10.9]]).verdict).toBe(
+    expect(check([unheard, [2, tryAcquire, busy, 2, 3]]).verdict).toBe('ok');
+    expect(check([unheard, [2, tryAcquire, granted(4), 2, 3]]).verdict).toBe('ok');
+    expect(check([unheard, [2, tryAcquire, busy, 2, 3], [2, tryAcquire, granted(4), 4, 10.9]]).verdict).toBe(
       'violation',
     );
-    expect(judge([unheard, [2, tryAcquire, busy, 2, 3], [2, tryAcquire, granted(4), 4, 11]]).verdict).toBe(
+    expect(check([unheard, [2, tryAcquire, busy, 2, 3], [2, tryAcquire, granted(4), 4, 11]]).verdict).toBe(
       'ok',
     );
   });
@@ -331,17 +331,17 @@ describe('an operation without an answer', () => {
   test('may have released the lock', () => {
     const unheard: Step = [1, release(5), {}, 3, null];
     const held: Step = [1, acquire, granted(5), 1, 2];
-    expect(judge([held, unheard, [2, acquire, granted(7), 4, 5]]).verdict).toBe('ok');
-    expect(judge([held, unheard, [1, acquire, granted(5, 2), 4, 5]]).verdict).toBe('ok');
-    expect(judge([held, [1, release(4), {}, 3, null], [2, acquire, granted(7), 4, 5]]).verdict).toBe(
+    expect(check([held, unheard, [2, acquire, granted(7), 4, 5]]).verdict).toBe('ok');
+    expect(check([held, unheard, [1, acquire, granted(5, 2), 4, 5]]).verdict).toBe('ok');
+    expect(check([held, [1, release(4), {}, 3, null], [2, acquire, granted(7), 4, 5]]).verdict).toBe(
       'violation',
     );
   });
 
   test("may be the owner's if its session is unknown", () => {
     const held: Step = [1, acquire, granted(5), 1, 2];
-    expect(judge([held, [0, close, {}, 3, null], [2, acquire, granted(7), 4, 5]]).verdict).toBe('ok');
-    expect(judge([held, [0, release(5), {}, 3, null], [2, acquire, granted(7), 4, 5]]).verdict).toBe('ok');
+    expect(check([held, [0, close, {}, 3, null], [2, acquire, granted(7), 4, 5]]).verdict).toBe('ok');
+    expect(check([held, [0, release(5), {}, 3, null], [2, acquire, granted(7), 4, 5]]).verdict).toBe('ok');
   });
 });
 
@@ -349,7 +349,7 @@ describe('the end of a session', () => {
   test('frees its locks, and removes its waiting requests, for every lock', () => {
     const inM = (op: object) => ({ ...op, lock: 'M' });
     const after = (closing: number) =>
-      judge([
+      check([
         [1, acquire, granted(5), 1, 2],
         [1, inM(acquire), granted(6), 1, 2],
         [closing, close, {}, 3, 4],

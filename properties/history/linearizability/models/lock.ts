@@ -71,7 +71,7 @@ export type LockValue =
   | { readonly error: string };
 
 /**
- * An operation as the model judges it. `prepare` derives it from the request and the whole history. An
+ * An operation as the model checks it. `prepare` derives it from the request and the whole history. An
  * acquire whose client was told that it waits becomes two operations, `enqueue` and `grant`. `guard` is an
  * operation elsewhere that carried a token.
  */

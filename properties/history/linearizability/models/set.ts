@@ -1,6 +1,6 @@
 /**
  * A set: `add`, `remove`, `contains`, and `read`, which answers the whole set. `add` and `remove` may answer
- * whether they changed it. If no operation reads the whole set, each element is judged separately.
+ * whether they changed it. If no operation reads the whole set, each element is checked separately.
  */
 import type { Model } from '../model.ts';
 import { canonical, shownValue, comparableJson, withText } from './json-value.ts';
@@ -28,7 +28,7 @@ export type SetOp = Keyed &
     | {
         readonly f: 'add' | 'remove' | 'contains';
         readonly value: unknown;
-        /** Written by `prepare`: this element is judged separately. */
+        /** Written by `prepare`: this element is checked separately. */
         readonly apart?: true;
         /** Written by `foresee`, into adds. */
         readonly counted?: Counted;
@@ -54,7 +54,7 @@ export const set: Model<SetState, SetOp, SetValue> = {
       : keyOf(op),
   ...withOperations({ add: 'update', remove: 'update', contains: 'query', read: 'read' }),
   fitsClues: (clues) => !clues.answered('read', (answer) => answer !== 'list'),
-  // Only the whole history shows whether elements can be judged separately.
+  // Only the whole history shows whether elements can be checked separately.
   needsWhole: true,
   prepare: (operations) =>
     apartByElement(

@@ -34,7 +34,7 @@ interface Conflict {
 export function monitorRegister(model: AnyModel, operations: readonly Operation[]): RegisterVerdict | null {
   const register = RegisterValues.of(model, operations);
   if (register === null) return null;
-  const whole = judge(register, Infinity);
+  const whole = check(register, Infinity);
   if ('order' in whole) return { order: whole.order, violation: null };
   const returns = operations.filter((o) => o.outcome === 'ok').sort((a, b) => a.completedAt - b.completedAt);
   const countBefore = (time: number): number =>
@@ -47,7 +47,7 @@ export function monitorRegister(model: AnyModel, operations: readonly Operation[
   // Mostly there is one violation, so every other try asks whether the known one is the first.
   for (let tries = 0; low < high; tries += 1) {
     const probe = tries % 2 === 0 ? high : (low + high + 1) >>> 1;
-    const before = judge(register, returns[probe]!.completedAt);
+    const before = check(register, returns[probe]!.completedAt);
     if ('order' in before) {
       order = before.order;
       low = probe;
@@ -59,7 +59,7 @@ export function monitorRegister(model: AnyModel, operations: readonly Operation[
   return { order, violation: conflict };
 }
 
-type Judged = { readonly order: readonly Operation[] } | { readonly conflict: Conflict };
+type Checked = { readonly order: readonly Operation[] } | { readonly conflict: Conflict };
 
 /** Operations that contradict each other, without the writes that they refer to. */
 interface Clash {
@@ -82,8 +82,8 @@ interface Chains {
 
 type HasReturned = (operation: Operation) => boolean;
 
-/** Judges the history as it was just before `now`. Operations that were open then need not take effect. */
-function judge(register: RegisterValues, now: number): Judged {
+/** Checks the history as it was just before `now`. Operations that were open then need not take effect. */
+function check(register: RegisterValues, now: number): Checked {
   const hasReturned: HasReturned = (o) => o.outcome === 'ok' && o.completedAt < now;
   const chained = chainsOf(register, hasReturned);
   const ordered = 'clash' in chained ? chained : orderOf(chained, hasReturned);

@@ -16,7 +16,7 @@ import { loginOf, type Routes } from '../requests/users.ts';
 import { logInAgain } from '../search/log-in.ts';
 import { QUIET_US } from '../survey/pace.ts';
 import { uniqueFields, type Logged, type WalkLog } from '../survey/walk-log.ts';
-import type { Lab, Script } from '../world/lab.ts';
+import type { TrialHarness, Script } from '../world/harness.ts';
 import { skip, timersOf } from '../world/programs.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { restore, waitOrThrow } from '../world/starts.ts';
@@ -64,7 +64,7 @@ const AGES = [
 ] as const;
 
 /** @param log of the whole walk @throws Obstacle */
-export function* tryDuplicates(lab: Lab, log: WalkLog, task: DuplicateTask): Script<Duplicates> {
+export function* tryDuplicates(harness: TrialHarness, log: WalkLog, task: DuplicateTask): Script<Duplicates> {
   const routes = [...log.byOperation(task.headerRoles)].map(([name, instances]) => ({
     name,
     instances,
@@ -73,26 +73,26 @@ export function* tryDuplicates(lab: Lab, log: WalkLog, task: DuplicateTask): Scr
   const earliest: Written[] = [];
   const latest: Written[] = [];
   for (const route of routes) {
-    const written = yield* writtenBy(lab, route, task);
+    const written = yield* writtenBy(harness, route, task);
     earliest.push(...written.slice(0, 1));
     latest.push(...written.slice(-1));
   }
   const users = routes.flatMap(({ instances }) => instances.flatMap(({ fields }) => fields.get(USER) ?? []));
   const all = latest.flatMap((own) => triesOf(own, earliest, routes, users));
   // A cron job would count each tick that it has missed.
-  const timers = timersOf(lab);
-  timers.close(timers.waiting.flatMap(({ host, key }) => (lab.hosts.isProgram(host) ? key : [])));
+  const timers = timersOf(harness);
+  timers.close(timers.waiting.flatMap(({ host, key }) => (harness.hosts.isProgram(host) ? key : [])));
   const programs = new Set<number>();
   const tries: Effects[] = [];
   const atFirst = new Map<Try, string>();
   let hasTriedLater = all.length > 0;
   for (const [later, ageMs] of AGES) {
-    if (ageMs > 0) yield* skip(lab, ageMs - timers.skippedMs);
+    if (ageMs > 0) yield* skip(harness, ageMs - timers.skippedMs);
     for (const next of all.filter(({ isOfOtherUser }) => ageMs === 0 || !isOfOtherUser)) {
       const { what, request, from } = next;
-      yield* waitForPrograms(lab, programs);
-      yield* restore(lab, from);
-      const { status, steps } = yield* sendLoggedIn(lab, request, from, routes, task.background);
+      yield* waitForPrograms(harness, programs);
+      yield* restore(harness, from);
+      const { status, steps } = yield* sendLoggedIn(harness, request, from, routes, task.background);
       if (ageMs === 0) atFirst.set(next, status);
       hasTriedLater &&= status.startsWith('2') || status === atFirst.get(next);
       tries.push(effectsOf(`${what}${later},`, status, steps));
@@ -103,25 +103,25 @@ export function* tryDuplicates(lab: Lab, log: WalkLog, task: DuplicateTask): Scr
 
 /** Sends the first and the last such request of a route again, to see their rows. */
 function* writtenBy(
-  lab: Lab,
+  harness: TrialHarness,
   { name, instances, unique }: Pick<Operation, 'name' | 'unique'> & { readonly instances: readonly Logged[] },
   { index, background }: DuplicateTask,
 ): Script<readonly Written[]> {
-  const area = areaOfTable(lab.hosts.roleOf(index.server).service, index.place);
+  const area = areaOfTable(harness.hosts.roleOf(index.server).service, index.place);
   const writers = instances.filter(
     ({ saved, walked }) => saved !== null && walked.steps.some(({ commits }) => commits.includes(area)),
   );
   const written: Written[] = [];
   for (const { request, saved } of new Set([...writers.slice(0, 1), ...writers.slice(-1)])) {
     if (saved === null) continue;
-    yield* restore(lab, saved);
-    const { answeredMs } = yield* sendAlone(lab, background, request, QUIET_US);
-    yield* waitOrThrow(lab, () => lab.data.obstacle());
+    yield* restore(harness, saved);
+    const { answeredMs } = yield* sendAlone(harness, background, request, QUIET_US);
+    yield* waitOrThrow(harness, () => harness.data.obstacle());
     const row = saved
       .changes(answeredMs)
       .find((change) => change.area === area && change.after !== undefined);
     const key = (index.columns ?? []).map((column) => String(leavesOf(row?.after).get(column)));
-    written.push({ route: name, request, unique, key, after: lab.data.save() });
+    written.push({ route: name, request, unique, key, after: harness.data.save() });
   }
   return written;
 }
@@ -167,21 +167,21 @@ function withKey({ request, unique, key: own }: Written, key: readonly string[])
 
 /** A request that is refused after a move of the clocks is sent again, with a new login. */
 function* sendLoggedIn(
-  lab: Lab,
+  harness: TrialHarness,
   request: Request,
   from: SavedData,
   routes: Routes,
   background: Background,
 ): Script<Pick<Outcome, 'steps'> & { readonly status: string }> {
   function* send(sent: Request): Script<Outcome> {
-    return (yield* sendAlone(lab, background, sent, QUIET_US)).outcome([]);
+    return (yield* sendAlone(harness, background, sent, QUIET_US)).outcome([]);
   }
   let outcome = yield* send(request);
-  const mayHaveExpired = timersOf(lab).skippedMs > 0 && !hasSucceeded(outcome, 0);
+  const mayHaveExpired = timersOf(harness).skippedMs > 0 && !hasSucceeded(outcome, 0);
   const login = mayHaveExpired ? loginOf(request, routes) : null;
   if (login !== null) {
-    yield* restore(lab, from);
-    const withTokens = yield* logInAgain(lab, login);
+    yield* restore(harness, from);
+    const withTokens = yield* logInAgain(harness, login);
     outcome = yield* send(withTokens(request));
   }
   return {

@@ -5,18 +5,18 @@ import { functionOf } from '../../../../properties/services/calls.ts';
 import type { Change } from '../kinds/race/fix-candidates.ts';
 import type { Settings } from '../plan/options.ts';
 import { keyOfTrial, type PlannedCall } from '../plan/trial.ts';
-import type { Asking, Judge } from '../search/kind.ts';
+import type { Asking, TrialChecker } from '../search/kind.ts';
 import type { PairTrial } from '../search/pairs.ts';
 import { WalkLog } from '../survey/walk-log.ts';
 import { tryFresh, type FreshResult } from '../trials/fresh-world.ts';
 import { performTrial, undo } from '../trials/restored-trial.ts';
-import type { Lab, Script } from '../world/lab.ts';
+import type { TrialHarness, Script } from '../world/harness.ts';
 import type { Bench } from '../world/moves.ts';
 import { Obstacle, prepare, restore, waitOrThrow, withOwnIds } from '../world/starts.ts';
 import { awaitNextSecond, waitForPrograms, waitForStart, walk, walkTo, type Walked } from '../world/walk.ts';
 import { tryDuplicates, type Duplicates, type DuplicateTask } from './duplicates.ts';
 import { effectsOf, type Effects } from './effects.ts';
-import { judgeFix, observeUnfixed, type FixVerdict, type Unfixed } from './verdict.ts';
+import { checkFix, observeUnfixed, type FixVerdict, type Unfixed } from './verdict.ts';
 
 interface OfTrial {
   readonly roles: Roles;
@@ -45,14 +45,14 @@ export interface FixTask extends Pick<Change, 'index'> {
   readonly work: Work;
 }
 
-/** The result of the lab. `whyNone`: why the work could not be done. */
+/** The result of the harness. `whyNone`: why the work could not be done. */
 export type FixResult = { readonly value: Results[Work['type']] } | { readonly whyNone: string };
 
 const RATE_WINDOW_US = 61_000_000;
 
-export function* runFixTask(lab: Lab, task: FixTask, settings: Settings): Script<FixResult> {
+export function* runFixTask(harness: TrialHarness, task: FixTask, settings: Settings): Script<FixResult> {
   try {
-    return yield* resultOf(lab, task, settings);
+    return yield* resultOf(harness, task, settings);
   } catch (error) {
     if (!(error instanceof Obstacle)) throw error;
     return {
@@ -62,21 +62,21 @@ export function* runFixTask(lab: Lab, task: FixTask, settings: Settings): Script
 }
 
 /** @throws Obstacle */
-function* resultOf(lab: Lab, task: FixTask, settings: Settings): Script<FixResult> {
+function* resultOf(harness: TrialHarness, task: FixTask, settings: Settings): Script<FixResult> {
   const { index, work } = task;
   // Programs may make their tables while they start.
-  yield* waitForStart(lab);
-  yield* waitOrThrow(lab, () => lab.data.obstacle());
-  const notBuilt = index === undefined ? null : lab.data.addUniqueIndex(index.server, index);
+  yield* waitForStart(harness);
+  yield* waitOrThrow(harness, () => harness.data.obstacle());
+  const notBuilt = index === undefined ? null : harness.data.addUniqueIndex(index.server, index);
   if (notBuilt !== null) return { whyNone: `it cannot be built on the existing data: ${notBuilt}` };
-  if (work.type === 'walk') return { value: yield* effectsOfWalk(lab, task.walk, work.duplicates) };
+  if (work.type === 'walk') return { value: yield* effectsOfWalk(harness, task.walk, work.duplicates) };
   const { roles } = work;
-  const bench = { lab, roles, comparesBody: settings.comparesBody };
-  const judge: Judge = {
+  const bench = { harness, roles, comparesBody: settings.comparesBody };
+  const check: TrialChecker = {
     roles,
-    hosts: lab.hosts,
+    hosts: harness.hosts,
     settings,
-    leftOut: lab.leftOut,
+    leftOut: harness.leftOut,
     isRestoring: true,
     allowsErrors: true,
   };
@@ -84,24 +84,24 @@ function* resultOf(lab: Lab, task: FixTask, settings: Settings): Script<FixResul
     yield* tryFresh(
       bench,
       { type: 'trial', walk: task.walk, roles, trial: work.trial, isTold: false },
-      judge,
+      check,
     );
-    return { value: (lab.result as FreshResult).outcome };
+    return { value: (harness.result as FreshResult).outcome };
   }
-  yield* walkTo(lab, task.walk, work.trial.case.start);
-  const trial = { ...work.trial, case: withOwnIds(work.trial.case, lab) };
-  const asking = work.type === 'judge' ? judgeFix(trial, work.unfixed, judge) : observeUnfixed(trial, judge);
+  yield* walkTo(harness, task.walk, work.trial.case.start);
+  const trial = { ...work.trial, case: withOwnIds(work.trial.case, harness) };
+  const asking = work.type === 'judge' ? checkFix(trial, work.unfixed, check) : observeUnfixed(trial, check);
   return { value: yield* answerOnRestoredData<Results['judge' | 'observe']>(bench, trial, asking) };
 }
 
 function* effectsOfWalk(
-  lab: Lab,
+  harness: TrialHarness,
   planned: readonly PlannedCall[],
   task: DuplicateTask | undefined,
 ): Script<Results['walk']> {
   const calls: Effects[] = [];
-  const log = new WalkLog(lab);
-  yield* walk(lab, planned, {
+  const log = new WalkLog(harness);
+  yield* walk(harness, planned, {
     before: (position) => log.before(position),
     after(walked: Walked) {
       const { planned: made, status, steps, call } = walked;
@@ -111,7 +111,7 @@ function* effectsOfWalk(
       log.after(walked);
     },
   });
-  return task === undefined ? { calls } : { calls, duplicates: yield* tryDuplicates(lab, log, task) };
+  return task === undefined ? { calls } : { calls, duplicates: yield* tryDuplicates(harness, log, task) };
 }
 
 function isLimited({ responses }: Outcome): boolean {
@@ -119,15 +119,15 @@ function isLimited({ responses }: Outcome): boolean {
 }
 
 function* answerOnRestoredData<T>(bench: Bench, first: PairTrial, asking: Asking<PairTrial, T>): Script<T> {
-  const { lab, roles } = bench;
-  const saved = yield* prepare(lab, roles, first.case, false);
+  const { harness, roles } = bench;
+  const saved = yield* prepare(harness, roles, first.case, false);
   const programs = new Set<number>();
   const known = new Map<string, Outcome>();
   function* run(trial: PairTrial): Script<Outcome> {
-    yield* waitForPrograms(lab, programs);
-    yield* awaitNextSecond(lab);
-    yield* restore(lab, saved);
-    if (trial.repeat > 0) lab.data.moveSequences(trial.case, true);
+    yield* waitForPrograms(harness, programs);
+    yield* awaitNextSecond(harness);
+    yield* restore(harness, saved);
+    if (trial.repeat > 0) harness.data.moveSequences(trial.case, true);
     return yield* undo(bench, yield* performTrial(bench, trial, saved), saved);
   }
   let next = asking.next();
@@ -138,7 +138,7 @@ function* answerOnRestoredData<T>(bench: Bench, first: PairTrial, asking: Asking
     const hasMetLimit =
       known.size >= 2 && isLimited(outcome) && ![...known.values()].slice(0, 2).some(isLimited);
     if (hasMetLimit) {
-      yield* lab.sleep(RATE_WINDOW_US);
+      yield* harness.sleep(RATE_WINDOW_US);
       outcome = yield* run(next.value);
     }
     known.set(key, outcome);

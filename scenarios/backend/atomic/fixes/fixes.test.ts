@@ -7,11 +7,11 @@ import { describeStatement } from '../../../../sim/servers/postgres/facts.ts';
 import { fixesFor } from '../kinds/race/fix-candidates.ts';
 import { LeftOutLog } from '../plan/caps.ts';
 import { settingsOf } from '../plan/options.ts';
-import type { Asking, Judge } from '../search/kind.ts';
+import type { Asking, TrialChecker } from '../search/kind.ts';
 import type { PairTrial } from '../search/pairs.ts';
 import { Hosts } from '../world/hosts.ts';
 import { effectsOf, firstDifference } from './effects.ts';
-import { judgeFix, observeUnfixed } from './verdict.ts';
+import { checkFix, observeUnfixed } from './verdict.ts';
 
 function sql(owner: number, text: string, more: Partial<OwnedStep> = {}): OwnedStep {
   const { facts } = describeStatement({ text, values: [] });
@@ -221,7 +221,7 @@ describe('the verdict', () => {
     repeat: 0,
   };
   const hosts = new Hosts([], { servers: 0, clients: 2 } as ConstructorParameters<typeof Hosts>[1]);
-  const judge: Judge = {
+  const check: TrialChecker = {
     roles: roles(),
     hosts,
     settings: settingsOf({}, []),
@@ -254,8 +254,8 @@ describe('the verdict', () => {
   }
 
   function verdictOf(together: (held: number) => Outcome) {
-    const unfixed = answer(observeUnfixed(trial, judge), (held) => overlap(held, 200));
-    return answer(judgeFix(trial, unfixed!, judge), together);
+    const unfixed = answer(observeUnfixed(trial, check), (held) => overlap(held, 200));
+    return answer(checkFix(trial, unfixed!, check), together);
   }
 
   test('a fix helps if the held request always loses', () =>
@@ -274,5 +274,5 @@ describe('the verdict', () => {
   );
 
   test('a race that does not show without the fix gives nothing to compare with', () =>
-    expect(answer(observeUnfixed(trial, judge), (held) => overlap(held, 409))).toBeNull());
+    expect(answer(observeUnfixed(trial, check), (held) => overlap(held, 409))).toBeNull());
 });

@@ -10,13 +10,13 @@ import { LeftOutLog } from '../plan/caps.ts';
 import type { Settings } from '../plan/options.ts';
 import { taskOf, withTask, type TaskOf } from '../plan/task.ts';
 import { keyOfTrial, requestsIn } from '../plan/trial.ts';
-import type { Asking, Judge } from '../search/kind.ts';
+import type { Asking, TrialChecker } from '../search/kind.ts';
 import type { PairTrial } from '../search/pairs.ts';
 import { hostsOf } from '../world/hosts.ts';
-import type { Lab } from '../world/lab.ts';
+import type { TrialHarness } from '../world/harness.ts';
 import { firstDifference } from './effects.ts';
 import type { FixResult, Results, Work } from './fix-world.ts';
-import { judgeFix, observeUnfixed, type FixVerdict, type Unfixed } from './verdict.ts';
+import { checkFix, observeUnfixed, type FixVerdict, type Unfixed } from './verdict.ts';
 
 /** A world has no result. */
 class Ended extends Error {
@@ -87,8 +87,8 @@ function orEnded<T>(work: () => T): T | Ended {
 class Worlds {
   readonly #scenario: Scenario;
   readonly #asked: FixesToTry;
-  readonly #judge: Judge;
-  readonly #ofTrial: { readonly roles: Judge['roles']; readonly trial: PairTrial };
+  readonly #check: TrialChecker;
+  readonly #ofTrial: { readonly roles: TrialChecker['roles']; readonly trial: PairTrial };
   /** Whether the race depends on the memory of a program, so that each trial needs a world. */
   #needsFresh: boolean;
   #unfixed: Unfixed | null | undefined;
@@ -97,7 +97,7 @@ class Worlds {
     const { roles, trial, hasReferences } = taskOf(asked.plan) as TaskOf<'trial'>;
     this.#scenario = scenario;
     this.#asked = asked;
-    this.#judge = {
+    this.#check = {
       roles,
       hosts: hostsOf(scenario, asked.plan),
       settings,
@@ -116,7 +116,7 @@ class Worlds {
     if (unfixed === null)
       return { verdict: 'undecided', why: 'the race does not show without it. Run the scenario again' };
     const verdict = this.#needsFresh
-      ? this.#answerFresh(change, judgeFix(this.#ofTrial.trial, unfixed, this.#judge))
+      ? this.#answerFresh(change, checkFix(this.#ofTrial.trial, unfixed, this.#check))
       : this.#run(this.#asked.plan, change, { type: 'judge', ...this.#ofTrial, unfixed });
     if (verdict.verdict !== 'helps') return verdict;
     // The repro has only the calls that its trial needs. The seed has all.
@@ -138,7 +138,7 @@ class Worlds {
       if (unfixed !== null && !(unfixed instanceof Ended)) return unfixed;
     }
     this.#needsFresh = true;
-    return this.#answerFresh(NO_CHANGE, observeUnfixed(this.#ofTrial.trial, this.#judge));
+    return this.#answerFresh(NO_CHANGE, observeUnfixed(this.#ofTrial.trial, this.#check));
   }
 
   #answerFresh<T>(change: Change, asking: Asking<PairTrial, T>): T {
@@ -164,7 +164,7 @@ class Worlds {
     const verdict = change !== NO_CHANGE && result.refusals === undefined ? 'in-vain' : 'undecided';
     if (failure !== undefined)
       throw new Ended(verdict, `a program fails: ${cut(failure.message, CRASH_MAX)}`);
-    const ended = (steered as Lab<FixResult>).result;
+    const ended = (steered as TrialHarness<FixResult>).result;
     if (ended === undefined) throw new Ended('undecided', 'a run ended before its trial');
     if ('whyNone' in ended) throw new Ended(verdict, ended.whyNone);
     return ended.value as Results[W['type']];

@@ -9,7 +9,7 @@ import type { Case, Request, Trial } from '../plan/trial.ts';
 import { exampleOf, isSafe } from '../requests/operations.ts';
 import { renewed } from '../requests/partners.ts';
 import * as cases from '../search/cases.ts';
-import type { Asking, Judge, TrialKind } from '../search/kind.ts';
+import type { Asking, TrialChecker, TrialKind } from '../search/kind.ts';
 import type { Move } from '../world/moves.ts';
 
 /** Each run begins with the first party, which makes the counter. */
@@ -59,23 +59,23 @@ export const bursts: TrialKind<BurstTrial> = {
     // The connection of the counter stands still until all requests have asked it.
     const gather: Move = {
       type: 'script',
-      *script(run, { lab }) {
+      *script(run, { harness }) {
         const connections = new Set(
           run.steps.flatMap(({ owner, keys, connection }) =>
             owner === 0 && keys.length > 0 ? [connection] : [],
           ),
         );
-        for (const connection of connections) lab.steering.delay(connection, true);
+        for (const connection of connections) harness.steering.delay(connection, true);
         for (const [side, request] of parties.entries()) if (side > 0) run.send(side, request);
-        yield* lab.sleep(GATHER_US);
-        for (const connection of connections) lab.steering.delay(connection, false);
+        yield* harness.sleep(GATHER_US);
+        for (const connection of connections) harness.steering.delay(connection, false);
       },
     };
     return [...sends.slice(0, 1), wait, gather];
   },
 
-  *verdict(trial, outcome, judge) {
-    const rows = yield* compare(trial, outcome, judge);
+  *verdict(trial, outcome, check) {
+    const rows = yield* compare(trial, outcome, check);
     if (rows.length === 0) return cases.passedIfLoggedIn(outcome);
     const request = cases.requestOf(trial.case, 0);
     const areas = rows.map(({ area }) => area);
@@ -119,7 +119,7 @@ export const bursts: TrialKind<BurstTrial> = {
 function* compare(
   trial: BurstTrial,
   burst: Outcome,
-  { settings }: Judge,
+  { settings }: TrialChecker,
 ): Asking<BurstTrial, readonly Row[]> {
   const single = yield { ...trial, schedule: 'one' };
   const rows = lostCounts(

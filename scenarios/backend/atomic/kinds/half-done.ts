@@ -1,6 +1,6 @@
 /** Tests for partial writes: a request that a crash or a lost response interrupts must do all or nothing. */
 import assert from 'node:assert';
-import { judgeHalfDone, partsOf, type HalfDone } from '../../../../properties/atomic/all-or-nothing.ts';
+import { checkHalfDone, partsOf, type HalfDone } from '../../../../properties/atomic/all-or-nothing.ts';
 import { risingIn } from '../../../../properties/atomic/counters.ts';
 import { describeHalfDone, nameOfSingle } from '../../../../properties/atomic/findings.ts';
 import { itemsOf } from '../../../../properties/atomic/items.ts';
@@ -16,9 +16,9 @@ import { followUpsOf } from '../requests/follow-ups.ts';
 import type { Operation, Sample, Survey } from '../requests/operations.ts';
 import * as cases from '../search/cases.ts';
 import { faultsOf } from '../search/holds.ts';
-import type { Asking, FirstRun, Judge, Listed, TrialKind } from '../search/kind.ts';
+import type { Asking, FirstRun, TrialChecker, Listed, TrialKind } from '../search/kind.ts';
 import { checkByVerdict } from '../search/search.ts';
-import type { Lab, Script } from '../world/lab.ts';
+import type { TrialHarness, Script } from '../world/harness.ts';
 import { afterLoss, aimFault, type Bench, type Move, type StepFault } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { prepare, withOwnIds } from '../world/starts.ts';
@@ -67,7 +67,7 @@ export const halfDone: TrialKind<SingleTrial> = {
     return parts.length < 2 ? null : { ...given, parties, usual: parts.flat() };
   },
 
-  *trialsOf(listedCase, { judge, progress, seen }) {
+  *trialsOf(listedCase, { check, progress, seen }) {
     const plain = { kind: halfDone.id, case: listedCase, isOnOne: true, repeat: 0 };
     const breaksSerials =
       listedCase.loss === undefined && cases.breaksSerials(listedCase, yield { ...plain, schedule: WHOLE });
@@ -79,16 +79,16 @@ export const halfDone: TrialKind<SingleTrial> = {
     // The first number of a counter looks like any other 1, so a later state must tell the two apart.
     const isFirstNumber = risingIn(itemsOf(whole.changes, () => false)).some(({ to }) => to === 1);
     const path = [isFirstNumber, ...namesOfSteps(causedSteps(whole).filter(isWrite))].join();
-    const faults = cases.isNew(path, seen) ? faultsOf(whole, judge.roles) : [];
+    const faults = cases.isNew(path, seen) ? faultsOf(whole, check.roles) : [];
     return faults.map(({ fault, at }) => ({ ...trial, schedule: { type: 'fault', fault, at } }));
   },
 
-  *check(trial, { judge }) {
+  *check(trial, { check }) {
     // A quick trial does not wait for a recovery.
     const checked = yield* checkByVerdict(
       halfDone,
       { ...trial, isQuick: trial.case.loss !== undefined },
-      judge,
+      check,
     );
     const { schedule } = trial;
     if (typeof checked === 'string' || schedule.type === 'whole') return checked;
@@ -99,7 +99,7 @@ export const halfDone: TrialKind<SingleTrial> = {
   moves({ case: given, schedule, isQuick }) {
     const recovery: Move = {
       type: 'script',
-      script: (run, { lab, roles }) => waitForRecovery(lab, run, roles),
+      script: (run, { harness, roles }) => waitForRecovery(harness, run, roles),
     };
     const waits =
       given.loss !== undefined &&
@@ -112,14 +112,14 @@ export const halfDone: TrialKind<SingleTrial> = {
     ];
   },
 
-  *verdict(trial, given, judge) {
+  *verdict(trial, given, check) {
     const outcome = cases.afterWinner(given);
     // The finding names the line of a write that only the whole request makes.
     const whole = cases.afterWinner(yield { ...trial, schedule: WHOLE, repeat: 0, needsStacks: true });
-    const { roles, settings } = judge;
+    const { roles, settings } = check;
     const request = cases.requestOf(trial.case, 0);
     const { usual, loss } = trial.case;
-    const found = judgeHalfDone(outcome, whole, {
+    const found = checkHalfDone(outcome, whole, {
       roles,
       usual,
       isExcepted: settings.exceptsData,
@@ -127,12 +127,12 @@ export const halfDone: TrialKind<SingleTrial> = {
     });
     if (found === null)
       return loss === undefined ? cases.passedIfWorking(trial.case, whole) : { state: 'passed' };
-    const isRepeatable = found.differs === 'read' && (yield* tryRepeat(trial, outcome, whole, judge));
+    const isRepeatable = found.differs === 'read' && (yield* tryRepeat(trial, outcome, whole, check));
     const reissuer =
       found.differs === 'read' && !isRepeatable
         ? yield* tryFollowUps(trial, outcome, whole, found, roles)
         : undefined;
-    const fault = `${faultWords(trial, outcome, judge)}${loss === undefined ? '' : ' after a lost race'}`;
+    const fault = `${faultWords(trial, outcome, check)}${loss === undefined ? '' : ' after a lost race'}`;
     return {
       state: 'found',
       described: describeHalfDone(cases.shown(request), found, fault, {
@@ -221,12 +221,12 @@ function* tryRepeat(
   trial: SingleTrial,
   broken: Outcome,
   whole: Outcome,
-  judge: Judge,
+  check: TrialChecker,
 ): Asking<SingleTrial, boolean> {
   const { schedule } = trial;
   if (schedule.type === 'whole' || broken.hit?.owner !== 0) return false;
   const repeated = yield { ...trial, schedule: { ...schedule, isRepeated: true } };
-  return isFinishedByRepeat(repeated, whole, { roles: judge.roles, isExcepted: judge.settings.exceptsData });
+  return isFinishedByRepeat(repeated, whole, { roles: check.roles, isExcepted: check.settings.exceptsData });
 }
 
 /** @returns the route that gives the caller a new token in place of the lost one, if there is one */
@@ -247,7 +247,7 @@ function* tryFollowUps(
   return undefined;
 }
 
-function faultWords({ schedule }: SingleTrial, { hit }: Outcome, { hosts }: Judge): string {
+function faultWords({ schedule }: SingleTrial, { hit }: Outcome, { hosts }: TrialChecker): string {
   assert(hit !== null && schedule.type === 'fault', 'only a fault leaves a request half done');
   const { service: server } = hosts.roleOf(hit.server);
   if (schedule.fault === 'stub-error') return `${server} answers with 503`;
@@ -257,7 +257,7 @@ function faultWords({ schedule }: SingleTrial, { hit }: Outcome, { hosts }: Judg
 
 /** The client's own call makes the request, and may repeat it. Its later requests never pass the gate. */
 function* breakCall(
-  { lab, roles }: Bench,
+  { harness, roles }: Bench,
   calls: readonly PlannedCall[],
   trial: SingleTrial,
   fault: StepFault,
@@ -268,7 +268,7 @@ function* breakCall(
   // A journey repeats nothing, and all its requests of GraphQL have one target.
   const mayRepeat = !isJourney(calls.at(-1)?.op);
   let begun: { readonly run: TrialRun; readonly saved: SavedData; readonly sent: Request } | undefined;
-  yield* walk(lab, calls, {
+  yield* walk(harness, calls, {
     *before(position, next) {
       if (isBefore(position, start)) return true;
       if (begun !== undefined) {
@@ -277,30 +277,30 @@ function* breakCall(
         return position.call === start.call && mayRepeat && isRepeat;
       }
       // A request that waits at the gate must not outlast its time limit.
-      const saved = yield* prepare(lab, roles, { ...given, quietUs: next === null ? quietUs : 0 }, false);
-      const run = new TrialRun(lab, roles);
+      const saved = yield* prepare(harness, roles, { ...given, quietUs: next === null ? quietUs : 0 }, false);
+      const run = new TrialRun(harness, roles);
       run.follow();
-      lab.crashes.begin(trial);
-      aimFault(lab, run, fault, at);
-      lab.isInTrial = lab.isTold;
-      begun = { run, saved, sent: cases.requestOf(withOwnIds(given, lab), 0) };
+      harness.crashes.begin(trial);
+      aimFault(harness, run, fault, at);
+      harness.isInTrial = harness.isTold;
+      begun = { run, saved, sent: cases.requestOf(withOwnIds(given, harness), 0) };
       return true;
     },
   });
   if (begun === undefined) return null;
   const { run, saved } = begun;
   yield* run.settle(quietUs);
-  lab.isInTrial = false;
-  yield* waitForRecovery(lab, run, roles);
+  harness.isInTrial = false;
+  yield* waitForRecovery(harness, run, roles);
   return { outcome: run.outcome(saved.changes(run.answeredMs)), saved };
 }
 
 /** Ends early once something but a start-up has written after the fault, and the system has settled again. */
-function* waitForRecovery(lab: Lab, run: TrialRun, roles: Roles): Script {
-  const { nowUs: fromUs, events } = lab;
+function* waitForRecovery(harness: TrialHarness, run: TrialRun, roles: Roles): Script {
+  const { nowUs: fromUs, events } = harness;
   let hasWritten = false;
-  while (run.hit !== null && lab.nowUs - fromUs < RECOVERY_US.most) {
-    const steps = yield* lab.stepsDuring(MINUTE_US);
+  while (run.hit !== null && harness.nowUs - fromUs < RECOVERY_US.most) {
+    const steps = yield* harness.stepsDuring(MINUTE_US);
     const writes = steps.some(
       (step) =>
         run.ownerOf(step) === 'stray' &&
@@ -308,7 +308,8 @@ function* waitForRecovery(lab: Lab, run: TrialRun, roles: Roles): Script {
         partsOf(step, roles).length > 0 &&
         !roles.routine.includes(step.name),
     );
-    const isSpent = lab.nowUs - fromUs >= RECOVERY_US.least && lab.events - events > RECOVERY_EVENTS_MAX;
+    const isSpent =
+      harness.nowUs - fromUs >= RECOVERY_US.least && harness.events - events > RECOVERY_EVENTS_MAX;
     if (isSpent || (hasWritten && !writes)) return;
     hasWritten ||= writes;
   }

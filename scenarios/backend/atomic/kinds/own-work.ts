@@ -7,7 +7,7 @@ import { nameIn, responseIn } from '../../../../properties/atomic/outcome.ts';
 import {
   areInFlightAtOnce,
   isBeforeIn,
-  judgeOwnWork,
+  checkOwnWork,
   laterRivalsOf,
   stepAt,
   withAllJobs,
@@ -19,10 +19,10 @@ import { wholeText } from '../../../../properties/requests/requests.ts';
 import type { Case, Request, Trial } from '../plan/trial.ts';
 import { textsOf } from '../requests/fields.ts';
 import * as cases from '../search/cases.ts';
-import type { Asking, Judge, TrialKind } from '../search/kind.ts';
+import type { Asking, TrialChecker, TrialKind } from '../search/kind.ts';
 import { UNSURE } from '../search/pairs.ts';
 import { checkByVerdict } from '../search/search.ts';
-import type { Script } from '../world/lab.ts';
+import type { Script } from '../world/harness.ts';
 import type { Bench, Move } from '../world/moves.ts';
 import type { TrialRun } from '../world/trial-run.ts';
 
@@ -81,21 +81,21 @@ export const ownWork: TrialKind<OwnTrial> = {
         : [];
     }),
 
-  *trialsOf(given, { judge, progress, seen }) {
+  *trialsOf(given, { check, progress, seen }) {
     const plain = plainTrial(given);
-    const whole = withAllJobs(yield plain, judge.roles);
+    const whole = withAllJobs(yield plain, check.roles);
     if (!cases.isAsExpected(given, whole)) return null;
     progress.hasVerdict = true;
-    const delays = delaysIn(whole, judge).filter((slow) => cases.isNew(JSON.stringify(slow), seen));
+    const delays = delaysIn(whole, check).filter((slow) => cases.isNew(JSON.stringify(slow), seen));
     return delays.map((slow) => ({ ...plain, schedule: { slow } }));
   },
 
-  *check({ case: given, schedule: { slow } }, { judge }) {
+  *check({ case: given, schedule: { slow } }, { check }) {
     const plain = plainTrial(given);
-    const found = slow && (yield* tryDelay(plain, slow, withAllJobs(yield plain, judge.roles), judge));
+    const found = slow && (yield* tryDelay(plain, slow, withAllJobs(yield plain, check.roles), check));
     return found == null
       ? 'passed'
-      : yield* checkByVerdict(ownWork, { ...found.trial, isQuick: false }, judge);
+      : yield* checkByVerdict(ownWork, { ...found.trial, isQuick: false }, check);
   },
 
   moves({ case: given, schedule, isQuick }) {
@@ -125,11 +125,11 @@ export const ownWork: TrialKind<OwnTrial> = {
     ];
   },
 
-  *verdict(trial, outcome, judge) {
-    const rows = yield* rowsAtEnd(trial, outcome, judge);
+  *verdict(trial, outcome, check) {
+    const rows = yield* rowsAtEnd(trial, outcome, check);
     if (rows === null) return UNSURE;
     const described =
-      rows.length === 0 ? null : describe(trial, withAllJobs(outcome, judge.roles), rows, judge);
+      rows.length === 0 ? null : describe(trial, withAllJobs(outcome, check.roles), rows, check);
     if (described === null) return cases.passedIfWorking(trial.case, yield referenceOf(trial));
     return { state: 'found', described, isHarmful: true };
   },
@@ -147,17 +147,17 @@ export function* goesWrongAlone(
   pair: Case<Request>,
   together: Outcome,
   { differing }: Race,
-  judge: Judge,
+  check: TrialChecker,
 ): Asking<Trial, boolean> {
   const areasOf = (rows: readonly Row[]): readonly string[] => rows.map(({ area }) => area);
   for (const [side, request] of pair.hasOwnWork === true ? pair.parties.entries() : []) {
     const plain = plainTrial({ ...pair, parties: [request] });
-    const whole = withAllJobs(yield plain, judge.roles);
-    const own = withAllJobs(together, judge.roles).steps.filter(
+    const whole = withAllJobs(yield plain, check.roles);
+    const own = withAllJobs(together, check.roles).steps.filter(
       ({ owner }) => owner === side || owner === 'job',
     );
-    for (const slow of judge.leftOut.take('trials', nameOf(request.route), delaysIn(whole, judge), COST)) {
-      const found = yield* tryDelay(plain, slow, whole, judge);
+    for (const slow of check.leftOut.take('trials', nameOf(request.route), delaysIn(whole, check), COST)) {
+      const found = yield* tryDelay(plain, slow, whole, check);
       const { slow: late, rival } = found?.trial.schedule ?? {};
       const hasOvertaken = isBeforeIn(own, rival?.step, late?.step);
       const isSameData =
@@ -179,7 +179,7 @@ function referenceOf(trial: OwnTrial): OwnTrial {
 /* The schedules. */
 
 /** The ways to delay each step whose data a later step meets. Commits come first. */
-function delaysIn({ steps }: Outcome, { roles }: Judge): readonly Delay[] {
+function delaysIn({ steps }: Outcome, { roles }: TrialChecker): readonly Delay[] {
   return steps
     .filter((step) => laterRivalsOf(step, steps, roles).length > 0)
     .toSorted((a, b) => Number(b.commits.length > 0) - Number(a.commits.length > 0))
@@ -211,11 +211,11 @@ function* tryDelay(
   plain: OwnTrial,
   slow: Delay,
   whole: Outcome,
-  judge: Judge,
+  check: TrialChecker,
 ): Asking<OwnTrial, { readonly trial: OwnTrial; readonly rows: readonly Row[] } | null> {
-  const { steps } = withAllJobs(yield { ...plain, schedule: { slow } }, judge.roles);
+  const { steps } = withAllJobs(yield { ...plain, schedule: { slow } }, check.roles);
   const step = stepAt(whole.steps, slow.step);
-  const overtaker = (step === undefined ? [] : laterRivalsOf(step, whole.steps, judge.roles)).find(
+  const overtaker = (step === undefined ? [] : laterRivalsOf(step, whole.steps, check.roles)).find(
     (candidate) => isBeforeIn(steps, nameIn(whole.steps, candidate), slow.step),
   );
   const rival =
@@ -224,15 +224,15 @@ function* tryDelay(
   // A finding calls the step of the request slow.
   const schedule = step?.owner === 'job' ? { slow: rival, rival: slow } : { slow, rival };
   const trial = { ...plain, schedule };
-  const rows = yield* rowsOf(trial, yield trial, judge);
+  const rows = yield* rowsOf(trial, yield trial, check);
   return rows === null || rows.length === 0 ? null : { trial, rows };
 }
 
-function* sendWithDelay(run: TrialRun, { lab }: Bench, given: Case<Request>, sent: StepName): Script {
-  const isOver = (): boolean => lab.sends.delayed !== null;
-  lab.sends.aim(sent);
+function* sendWithDelay(run: TrialRun, { harness }: Bench, given: Case<Request>, sent: StepName): Script {
+  const isOver = (): boolean => harness.sends.delayed !== null;
+  harness.sends.aim(sent);
   run.send(0, cases.requestOf(given, 0));
-  yield* lab.until(() => isOver() || run.hasLatestEnded, MINUTE_US);
+  yield* harness.until(() => isOver() || run.hasLatestEnded, MINUTE_US);
   yield* run.settle(given.quietUs, { isOver });
   if (isOver()) yield* run.settle(given.quietUs, { maxUs: SLOW_US_MAX });
   yield* run.releaseSend();
@@ -240,46 +240,46 @@ function* sendWithDelay(run: TrialRun, { lab }: Bench, given: Case<Request>, sen
 
 function* sendWithTwins(
   run: TrialRun,
-  { lab }: Bench,
+  { harness }: Bench,
   given: Case<Request>,
   { step, twins, isReversed }: Extract<Delay, { twins: number }>,
 ): Script {
   const held: Step[] = [];
   let seen = 0;
-  lab.listener = {
+  harness.listener = {
     answered(candidate) {
       seen += Number(candidate.name === step.name && run.isWork(candidate));
       if (candidate.name !== step.name || !run.isWork(candidate) || seen < step.nth || held.length === twins)
         return;
       held.push(candidate);
-      lab.steering.delay(candidate.connection, true);
+      harness.steering.delay(candidate.connection, true);
     },
   };
   run.send(0, cases.requestOf(given, 0));
   yield* run.settle(given.quietUs, { isOver: () => held.length === twins, maxUs: SLOW_US_MAX });
-  lab.listener = {};
+  harness.listener = {};
   const sorted = held.toSorted((a, b) => ascending(wholeText(a), wholeText(b)));
   run.hit = sorted[0] ?? null;
   for (const { connection } of isReversed ? sorted.toReversed() : sorted) {
-    lab.steering.delay(connection, false);
-    yield* lab.sleep(TWINS_APART_US);
+    harness.steering.delay(connection, false);
+    yield* harness.sleep(TWINS_APART_US);
   }
 }
 
 /**
  * Polls make idle minutes dear. So most of each later minute is skipped, but not the moment of a cron job.
  */
-function* awaitRetries(_: TrialRun, { lab }: Bench): Script {
-  const { isInTrial } = lab;
-  lab.isInTrial = false;
-  yield* lab.sleep(MINUTE_US + AROUND_MINUTE_US);
+function* awaitRetries(_: TrialRun, { harness }: Bench): Script {
+  const { isInTrial } = harness;
+  harness.isInTrial = false;
+  yield* harness.sleep(MINUTE_US + AROUND_MINUTE_US);
   for (let minute = 1; minute < RETRY_MINUTES; minute += 1) {
-    const leftUs = MINUTE_US - (Math.floor(lab.wallMs * 1_000) % MINUTE_US) - AROUND_MINUTE_US;
-    if (leftUs > 0 && !lab.hasOpenStep()) lab.steering.skipTime(leftUs);
-    else yield* lab.sleep(Math.max(0, leftUs));
-    yield* lab.sleep(2 * AROUND_MINUTE_US);
+    const leftUs = MINUTE_US - (Math.floor(harness.wallMs * 1_000) % MINUTE_US) - AROUND_MINUTE_US;
+    if (leftUs > 0 && !harness.hasOpenStep()) harness.steering.skipTime(leftUs);
+    else yield* harness.sleep(Math.max(0, leftUs));
+    yield* harness.sleep(2 * AROUND_MINUTE_US);
   }
-  lab.isInTrial = isInTrial;
+  harness.isInTrial = isInTrial;
 }
 
 /* The references. */
@@ -288,12 +288,12 @@ function* awaitRetries(_: TrialRun, { lab }: Bench): Script {
 function* rowsAtEnd(
   trial: OwnTrial,
   outcome: Outcome,
-  judge: Judge,
+  check: TrialChecker,
 ): Asking<OwnTrial, readonly Row[] | null> {
-  const late = yield* rowsOf(trial, outcome, judge);
+  const late = yield* rowsOf(trial, outcome, check);
   if (late === null || late.length === 0) return late;
   const quick = { ...trial, isQuick: true };
-  const early = yield* rowsOf(quick, yield quick, judge);
+  const early = yield* rowsOf(quick, yield quick, check);
   return early && late.filter(({ data }) => early.some((row) => row.data === data));
 }
 
@@ -301,7 +301,7 @@ function* rowsAtEnd(
 function* rowsOf(
   trial: OwnTrial,
   outcome: Outcome,
-  { roles, settings }: Judge,
+  { roles, settings }: TrialChecker,
 ): Asking<OwnTrial, readonly Row[] | null> {
   const reference = referenceOf(trial);
   const usual = withAllJobs(yield reference, roles);
@@ -313,10 +313,10 @@ function* rowsOf(
     requests: textsOf(trial.case.parties),
     needsRepeats: trial.isQuick === true,
   };
-  const judging = judgeOwnWork(withAllJobs(outcome, roles), usual, facts);
-  let next = judging.next();
+  const checking = checkOwnWork(withAllJobs(outcome, roles), usual, facts);
+  let next = checking.next();
   while (next.done !== true)
-    next = judging.next(
+    next = checking.next(
       yield* next.value === 'usual' ? repeatOf(reference, usual) : repeatOf(trial, outcome),
     );
   return next.value;
@@ -340,7 +340,7 @@ function describe(
   { case: given, schedule }: OwnTrial,
   outcome: Outcome,
   rows: readonly Row[],
-  { roles, hosts }: Judge,
+  { roles, hosts }: TrialChecker,
 ): Described | null {
   const request = cases.requestOf(given, 0);
   const { steps } = outcome;

@@ -7,7 +7,7 @@ import { renewed } from '../requests/partners.ts';
 import * as cases from '../search/cases.ts';
 import type { Asking, Checked, TrialKind } from '../search/kind.ts';
 import { secondConnectionIn } from '../survey/traits.ts';
-import type { Call, Lab, Script } from '../world/lab.ts';
+import type { Call, TrialHarness, Script } from '../world/harness.ts';
 import { afterLoss, type Bench, type Move } from '../world/moves.ts';
 import { restart } from '../world/programs.ts';
 import type { TrialRun } from '../world/trial-run.ts';
@@ -74,8 +74,8 @@ export const pools: TrialKind<PoolTrial> = {
     return [{ kind: pools.id, case: given, schedule: 'burst', isOnOne: true, repeat: 0 }];
   },
 
-  *check(trial, { judge }): Asking<PoolTrial, Checked<PoolTrial>> {
-    const { pool } = yield { ...trial, isQuick: judge.isRestoring };
+  *check(trial, { check }): Asking<PoolTrial, Checked<PoolTrial>> {
+    const { pool } = yield { ...trial, isQuick: check.isRestoring };
     if (pool === undefined) return 'undecided';
     return pool.isStarved ? { trial, isHarmful: true, data: [] } : 'passed';
   },
@@ -86,11 +86,13 @@ export const pools: TrialKind<PoolTrial> = {
     // The next trial needs a program that is not stuck.
     const unstick: Move = {
       type: 'script',
-      *script({ pool }, { lab }) {
+      *script({ pool }, { harness }) {
         if (pool?.isStarved === true)
           yield* restart(
-            lab,
-            lab.hosts.services.flatMap(({ hosts }) => hosts).filter((host) => lab.hosts.isProgram(host)),
+            harness,
+            harness.hosts.services
+              .flatMap(({ hosts }) => hosts)
+              .filter((host) => harness.hosts.isProgram(host)),
           );
       },
     };
@@ -162,11 +164,11 @@ function lineThatLeaves({ stack }: Step, held: readonly Step[]): string | undefi
  * Holds each request as soon as it has its connection, until one gets none. Then all go on. In a case with a
  * loss, all wait in their race, and the winner runs first.
  */
-function* fillPool(run: TrialRun, { lab }: Bench, given: PoolCase): Script {
+function* fillPool(run: TrialRun, { harness }: Bench, given: PoolCase): Script {
   const held = new Map<string, Call>();
   let latest: Call | undefined;
   const hasConnection = (): boolean => [...held.values()].some((call) => call === latest);
-  lab.listener = {
+  harness.listener = {
     answered(step) {
       if (
         latest === undefined ||
@@ -176,10 +178,10 @@ function* fillPool(run: TrialRun, { lab }: Bench, given: PoolCase): Script {
       )
         return;
       held.set(step.connection, latest);
-      lab.steering.delay(step.connection, true);
+      harness.steering.delay(step.connection, true);
     },
   };
-  const most = lab.leftOut.most('poolRequests');
+  const most = harness.leftOut.most('poolRequests');
   let isFull = false;
   for (let sent = 0; !isFull && sent < most && sent - held.size < REFUSALS_MAX; sent += 1) {
     const request = cases.requestOf(given, 0);
@@ -189,17 +191,17 @@ function* fillPool(run: TrialRun, { lab }: Bench, given: PoolCase): Script {
     yield* run.settle(Math.max(WAIT_US, given.quickUs ?? 0), { isOver });
     isFull = !isOver();
   }
-  lab.listener = {};
-  if (!isFull && held.size === most) lab.leftOut.reached('poolRequests', pools.nameOf(given));
+  harness.listener = {};
+  if (!isFull && held.size === most) harness.leftOut.reached('poolRequests', pools.nameOf(given));
   if (given.loss !== undefined) {
     const winner = run.send(most, cases.requestOf(given, WINNER));
-    yield* lab.until(() => winner.end !== null, STALL_US);
+    yield* harness.until(() => winner.end !== null, STALL_US);
   }
-  for (const connection of held.keys()) lab.steering.delay(connection, false);
+  for (const connection of held.keys()) harness.steering.delay(connection, false);
   if (!isFull && held.size < MANY_CONNECTIONS) return;
   run.pool = {
     size: held.size,
-    isStarved: isFull && held.size > 0 && (yield* isStarved(run, lab, held, given)),
+    isStarved: isFull && held.size > 0 && (yield* isStarved(run, harness, held, given)),
   };
 }
 
@@ -208,23 +210,24 @@ function* fillPool(run: TrialRun, { lab }: Bench, given: PoolCase): Script {
  */
 function* isStarved(
   run: TrialRun,
-  lab: Lab,
+  harness: TrialHarness,
   held: ReadonlyMap<string, Call>,
   given: PoolCase,
 ): Script<boolean> {
-  const from = lab.steps.answered.length;
-  const ownSteps = (): readonly Step[] => lab.steps.answered.slice(from).filter((step) => run.isWork(step));
+  const from = harness.steps.answered.length;
+  const ownSteps = (): readonly Step[] =>
+    harness.steps.answered.slice(from).filter((step) => run.isWork(step));
   const hasProgress = (): boolean =>
     [...held.values()].some(({ end }) => end !== null) ||
     ownSteps().some(({ name, connection }) => name === given.asker && !held.has(connection));
   const waitingForRows = (): number =>
-    [...lab.steps.open.values()].filter(({ connection }) => held.has(connection)).length;
+    [...harness.steps.open.values()].filter(({ connection }) => held.has(connection)).length;
   const stallUs = Math.max(STALL_US, 2 * (given.quickUs ?? 0));
   for (let stalls = 0; stalls < STALLS_MAX; stalls += 1) {
     const seen = ownSteps().length;
-    if (yield* lab.until(hasProgress, stallUs)) return false;
-    if (waitingForRows() > 0 && (yield* lab.until(hasProgress, DEADLOCK_US))) return false;
-    if (ownSteps().length === seen && !lab.hasOpenStep('outside')) return waitingForRows() < held.size;
+    if (yield* harness.until(hasProgress, stallUs)) return false;
+    if (waitingForRows() > 0 && (yield* harness.until(hasProgress, DEADLOCK_US))) return false;
+    if (ownSteps().length === seen && !harness.hasOpenStep('outside')) return waitingForRows() < held.size;
   }
   return false;
 }

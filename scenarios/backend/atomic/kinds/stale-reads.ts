@@ -12,7 +12,7 @@ import { formatHttpRequest, textsOf } from '../requests/fields.ts';
 import { exampleOf, isSafe, type Operation, type Survey } from '../requests/operations.ts';
 import { distanceOf, otherEditOf, partnersOfOtherOperation } from '../requests/partners.ts';
 import * as cases from '../search/cases.ts';
-import type { Asking, Judge, Listed, Search, TrialKind } from '../search/kind.ts';
+import type { Asking, TrialChecker, Listed, Search, TrialKind } from '../search/kind.ts';
 import * as pairs from '../search/pairs.ts';
 import type { Hosts } from '../world/hosts.ts';
 import type { Move } from '../world/moves.ts';
@@ -49,24 +49,24 @@ export const staleReads: TrialKind<ReadTrial> = {
     survey.operations.flatMap((writer) => (isSafe(exampleOf(writer)) ? [] : listed(writer, survey, leftOut))),
 
   *trialsOf(given, search) {
-    const { judge, progress } = search;
+    const { check, progress } = search;
     const plain = { kind: staleReads.id, case: given, isOnOne: true, repeat: 0 };
     const forwards = yield* flushed(
-      { ...plain, isQuick: judge.isRestoring, schedule: { ...pairs.ordered(0, 1), waits: false } },
+      { ...plain, isQuick: check.isRestoring, schedule: { ...pairs.ordered(0, 1), waits: false } },
       search,
     );
     progress.hasVerdict ||= hasSucceeded(forwards, 1) && !cases.isLoggedOut(forwards);
-    const placements = pairs.hasTwoReplicas(given, judge.hosts) ? [true, false] : [true];
-    return holdsIn(forwards, given, judge).flatMap((hold) =>
+    const placements = pairs.hasTwoReplicas(given, check.hosts) ? [true, false] : [true];
+    return holdsIn(forwards, given, check).flatMap((hold) =>
       placements.map((isOnOne) => ({ ...plain, isOnOne, schedule: { ...pairs.overlap(hold), waits: true } })),
     );
   },
 
   *check(trial, search) {
-    const { judge } = search;
+    const { check } = search;
     for (const waits of [false, true]) {
-      const quick = { ...trial, isQuick: judge.isRestoring, schedule: { ...trial.schedule, waits } };
-      const found = yield* compare(quick, yield* flushed(quick, search), judge, (run) =>
+      const quick = { ...trial, isQuick: check.isRestoring, schedule: { ...trial.schedule, waits } };
+      const found = yield* compare(quick, yield* flushed(quick, search), check, (run) =>
         flushed(run, search),
       );
       if (found === null || found === 'unsure') return found === null ? 'passed' : 'undecided';
@@ -80,8 +80,8 @@ export const staleReads: TrialKind<ReadTrial> = {
     const replicas = replicasOf(given, hosts);
     if (schedule.type === 'flush')
       return pairs.movesOfRequests({ ...trial, isOnOne: true, schedule: pairs.ordered(1) }, hosts);
-    const anew: Move = { type: 'script', script: (_, { lab }) => restart(lab, replicas) };
-    const wait: Move = { type: 'script', script: (_, { lab }) => lab.sleep(STALE_US) };
+    const anew: Move = { type: 'script', script: (_, { harness }) => restart(harness, replicas) };
+    const wait: Move = { type: 'script', script: (_, { harness }) => harness.sleep(STALE_US) };
     return [
       ...(isQuick === true ? [] : [anew]),
       ...pairs.movesOfRequests({ ...trial, schedule }, hosts),
@@ -95,8 +95,8 @@ export const staleReads: TrialKind<ReadTrial> = {
     ];
   },
 
-  *verdict(trial, outcome, judge) {
-    const found = yield* compare(trial, outcome, judge, function* (wanted) {
+  *verdict(trial, outcome, check) {
+    const found = yield* compare(trial, outcome, check, function* (wanted) {
       return yield wanted;
     });
     if (found === 'unsure') return pairs.UNSURE;
@@ -105,9 +105,9 @@ export const staleReads: TrialKind<ReadTrial> = {
     const [a, b, read] = given.parties as readonly [Request, Request, Request];
     const both = a.route === b.route ? `two requests ${a.route}` : `${a.route} and ${b.route}`;
     const message = `After ${both} at once, ${read.route} stays stale. A minute later it shows what it shows after neither order of the two.`;
-    const onTwo = !trial.isOnOne && pairs.hasTwoReplicas(given, judge.hosts);
+    const onTwo = !trial.isOnOne && pairs.hasTwoReplicas(given, check.hosts);
     const { hit } = outcome;
-    const write = outcome.steps.findLast((step) => step.owner === 1 && partsOf(step, judge.roles).length > 0);
+    const write = outcome.steps.findLast((step) => step.owner === 1 && partsOf(step, check.roles).length > 0);
     const described = describeTwoSteps({
       rule: staleReads.id,
       name: given.name,
@@ -203,7 +203,7 @@ function replicasOf(given: ReadCase, hosts: Hosts): readonly number[] {
 function holdsIn(
   { steps }: Outcome,
   given: ReadCase,
-  { roles }: Judge,
+  { roles }: TrialChecker,
 ): readonly ReturnType<typeof nameIn>[] {
   const own = steps.filter(({ owner }) => owner === 0);
   const written = steps.flatMap((step) => (step.owner === 1 ? partsOf(step, roles) : []));
@@ -224,17 +224,17 @@ function withoutReads(outcome: Outcome): Outcome {
 function* compare(
   trial: ReadTrial,
   outcome: Outcome,
-  judge: Judge,
+  check: TrialChecker,
   run: (trial: ReadTrial) => Asking<ReadTrial, Outcome>,
 ): Asking<ReadTrial, Compared> {
   const { case: given, schedule } = trial;
   if (schedule.type === 'flush' || outcome.hit === null) return null;
   const hasWritingRead = outcome.steps.some(
-    (step) => typeof step.owner === 'number' && step.owner >= READ && partsOf(step, judge.roles).length > 0,
+    (step) => typeof step.owner === 'number' && step.owner >= READ && partsOf(step, check.roles).length > 0,
   );
   if (hasWritingRead) return null;
   const facts = {
-    ...pairs.plainFacts(judge),
+    ...pairs.plainFacts(check),
     requests: textsOf(given.parties),
     ignoresUnread: true,
     allowsErrors: true,
@@ -249,7 +249,7 @@ function* compare(
     });
   const ofData = yield* checked(withoutReads);
   if (ofData !== null) return ofData === 'unsure' ? ofData : null;
-  for (const side of replicasOf(given, judge.hosts).keys()) {
+  for (const side of replicasOf(given, check.hosts).keys()) {
     const withRead = (candidate: Outcome): Outcome => {
       const { status = '', body = '', result } = candidate.responses[READ + side] ?? {};
       const name = cases.requestOf(given, READ).route;

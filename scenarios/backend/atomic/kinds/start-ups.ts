@@ -9,10 +9,10 @@ import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { Case, Hold } from '../plan/trial.ts';
 import type { StartUp, Survey } from '../requests/operations.ts';
 import * as cases from '../search/cases.ts';
-import type { Asking, FirstRun, Judge, Listed, TrialKind } from '../search/kind.ts';
+import type { Asking, FirstRun, TrialChecker, Listed, TrialKind } from '../search/kind.ts';
 import * as pairs from '../search/pairs.ts';
 import { runNumberOf } from '../search/search.ts';
-import type { Script } from '../world/lab.ts';
+import type { Script } from '../world/harness.ts';
 import { perform, type Bench, type Move } from '../world/moves.ts';
 import { waitOrThrow } from '../world/starts.ts';
 import type { TrialRun } from '../world/trial-run.ts';
@@ -60,13 +60,13 @@ export const startUps: TrialKind<StartTrial> = {
     ]);
   },
 
-  *trialsOf(given, { judge, progress }) {
+  *trialsOf(given, { check, progress }) {
     const plain = { kind: startUps.id, case: given, isOnOne: false, repeat: 0 };
     const serial = yield { ...plain, schedule: pairs.ordered(0, 1) };
     progress.hasVerdict = true;
     // Without a write, the program leaves that work to its set-up.
     const writes = serial.steps.some(({ owner, commits }) => owner === 0 && commits.length > 0);
-    return (writes ? [null, ...holdsIn(serial, judge)] : []).map((hold) => ({
+    return (writes ? [null, ...holdsIn(serial, check)] : []).map((hold) => ({
       ...plain,
       schedule: pairs.overlap(hold),
     }));
@@ -82,19 +82,19 @@ export const startUps: TrialKind<StartTrial> = {
   },
 
   *duringWalk(trial, bench): Script<FirstRun> {
-    const { lab } = bench;
-    yield* lab.sleep(SERVERS_US + runNumberOf(startUps, trial) * SECOND_US);
-    yield* waitOrThrow(lab, () => lab.data.obstacle());
-    const saved = lab.data.save();
-    lab.steering.reseed(runNumberOf(startUps, trial));
-    lab.isInTrial = lab.isTold;
-    lab.crashes.begin(trial);
-    const { run } = yield* perform(bench, startUps.moves(trial, lab.hosts), trial.case, saved);
-    return { outcome: run.outcome(saved.changes(lab.wallMs)), saved };
+    const { harness } = bench;
+    yield* harness.sleep(SERVERS_US + runNumberOf(startUps, trial) * SECOND_US);
+    yield* waitOrThrow(harness, () => harness.data.obstacle());
+    const saved = harness.data.save();
+    harness.steering.reseed(runNumberOf(startUps, trial));
+    harness.isInTrial = harness.isTold;
+    harness.crashes.begin(trial);
+    const { run } = yield* perform(bench, startUps.moves(trial, harness.hosts), trial.case, saved);
+    return { outcome: run.outcome(saved.changes(harness.wallMs)), saved };
   },
 
-  *verdict(trial, outcome, judge) {
-    const rows = yield* compare(trial, outcome, judge);
+  *verdict(trial, outcome, checker) {
+    const rows = yield* compare(trial, outcome, checker);
     if (rows.length === 0) return { state: 'passed' };
     const { name, parties, isBeforeSetUp } = trial.case;
     const [a = '', b = ''] = parties.map(({ service }) => service);
@@ -110,7 +110,7 @@ export const startUps: TrialKind<StartTrial> = {
       rule: startUps.id,
       name,
       route: `start of ${a}`,
-      message: `${who} that start at once double or lose data.${isHarmful(rows, trial.case, judge) ? '' : ` ${unreadWords('that data', judge.roles.unknownReaders)}`}`,
+      message: `${who} that start at once double or lose data.${isHarmful(rows, trial.case, checker) ? '' : ` ${unreadWords('that data', checker.roles.unknownReaders)}`}`,
       cause: (first) =>
         `Fails when both have passed the check${first} before one writes. Passes when one starts after the other.`,
       requests: [
@@ -134,7 +134,7 @@ export const startUps: TrialKind<StartTrial> = {
       runs: ['together', 'A then B'],
       rows,
     });
-    return { state: 'found', described, isHarmful: isHarmful(rows, trial.case, judge) };
+    return { state: 'found', described, isHarmful: isHarmful(rows, trial.case, checker) };
   },
 
   // A program may lack its data or its peers here, even if it starts alone.
@@ -175,7 +175,7 @@ function listed(
  * After each read of data that the start then writes, such as its list of migrations. Then after other
  * checks.
  */
-function holdsIn({ steps }: Outcome, { roles }: Judge): readonly Hold[] {
+function holdsIn({ steps }: Outcome, { roles }: TrialChecker): readonly Hold[] {
   const own = steps.filter(({ owner }) => owner === 0);
   const matters = ({ writes }: Step): number => Number(writes.some((area) => isAmong(area, roles.read)));
   const writes = own
@@ -196,23 +196,23 @@ function isCheckBefore(write: Step, { isLookup, facts, answeredUs }: Step): bool
   return isLookup && facts.isControl !== true && answeredUs <= write.takenUs;
 }
 
-function* startProgram(run: TrialRun, { lab }: Bench, { parties }: StartCase, side: Side): Script {
+function* startProgram(run: TrialRun, { harness }: Bench, { parties }: StartCase, side: Side): Script {
   const { host } = parties[side] as Start;
   run.begin({ side, owns: ({ sender }) => sender === host, overtakesUs: OVERTAKES_US });
-  lab.steering.start(host);
+  harness.steering.start(host);
 }
 
 /** A program may wait for its turn. A worker never listens, and gets the whole time. */
-function* awaitListening(run: TrialRun, { lab }: Bench, { parties }: StartCase): Script {
+function* awaitListening(run: TrialRun, { harness }: Bench, { parties }: StartCase): Script {
   const started = parties.filter((_, side) => run.hasBegun(side));
-  yield* lab.until(() => started.every(({ host }) => lab.portsOf(host).length > 0), START_US_MAX);
+  yield* harness.until(() => started.every(({ host }) => harness.portsOf(host).length > 0), START_US_MAX);
   yield* run.settle(QUIET_US);
 }
 
 function* compare(
   trial: StartTrial,
   together: Outcome,
-  { roles, settings }: Judge,
+  { roles, settings }: TrialChecker,
 ): Asking<StartTrial, readonly Row[]> {
   const references: Outcome[] = [];
   let rows: readonly Row[] = [];
@@ -228,6 +228,6 @@ function* compare(
 }
 
 /** A second entry in the list of migrations does no harm by itself. */
-function isHarmful(rows: readonly Row[], { polled }: StartCase, { roles }: Judge): boolean {
+function isHarmful(rows: readonly Row[], { polled }: StartCase, { roles }: TrialChecker): boolean {
   return rows.some(({ area }) => isExternalService(area) || isAmong(area, [...roles.read, ...polled]));
 }

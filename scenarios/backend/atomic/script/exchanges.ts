@@ -7,7 +7,7 @@ import { wholeResponse } from '../../../../sim/wire/whole-response.ts';
 import { isResending } from '../../../programs/services/resend.ts';
 import type { HttpRequest, Request } from '../plan/trial.ts';
 import { routeOf } from '../requests/fields.ts';
-import type { Lab } from '../world/lab.ts';
+import type { TrialHarness } from '../world/harness.ts';
 import { responseOf, type Response } from './parts/values.mjs';
 
 export type HttpCall = Extract<Request, { readonly http: HttpRequest }>;
@@ -42,7 +42,7 @@ const MAY_BE_CODE = /^(?=.{4})(.*\d|.+[A-Z].*[A-Z])/;
 export class Exchanges {
   /** The call of the walk that sends the next requests. */
   place: number | undefined;
-  readonly #lab: Lab;
+  readonly #harness: TrialHarness;
   #heard: Heard[] = [];
   readonly #readers = new Map<string, WholeRequests>();
   /** All that clients have read from a mail server, and all that they have sent to or got from services. */
@@ -51,9 +51,9 @@ export class Exchanges {
   /** The clients log in at the same time, so nobody knows which of them has changed what. */
   #logins = 0;
 
-  constructor(lab: Lab) {
-    this.#lab = lab;
-    lab.onTraffic = (traffic) => this.#hear(traffic);
+  constructor(harness: TrialHarness) {
+    this.#harness = harness;
+    harness.onTraffic = (traffic) => this.#hear(traffic);
   }
 
   endLogins(): void {
@@ -85,7 +85,7 @@ export class Exchanges {
   }
 
   #exchangeOf({ request, connection, from, place, needsMail, received }: Heard, isLogin: boolean): Exchange {
-    const steps = isLogin ? [] : this.#lab.steps.answered.slice(from);
+    const steps = isLogin ? [] : this.#harness.steps.answered.slice(from);
     const { takenUs = 0, answeredUs = 0 } = steps.find((step) => step.connection === connection) ?? {};
     const own = steps.filter(
       (step) => step.root.kind === 'call' && takenUs <= step.takenUs && step.takenUs <= answeredUs,
@@ -94,7 +94,7 @@ export class Exchanges {
   }
 
   #hear({ host, socket, connection, peer, port, isSent, data }: Traffic): void {
-    const { hosts, steps } = this.#lab;
+    const { hosts, steps } = this.#harness;
     if (!hosts.isClient(host)) return;
     const text = Buffer.from(data).toString('latin1');
     if (!isSent && hosts.isMail(peer)) this.#mailed += text;

@@ -2,7 +2,7 @@
 import { areasIn } from '../../../../properties/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { isSafe } from '../requests/operations.ts';
-import type { Script } from '../world/lab.ts';
+import type { Script } from '../world/harness.ts';
 import { restore } from '../world/starts.ts';
 import type { Exchange } from './exchanges.ts';
 import type { Played, Player } from './player.ts';
@@ -34,7 +34,7 @@ export function* fit(
   let inPlace: readonly Choice[] | null = null;
   let hasWritten = false;
   function* works(choices: readonly Choice[], isRepeat = false): Script<boolean> {
-    if (inPlace !== null && !isRepeat) yield* restore(player.bench.lab, saved);
+    if (inPlace !== null && !isRepeat) yield* restore(player.bench.harness, saved);
     const played = yield* player.send(templates.templateOf(source, slots, choices));
     inPlace = isRepeat ? [] : choices;
     hasWritten ||= played.steps.some(({ commits }) => commits.length > 0);
@@ -68,7 +68,7 @@ export function* fit(
     plain === null
       ? yield* firstWorking(namingsOf(names).map((some) => withNames(guesses[0] ?? [], some)))
       : yield* renamed(plain);
-  if (chosen === null) yield* restore(player.bench.lab, saved);
+  if (chosen === null) yield* restore(player.bench.harness, saved);
   else if (chosen !== inPlace) yield* works(chosen);
   saved.release();
   if (chosen === null) return null;

@@ -3,7 +3,7 @@ import type { Step } from '../../../../properties/atomic/steps.ts';
 import { crash } from '../../../../sim/nemesis/crashes.ts';
 import { RESTART_MS } from '../plan/task.ts';
 import type { Case } from '../plan/trial.ts';
-import type { Script } from '../world/lab.ts';
+import type { Script } from '../world/harness.ts';
 import type { Bench } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { Obstacle, restore, waitOrThrow } from '../world/starts.ts';
@@ -41,9 +41,9 @@ export class Player {
 
   /** @throws Obstacle */
   *save(): Script<SavedData> {
-    const { lab } = this.bench;
-    yield* waitOrThrow(lab, () => lab.data.obstacle());
-    return lab.data.save();
+    const { harness } = this.bench;
+    yield* waitOrThrow(harness, () => harness.data.obstacle());
+    return harness.data.save();
   }
 
   /**
@@ -52,12 +52,12 @@ export class Player {
    * @throws Obstacle
    */
   *beginRun(data: SavedData | null): Script {
-    const { lab } = this.bench;
+    const { harness } = this.bench;
     this.#runs += 1;
-    yield* lab.sleep(1_100_000);
+    yield* harness.sleep(1_100_000);
     if (data === null) return;
-    yield* restore(lab, data);
-    lab.data.moveSequences(this.#case, false, (this.#runs % SEQUENCE_STARTS) / SEQUENCE_STARTS);
+    yield* restore(harness, data);
+    harness.data.moveSequences(this.#case, false, (this.#runs % SEQUENCE_STARTS) / SEQUENCE_STARTS);
   }
 
   valuesOf(templates: readonly Template[]): Values {
@@ -93,31 +93,31 @@ export class Player {
   }
 
   *restartPrograms(): Script {
-    const { lab } = this.bench;
+    const { harness } = this.bench;
     const listening = new Set<number>();
-    yield* waitForPrograms(lab, listening);
-    const programs = lab.hosts.services
+    yield* waitForPrograms(harness, listening);
+    const programs = harness.hosts.services
       .flatMap(({ hosts }) => hosts)
-      .filter((host) => lab.hosts.isProgram(host));
-    const end = lab.steering.inject(crash, programs, null);
-    yield* lab.sleep(RESTART_MS * 1_000);
+      .filter((host) => harness.hosts.isProgram(host));
+    const end = harness.steering.inject(crash, programs, null);
+    yield* harness.sleep(RESTART_MS * 1_000);
     end();
-    yield* waitForPrograms(lab, listening);
-    yield* waitForStart(lab);
+    yield* waitForPrograms(harness, listening);
+    yield* waitForStart(harness);
   }
 
   /** Waits for its jobs, too. @throws Obstacle */
   *send(template: Template): Script<Played> {
-    const { lab, roles } = this.bench;
+    const { harness, roles } = this.bench;
     for (let attempt = 0; ; attempt += 1) {
       this.exchanges.takeResent();
-      const run = yield* sendAlone(lab, roles, this.requestOf(template), this.#case.quietUs);
+      const run = yield* sendAlone(harness, roles, this.requestOf(template), this.#case.quietUs);
       const [response = NO_RESPONSE] = this.takeResponses();
       const pauseUs = PAUSES_US[attempt];
       this.#responses.set(template.source, response);
       if (response.status !== '429' || this.expectsLimit || pauseUs === undefined)
         return { response, steps: run.steps.filter(({ owner }) => owner !== 'stray') };
-      yield* lab.sleep(pauseUs);
+      yield* harness.sleep(pauseUs);
     }
   }
 }

@@ -6,7 +6,7 @@ import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { isSafe } from '../requests/operations.ts';
 import type { PairTrial } from '../search/pairs.ts';
-import type { Script } from '../world/lab.ts';
+import type { Script } from '../world/harness.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { Obstacle, restore } from '../world/starts.ts';
 import type { AccountValues } from './account-values.ts';
@@ -123,7 +123,7 @@ class Rehearsal {
     }
     const saved = yield* player.save();
     const a = yield* this.#fit(this.#recording.pair[0], naming, false);
-    yield* restore(player.bench.lab, saved);
+    yield* restore(player.bench.harness, saved);
     const b = yield* this.#fit(this.#recording.pair[1], naming, false);
     saved.release();
     this.#all = all;

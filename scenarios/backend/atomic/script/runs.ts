@@ -3,7 +3,7 @@ import type { DataChange, Outcome } from '../../../../properties/atomic/outcome.
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { PairTrial } from '../search/pairs.ts';
 import { performTrial } from '../trials/restored-trial.ts';
-import type { Script } from '../world/lab.ts';
+import type { Script } from '../world/harness.ts';
 import { restore } from '../world/starts.ts';
 import { NO_RESPONSE } from './exchanges.ts';
 import type { Played, Player } from './player.ts';
@@ -80,7 +80,7 @@ export function* runEachWay(
   const runs: Run[] = [];
   for (const way of ways) {
     runs.push(yield* runPair(player, trial, steps, way));
-    yield* restore(player.bench.lab, saved);
+    yield* restore(player.bench.harness, saved);
   }
   saved.release();
   return runs;
@@ -98,21 +98,21 @@ export function* runPair(player: Player, trial: PairTrial, steps: Steps, way: Wa
   const before = yield* readAll();
   const saved = yield* player.save();
   function* look(statuses: readonly string[]): Script<Look> {
-    const changes = saved.changes(bench.lab.wallMs);
+    const changes = saved.changes(bench.harness.wallMs);
     const reads = (yield* readAll()).map((now, i) => ({ before: before[i]?.response ?? NO_RESPONSE, now }));
     return { statuses, changes, reads, values: player.valuesOf(templatesOf(steps)) };
   }
   function* together(): Script<Run> {
     const parties = pair.map((template) => player.requestOf(template));
     exchanges.takeResent();
-    const { answered } = bench.lab.steps;
+    const { answered } = bench.harness.steps;
     const from = answered.length;
     const { run } = yield* performTrial(bench, { ...trial, case: { ...trial.case, parties } }, saved);
     const outcome = run.outcome([]);
     const end = yield* look(player.takeResponses().map(({ status }) => status));
     const [ofA] = answered
       .slice(from)
-      .filter(({ sender }) => bench.lab.hosts.isClient(sender))
+      .filter(({ sender }) => bench.harness.hosts.isClient(sender))
       .sort((a, b) => a.takenUs - b.takenUs);
     const isOfJob = ofA !== undefined && ofA.answeredUs < outcome.hitUntilUs;
     return { way, end, outcome, isOfJob, steps: outcome.steps.filter(({ owner }) => owner !== 'stray') };

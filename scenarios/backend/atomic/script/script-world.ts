@@ -12,7 +12,7 @@ import { isBefore, type PlannedCall, type Request } from '../plan/trial.ts';
 import { neededBy, opsOf } from '../requests/walk-ops.ts';
 import type { PairTrial } from '../search/pairs.ts';
 import type { Hosts } from '../world/hosts.ts';
-import type { Script } from '../world/lab.ts';
+import type { Script } from '../world/harness.ts';
 import type { Bench } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { prepare, withOwnIds } from '../world/starts.ts';
@@ -45,15 +45,15 @@ const NO_HOLD = 'A sends nothing to a database at the place where it must be hel
 
 /** @throws Obstacle */
 export function* planScript(bench: Bench, task: ScriptTask): Script<Planned> {
-  const { lab, roles } = bench;
+  const { harness, roles } = bench;
   const withIds = <T>(parties: readonly T[]): readonly T[] =>
-    withOwnIds({ ...task.trial.case, parties }, lab).parties as T[];
-  const exchanges = new Exchanges(lab);
+    withOwnIds({ ...task.trial.case, parties }, harness).parties as T[];
+  const exchanges = new Exchanges(harness);
   const player = new Player(bench, exchanges, task.trial.case);
   let start: SavedData | undefined;
   const results: Json[] = [];
   yield* walk(
-    lab,
+    harness,
     task.walk,
     {
       *before(position) {
@@ -67,8 +67,8 @@ export function* planScript(bench: Bench, task: ScriptTask): Script<Planned> {
   );
   exchanges.place = undefined;
   assert(start !== undefined, 'the walk has the call at which the trial starts');
-  const trial = { ...task.trial, case: withOwnIds(task.trial.case, lab) };
-  (yield* prepare(lab, roles, trial.case, false)).release();
+  const trial = { ...task.trial, case: withOwnIds(task.trial.case, harness) };
+  (yield* prepare(harness, roles, trial.case, false)).release();
   const ops = opsOf(task.walk);
   const isMade = ({ steps }: Account): boolean => steps.every((place) => place < task.trial.case.start.call);
   const accounts = accountsIn(ops).filter(isMade);
@@ -89,7 +89,7 @@ export function* planScript(bench: Bench, task: ScriptTask): Script<Planned> {
   const pair = [literalOf(a), literalOf(b)] as const;
   const runs = yield* runEachWay(player, trial, { logins: [], earlier: [], undos: [], pair, reads: [] });
   player.expectsLimit = runs.some(({ end }) => end.statuses.includes('429'));
-  const databaseOf = (host: number): Readable | undefined => readableAt(lab.hosts, host);
+  const databaseOf = (host: number): Readable | undefined => readableAt(harness.hosts, host);
   const outcome = runs.at(-1)?.outcome;
   const held = outcome && holdOf(outcome, databaseOf);
   if (held == null) return { why: NO_HOLD };
@@ -114,7 +114,7 @@ export function* planScript(bench: Bench, task: ScriptTask): Script<Planned> {
     return { why: `${ops.get(failed)?.f} does not work when it makes the account again` };
   const ready = { start: made.data, accounts: new AccountValues(accounts, ops, results, made.results) };
   // A script has one address for each kind of server.
-  const others = lab.hosts.services.flatMap(({ hosts: [host = -1] }) => databaseOf(host) ?? []);
+  const others = harness.hosts.services.flatMap(({ hosts: [host = -1] }) => databaseOf(host) ?? []);
   const databases = firstOfEach([held.database, ...others], ({ server }) => server);
   const rehearsed = yield* rehearse(player, trial, { ...recording, ...ready }, databases);
   if (typeof rehearsed === 'string') return { why: rehearsed };
@@ -126,14 +126,14 @@ export function* planScript(bench: Bench, task: ScriptTask): Script<Planned> {
   const withCode = templatesOf(rehearsed.steps).find(({ source }) => source.needsMail);
   if (withCode !== undefined) return { why: whyNoMail(withCode.source) };
   const probe = yield* probeOf(player, rehearsed, unsent(task.further.probes), hold.database);
-  const dates = madeUpDates(task.walk, Math.floor(lab.wallMs));
+  const dates = madeUpDates(task.walk, Math.floor(harness.wallMs));
   return {
     race: raceOf({
       ...rehearsed,
       ...hold,
       probe,
       databases,
-      hosts: lab.hosts,
+      hosts: harness.hosts,
       given: trial.case,
       dates,
     }),
@@ -176,7 +176,7 @@ function* withCalls(
   // The ids are then other ones, so that no template works with that of the repro as a constant.
   yield* player.beginRun(start);
   yield* walk(
-    player.bench.lab,
+    player.bench.harness,
     own,
     {
       *before({ call }) {
@@ -217,7 +217,7 @@ function* probeOf(
     if (probe.live.length > 0 || probe.hasNames || probe.variables.some((one) => !known.includes(one)))
       continue;
     const { steps: own } = yield* player.send(probe);
-    const connects = own.some(({ server }) => player.bench.lab.hosts.roleOf(server).service === service);
+    const connects = own.some(({ server }) => player.bench.harness.hosts.roleOf(server).service === service);
     if (connects && own.every(({ writes, to }) => writes.length === 0 && to !== 'outside')) return probe;
   }
   return null;

@@ -1,12 +1,12 @@
 /** Shared by race tests with two participants: overlapped and serial schedules, and their comparison. */
 import type { Outcome, Side } from '../../../../properties/atomic/outcome.ts';
-import { judgeRace, type Order, type Race, type RaceFacts } from '../../../../properties/atomic/race.ts';
+import { checkRace, type Order, type Race, type RaceFacts } from '../../../../properties/atomic/race.ts';
 import { isOfOldRepro } from '../../../../properties/atomic/roles.ts';
 import type { Case, Hold, Request, Trial } from '../plan/trial.ts';
 import type { Hosts } from '../world/hosts.ts';
 import { afterLoss, type Move } from '../world/moves.ts';
 import { requestOf, sentTo } from './cases.ts';
-import type { Asking, Judge } from './kind.ts';
+import type { Asking, TrialChecker } from './kind.ts';
 
 export type PairSchedule =
   /** The references. `loses`: as in an overlap, the first party loses the race of its case. */
@@ -101,7 +101,7 @@ export function plainFacts({
   settings,
   isRestoring,
   allowsErrors,
-}: Judge): Omit<RaceFacts, 'requests'> {
+}: TrialChecker): Omit<RaceFacts, 'requests'> {
   const repeats = isRestoring ? REPEATS.restoring : REPEATS.fresh;
   return {
     roles,
@@ -122,11 +122,11 @@ export function* compareWithOrders<T extends Trial>(
   facts: RaceFacts,
   run: (schedule: (PairSchedule & { readonly type: 'order' }) | null, repeat: number) => Asking<T, Outcome>,
 ): Asking<T, Race | 'unsure' | null> {
-  const judging = judgeRace(outcome, facts);
-  let next = judging.next();
+  const checking = checkRace(outcome, facts);
+  let next = checking.next();
   while (next.done !== true) {
     const { order, repeat } = next.value;
-    next = judging.next(yield* run(order && { type: 'order', order }, repeat));
+    next = checking.next(yield* run(order && { type: 'order', order }, repeat));
   }
   return next.value;
 }

@@ -1,7 +1,7 @@
 /** The loop that all tests of `atomicCalls()` share: it runs their trials in a budget, and notes failures. */
 import { requestsIn, type Subject, type Trial } from '../plan/trial.ts';
 import type { Settings } from '../plan/options.ts';
-import type { Asking, Checked, Judge, Progress, Search, Suspect, TrialKind } from './kind.ts';
+import type { Asking, Checked, TrialChecker, Progress, Search, Suspect, TrialKind } from './kind.ts';
 
 /** A heavier suspect takes the place of an earlier one of the same mistake only if that weighs no more. */
 const SMALL_WEIGHT_MAX = 2;
@@ -10,23 +10,23 @@ const SMALL_WEIGHT_MAX = 2;
 export function* searchSubject<T extends Trial>(
   kind: TrialKind<T>,
   subject: Subject<T['case']>,
-  judge: Judge,
+  check: TrialChecker,
   progress: Progress<T>,
 ): Asking<Trial, void> {
   const { name, depth } = subject;
-  const search: Search<T> = { subject, judge, progress, seen: new Set() };
+  const search: Search<T> = { subject, check, progress, seen: new Set() };
   for (const given of subject.cases) {
     const listed = progress.left.has(given) ? yield* kind.trialsOf(given, search) : null;
     if (listed === null) continue;
-    const trials = judge.leftOut.take('trials', name, listed, kind.cost);
+    const trials = check.leftOut.take('trials', name, listed, kind.cost);
     let undecided = 0;
     for (const trial of trials) {
-      const checked = yield* kind.check?.(trial, search) ?? checkByVerdict(kind, trial, judge);
+      const checked = yield* kind.check?.(trial, search) ?? checkByVerdict(kind, trial, check);
       undecided += Number(checked === 'undecided');
       progress.hasVerdict ||= checked !== 'undecided';
       if (typeof checked === 'string') continue;
-      if (judge.settings.exceptsFinding(kind.nameOf(checked.trial.case), checked.data)) {
-        judge.leftOut.add({
+      if (check.settings.exceptsFinding(kind.nameOf(checked.trial.case), checked.data)) {
+        check.leftOut.add({
           subject: name,
           reason: `except accepts its finding in ${checked.data.join(', ')}`,
         });
@@ -34,15 +34,15 @@ export function* searchSubject<T extends Trial>(
       }
       progress.suspects.push(checked);
       // Each trial takes a world of its own here.
-      if (judge.isRestoring || !checked.isHarmful || isSmall(checked)) continue;
-      return judge.leftOut.add({
+      if (check.isRestoring || !checked.isHarmful || isSmall(checked)) continue;
+      return check.leftOut.add({
         subject: name,
         reason:
           'its result depends on the memory of a program, so its test ended at the first suspected race',
       });
     }
     if (undecided > 0 && depth === 'all')
-      judge.leftOut.add({ subject: name, reason: 'some of its trials had no verdict' });
+      check.leftOut.add({ subject: name, reason: 'some of its trials had no verdict' });
     if (kind.retries !== true || undecided === 0 || undecided < trials.length) progress.left.delete(given);
     if (depth !== 'all' && progress.hasVerdict) break;
   }
@@ -52,9 +52,9 @@ export function* searchSubject<T extends Trial>(
 export function* checkByVerdict<T extends Trial>(
   kind: TrialKind<T>,
   trial: T,
-  judge: Judge,
+  check: TrialChecker,
 ): Asking<T, Checked<T>> {
-  const verdict = yield* kind.verdict(trial, yield trial, judge);
+  const verdict = yield* kind.verdict(trial, yield trial, check);
   if (verdict.state !== 'found') return verdict.state;
   const { state: _, described, ...harm } = verdict;
   return { ...harm, trial, data: described.violation.mistake.data };

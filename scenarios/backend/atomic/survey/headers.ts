@@ -8,7 +8,7 @@ import { timeless } from '../../../../properties/warnings/writes.ts';
 import type { HeaderRoles } from '../plan/trial.ts';
 import { customHeadersOf, fieldsOf, formatHttpRequest, USER, withFields } from '../requests/fields.ts';
 import { isDigest, tokensIn } from '../requests/users.ts';
-import type { Lab, Script } from '../world/lab.ts';
+import type { TrialHarness, Script } from '../world/harness.ts';
 import { restore } from '../world/starts.ts';
 import { sendAlone } from '../world/trial-run.ts';
 import { ownStepsIn } from './prober.ts';
@@ -22,7 +22,7 @@ interface Use {
 
 /** Undefined: the walk has no custom header. @throws Obstacle */
 export function* learnHeaders(
-  lab: Lab,
+  harness: TrialHarness,
   background: Background,
   all: readonly Logged[],
 ): Script<HeaderRoles | undefined> {
@@ -33,10 +33,10 @@ export function* learnHeaders(
   for (const [name, own] of groupBy(uses, (use) => use.name)) {
     const role = isIdempotencyHeader(name) ? 'ids' : roleByValues(own, all);
     if (role === 'users' || role === 'ids') roles[role].push(name);
-    else if (role === 'varies' && (mayNameUser(name) || (yield* matters(lab, background, own))))
+    else if (role === 'varies' && (mayNameUser(name) || (yield* matters(harness, background, own))))
       roles.users.push(name);
     else if (role === 'varies')
-      lab.leftOut.add({
+      harness.leftOut.add({
         subject: `the header ${name}`,
         reason: 'it changes no response and no step, so it does not identify a user',
       });
@@ -60,7 +60,7 @@ function roleByValues(uses: readonly Use[], all: readonly Logged[]): keyof Heade
 }
 
 /** Whether a request does or sees something else with another value of the walk. */
-function* matters(lab: Lab, background: Background, uses: readonly Use[]): Script<boolean> {
+function* matters(harness: TrialHarness, background: Background, uses: readonly Use[]): Script<boolean> {
   const kept = uses.flatMap(({ name, value, logged: { request, saved } }) =>
     saved === null ? [] : { name, value, request, saved },
   );
@@ -69,8 +69,8 @@ function* matters(lab: Lab, background: Background, uses: readonly Use[]): Scrip
     const user = String(fieldsOf(marked).get(USER));
     function* effectOf(sent: string): Script<string> {
       const changed = user.replace(JSON.stringify([name, value]), () => JSON.stringify([name, sent]));
-      yield* restore(lab, saved);
-      const run = yield* sendAlone(lab, background, withFields(marked, new Map([[USER, changed]])), 0);
+      yield* restore(harness, saved);
+      const run = yield* sendAlone(harness, background, withFields(marked, new Map([[USER, changed]])), 0);
       const outcome = run.outcome([]);
       const steps = ownStepsIn(outcome).map(({ text, values }) => [text, values]);
       return timeless(JSON.stringify([responseIn(outcome, 0), steps]));

@@ -11,7 +11,7 @@ import type { Request } from '../plan/trial.ts';
 import { fieldsOf, withFields } from '../requests/fields.ts';
 import type { Operation, Sample, Survey } from '../requests/operations.ts';
 import { otherValues, PARTNER_NUMBER, renewed } from '../requests/partners.ts';
-import type { Lab, Script } from '../world/lab.ts';
+import type { TrialHarness, Script } from '../world/harness.ts';
 import { waitOrThrow } from '../world/starts.ts';
 import { sendAlone } from '../world/trial-run.ts';
 
@@ -87,22 +87,22 @@ export function repeatsOf(
   return Array.from({ length }, (_, i) => renewed(request, operation, i + (i + 1 < PARTNER_NUMBER ? 1 : 2)));
 }
 
-export function* climb(lab: Lab, ladder: Ladder): Script<Climb> {
+export function* climb(harness: TrialHarness, ladder: Ladder): Script<Climb> {
   const { requests, isVaried, writes, usesMemory, roles } = ladder;
   const done: Request[] = [];
-  const endUs = lab.nowUs + Math.max(lab.leftOut.most('repeats'), requests.length) * REQUEST_US_MAX;
+  const endUs = harness.nowUs + Math.max(harness.leftOut.most('repeats'), requests.length) * REQUEST_US_MAX;
   let status = '';
   let refused: Request | null = null;
   for (const request of requests) {
     const looksAtData = done.length === 1 && writes && !isVaried && !usesMemory;
-    const { isStep, outcome } = yield* stepUp(lab, ladder, request, looksAtData);
+    const { isStep, outcome } = yield* stepUp(harness, ladder, request, looksAtData);
     refused = isStep ? null : (refused ?? request);
     if (isStep) {
       ({ status } = responseIn(outcome, 0));
       done.push(request);
     }
     if (isStep && looksAtData && !changesData(outcome, roles)) return { end: 'no limit' };
-    if ((!isStep && !isVaried) || lab.nowUs > endUs) break;
+    if ((!isStep && !isVaried) || harness.nowUs > endUs) break;
   }
   if (refused === null) return isVaried ? { end: 'no limit' } : { end: 'gave up', done };
   return done.length < 2 ? { end: 'no limit' } : { end: 'limit', done, status, refused };
@@ -110,14 +110,14 @@ export function* climb(lab: Lab, ladder: Ladder): Script<Climb> {
 
 /** `isStep`: the request has succeeded, and has written. @throws Obstacle */
 export function* stepUp(
-  lab: Lab,
+  harness: TrialHarness,
   { roles, quietUs, writes }: Ladder,
   request: Request,
   looksAtData = false,
 ): Script<{ readonly isStep: boolean; readonly outcome: Outcome }> {
-  if (looksAtData) yield* waitOrThrow(lab, () => lab.data.obstacle());
-  const before = looksAtData ? lab.data.save() : null;
-  const run = yield* sendAlone(lab, roles, request, quietUs);
+  if (looksAtData) yield* waitOrThrow(harness, () => harness.data.obstacle());
+  const before = looksAtData ? harness.data.save() : null;
+  const run = yield* sendAlone(harness, roles, request, quietUs);
   const outcome = run.outcome(before?.changes(run.answeredMs) ?? []);
   before?.release();
   return {

@@ -19,7 +19,7 @@ import type { SurveyOptions } from '../plan/options.ts';
 import { quietPlan, withTask, type Task } from '../plan/task.ts';
 import type { PlannedCall } from '../plan/trial.ts';
 import { hasWorked, withoutTrials, type Operation, type Survey } from '../requests/operations.ts';
-import type { Lab } from '../world/lab.ts';
+import type { TrialHarness } from '../world/harness.ts';
 import type { Explored, RouteSearch } from '../world/route-search.ts';
 import { planWalk } from '../world/walk.ts';
 import { sampleAtLimit, type Climb } from './ladders.ts';
@@ -64,7 +64,7 @@ export class Surveyor {
       () => [walk, this.#options],
       () => {
         const { result, steered } = this.#runWhole({ type: 'survey', walk });
-        const surveyed = (steered as Lab<Survey>).result;
+        const surveyed = (steered as TrialHarness<Survey>).result;
         // The seed makes the same walk, and reports what has ended it.
         if (surveyed === undefined)
           return withoutTrials(
@@ -204,7 +204,7 @@ export class Surveyor {
 
   /** @returns undefined if a program has failed */
   #run<Result>(task: Task | LimitTask): Result | undefined {
-    return (this.#runWhole(task).steered as Lab<Result>).result;
+    return (this.#runWhole(task).steered as TrialHarness<Result>).result;
   }
 
   #runWhole(task: Task): SteeredRun {

@@ -7,7 +7,7 @@ import { showProgress } from '../../../engine/run/phases.ts';
 import type { LeftOutLog, LeftOutEntry } from '../plan/caps.ts';
 import { type Request, keyOfPosition, type Start } from '../plan/trial.ts';
 import type { Operation, Sample, Survey } from '../requests/operations.ts';
-import type { Lab, Script } from '../world/lab.ts';
+import type { TrialHarness, Script } from '../world/harness.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { restore, sendAll, statesAt, waitOrThrow } from '../world/starts.ts';
 import { sendAlone } from '../world/trial-run.ts';
@@ -65,41 +65,44 @@ function checksFirst({ samples: [first], lookups, writes }: Operation, { caches 
  * @param found gets each limit at once, because a failure of a program may end the world. @throws Obstacle
  */
 export function* findLimits(
-  lab: Lab,
+  harness: TrialHarness,
   { walk, roles, wanted }: LimitTask & { type: 'limits' },
   found: Limit[],
 ): Script {
   const states = yield* statesAt(
-    lab,
+    harness,
     walk,
     wanted.map(({ sample }) => sample.start),
   );
   for (const [i, limit] of wanted.entries()) {
     showProgress(`operation ${i + 1} of ${wanted.length}`);
     const saved = states.get(keyOfPosition(limit.sample.start));
-    if (saved !== undefined) found.push(yield* findLimit(lab, roles, limit, saved));
+    if (saved !== undefined) found.push(yield* findLimit(harness, roles, limit, saved));
   }
 }
 
-function* findLimit(lab: Lab, roles: Roles, wanted: Wanted, saved: SavedData): Script<Limit> {
+function* findLimit(harness: TrialHarness, roles: Roles, wanted: Wanted, saved: SavedData): Script<Limit> {
   const { name, operation } = wanted;
   const leftOut: LeftOutEntry[] = [];
   for (const ladder of wanted.ladders) {
-    yield* restore(lab, saved);
-    let climbed = yield* climb(lab, ladder);
-    const far = climbed.end === 'gave up' ? yield* probeLimit(lab, ladder, saved) : null;
-    const tooFar = far === null ? null : outOfReach(name, far, operation.steps, lab.leftOut);
+    yield* restore(harness, saved);
+    let climbed = yield* climb(harness, ladder);
+    const far = climbed.end === 'gave up' ? yield* probeLimit(harness, ladder, saved) : null;
+    const tooFar = far === null ? null : outOfReach(name, far, operation.steps, harness.leftOut);
     if (far !== null && tooFar === null) {
       const { request } = wanted.sample;
-      yield* restore(lab, saved);
-      climbed = yield* climb(lab, { ...ladder, requests: [request, ...repeatsOf(request, operation, far)] });
+      yield* restore(harness, saved);
+      climbed = yield* climb(harness, {
+        ...ladder,
+        requests: [request, ...repeatsOf(request, operation, far)],
+      });
     }
     if (climbed.end === 'gave up') leftOut.push(tooFar ?? gaveUp(name, climbed.done));
     if (climbed.end !== 'limit') continue;
     const sample = sampleAtLimit(wanted.sample, climbed);
-    yield* restore(lab, saved);
-    yield* sendAll(lab, roles, sample.start.then, ladder.quietUs);
-    const run = yield* sendAlone(lab, roles, sample.request, ladder.quietUs);
+    yield* restore(harness, saved);
+    yield* sendAll(harness, roles, sample.start.then, ladder.quietUs);
+    const run = yield* sendAlone(harness, roles, sample.request, ladder.quietUs);
     // A limit that outlasts the data is in the memory of a program.
     const usesMemory = run.outcome([]).responses[0]?.status !== climbed.status;
     return { name, sample: usesMemory ? null : sample, usesMemory, leftOut };
@@ -122,12 +125,12 @@ export function gaveUp(subject: string, done: readonly Request[]): LeftOutEntry 
  * Moves the stored numbers as far as many repeats would, and bisects until the request is refused. No request
  * has reached such a state, so it is thrown away. @returns how many requests succeed; null: all do
  */
-function* probeLimit(lab: Lab, ladder: Ladder, saved: SavedData): Script<number | null> {
+function* probeLimit(harness: TrialHarness, ladder: Ladder, saved: SavedData): Script<number | null> {
   const [first, second, third] = ladder.requests;
   if (first === undefined || second === undefined || third === undefined) return null;
-  yield* restore(lab, saved);
-  yield* stepUp(lab, ladder, first);
-  const { outcome } = yield* stepUp(lab, ladder, second, true);
+  yield* restore(harness, saved);
+  yield* stepUp(harness, ladder, first);
+  const { outcome } = yield* stepUp(harness, ladder, second, true);
   const numbers = itemsOf(outcome.changes, () => false)
     .filter(({ action, area }) => action === 'changed' && !ladder.roles.incidental.includes(area))
     .flatMap(({ change, fields }) =>
@@ -140,15 +143,15 @@ function* probeLimit(lab: Lab, ladder: Ladder, saved: SavedData): Script<number 
     )
     .filter(({ value, step }) => Number.isFinite(step) && !isTime(String(value)));
   if (numbers.length === 0) return null;
-  yield* waitOrThrow(lab, () => lab.data.obstacle());
-  const start = lab.data.save();
+  yield* waitOrThrow(harness, () => harness.data.obstacle());
+  const start = harness.data.save();
   function* succeedsAfter(repeats: number, request: Request): Script<boolean> {
-    yield* restore(lab, start);
+    yield* restore(harness, start);
     // A constraint of the store may be the limit.
     const isMoved = numbers.every(({ change, path, value, step }) =>
-      lab.data.set(change, path, value + repeats * step),
+      harness.data.set(change, path, value + repeats * step),
     );
-    return isMoved && (yield* stepUp(lab, ladder, request)).isStep;
+    return isMoved && (yield* stepUp(harness, ladder, request)).isStep;
   }
   // The column of a number may have only 32 bits.
   const far = Math.floor(Math.min(FAR, ...numbers.map(({ step }) => 2 ** 30 / Math.abs(step))));

@@ -4,7 +4,7 @@ import type { Background } from '../../../../properties/atomic/roles.ts';
 import { areasIn, withAll, type Step } from '../../../../properties/atomic/steps.ts';
 import type { Request } from '../plan/trial.ts';
 import { exampleOf, type Operation, type Sample } from '../requests/operations.ts';
-import type { Lab, Script } from '../world/lab.ts';
+import type { TrialHarness, Script } from '../world/harness.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { restore } from '../world/starts.ts';
 import { sendAlone, TrialRun } from '../world/trial-run.ts';
@@ -35,12 +35,12 @@ export function ownStepsIn({ steps }: Outcome): readonly OwnedStep[] {
 }
 
 export class Prober {
-  readonly #lab: Lab;
+  readonly #harness: TrialHarness;
   readonly #background: Background;
   readonly #periodUs: number;
 
-  constructor(lab: Lab, background: Background, periodUs: number) {
-    this.#lab = lab;
+  constructor(harness: TrialHarness, background: Background, periodUs: number) {
+    this.#harness = harness;
     this.#background = background;
     this.#periodUs = periodUs;
   }
@@ -52,9 +52,9 @@ export class Prober {
   *probe(logged: readonly Logged[], first: SavedData | null): Script<Probes> {
     const kept = logged.flatMap(({ saved, ...rest }) => (saved === null ? [] : [{ ...rest, saved }]));
     const writing = kept.filter(({ hasWritten }) => hasWritten);
-    const most = this.#lab.leftOut.most('states');
+    const most = this.#harness.leftOut.most('states');
     const chosen = writing.length > most ? [...writing.slice(0, most - 1), ...writing.slice(-1)] : writing;
-    if (chosen !== writing) this.#lab.leftOut.reached('states', exampleOf({ instances: logged }).route);
+    if (chosen !== writing) this.#harness.leftOut.reached('states', exampleOf({ instances: logged }).route);
     const probed: Probed[] = [];
     for (const state of chosen) probed.push(yield* this.#probe(state, state.saved, probed.length === 0));
     if (probed.length === 0 && first !== null) probed.push(...(yield* this.#rescue(logged, first)));
@@ -78,13 +78,13 @@ export class Prober {
   *remembered(logged: readonly Logged[]): Script<NonNullable<Operation['remembered']>> {
     const kept = logged.find(({ saved, hasSucceeded }) => saved !== null && hasSucceeded);
     if (kept?.saved == null) return [];
-    const lab = this.#lab;
-    yield* restore(lab, kept.saved);
+    const harness = this.#harness;
+    yield* restore(harness, kept.saved);
     const readsOf = (steps: readonly Step[]): readonly string[] => areasIn(steps, 'reads');
     const asked = [readsOf(kept.walked.steps.filter(({ root }) => root.kind === 'call'))];
     // The first repeat may fill a cache that a later write of the walk has emptied.
     for (let repeats = 0; repeats < 2; repeats += 1) {
-      const outcome = (yield* sendAlone(lab, this.#background, kept.request, 0)).outcome([]);
+      const outcome = (yield* sendAlone(harness, this.#background, kept.request, 0)).outcome([]);
       if (responseIn(outcome, 0).result !== 'succeeded') return [];
       asked.push(readsOf(ownStepsIn(outcome)));
       if (asked.at(-1)?.length === 0) return 'all';
@@ -94,7 +94,7 @@ export class Prober {
 
   /** Earlier calls may have used up what a request needs. So it is sent before all of them. */
   *#rescue(logged: readonly Logged[], first: SavedData): Script<readonly Probed[]> {
-    for (const state of logged.slice(0, this.#lab.leftOut.most('states'))) {
+    for (const state of logged.slice(0, this.#harness.leftOut.most('states'))) {
       const probed = yield* this.#probe({ ...state, position: { call: 0, request: 0 } }, first, false);
       if (probed.sample.expected.writes && responseIn(probed.outcome, 0).result === 'succeeded')
         return [{ ...probed, isAsInWalk: true }];
@@ -104,7 +104,7 @@ export class Prober {
 
   *#probe(logged: Logged, saved: SavedData, waitsForJobs: boolean): Script<Probed> {
     const { request, position, walked } = logged;
-    const { events } = this.#lab;
+    const { events } = this.#harness;
     const outcome = yield* this.#run(request, saved, waitsForJobs);
     const { status, result } = responseIn(outcome, 0);
     const writes = ownStepsIn(outcome).some(({ commits }) => commits.length > 0);
@@ -118,27 +118,28 @@ export class Prober {
     const isAsInWalk = isSameStatus && (writes || !wroteInWalk);
     const expected = isAsInWalk ? { status, writes } : { status: '', writes: wroteInWalk };
     const sample = { start: { ...position, then: [] }, request, expected };
-    return { sample, saved, outcome, events: this.#lab.events - events, isAsInWalk };
+    return { sample, saved, outcome, events: this.#harness.events - events, isAsInWalk };
   }
 
   *#run(request: Request, saved: SavedData, waitsForJobs: boolean): Script<Outcome> {
-    const lab = this.#lab;
+    const harness = this.#harness;
     const { routine } = this.#background;
     const quietUs = waitsForJobs ? Math.max(JOB_QUIET_US, this.#periodUs) : QUIET_US;
     const settle = (run: TrialRun, us: number): Script =>
-      lab.settle({
+      harness.settle({
         quietUs: us,
         maxUs: SETTLE_US_MAX,
         isWork: (step) => run.isWork(step) || (run.counts(step) && !routine.includes(step.name)),
       });
-    yield* restore(lab, saved);
+    yield* restore(harness, saved);
     // The state may have jobs of earlier requests.
     yield* settle(
-      new TrialRun(lab, this.#background),
+      new TrialRun(harness, this.#background),
       waitsForJobs ? Math.max(QUIET_US, this.#periodUs) : QUIET_US,
     );
-    const before = waitsForJobs && lab.hosts.hasMail && lab.data.obstacle() === null ? lab.data.save() : null;
-    const run = new TrialRun(lab, this.#background);
+    const before =
+      waitsForJobs && harness.hosts.hasMail && harness.data.obstacle() === null ? harness.data.save() : null;
+    const run = new TrialRun(harness, this.#background);
     run.send(0, request);
     yield* run.waitForResponses();
     yield* settle(run, quietUs);

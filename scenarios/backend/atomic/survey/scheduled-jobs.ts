@@ -9,7 +9,7 @@ import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
 import { cronAmong, nextRunMs } from '../../../../sim/wire/cron.ts';
 import type { Slots } from '../plan/trial.ts';
 import type { ScheduledJob } from '../requests/operations.ts';
-import type { Lab, Script } from '../world/lab.ts';
+import type { TrialHarness, Script } from '../world/harness.ts';
 import { HOUR_MS, JOB_START_US, PERIODS_MS, skipToRun } from '../world/ticks.ts';
 
 export interface Schedules {
@@ -27,26 +27,29 @@ export interface QueueFacts {
 }
 
 /** The polls of the packages must be free to run, and all other timers must be held. */
-export function* findScheduledJobs(lab: Lab, { polls, written, read }: QueueFacts): Script<Schedules> {
+export function* findScheduledJobs(
+  harness: TrialHarness,
+  { polls, written, read }: QueueFacts,
+): Script<Schedules> {
   const polled = polls.flatMap(certainAreas);
   const prefixOf = (area: string): string => area.replace(/:.*/s, '');
   const isQueue = (area: string): boolean =>
     !written.includes(area) && polled.some((listed) => prefixOf(listed) === prefixOf(area));
-  const stored = lab.steps.answered.flatMap(({ values }) => slotsOfCron(values, lab.wallMs) ?? []);
+  const stored = harness.steps.answered.flatMap(({ values }) => slotsOfCron(values, harness.wallMs) ?? []);
   const named = firstOfEach(stored, (slots) => JSON.stringify(slots.cron));
   const usual = PERIODS_MS.map((everyMs) => ({ atMs: 0, everyMs }));
   let queues: readonly string[] = [];
   function* jobsAt(slots: Slots): Script<readonly ScheduledJob[]> {
-    const from = lab.steps.answered.length;
-    yield* skipToRun(lab, slots, 0);
-    yield* lab.sleep(JOB_START_US);
-    const steps = lab.steps.answered.slice(from).filter(({ to }) => to !== 'service');
+    const from = harness.steps.answered.length;
+    yield* skipToRun(harness, slots, 0);
+    yield* harness.sleep(JOB_START_US);
+    const steps = harness.steps.answered.slice(from).filter(({ to }) => to !== 'service');
     queues = withAll(queues, steps.flatMap(certainAreas).filter(isQueue));
     return runsIn(steps, isQueue).flatMap((run) => {
       const [first] = run;
       const area =
         common(written, areasIn(run, 'reads'))[0] ?? common(areasIn(run, 'writes'), [...written, ...read])[0];
-      const send = first && lab.sends.of(first).sent?.name;
+      const send = first && harness.sends.of(first).sent?.name;
       if (first === undefined || area === undefined || send === undefined) return [];
       const areas = { reads: areasIn(run, 'reads'), writes: areasIn(run, 'writes') };
       return [{ slots, send, area, host: first.sender, names: namesOfSteps(run), ...areas }];
@@ -66,7 +69,10 @@ export function* findScheduledJobs(lab: Lab, { polls, written, read }: QueueFact
       if (twice.some(({ send }) => send === job.send) && left.delete(job.send)) jobs.push(job);
   }
   for (const send of left)
-    lab.leftOut.add({ subject: `the job that begins with ${send}`, reason: 'it came at no regular time' });
+    harness.leftOut.add({
+      subject: `the job that begins with ${send}`,
+      reason: 'it came at no regular time',
+    });
   return { jobs, queues: jobs.length === 0 ? [] : queues };
 }
 

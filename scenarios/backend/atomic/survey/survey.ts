@@ -26,7 +26,7 @@ import type { PlannedCall, Request } from '../plan/trial.ts';
 import type { Operation, StartUp, Survey, Timer } from '../requests/operations.ts';
 import { exampleOf, isSafe } from '../requests/operations.ts';
 import { bodyOf } from '../requests/users.ts';
-import type { Lab, Script } from '../world/lab.ts';
+import type { TrialHarness, Script } from '../world/harness.ts';
 import { timersOf } from '../world/programs.ts';
 import type { UniqueKeys } from '../world/server-data.ts';
 import { walk } from '../world/walk.ts';
@@ -69,18 +69,18 @@ interface System {
 
 /** A request whose body is compared counts even if it only reads. @throws Obstacle */
 export function* survey(
-  lab: Lab,
+  harness: TrialHarness,
   planned: readonly PlannedCall[],
   { comparesBody, skips }: Settings,
 ): Script<Survey> {
-  const log = new WalkLog(lab);
-  const calls = yield* walkEnough(lab, planned, log);
+  const log = new WalkLog(harness);
+  const calls = yield* walkEnough(harness, planned, log);
   beginWork(REST);
-  const startUps = startUpsOf(lab, log.all[0]?.walked.fromUs ?? 0);
-  const { events: walkEvents, wallMs } = lab;
-  const uniqueKeys = lab.data.obstacle() === null ? lab.data.uniqueKeys() : new Map();
-  yield* lab.settle({ ...AFTER_WALK, isWork: ({ commits }) => commits.length > 0 });
-  const idle = (yield* lab.stepsDuring(IDLE_US)).filter(({ to }) => to !== 'service');
+  const startUps = startUpsOf(harness, log.all[0]?.walked.fromUs ?? 0);
+  const { events: walkEvents, wallMs } = harness;
+  const uniqueKeys = harness.data.obstacle() === null ? harness.data.uniqueKeys() : new Map();
+  yield* harness.settle({ ...AFTER_WALK, isWork: ({ commits }) => commits.length > 0 });
+  const idle = (yield* harness.stepsDuring(IDLE_US)).filter(({ to }) => to !== 'service');
   const learnt = learnBackground(idle);
   const periodUs = pollPeriodUs(
     idle,
@@ -89,16 +89,16 @@ export function* survey(
       'commits',
     ),
   );
-  const prober = new Prober(lab, learnt, periodUs);
+  const prober = new Prober(harness, learnt, periodUs);
   const drafts: Draft[] = [];
   const untried: string[] = [];
-  const byOperation = [...log.byOperation(yield* learnHeaders(lab, learnt, log.all))];
+  const byOperation = [...log.byOperation(yield* learnHeaders(harness, learnt, log.all))];
   for (const [i, [name, logged]] of byOperation.entries()) {
     showProgress(`operation ${i + 1} of ${byOperation.length}`);
     beginWork(name);
     const request = exampleOf({ instances: logged });
     const asksDatabase = logged.some((sent) =>
-      ownSteps(sent, learnt).some(({ sender }) => lab.hosts.isClient(sender)),
+      ownSteps(sent, learnt).some(({ sender }) => harness.hosts.isClient(sender)),
     );
     if (request.http !== undefined || asksDatabase) {
       const probes = yield* prober.probe(
@@ -117,7 +117,7 @@ export function* survey(
     jobs,
     background,
   );
-  const system = { roles, uniqueKeys, periodUs, hasMail: lab.hosts.hasMail, comparesBody };
+  const system = { roles, uniqueKeys, periodUs, hasMail: harness.hosts.hasMail, comparesBody };
   const operations: Operation[] = [];
   for (const draft of drafts) {
     beginWork(draft.name);
@@ -136,36 +136,43 @@ export function* survey(
       if (operation.samples.length === 0 && !isSafe(exampleOf(operation)) && !failing.has(operation.name))
         untried.push(`${operation.name} never succeeded when atomicCalls() sent it again`);
   const timers: Timer[] = [];
-  const replicas = lab.hosts.services.map(({ hosts }) => hosts);
+  const replicas = harness.hosts.services.map(({ hosts }) => hosts);
   const parties = { operations, timers, startUps, replicas, wallMs };
   const surveyed = {
     walk: calls,
-    roles: { ...roles, unreadFields: unreadFieldsSoFar(lab, drafts) },
+    roles: { ...roles, unreadFields: unreadFieldsSoFar(harness, drafts) },
     ...parties,
-    ...loginBefore(lab, log.all[0]?.walked.fromUs ?? 0),
-    ids: lab.gate.ids,
+    ...loginBefore(harness, log.all[0]?.walked.fromUs ?? 0),
+    ids: harness.gate.ids,
     walkEvents,
     working,
     failing,
     untried,
-    leftOut: leftOutIn(lab, roles),
+    leftOut: leftOutIn(harness, roles),
   };
   // A program may not stand the jumps of its clock. The rest of the survey holds even then.
-  lab.result = surveyed;
+  harness.result = surveyed;
   if (skips('timers') || operations.every(({ samples }) => samples.length === 0)) return surveyed;
   untried.push(ENDED);
   beginWork(REST);
-  const { jobs: scheduledJobs, queues } = yield* findPeriodicWork(lab, surveyed, idle);
+  const { jobs: scheduledJobs, queues } = yield* findPeriodicWork(harness, surveyed, idle);
   untried.splice(untried.indexOf(ENDED), 1);
   return {
     ...surveyed,
     scheduledJobs,
-    roles: { ...roles, queues: withAll(roles.queues, queues), unreadFields: unreadFieldsSoFar(lab, drafts) },
-    leftOut: leftOutIn(lab, roles),
+    roles: {
+      ...roles,
+      queues: withAll(roles.queues, queues),
+      unreadFields: unreadFieldsSoFar(harness, drafts),
+    },
+    leftOut: leftOutIn(harness, roles),
   };
 }
 
-function unreadFieldsSoFar({ steps }: Lab, drafts: readonly Draft[]): NonNullable<Roles['unreadFields']> {
+function unreadFieldsSoFar(
+  { steps }: TrialHarness,
+  drafts: readonly Draft[],
+): NonNullable<Roles['unreadFields']> {
   // A migration names all columns, but it neither looks up rows nor changes them.
   const background = steps.answered.filter(
     ({ root, isLookup, writes, keys }) =>
@@ -185,14 +192,14 @@ const AREAS_LEFT_OUT = {
   incidental: 'requests write it whether they succeed or fail',
 } as const;
 
-function leftOutIn(lab: Lab, roles: Roles): readonly LeftOutEntry[] {
+function leftOutIn(harness: TrialHarness, roles: Roles): readonly LeftOutEntry[] {
   for (const [role, reason] of Object.entries(AREAS_LEFT_OUT))
     for (const area of roles[role as keyof typeof AREAS_LEFT_OUT] ?? [])
-      lab.leftOut.add({ subject: shownArea(area), reason });
-  return [...lab.leftOut.entries, ...guessedReadsIn(lab)];
+      harness.leftOut.add({ subject: shownArea(area), reason });
+  return [...harness.leftOut.entries, ...guessedReadsIn(harness)];
 }
 
-export function guessedReadsIn({ steps, hosts }: Lab): readonly LeftOutEntry[] {
+export function guessedReadsIn({ steps, hosts }: TrialHarness): readonly LeftOutEntry[] {
   return steps.answered.flatMap(({ facts, server, isGuessedRead = false }) => {
     if (!isGuessedRead) return [];
     const reason = `only its path says that it reads. If so, write stub(…, { reads: ['${facts.shape.replaceAll('*', ':id')}'] }); if not, reads: []`;
@@ -202,17 +209,17 @@ export function guessedReadsIn({ steps, hosts }: Lab): readonly LeftOutEntry[] {
 
 /** @returns the calls that it has made */
 function* walkEnough(
-  lab: Lab,
+  harness: TrialHarness,
   planned: readonly PlannedCall[],
   log: WalkLog,
 ): Script<readonly PlannedCall[]> {
   let calls = planned;
-  yield* walk(lab, planned, {
+  yield* walk(harness, planned, {
     *before(position) {
       if (position.request > 0 || !isLongEnough(planned, position.call, log.all.length))
         return yield* log.before(position);
       calls = planned.slice(0, position.call);
-      lab.leftOut.add({
+      harness.leftOut.add({
         subject: 'the survey',
         reason: `its calls make many requests, so it made only ${calls.length} of ${planned.length}`,
       });
@@ -225,7 +232,7 @@ function* walkEnough(
 
 /** It adds the timers to the survey. @param idle the steps of a time without requests */
 function* findPeriodicWork(
-  lab: Lab,
+  harness: TrialHarness,
   { operations, roles, timers, untried }: Survey & { readonly timers: Timer[]; readonly untried: string[] },
   idle: readonly Step[],
 ): Script<Schedules> {
@@ -233,17 +240,17 @@ function* findPeriodicWork(
     .flatMap((operation) => operation.writes)
     .filter((area) => !roles.queues.includes(area));
   const polls = idle.filter(({ reads, writes }) => common([...reads, ...writes], written).length === 0);
-  const closed = yield* findTimers(lab, timers, untried, ({ name }) =>
+  const closed = yield* findTimers(harness, timers, untried, ({ name }) =>
     polls.some((poll) => poll.name === name),
   );
   // A worker waits for a job, or marks the one that it takes.
   if (!polls.some(({ blocks, writes }) => blocks || writes.length > 0)) return { jobs: [], queues: [] };
-  timersOf(lab).close(closed.filter((key) => !timers.some((timer) => timer.key === key && timer.isPoll)));
-  return yield* findScheduledJobs(lab, { polls, written, read: roles.read });
+  timersOf(harness).close(closed.filter((key) => !timers.some((timer) => timer.key === key && timer.isPoll)));
+  return yield* findScheduledJobs(harness, { polls, written, read: roles.read });
 }
 
 /** @param untilUs the time of the first call */
-function startUpsOf({ hosts, steps }: Lab, untilUs: number): readonly StartUp[] {
+function startUpsOf({ hosts, steps }: TrialHarness, untilUs: number): readonly StartUp[] {
   const early = steps.answered.filter(
     ({ takenUs, root, sender }) =>
       takenUs < untilUs && (root.kind === 'timer' || (root.kind === 'boot' && root.host === sender)),
@@ -259,7 +266,7 @@ function startUpsOf({ hosts, steps }: Lab, untilUs: number): readonly StartUp[] 
 }
 
 /** @param untilUs the time of the first call */
-function loginBefore({ hosts, steps }: Lab, untilUs: number): Pick<Survey, 'login'> {
+function loginBefore({ hosts, steps }: TrialHarness, untilUs: number): Pick<Survey, 'login'> {
   const early = steps.answered.filter(({ takenUs }) => takenUs < untilUs);
   // The checks of readiness only read.
   const requests = early.filter(

@@ -5,7 +5,7 @@ import type { OwnTimer } from '../../../../sim/steering.ts';
 import { showProgress } from '../../../engine/run/phases.ts';
 import type { Slots } from '../plan/trial.ts';
 import type { Timer } from '../requests/operations.ts';
-import type { Lab, Script } from '../world/lab.ts';
+import type { TrialHarness, Script } from '../world/harness.ts';
 import { AFTER_SKIP_US, skip, timersOf } from '../world/programs.ts';
 import * as ticks from '../world/ticks.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, PERIODS_MS } from '../world/ticks.ts';
@@ -32,13 +32,13 @@ const TICK = { quietUs: 100_000, maxUs: 3_000_000 };
  * @returns the keys of the loops that it has closed
  */
 export function* findTimers(
-  lab: Lab,
+  harness: TrialHarness,
   found: Timer[],
   untried: string[],
   isPoll: IsPoll,
 ): Script<readonly string[]> {
-  const { hosts } = lab;
-  const timers = timersOf(lab);
+  const { hosts } = harness;
+  const timers = timersOf(harness);
   const waiting = timers.waiting.filter(({ host }) => hosts.isProgram(host));
   const keys = waiting.map(({ key }) => key);
   timers.close(keys);
@@ -46,9 +46,9 @@ export function* findTimers(
   const distinct = firstOfEach(waiting, ({ host, key }) => `${hosts.roleOf(host).service} ${key}`).sort(
     (a, b) => Number(b.hasOwnLine) - Number(a.hasOwnLine),
   );
-  const loops = lab.leftOut.take('timers', 'the programs', distinct).toSorted((a, b) => a.ms - b.ms);
+  const loops = harness.leftOut.take('timers', 'the programs', distinct).toSorted((a, b) => a.ms - b.ms);
   function* tried(loop: OwnTimer, waits: Iterable<number>): Script<boolean> {
-    const timer = yield* learn(lab, loop, waits, isPoll);
+    const timer = yield* learn(harness, loop, waits, isPoll);
     if (typeof timer === 'object') found.push(timer);
     const goesOn = timers.latest(loop.host, loop.key) !== loop;
     if (timer === 'irregular' && loop.hasOwnLine && goesOn)
@@ -58,32 +58,32 @@ export function* findTimers(
   const silent: OwnTimer[] = [];
   for (const [i, loop] of loops.entries()) {
     showProgress(`timer ${i + 1} of ${loops.length}`);
-    const hasTicked = yield* tried(loop, atDueTimes(lab, loop, loop.repeats ? 1 : 2));
+    const hasTicked = yield* tried(loop, atDueTimes(harness, loop, loop.repeats ? 1 : 2));
     if (!hasTicked && loop.hasOwnLine && !loop.repeats) silent.push(loop);
   }
   for (const loop of silent) {
     const isWaking = (timers.latest(loop.host, loop.key)?.ms ?? 0) <= MINUTE_MS;
-    yield* tried(loop, isWaking ? atFullTimes(lab, loop) : atDueTimes(lab, loop, 31));
+    yield* tried(loop, isWaking ? atFullTimes(harness, loop) : atDueTimes(harness, loop, 31));
   }
   return keys;
 }
 
 /** @param waits each gives the time until the loop may tick */
 function* learn(
-  lab: Lab,
+  harness: TrialHarness,
   loop: OwnTimer,
   waits: Iterable<number>,
   isPoll: IsPoll,
 ): Script<Timer | 'silent' | 'irregular'> {
   for (const ms of waits) {
-    yield* skipInAll(lab, ms);
-    const atMs = Math.floor((lab.wallMs + 100) / 1_000) * 1_000;
-    const steps = yield* stepsOfRound(lab, loop);
+    yield* skipInAll(harness, ms);
+    const atMs = Math.floor((harness.wallMs + 100) / 1_000) * 1_000;
+    const steps = yield* stepsOfRound(harness, loop);
     if (steps.length === 0) continue;
-    const slots = yield* slotsOf(lab, loop, atMs);
+    const slots = yield* slotsOf(harness, loop, atMs);
     if (slots === undefined) return 'irregular';
     const { key, lines, hasOwnLine, host } = loop;
-    const roundMs = timersOf(lab).latest(host, key)?.ms ?? loop.ms;
+    const roundMs = timersOf(harness).latest(host, key)?.ms ?? loop.ms;
     return {
       key,
       slots,
@@ -104,34 +104,34 @@ function* learn(
   return 'silent';
 }
 
-function* atDueTimes(lab: Lab, { host, key }: OwnTimer, times: number): Iterable<number> {
-  for (let i = 0; i < times; i += 1) yield timersOf(lab).leftMs(host, key);
+function* atDueTimes(harness: TrialHarness, { host, key }: OwnTimer, times: number): Iterable<number> {
+  for (let i = 0; i < times; i += 1) yield timersOf(harness).leftMs(host, key);
 }
 
-function* atFullTimes(lab: Lab, { ms }: OwnTimer): Iterable<number> {
+function* atFullTimes(harness: TrialHarness, { ms }: OwnTimer): Iterable<number> {
   for (const { everyMs, times } of FULL_TIMES)
     for (let i = 0; i < times && (everyMs < DAY_MS || ms >= ROUND_MS_FOR_DAYS); i += 1)
-      yield ticks.nextSlotMs({ atMs: 0, everyMs }, lab.wallMs + 1_000) + 20 - lab.wallMs;
+      yield ticks.nextSlotMs({ atMs: 0, everyMs }, harness.wallMs + 1_000) + 20 - harness.wallMs;
 }
 
-function* skipInAll(lab: Lab, ms: number): Script {
-  if (ms > 0) yield* skip(lab, ms - AFTER_SKIP_US / 1_000);
+function* skipInAll(harness: TrialHarness, ms: number): Script {
+  if (ms > 0) yield* skip(harness, ms - AFTER_SKIP_US / 1_000);
 }
 
 /** Null: it ticks whenever it runs. Undefined: it has not ticked again. */
-function* slotsOf(lab: Lab, loop: OwnTimer, atMs: number): Script<Slots | null | undefined> {
+function* slotsOf(harness: TrialHarness, loop: OwnTimer, atMs: number): Script<Slots | null | undefined> {
   const { host, key } = loop;
-  const timers = timersOf(lab);
+  const timers = timersOf(harness);
   if (loop.repeats) return null;
-  yield* skip(lab, timers.leftMs(host, key) + LATE_MS);
-  if ((yield* stepsOfRound(lab, loop)).length > 0) {
-    yield* skip(lab, timers.leftMs(host, key) + LATE_MS);
-    if ((yield* stepsOfRound(lab, loop)).length > 0) return null;
+  yield* skip(harness, timers.leftMs(host, key) + LATE_MS);
+  if ((yield* stepsOfRound(harness, loop)).length > 0) {
+    yield* skip(harness, timers.leftMs(host, key) + LATE_MS);
+    if ((yield* stepsOfRound(harness, loop)).length > 0) return null;
   }
   function* ticksAt(slots: Slots): Script<boolean> {
-    yield* ticks.approach(lab, { key, slots }, [host], 0);
-    yield* ticks.awaitSlot(lab, { key, slots });
-    return (yield* stepsOfRound(lab, loop)).length > 0;
+    yield* ticks.approach(harness, { key, slots }, [host], 0);
+    yield* ticks.awaitSlot(harness, { key, slots });
+    return (yield* stepsOfRound(harness, loop)).length > 0;
   }
   for (const everyMs of loop.hasOwnLine ? PERIODS_MS : PERIODS_MS.slice(0, 2)) {
     const plain = { atMs, everyMs };
@@ -141,19 +141,19 @@ function* slotsOf(lab: Lab, loop: OwnTimer, atMs: number): Script<Slots | null |
     };
     if (!(yield* ticksTwice(plain)) && !(yield* ticksTwice(armed))) continue;
     // One due time passes unseen.
-    yield* skip(lab, everyMs + LATE_MS);
+    yield* skip(harness, everyMs + LATE_MS);
     return (yield* ticksAt(plain)) ? plain : armed;
   }
   return undefined;
 }
 
 /** All other timers are held, and polls have just returned. So the steps of its host are its own. */
-function* stepsOfRound(lab: Lab, { host, key }: OwnTimer): Script<readonly Step[]> {
-  const { nowUs: fromUs } = lab;
-  const from = lab.steps.answered.length;
+function* stepsOfRound(harness: TrialHarness, { host, key }: OwnTimer): Script<readonly Step[]> {
+  const { nowUs: fromUs } = harness;
+  const from = harness.steps.answered.length;
   const isOwn = ({ sender, blocks, takenUs }: Step): boolean =>
     sender === host && !blocks && takenUs > fromUs;
-  if (!(yield* ticks.runRound(lab, key, host, isOwn))) return [];
-  yield* lab.settle({ ...TICK, isWork: isOwn });
-  return lab.steps.answered.slice(from).filter(isOwn);
+  if (!(yield* ticks.runRound(harness, key, host, isOwn))) return [];
+  yield* harness.settle({ ...TICK, isWork: isOwn });
+  return harness.steps.answered.slice(from).filter(isOwn);
 }

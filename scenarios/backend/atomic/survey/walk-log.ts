@@ -11,7 +11,7 @@ import { tokensIn } from '../requests/needed-calls.ts';
 import { keyOfPosition, type HeaderRoles, type Position, type Request } from '../plan/trial.ts';
 import { customHeadersOf, fieldsOf, routeOf, USER } from '../requests/fields.ts';
 import type { Instance } from '../requests/operations.ts';
-import type { Lab, Script } from '../world/lab.ts';
+import type { TrialHarness, Script } from '../world/harness.ts';
 import type { SavedData } from '../world/server-data.ts';
 import type { Visitor, Walked } from '../world/walk.ts';
 
@@ -33,19 +33,19 @@ export class WalkLog implements Visitor {
   first: SavedData | null = null;
   /** Why a state could not be saved; null: all could. */
   obstacle: string | null = null;
-  readonly #lab: Lab;
+  readonly #harness: TrialHarness;
   #saved: SavedData | null = null;
   #known = new Set<string>();
   /** By route: the success that is kept only because it is the latest. */
   readonly #latest = new Map<string, Logged>();
 
-  constructor(lab: Lab) {
-    this.#lab = lab;
+  constructor(harness: TrialHarness) {
+    this.#harness = harness;
   }
 
   *before(position: Position): Script<boolean> {
     beginWork(keyOfPosition(position));
-    const { data, gate } = this.#lab;
+    const { data, gate } = this.#harness;
     const obstacle = data.obstacle();
     this.obstacle ??= obstacle;
     this.#saved = obstacle === null ? data.save() : null;
@@ -59,9 +59,9 @@ export class WalkLog implements Visitor {
       this.#saved?.release();
       return;
     }
-    const request = requestOf(walked, this.#lab.gate.names);
+    const request = requestOf(walked, this.#harness.gate.names);
     const fields = fieldsOf(request);
-    const { gate, leftOut } = this.#lab;
+    const { gate, leftOut } = this.#harness;
     const sent = [...fields.values(), ...customHeadersOf(request).flat()].join(' ');
     const got = walked.http === null ? '' : gate.response.slice(0, leftOut.most('responseCharacters'));
     if (got !== '' && got !== gate.response) leftOut.reached('responseCharacters', request.route);
@@ -108,7 +108,7 @@ export class WalkLog implements Visitor {
     const saved = this.all.filter((earlier) => earlier.saved !== null);
     const kept = saved.filter((earlier) => keyOf(earlier) === key);
     const latest = this.#latest.get(key);
-    const { leftOut } = this.#lab;
+    const { leftOut } = this.#harness;
     // One state is that of the latest success.
     const pathsMax = leftOut.most('states') - 1;
     // The last success before a refusal stays.

@@ -20,9 +20,9 @@ import type { RunSteered, SteeredRun } from '../../../programs/runtime/steerer.t
 import { kindOf } from '../kinds/index.ts';
 import { ID, taskOf, withTask, type TaskOf } from '../plan/task.ts';
 import { keyOfTrial, requestsIn } from '../plan/trial.ts';
-import type { Judge } from '../search/kind.ts';
+import type { TrialChecker } from '../search/kind.ts';
 import type { Crash } from '../world/crash-log.ts';
-import type { Lab } from '../world/lab.ts';
+import type { TrialHarness } from '../world/harness.ts';
 import { optionLine } from './found.ts';
 import { withEditLines } from './needed-edits.ts';
 
@@ -31,8 +31,8 @@ const FAILED_STARTS_MAX = 5;
 /** Most pauses take about 20 ms. One that is this long may run into a program's timeout. */
 const LONG_PAUSE_US = 100_000;
 
-export class CrashJudge {
-  readonly #judge: Judge;
+export class CrashChecker {
+  readonly #checker: TrialChecker;
   readonly #run: RunSteered;
   /** Undefined without `healthy()`. */
   readonly #check: CrashCheck | undefined;
@@ -42,13 +42,13 @@ export class CrashJudge {
   readonly #restarted: readonly number[];
   readonly #suspects: { readonly plan: ScenarioPlan; readonly crash: Crash }[] = [];
 
-  constructor({ properties, mixed }: Scenario, judge: Judge, run: RunSteered) {
-    this.#judge = judge;
+  constructor({ properties, mixed }: Scenario, check: TrialChecker, run: RunSteered) {
+    this.#checker = check;
     this.#run = run;
     this.#check = properties.find((property): property is CrashCheck => 'exceptsCrash' in property);
     this.#isOff = this.#check === undefined && properties.some(({ family }) => family === healthCheck.family);
     const restartsAll = (mixed?.mixes.length ?? 0) > 0;
-    this.#restarted = judge.hosts.services.flatMap(({ hosts, isRestarted = restartsAll }) =>
+    this.#restarted = check.hosts.services.flatMap(({ hosts, isRestarted = restartsAll }) =>
       isRestarted ? hosts : [],
     );
   }
@@ -66,7 +66,7 @@ export class CrashJudge {
 
   /** @returns one run for each distinct crash that a fresh world shows, with its violation or warning */
   confirmAll(): readonly OwnRun[] {
-    const { leftOut } = this.#judge;
+    const { leftOut } = this.#checker;
     return [...groupBy(this.#suspects, ({ crash }) => this.#keyOf(crash)).values()].flatMap((alike) => {
       const sorted = alike.toSorted((a, b) => this.#worstFirst(a.crash, b.crash));
       const distinct = firstOfEach(sorted, ({ crash }) => keyOfTrial(crash.trial));
@@ -95,7 +95,7 @@ export class CrashJudge {
     const task: TaskOf<'trial'> = {
       type: 'trial',
       walk: taskOf(world).walk.filter(({ index }, i) => (index ?? i) <= given.start.call),
-      roles: this.#judge.roles,
+      roles: this.#checker.roles,
       // The long ids of moved sequences may overflow a column, and that crash would be our fault.
       trial: { ...suspect.trial, case: { ...given, hasShortSerials: true } },
       isTold: true,
@@ -116,18 +116,22 @@ export class CrashJudge {
   }
 
   #crashesIn({ steered }: SteeredRun): readonly Crash[] {
-    const { hosts } = this.#judge;
-    return (this.#isOff ? [] : (steered as Lab).crashes.all).filter(({ death, envelope: { node } }) => {
-      const names = [hosts.roleOf(node).service, reasonOfDeath(death), death.error?.place ?? ''];
-      return hosts.isProgram(node) && this.#check?.exceptsCrash(...names) !== true;
-    });
+    const { hosts } = this.#checker;
+    return (this.#isOff ? [] : (steered as TrialHarness).crashes.all).filter(
+      ({ death, envelope: { node } }) => {
+        const names = [hosts.roleOf(node).service, reasonOfDeath(death), death.error?.place ?? ''];
+        return hosts.isProgram(node) && this.#check?.exceptsCrash(...names) !== true;
+      },
+    );
   }
 
   /** The same for the crashes of one service at the same lines. Repros store it, so it has no folders. */
   #keyOf({ death, envelope }: Crash): string {
     const frames = detailsOf(death).filter((line) => line.startsWith('at '));
     const lines = frames.flatMap((frame) => /[^/\\\s(]+:\d+/.exec(frame) ?? []);
-    return [this.#judge.hosts.roleOf(envelope.node).service, death.error?.name ?? 'exit', ...lines].join(' ');
+    return [this.#checker.hosts.roleOf(envelope.node).service, death.error?.name ?? 'exit', ...lines].join(
+      ' ',
+    );
   }
 
   #worstFirst(a: Crash, b: Crash): number {
@@ -152,7 +156,7 @@ export class CrashJudge {
   }
 
   #withCrash(result: SeedResult, crash: Crash, { walk, trial }: TaskOf<'trial'>): SeedResult {
-    const { hosts, settings } = this.#judge;
+    const { hosts, settings } = this.#checker;
     const { death, envelope } = crash;
     const { at, seq, node } = envelope;
     const { service } = hosts.roleOf(node);

@@ -4,10 +4,10 @@ import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { OwnRun } from '../../../engine/run/run-contract.ts';
 import type { RunSteered, SteeredRun } from '../../../programs/runtime/steerer.ts';
 import { kindOf } from '../kinds/index.ts';
-import type { Asking, Judge, Verdict } from '../search/kind.ts';
+import type { Asking, TrialChecker, Verdict } from '../search/kind.ts';
 import { taskOf, withTask, type TaskOf } from '../plan/task.ts';
 import { keyOfTrial, type PlannedCall, type Trial } from '../plan/trial.ts';
-import type { Lab } from '../world/lab.ts';
+import type { TrialHarness } from '../world/harness.ts';
 import type { FreshResult } from './fresh-world.ts';
 import { withEditLines } from './needed-edits.ts';
 
@@ -21,16 +21,16 @@ export class FreshRuns {
   trials = 0;
   /** The runs in which a program has crashed or hung. */
   readonly failed: OwnRun[] = [];
-  readonly judge: Judge;
+  readonly check: TrialChecker;
   readonly #plan: ScenarioPlan;
   readonly #walk: readonly PlannedCall[];
   readonly #run: RunSteered;
   readonly #known = new Map<string, Outcome | null>();
 
-  constructor(plan: ScenarioPlan, walk: readonly PlannedCall[], judge: Judge, run: RunSteered) {
+  constructor(plan: ScenarioPlan, walk: readonly PlannedCall[], check: TrialChecker, run: RunSteered) {
     this.#plan = plan;
     this.#walk = walk;
-    this.judge = judge;
+    this.check = check;
     this.#run = run;
   }
 
@@ -49,7 +49,7 @@ export class FreshRuns {
   verdictOf(trial: Trial, run: SteeredRun): Verdict {
     const result = resultOf(run);
     if (result === undefined) return { state: 'undecided', why: 'the run ended before its trial' };
-    const verdict = result.verdict ?? this.answer(kindOf(trial).verdict(trial, result.outcome, this.judge));
+    const verdict = result.verdict ?? this.answer(kindOf(trial).verdict(trial, result.outcome, this.check));
     return verdict ?? { state: 'undecided', why: 'a run to compare it with ended before its trial' };
   }
 
@@ -89,7 +89,7 @@ export class FreshRuns {
 
   #taskOf(trial: Trial): TaskOf<'trial'> {
     const walk = this.#walk.filter(({ index }, i) => (index ?? i) <= trial.case.start.call);
-    return { type: 'trial', walk, roles: this.judge.roles, trial, isTold: trial.needsStacks === true };
+    return { type: 'trial', walk, roles: this.check.roles, trial, isTold: trial.needsStacks === true };
   }
 }
 
@@ -101,5 +101,5 @@ function withoutFailedStart(plan: ScenarioPlan, run: SteeredRun): SteeredRun {
 }
 
 export function resultOf({ steered }: SteeredRun): FreshResult | undefined {
-  return (steered as Lab<FreshResult>).result;
+  return (steered as TrialHarness<FreshResult>).result;
 }

@@ -9,16 +9,16 @@ import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { TaskOf } from '../plan/task.ts';
 import { keyOfTrial, type Trial } from '../plan/trial.ts';
-import type { FirstRun, Judge, Verdict } from '../search/kind.ts';
+import type { FirstRun, TrialChecker, Verdict } from '../search/kind.ts';
 import { runNumberOf } from '../search/search.ts';
-import type { Script } from '../world/lab.ts';
+import type { Script } from '../world/harness.ts';
 import type { Bench, Performed } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { prepare, restore, withOwnIds } from '../world/starts.ts';
 import { awaitNextSecond, waitForPrograms, walkTo } from '../world/walk.ts';
 import { beginTrial, performTrial, undo } from './restored-trial.ts';
 
-/** The result of the lab. It is set as soon as the trial has its outcome. */
+/** The result of the harness. It is set as soon as the trial has its outcome. */
 export interface FreshResult {
   readonly outcome: Outcome;
   /** Absent: the references need fresh worlds. */
@@ -34,18 +34,18 @@ const CLOCKS_MAX = 100;
 const LATE_WORK_US = 65_000_000;
 
 /** @throws Obstacle */
-export function* tryFresh(bench: Bench, task: TaskOf<'trial'>, judge: Judge): Script {
-  const { lab } = bench;
+export function* tryFresh(bench: Bench, task: TaskOf<'trial'>, check: TrialChecker): Script {
+  const { harness } = bench;
   const { trial, walk } = task;
   const late = new LateWork(bench);
   const first = yield* kindOf(trial).duringWalk?.(trial, bench, walk) ?? afterWalk(bench, task, late);
   if (first === null) return;
   const { outcome } = first;
-  lab.result = { outcome } satisfies FreshResult;
+  harness.result = { outcome } satisfies FreshResult;
   if (task.hasReferences !== true) return;
-  const own = { ...trial, case: withOwnIds(trial.case, lab) };
+  const own = { ...trial, case: withOwnIds(trial.case, harness) };
   const references = new References(bench, first.saved, late);
-  const asking = kindOf(trial).verdict(own, outcome, judge);
+  const asking = kindOf(trial).verdict(own, outcome, check);
   let next = asking.next();
   while (next.done !== true) next = asking.next(yield* references.outcomeOf(next.value));
   // The references have met the memory that the trial has left. If that matters, the trial now differs, too.
@@ -53,23 +53,23 @@ export function* tryFresh(bench: Bench, task: TaskOf<'trial'>, judge: Judge): Sc
   // They have also met older data, if each moves the clocks. A job that catches up then adds more rows.
   const hasAged = trial.case.heldTimers !== undefined && rowsIn(outcome, bench) !== rowsIn(again, bench);
   if (haveSameEffects(outcome, again) && !hasAged)
-    lab.result = { outcome, verdict: next.value, references: references.count } satisfies FreshResult;
+    harness.result = { outcome, verdict: next.value, references: references.count } satisfies FreshResult;
 }
 
 function* afterWalk(bench: Bench, { walk, trial }: TaskOf<'trial'>, late: LateWork): Script<FirstRun> {
-  const { lab, roles, comparesBody } = bench;
-  yield* walkTo(lab, walk, trial.case.start);
-  const own = { ...trial, case: withOwnIds(trial.case, lab) };
+  const { harness, roles, comparesBody } = bench;
+  yield* walkTo(harness, walk, trial.case.start);
+  const own = { ...trial, case: withOwnIds(trial.case, harness) };
   yield* beginTrial(bench, own);
   const variant = runNumberOf(kindOf(trial), trial);
-  yield* lab.sleep(((variant % CLOCKS_MAX) + 1) * VARIANTS_APART_US);
-  const saved = yield* prepare(lab, roles, own.case, trial.repeat > 0);
-  lab.steering.reseed(variant);
-  lab.isInTrial = lab.isTold;
+  yield* harness.sleep(((variant % CLOCKS_MAX) + 1) * VARIANTS_APART_US);
+  const saved = yield* prepare(harness, roles, own.case, trial.repeat > 0);
+  harness.steering.reseed(variant);
+  harness.isInTrial = harness.isTold;
   const performed = yield* performTrial(bench, own, saved);
   const { run, looked } = performed;
   const early = looked ?? run.outcome(saved.changes(run.answeredMs), comparesBody);
-  lab.isInTrial = false;
+  harness.isInTrial = false;
   // Without late work the earlier look counts, at which keys with a short life were still there.
   const hasLateWork = yield* late.waitFor(performed, own);
   return { outcome: hasLateWork ? run.outcome(saved.changes(run.answeredMs), comparesBody) : early, saved };
@@ -94,10 +94,10 @@ class LateWork {
 
   /** @returns whether there was any */
   *waitFor(performed: Performed, trial: Trial): Script<boolean> {
-    const { lab, roles } = this.#bench;
+    const { harness, roles } = this.#bench;
     const { run } = performed;
     if (!this.mayFollow(performed)) return false;
-    const steps = yield* lab.stepsDuring(LATE_WORK_US);
+    const steps = yield* harness.stepsDuring(LATE_WORK_US);
     const hasCome = steps.some((step) => run.isWork(step) && partsOf(step, roles).length > 0);
     if (hasCome) yield* run.settle(trial.case.quietUs);
     else for (const name of writesOf(run.steps)) this.#harmless.add(name);
@@ -131,16 +131,16 @@ class References {
   }
 
   *#run(trial: Trial): Script<Outcome> {
-    const { lab, comparesBody } = this.#bench;
+    const { harness, comparesBody } = this.#bench;
     const saved = this.#saved;
-    yield* waitForPrograms(lab, this.#programs);
+    yield* waitForPrograms(harness, this.#programs);
     yield* beginTrial(this.#bench, trial);
-    yield* awaitNextSecond(lab);
-    yield* restore(lab, saved);
-    if (trial.repeat > 0) lab.data.moveSequences(trial.case, true);
-    lab.isInTrial = trial.needsStacks === true;
+    yield* awaitNextSecond(harness);
+    yield* restore(harness, saved);
+    if (trial.repeat > 0) harness.data.moveSequences(trial.case, true);
+    harness.isInTrial = trial.needsStacks === true;
     const performed = yield* performTrial(this.#bench, trial, saved);
-    lab.isInTrial = false;
+    harness.isInTrial = false;
     if (!this.#late.mayFollow(performed)) return yield* undo(this.#bench, performed, saved);
     const early = performed.run.outcome(saved.changes(performed.run.answeredMs), comparesBody);
     return (yield* this.#late.waitFor(performed, trial)) ? yield* undo(this.#bench, performed, saved) : early;

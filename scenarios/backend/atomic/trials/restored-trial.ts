@@ -2,7 +2,7 @@
 import type { Outcome } from '../../../../properties/atomic/outcome.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Trial } from '../plan/trial.ts';
-import type { Script } from '../world/lab.ts';
+import type { Script } from '../world/harness.ts';
 import { perform, type Bench, type Performed } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { waitOrThrow } from '../world/starts.ts';
@@ -14,7 +14,7 @@ const SLOWER_US = 2_000;
 
 /** @param saved the data that is in place */
 export function* performTrial(bench: Bench, trial: Trial, saved: SavedData): Script<Performed> {
-  const { hosts, steering, crashes } = bench.lab;
+  const { hosts, steering, crashes } = bench.harness;
   crashes.begin(trial);
   const { parties, quietUs, quickUs = quietUs, hasSlowRepeats } = trial.case;
   const moves = kindOf(trial).moves(trial, hosts);
@@ -33,15 +33,15 @@ export function* performTrial(bench: Bench, trial: Trial, saved: SavedData): Scr
 /** Call it before the data of a trial is put in place. */
 export function* beginTrial(bench: Bench, trial: Trial): Script {
   const { heldTimers, hasFormerLines } = trial.case;
-  if (hasFormerLines === true) bench.lab.timers?.findFormer(heldTimers ?? []);
-  if (heldTimers !== undefined) bench.lab.timers?.close(heldTimers);
+  if (hasFormerLines === true) bench.harness.timers?.findFormer(heldTimers ?? []);
+  if (heldTimers !== undefined) bench.harness.timers?.close(heldTimers);
   const script = kindOf(trial).beforeData?.(trial, bench);
   if (script !== undefined) yield* script;
 }
 
 /** Lists the changes of a trial, and puts the data back. @throws Obstacle */
 export function* undo(bench: Bench, { run, looked }: Performed, saved: SavedData): Script<Outcome> {
-  yield* waitOrThrow(bench.lab, () => saved.obstacle());
+  yield* waitOrThrow(bench.harness, () => saved.obstacle());
   const changes = saved.undo(run.answeredMs);
   return looked ?? run.outcome(changes, bench.comparesBody);
 }

@@ -9,9 +9,9 @@ import type { TaskOf } from '../plan/task.ts';
 import type { Case, PlannedCall, Subject, Trial } from '../plan/trial.ts';
 import { keyOfPosition, keyOfTrial } from '../plan/trial.ts';
 import { isNew } from '../search/cases.ts';
-import { progressOf, type Judge, type Loss, type Progress, type Suspect } from '../search/kind.ts';
+import { progressOf, type TrialChecker, type Loss, type Progress, type Suspect } from '../search/kind.ts';
 import { isAccepted, searchSubject } from '../search/search.ts';
-import type { Script } from '../world/lab.ts';
+import type { Script } from '../world/harness.ts';
 import type { Bench } from '../world/moves.ts';
 import type { SavedData } from '../world/server-data.ts';
 import { Obstacle, prepare, restore, statesAt } from '../world/starts.ts';
@@ -19,7 +19,9 @@ import { awaitNextSecond, waitForPrograms, type Walked } from '../world/walk.ts'
 import { beginTrial, performTrial, undo } from './restored-trial.ts';
 import { shortWalk, tracedCalls } from './short-walk.ts';
 
-/** The progress of a world. It is the result of its lab from the start, because it may end at any time. */
+/**
+ * The progress of a world. It is the result of its harness from the start, because it may end at any time.
+ */
 export interface Searched {
   /** It also has the subjects that trials have brought to light. */
   readonly progress: Map<Subject, Progress>;
@@ -37,56 +39,56 @@ const PREPARED_MAX = 8;
 const PATIENCE_EVENTS = 10_000;
 
 /** @throws Obstacle */
-export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, judge: Judge): Script {
-  const { lab } = bench;
+export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, check: TrialChecker): Script {
+  const { harness } = bench;
   const subjects = task.subjects.filter(({ usesMemory }) => !usesMemory).slice(0, task.head);
   const searched: Searched = {
     progress: new Map(subjects.map((subject) => [subject, progressOf(subject)])),
     walks: new Map(),
     trials: 0,
   };
-  lab.result = searched;
+  harness.result = searched;
   if (task.walk.length === 0) return;
   const starts = subjects.flatMap(({ cases }) => cases.map(({ start }) => start));
   const walked: Walked[] = [];
-  const trials = new RestoredTrials(bench, yield* statesAt(lab, task.walk, starts, walked), searched);
+  const trials = new RestoredTrials(bench, yield* statesAt(harness, task.walk, starts, walked), searched);
   let calls: readonly TracedCall[] | undefined;
   // A suspect is confirmed only when this world has ended, and the next one must make the walk again.
-  const patience = task.stopsAtSuspect === true ? 0 : Math.max(PATIENCE_EVENTS, 2 * lab.events);
+  const patience = task.stopsAtSuspect === true ? 0 : Math.max(PATIENCE_EVENTS, 2 * harness.events);
   let lastEvent = Infinity;
   const turns = [...turnsOf(searched.progress)];
   const followed = new Set<string>();
   for (const [i, { subject, progress, cases }] of turns.entries()) {
     showProgress(`${i + 1} of ${turns.length}`);
     searched.current = subject;
-    const asking = searchSubject(kindOf(subject), { ...subject, cases }, judge, progress);
+    const asking = searchSubject(kindOf(subject), { ...subject, cases }, check, progress);
     for (let next = asking.next(); next.done !== true;)
       next = asking.next(yield* trials.outcomeOf(next.value));
     searched.current = undefined;
     for (const suspect of progress.suspects.filter((found) => !searched.walks.has(found))) {
-      calls ??= tracedCalls(task.walk, walked, lab.gate);
+      calls ??= tracedCalls(task.walk, walked, harness.gate);
       searched.walks.set(
         suspect,
         shortWalk(task.walk, calls, suspect.trial.case, trials.outcomesFrom(suspect.trial.case)),
       );
     }
-    const further = progress.losses.splice(0).flatMap((loss) => subjectsAfter(loss, judge, followed));
+    const further = progress.losses.splice(0).flatMap((loss) => subjectsAfter(loss, check, followed));
     const added = new Map(further.map((next) => [next, progressOf(next)]));
     for (const [next, own] of added) searched.progress.set(next, own);
     turns.splice(i + 1, 0, ...turnsOf(added));
     if (progress.suspects.some(({ isHarmful }) => isHarmful))
-      lastEvent = Math.min(lastEvent, lab.events + patience);
-    searched.hasStopped = lab.events >= lastEvent && i < turns.length - 1;
+      lastEvent = Math.min(lastEvent, harness.events + patience);
+    searched.hasStopped = harness.events >= lastEvent && i < turns.length - 1;
     if (searched.hasStopped) return;
     if (!turns.slice(i + 1).some((turn) => turn.subject.name === subject.name)) trials.forget(subject);
   }
 }
 
 /** Each kind may try the steps of a loser. @param followed the paths that losers have taken so far */
-function subjectsAfter(loss: Loss, judge: Judge, followed: Set<string>): readonly Subject[] {
-  const { settings } = judge;
+function subjectsAfter(loss: Loss, check: TrialChecker, followed: Set<string>): readonly Subject[] {
+  const { settings } = check;
   return trialKinds.flatMap((kind) => {
-    const given = settings.skips(kind.id) ? null : (kind.caseAfter?.(loss, judge) ?? null);
+    const given = settings.skips(kind.id) ? null : (kind.caseAfter?.(loss, check) ?? null);
     if (given === null || isAccepted(kind, given, settings)) return [];
     const name = `${kind.nameOf(given)}, after a lost race`;
     const isFirst = isNew([name, ...namesOfSteps(loss.later)].join(), followed);
@@ -132,15 +134,15 @@ class RestoredTrials {
 
   /** @throws Obstacle */
   *outcomeOf(trial: Trial): Script<Outcome> {
-    const { lab } = this.#bench;
+    const { harness } = this.#bench;
     const key = keyOfTrial(trial);
     const known = this.#known.get(key);
     if (known !== undefined) return known.outcome;
-    yield* waitForPrograms(lab, this.#programs);
+    yield* waitForPrograms(harness, this.#programs);
     yield* beginTrial(this.#bench, trial);
-    yield* awaitNextSecond(lab);
+    yield* awaitNextSecond(harness);
     const saved = yield* this.#enter(trial.case);
-    if (trial.repeat > 0) lab.data.moveSequences(trial.case, true);
+    if (trial.repeat > 0) harness.data.moveSequences(trial.case, true);
     const outcome = yield* undo(this.#bench, yield* performTrial(this.#bench, trial, saved), saved);
     this.#known.set(key, { trial, outcome });
     this.#searched.trials += 1;
@@ -160,13 +162,13 @@ class RestoredTrials {
 
   /** Puts the data of a case's start in place. */
   *#enter(given: Case): Script<SavedData> {
-    const { lab, roles } = this.#bench;
+    const { harness, roles } = this.#bench;
     const key = JSON.stringify([given.start, given.hasShortSerials]);
     const known = this.#prepared.get(key);
     const from = known ?? this.#walked.get(keyOfPosition(given.start));
     if (from === undefined) throw new Obstacle('the set-up requests did not reach this state');
-    yield* restore(lab, from);
-    const saved = known ?? (yield* prepare(lab, roles, given, false));
+    yield* restore(harness, from);
+    const saved = known ?? (yield* prepare(harness, roles, given, false));
     this.#prepared.delete(key);
     this.#prepared.set(key, saved);
     for (const [oldest, state] of [...this.#prepared].slice(0, -PREPARED_MAX)) {

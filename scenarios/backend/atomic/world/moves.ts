@@ -14,14 +14,14 @@ import { crash } from '../../../../sim/nemesis/crashes.ts';
 import { slowStatement } from '../../../../sim/nemesis/statements.ts';
 import { RESTART_MS } from '../plan/task.ts';
 import { WINNER, type Case, type Hold, type Request } from '../plan/trial.ts';
-import type { Lab, Script } from './lab.ts';
+import type { TrialHarness, Script } from './harness.ts';
 import type { SavedData } from './server-data.ts';
 import { TrialRun } from './trial-run.ts';
 import { waitForPrograms } from './walk.ts';
 
 /** What all trials in one simulation share: its harness, and what is known about its data. */
 export interface Bench {
-  readonly lab: Lab;
+  readonly harness: TrialHarness;
   readonly roles: Roles;
   readonly comparesBody: (request: Request) => boolean;
 }
@@ -111,12 +111,12 @@ export function* perform(
   { parties, quietUs }: Pick<Case, 'parties' | 'quietUs'>,
   saved: SavedData,
 ): Script<Performed> {
-  const { lab, roles } = bench;
-  const run = new TrialRun(lab, roles, parties.length);
+  const { harness, roles } = bench;
+  const run = new TrialRun(harness, roles, parties.length);
   let release = (): void => {};
   let looked: Outcome | null = null;
   const programs = new Set<number>();
-  if (moves.some(({ type }) => type === 'await-restart')) yield* waitForPrograms(lab, programs);
+  if (moves.some(({ type }) => type === 'await-restart')) yield* waitForPrograms(harness, programs);
   for (const move of [...moves, { type: 'settle' } as const]) {
     switch (move.type) {
       case 'send':
@@ -127,20 +127,20 @@ export function* perform(
         yield* run.settle(quietUs);
         break;
       case 'hold':
-        release = aimHold(lab, run, move.at);
+        release = aimHold(harness, run, move.at);
         break;
       case 'inject':
-        aimFault(lab, run, move.fault, move.at);
+        aimFault(harness, run, move.fault, move.at);
         break;
       case 'await-hold':
-        yield* awaitHold(lab, run, quietUs);
+        yield* awaitHold(harness, run, quietUs);
         break;
       case 'await-overtaking':
-        yield* awaitOvertaking(lab, run, quietUs);
+        yield* awaitOvertaking(harness, run, quietUs);
         break;
       case 'await-restart':
-        lab.listener = {};
-        yield* waitForPrograms(lab, programs);
+        harness.listener = {};
+        yield* waitForPrograms(harness, programs);
         break;
       case 'release':
         release();
@@ -149,59 +149,59 @@ export function* perform(
         yield* move.script(run, bench);
         break;
       case 'look':
-        yield* lab.sleep(AT_ONCE_US);
+        yield* harness.sleep(AT_ONCE_US);
         looked = run.outcome(saved.changes(run.answeredMs));
     }
   }
-  lab.listener = {};
+  harness.listener = {};
   return { run, looked };
 }
 
-function* awaitHold(lab: Lab, run: TrialRun, quietUs: number): Script {
+function* awaitHold(harness: TrialHarness, run: TrialRun, quietUs: number): Script {
   const isOver = (): boolean => run.hit !== null;
-  yield* lab.until(() => isOver() || run.latestOwn !== null || !run.hasOpenRequest, 10 * JOB_US_MAX);
+  yield* harness.until(() => isOver() || run.latestOwn !== null || !run.hasOpenRequest, 10 * JOB_US_MAX);
   yield* run.settle(quietUs, { isOver });
-  lab.listener = {};
+  harness.listener = {};
 }
 
 /**
  * Gives the latest participant time to run during the pause. For a request, the wait goes on only while the
  * trial's steps still complete or an outside service is being called, and for `STALLS_MAX` rounds at most.
  */
-function* awaitOvertaking(lab: Lab, run: TrialRun, quietUs: number): Script {
+function* awaitOvertaking(harness: TrialHarness, run: TrialRun, quietUs: number): Script {
   if (run.hit === null) return;
   if (run.latestOwn !== null) {
     const { overtakesUs } = run.latestOwn;
     return yield* run.settle(overtakesUs / STALLS_MAX, { maxUs: overtakesUs });
   }
   for (let stalls = 0; stalls < STALLS_MAX; stalls += 1) {
-    const seen = lab.steps.answered.length;
-    if (yield* lab.until(() => run.hasLatestEnded, STALLED_US)) break;
-    const hasWorked = lab.steps.answered.slice(seen).some((step) => run.isWork(step));
-    if (!lab.hasOpenStep('outside') && !hasWorked) break;
+    const seen = harness.steps.answered.length;
+    if (yield* harness.until(() => run.hasLatestEnded, STALLED_US)) break;
+    const hasWorked = harness.steps.answered.slice(seen).some((step) => run.isWork(step));
+    if (!harness.hasOpenStep('outside') && !hasWorked) break;
   }
   if (run.ownerOf(run.hit) === 'job') yield* run.settle(quietUs, { maxUs: JOB_US_MAX });
-  else yield* lab.sleep(AT_ONCE_US);
+  else yield* harness.sleep(AT_ONCE_US);
 }
 
 /**
  * Plans a pause at a step, by delaying the step's response or by stopping the statement in its server.
  * @returns the function that ends the pause
  */
-function aimHold(lab: Lab, run: TrialRun, at: Hold | 'job'): () => void {
+function aimHold(harness: TrialHarness, run: TrialRun, at: Hold | 'job'): () => void {
   let release = (): void => {};
   const matches = at === 'job' ? (step: Step): boolean => run.ownerOf(step) === 'job' : run.matcherOf(at);
   if (at !== 'job' && at.isInside === true)
-    lab.listener = {
+    harness.listener = {
       taken(step) {
-        if (matches(step)) lab.steering.stopStatement(step.server, step.request);
+        if (matches(step)) harness.steering.stopStatement(step.server, step.request);
       },
       stopped(step) {
         release = run.inject(slowStatement, step);
       },
     };
   else
-    lab.listener = {
+    harness.listener = {
       answered(step) {
         if (run.hit === null && run.isWork(step) && matches(step)) release = run.inject(lateAnswer, step);
       },
@@ -210,7 +210,7 @@ function aimHold(lab: Lab, run: TrialRun, at: Hold | 'job'): () => void {
 }
 
 /** Plans a fault at a step: its sender crashes, its response is lost, or the stub that it calls fails. */
-export function aimFault(lab: Lab, run: TrialRun, fault: StepFault, at: StepName): void {
+export function aimFault(harness: TrialHarness, run: TrialRun, fault: StepFault, at: StepName): void {
   const matches = run.matcherOf(at);
   const stubFails = (step: Step): boolean => {
     if (!matches(step)) return false;
@@ -219,8 +219,8 @@ export function aimFault(lab: Lab, run: TrialRun, fault: StepFault, at: StepName
   };
   const answered = (step: Step): void => {
     if (!run.isWork(step) || !matches(step)) return;
-    if (fault === 'crash') lab.later(RESTART_MS * 1_000, run.inject(crash, step, [step.sender]));
+    if (fault === 'crash') harness.later(RESTART_MS * 1_000, run.inject(crash, step, [step.sender]));
     else run.inject(lostAnswer, step)();
   };
-  lab.listener = fault === 'stub-error' ? { stubFails } : { answered };
+  harness.listener = fault === 'stub-error' ? { stubFails } : { answered };
 }

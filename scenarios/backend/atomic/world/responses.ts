@@ -3,7 +3,7 @@ import type { Response } from '../../../../properties/atomic/outcome.ts';
 import { errorResult, listedError, saysNo } from '../../../programs/services/graphql-errors.ts';
 import type { Resent } from '../../../programs/services/resend.ts';
 import { isGraphQl } from '../requests/fields.ts';
-import type { Call } from './lab.ts';
+import type { Call } from './harness.ts';
 import type { Request } from '../plan/trial.ts';
 
 /** UNKNOWN, DEADLINE_EXCEEDED, INTERNAL, UNAVAILABLE and DATA_LOSS leave open what was done. */

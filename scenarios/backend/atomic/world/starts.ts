@@ -4,7 +4,7 @@ import { tokensIn } from '../requests/needed-calls.ts';
 import type { Case, Link, PlannedCall, Position, Request } from '../plan/trial.ts';
 import { isBefore, keyOfPosition } from '../plan/trial.ts';
 import type { SeenId } from '../requests/operations.ts';
-import type { Lab, Script } from './lab.ts';
+import type { TrialHarness, Script } from './harness.ts';
 import type { SavedData } from './server-data.ts';
 import { sendAlone, TrialRun } from './trial-run.ts';
 import { waitUntilFree, walk, type Walked } from './walk.ts';
@@ -16,12 +16,12 @@ export class Obstacle extends Error {}
 
 /** Sends requests one after another, and waits for the jobs of each. */
 export function* sendAll(
-  lab: Lab,
+  harness: TrialHarness,
   background: Background,
   requests: readonly Request[],
   quietUs: number,
 ): Script {
-  for (const request of requests) yield* sendAlone(lab, background, request, quietUs);
+  for (const request of requests) yield* sendAlone(harness, background, request, quietUs);
 }
 
 /**
@@ -29,30 +29,30 @@ export function* sendAll(
  * @throws Obstacle
  */
 export function* prepare(
-  lab: Lab,
+  harness: TrialHarness,
   background: Background,
   given: Case,
   isRepeat: boolean,
 ): Script<SavedData> {
   const { start, quietUs } = given;
   // Jobs of the walk may still wait in their queue. But after a skip, a scheduled job would use up its work.
-  const hasSkipped = (lab.timers?.skippedMs ?? 0) > 0;
-  if (background.jobs.length > 0 && !hasSkipped) yield* new TrialRun(lab, background).settle(quietUs);
-  yield* sendAll(lab, background, start.then, quietUs);
-  yield* waitOrThrow(lab, () => lab.data.obstacle());
-  lab.data.moveSequences(given, isRepeat);
-  return lab.data.save();
+  const hasSkipped = (harness.timers?.skippedMs ?? 0) > 0;
+  if (background.jobs.length > 0 && !hasSkipped) yield* new TrialRun(harness, background).settle(quietUs);
+  yield* sendAll(harness, background, start.then, quietUs);
+  yield* waitOrThrow(harness, () => harness.data.obstacle());
+  harness.data.moveSequences(given, isRepeat);
+  return harness.data.save();
 }
 
 /** @throws Obstacle */
-export function* restore(lab: Lab, saved: SavedData): Script {
-  yield* waitOrThrow(lab, () => saved.obstacle());
+export function* restore(harness: TrialHarness, saved: SavedData): Script {
+  yield* waitOrThrow(harness, () => saved.obstacle());
   saved.restore();
 }
 
 /** @throws Obstacle */
-export function* waitOrThrow(lab: Lab, obstacleOf: () => string | null): Script {
-  const obstacle = yield* waitUntilFree(lab, obstacleOf, OBSTACLE_US_MAX);
+export function* waitOrThrow(harness: TrialHarness, obstacleOf: () => string | null): Script {
+  const obstacle = yield* waitUntilFree(harness, obstacleOf, OBSTACLE_US_MAX);
   if (obstacle !== null) throw new Obstacle(obstacle);
 }
 
@@ -62,17 +62,17 @@ export function* waitOrThrow(lab: Lab, obstacleOf: () => string | null): Script 
  * @returns the data at each of them, by `keyOfPosition`
  */
 export function* statesAt(
-  lab: Lab,
+  harness: TrialHarness,
   calls: readonly PlannedCall[],
   positions: readonly Position[],
   walked: Walked[] = [],
 ): Script<ReadonlyMap<string, SavedData>> {
   const wanted = new Set(positions.map(keyOfPosition));
   const states = new Map<string, SavedData>();
-  yield* walk(lab, calls, {
+  yield* walk(harness, calls, {
     *before(position) {
       const key = keyOfPosition(position);
-      if (wanted.has(key) && lab.data.obstacle() === null) states.set(key, lab.data.save());
+      if (wanted.has(key) && harness.data.obstacle() === null) states.set(key, harness.data.save());
       return positions.length === 0 || positions.some((other) => isBefore(position, other));
     },
     after: (call) => walked.push(call),
@@ -93,7 +93,7 @@ export function linksOf(
 }
 
 /** The case with the ids of this world. */
-export function withOwnIds<C extends Case>(given: C, { gate }: Lab): C {
+export function withOwnIds<C extends Case>(given: C, { gate }: TrialHarness): C {
   const ids = new Map(given.links.map((link) => [link[0], gate.idAt(link)]));
   const own = <T>(part: T): T =>
     JSON.parse(JSON.stringify(part), (_, value: unknown) =>

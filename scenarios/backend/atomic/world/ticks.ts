@@ -2,7 +2,7 @@
 import { nextRunMs } from '../../../../sim/wire/cron.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Slots, Ticking } from '../plan/trial.ts';
-import type { Lab, Script } from './lab.ts';
+import type { TrialHarness, Script } from './harness.ts';
 import { AFTER_SKIP_US, restart, skip, timersOf } from './programs.ts';
 
 export const MINUTE_MS = 60_000;
@@ -33,57 +33,65 @@ export function nextSlotMs({ atMs, everyMs, cron }: Slots, fromMs: number): numb
 }
 
 /** Moves the clocks until the data is old enough. No missed tick is made up. */
-export function* age(lab: Lab, { key, slots }: Ticking, hosts: readonly number[], ageMs: number): Script {
-  const timers = timersOf(lab);
+export function* age(
+  harness: TrialHarness,
+  { key, slots }: Ticking,
+  hosts: readonly number[],
+  ageMs: number,
+): Script {
+  const timers = timersOf(harness);
   const ms = Math.max(0, ageMs - timers.skippedMs);
   const hasMissedMany = (host: number): boolean => {
     const missedMs = timers.missedMs(host, key) + ms;
     const roundMs = Math.max(1_000, timers.latest(host, key)?.ms ?? 0);
     return slots !== null && missedMs > 2 * slots.everyMs && missedMs / roundMs > MISSED_MAX;
   };
-  if (hosts.some(hasMissedMany)) yield* restart(lab, hosts, skip(lab, ms));
-  else if (ms > 0) yield* skip(lab, ms);
+  if (hosts.some(hasMissedMany)) yield* restart(harness, hosts, skip(harness, ms));
+  else if (ms > 0) yield* skip(harness, ms);
 }
 
 /** Afterwards a tick can come on each of these hosts, and that of a cron job in `leadMs`. */
 export function* approach(
-  lab: Lab,
+  harness: TrialHarness,
   { key, slots }: Ticking,
   hosts: readonly number[],
   leadMs: number,
 ): Script {
   if (slots === null) {
-    const leftMs = Math.max(...hosts.map((host) => timersOf(lab).leftMs(host, key)));
-    if (leftMs > 0) yield* skip(lab, leftMs);
+    const leftMs = Math.max(...hosts.map((host) => timersOf(harness).leftMs(host, key)));
+    if (leftMs > 0) yield* skip(harness, leftMs);
     return;
   }
   const armingUs = slots.needsArming === true ? (hosts.length + 1) * ARMING_US : 0;
-  const fromMs = lab.wallMs + leadMs + (AFTER_SKIP_US + armingUs) / 1_000;
+  const fromMs = harness.wallMs + leadMs + (AFTER_SKIP_US + armingUs) / 1_000;
   const slotMs = nextSlotMs(slots, fromMs);
-  yield* skip(lab, slotMs - fromMs);
+  yield* skip(harness, slotMs - fromMs);
   for (const host of slots.needsArming === true ? hosts : []) {
-    timersOf(lab).open(host, key);
-    yield* lab.sleep(ARMING_US);
-    timersOf(lab).closeAgain();
+    timersOf(harness).open(host, key);
+    yield* harness.sleep(ARMING_US);
+    timersOf(harness).closeAgain();
   }
 }
 
 /** Moves the clocks to a time at which a scheduled job is due, by at least one period and by `ms`. */
-export function* skipToRun(lab: Lab, slots: Slots, ms: number): Script {
-  yield* skip(lab, nextSlotMs(slots, lab.wallMs + Math.max(ms, slots.everyMs)) + AFTER_SLOT_MS - lab.wallMs);
+export function* skipToRun(harness: TrialHarness, slots: Slots, ms: number): Script {
+  yield* skip(
+    harness,
+    nextSlotMs(slots, harness.wallMs + Math.max(ms, slots.everyMs)) + AFTER_SLOT_MS - harness.wallMs,
+  );
 }
 
 /** Whether a tick can come without a skip of time. */
-export function isNear(lab: Lab, { key, slots }: Ticking, host: number): boolean {
-  if (slots === null) return timersOf(lab).leftMs(host, key) === 0;
-  return nextSlotMs(slots, lab.wallMs - LATE_MS_MAX) - lab.wallMs <= SLEEP_MS_MAX;
+export function isNear(harness: TrialHarness, { key, slots }: Ticking, host: number): boolean {
+  if (slots === null) return timersOf(harness).leftMs(host, key) === 0;
+  return nextSlotMs(slots, harness.wallMs - LATE_MS_MAX) - harness.wallMs <= SLEEP_MS_MAX;
 }
 
 /** Waits for the time of the tick. It must be near. */
-export function* awaitSlot(lab: Lab, { slots }: Ticking): Script {
+export function* awaitSlot(harness: TrialHarness, { slots }: Ticking): Script {
   const leftMs =
-    slots === null ? 0 : nextSlotMs(slots, lab.wallMs - LATE_MS_MAX) + AFTER_SLOT_MS - lab.wallMs;
-  if (leftMs > 0) yield* lab.sleep(Math.ceil(leftMs * 1_000));
+    slots === null ? 0 : nextSlotMs(slots, harness.wallMs - LATE_MS_MAX) + AFTER_SLOT_MS - harness.wallMs;
+  if (leftMs > 0) yield* harness.sleep(Math.ceil(leftMs * 1_000));
 }
 
 /**
@@ -91,19 +99,19 @@ export function* awaitSlot(lab: Lab, { slots }: Ticking): Script {
  * @returns whether it has
  */
 export function* runRound(
-  lab: Lab,
+  harness: TrialHarness,
   key: string,
   host: number,
   isOwn: (step: Step) => boolean,
 ): Script<boolean> {
-  const timers = timersOf(lab);
-  const { answered, open } = lab.steps;
-  const { nowUs: fromUs } = lab;
+  const timers = timersOf(harness);
+  const { answered, open } = harness.steps;
+  const { nowUs: fromUs } = harness;
   const from = answered.length;
   const hasStep = (): boolean =>
     [...open.values(), ...answered.slice(from)].some((step) => step.takenUs > fromUs && isOwn(step));
   timers.open(host, key);
-  const hasCome = yield* lab.until(hasStep, FIRST_STEP_US);
+  const hasCome = yield* harness.until(hasStep, FIRST_STEP_US);
   timers.closeAgain();
   return hasCome;
 }

@@ -19,7 +19,7 @@ import type { Step } from '../../../../properties/atomic/steps.ts';
 import type { Fault } from '../../../../sim/faults.ts';
 import type { Resend } from '../../../programs/services/resend.ts';
 import type { Hosts } from './hosts.ts';
-import type { Call, Lab, Script } from './lab.ts';
+import type { Call, TrialHarness, Script } from './harness.ts';
 import { responseOf } from './responses.ts';
 import type { Request } from '../plan/trial.ts';
 
@@ -64,26 +64,26 @@ export class TrialRun {
   /** The participant that was started last. Null if that was a request. */
   latestOwn: OwnParty | null = null;
   readonly #own: { readonly party: OwnParty; readonly fromUs: number }[] = [];
-  readonly #lab: Lab;
+  readonly #harness: TrialHarness;
   readonly #background: Background;
   readonly #from: number;
   readonly #made: Made[] = [];
   readonly #parties: number;
 
   /** @param parties the number of participants of the case. A serial run may start only some of them */
-  constructor(lab: Lab, background: Background, parties = 1) {
+  constructor(harness: TrialHarness, background: Background, parties = 1) {
     this.#parties = parties;
-    this.#lab = lab;
+    this.#harness = harness;
     this.#background = background;
-    this.#from = lab.steps.answered.length;
-    this.answeredMs = lab.wallMs;
-    lab.listener = {};
-    lab.sends.clear();
+    this.#from = harness.steps.answered.length;
+    this.answeredMs = harness.wallMs;
+    harness.listener = {};
+    harness.sends.clear();
   }
 
   begin(party: OwnParty): void {
     this.latestOwn = party;
-    this.#own.push({ party, fromUs: this.#lab.nowUs });
+    this.#own.push({ party, fromUs: this.#harness.nowUs });
   }
 
   hasBegun(side: Side): boolean {
@@ -91,7 +91,7 @@ export class TrialRun {
   }
 
   send(side: Side, request: Request): Call {
-    const call = this.#lab.call(request.client, opOf(this.renew(request), this.#lab.hosts));
+    const call = this.#harness.call(request.client, opOf(this.renew(request), this.#harness.hosts));
     this.latestOwn = null;
     this.#made.push({ side, request, call });
     return call;
@@ -99,12 +99,12 @@ export class TrialRun {
 
   /** Adopts the latest call of the set-up sequence as participant A, instead of sending a request. */
   follow(): void {
-    const lab = this.#lab;
+    const harness = this.#harness;
     this.#made.push({
       side: 0,
       request: null,
       get call() {
-        return lab.lastCall;
+        return harness.lastCall;
       },
     });
   }
@@ -119,8 +119,8 @@ export class TrialRun {
   }
 
   *waitForResponses(): Script {
-    yield* this.#lab.until(() => !this.hasOpenRequest, RESPONSE_US_MAX);
-    this.answeredMs = this.#lab.wallMs;
+    yield* this.#harness.until(() => !this.hasOpenRequest, RESPONSE_US_MAX);
+    this.answeredMs = this.#harness.wallMs;
   }
 
   /** Waits until the trial has caused no step for `quietUs`, but for `maxUs` at most. */
@@ -128,7 +128,7 @@ export class TrialRun {
     quietUs: number,
     { maxUs = SETTLE_US_MAX + quietUs, isOver }: { maxUs?: number; isOver?: () => boolean } = {},
   ): Script {
-    yield* this.#lab.settle({
+    yield* this.#harness.settle({
       quietUs,
       maxUs,
       isWork: (step) => this.isWork(step),
@@ -187,10 +187,10 @@ export class TrialRun {
       connection,
       call: null,
     } as const;
-    const end = this.#lab.steering.inject(fault, hosts, aimed);
+    const end = this.#harness.steering.inject(fault, hosts, aimed);
     this.hit = step;
     return () => {
-      this.#hitUntilUs = this.#lab.nowUs;
+      this.#hitUntilUs = this.#harness.nowUs;
       end();
     };
   }
@@ -200,22 +200,22 @@ export class TrialRun {
    * `hit` only now, because a step is not recorded before its server has received it.
    */
   *releaseSend(): Script {
-    const lab = this.#lab;
-    const { delayed } = lab.sends;
-    const { nowUs } = lab;
-    lab.sends.release();
+    const harness = this.#harness;
+    const { delayed } = harness.sends;
+    const { nowUs } = harness;
+    harness.sends.release();
     if (delayed === null) return;
     this.#hitUntilUs = nowUs;
     const found = (): Step | undefined =>
-      lab.steps.answered
+      harness.steps.answered
         .slice(this.#from)
         .find(({ connection, takenUs }) => connection === delayed.connection && takenUs >= nowUs);
-    yield* lab.until(() => found() !== undefined, RESPONSE_US_MAX);
+    yield* harness.until(() => found() !== undefined, RESPONSE_US_MAX);
     this.hit = found() ?? null;
   }
 
   get steps(): readonly OwnedStep[] {
-    const { steps, sends } = this.#lab;
+    const { steps, sends } = this.#harness;
     return steps.answered
       .slice(this.#from)
       .flatMap((step) =>
@@ -239,7 +239,7 @@ export class TrialRun {
       if (request === null) continue;
       const response = responseOf(request, call);
       responses[side] = response;
-      if (response.result === 'succeeded') this.#lab.succeeded.add(request.call);
+      if (response.result === 'succeeded') this.#harness.succeeded.add(request.call);
       if (response.result === 'succeeded' && comparesBody(request))
         bodies.push(bodyChange(side, response.body));
     }
@@ -247,7 +247,7 @@ export class TrialRun {
       if (party.responseTo !== undefined)
         responses[party.side] = party.responseTo(steps.filter(({ owner }) => owner === party.side));
     const hit = steps.find(({ request }) => request === this.hit?.request) ?? null;
-    const log = this.#lab.steps;
+    const log = this.#harness.steps;
     const handlers = log.answered.slice(this.#from).flatMap(({ request }) => log.handlerOf(request) || []);
     return {
       responses,
@@ -256,7 +256,7 @@ export class TrialRun {
       hit,
       hitUntilUs: this.#hitUntilUs,
       handlers,
-      sessions: this.#lab.data.sessions(),
+      sessions: this.#harness.data.sessions(),
       pool: this.pool,
     };
   }
@@ -267,7 +267,7 @@ export class TrialRun {
    * on timing.
    */
   counts(step: Step): boolean {
-    const { hosts } = this.#lab;
+    const { hosts } = this.#harness;
     if (step.to === 'service' && (hosts.isClient(step.sender) || hosts.isProxy(step.sender))) return false;
     return typeof this.ownerOf(step) === 'number' || !isEmptyPoll(step, this.#background);
   }
@@ -275,12 +275,12 @@ export class TrialRun {
 
 /** Sends one request with nothing beside it, and waits for its response and its background jobs. */
 export function* sendAlone(
-  lab: Lab,
+  harness: TrialHarness,
   background: Background,
   request: Request,
   quietUs: number,
 ): Script<TrialRun> {
-  const run = new TrialRun(lab, background);
+  const run = new TrialRun(harness, background);
   run.send(0, request);
   yield* run.waitForResponses();
   yield* run.settle(quietUs);

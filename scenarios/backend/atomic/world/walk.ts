@@ -12,7 +12,7 @@ import { showProgress } from '../../../engine/run/phases.ts';
 import type { PlannedOperation, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
 import { longerLoad } from '../../production/longer-load.ts';
 import type { HttpResponse } from '../../../programs/services/http-calls.ts';
-import type { Lab, Script } from './lab.ts';
+import type { TrialHarness, Script } from './harness.ts';
 import { isBefore, type HttpRequest, type PlannedCall, type Position } from '../plan/trial.ts';
 import { withValues } from '../../../programs/services/references.ts';
 
@@ -99,23 +99,23 @@ function lengthOfWalk(functions: number, requestsPerRound = 0): { rounds: number
 
 /** @param responses gets the result of each call, at its place in the whole walk */
 export function* walk(
-  lab: Lab,
+  harness: TrialHarness,
   calls: readonly PlannedCall[],
   visitor: Visitor,
   responses: Json[] = [],
 ): Script {
-  yield* waitForStart(lab);
+  yield* waitForStart(harness);
   for (const [i, { client, op, index: call = i, givesToken }] of calls.entries()) {
-    if (givesToken === true) yield* awaitNextSecond(lab);
+    if (givesToken === true) yield* awaitNextSecond(harness);
     if (!(yield* visitor.before({ call, request: 0 }, null))) return;
     showProgress(`call ${i + 1} of ${calls.length}`);
-    if (!(yield* makeCall(lab, call, { client, op: withValues(op, responses) }, visitor))) return;
-    responses[call] = (lab.lastCall.end?.value as Partial<HttpResponse> | null | undefined)?.data ?? null;
+    if (!(yield* makeCall(harness, call, { client, op: withValues(op, responses) }, visitor))) return;
+    responses[call] = (harness.lastCall.end?.value as Partial<HttpResponse> | null | undefined)?.data ?? null;
   }
 }
 
-export function* walkTo(lab: Lab, calls: readonly PlannedCall[], end: Position): Script {
-  yield* walk(lab, calls, {
+export function* walkTo(harness: TrialHarness, calls: readonly PlannedCall[], end: Position): Script {
+  yield* walk(harness, calls, {
     *before(position) {
       return isBefore(position, end);
     },
@@ -123,44 +123,49 @@ export function* walkTo(lab: Lab, calls: readonly PlannedCall[], end: Position):
 }
 
 /** A program may migrate its database before it listens, or fail and start again. */
-export function* waitForStart(lab: Lab): Script {
-  const endUs = lab.nowUs + START_US_MAX;
-  const programs = lab.hosts.services.flatMap(({ hosts }) => hosts);
-  const state = (): string => programs.map((host) => lab.portsOf(host).length).join();
-  yield* lab.until(() => lab.areClientsReady, START_US_MAX);
-  for (let before = ''; before !== state() && lab.nowUs < endUs;) {
+export function* waitForStart(harness: TrialHarness): Script {
+  const endUs = harness.nowUs + START_US_MAX;
+  const programs = harness.hosts.services.flatMap(({ hosts }) => hosts);
+  const state = (): string => programs.map((host) => harness.portsOf(host).length).join();
+  yield* harness.until(() => harness.areClientsReady, START_US_MAX);
+  for (let before = ''; before !== state() && harness.nowUs < endUs;) {
     before = state();
-    yield* lab.settle({
+    yield* harness.settle({
       quietUs: START_QUIET_US,
       maxUs: 5 * START_QUIET_US,
       isWork: ({ commits }) => commits.length > 0,
     });
   }
-  yield* rest(lab);
+  yield* rest(harness);
 }
 
 /**
  * A program may have died of the last request.
  * @param programs the hosts that have listened so far. It adds to them
  */
-export function* waitForPrograms(lab: Lab, programs: Set<number>): Script {
-  const listens = (host: number): boolean => lab.portsOf(host).length > 0;
-  for (const host of lab.hosts.services.flatMap(({ hosts }) => hosts).filter(listens)) programs.add(host);
-  yield* lab.until(() => [...programs].every(listens), RESTART_US_MAX);
+export function* waitForPrograms(harness: TrialHarness, programs: Set<number>): Script {
+  const listens = (host: number): boolean => harness.portsOf(host).length > 0;
+  for (const host of harness.hosts.services.flatMap(({ hosts }) => hosts).filter(listens)) programs.add(host);
+  yield* harness.until(() => [...programs].every(listens), RESTART_US_MAX);
 }
 
 /** @returns false if the visitor has ended the walk. The gate then stays closed */
-function* makeCall(lab: Lab, index: number, planned: PlannedCall, visitor: Visitor): Script<boolean> {
-  const { gate, steps } = lab;
-  const host = lab.hosts.ofClient(planned.client);
+function* makeCall(
+  harness: TrialHarness,
+  index: number,
+  planned: PlannedCall,
+  visitor: Visitor,
+): Script<boolean> {
+  const { gate, steps } = harness;
+  const host = harness.hosts.ofClient(planned.client);
   gate.close(host, index);
-  const call = lab.call(planned.client, planned.op);
+  const call = harness.call(planned.client, planned.op);
   let from = steps.answered.length;
   const isAtGate = (): Script<boolean> =>
-    lab.until(() => call.end !== null || gate.waiting.length > 0, CALL_US_MAX);
+    harness.until(() => call.end !== null || gate.waiting.length > 0, CALL_US_MAX);
   function* finish(request: number, sent: Pick<Walked, 'http' | 'status' | 'fromUs'>): Script {
-    const toUs = lab.nowUs;
-    yield* rest(lab, call.id);
+    const toUs = harness.nowUs;
+    yield* rest(harness, call.id);
     visitor.after?.({
       position: { call: index, request },
       planned,
@@ -174,54 +179,54 @@ function* makeCall(lab: Lab, index: number, planned: PlannedCall, visitor: Visit
   yield* isAtGate();
   if (gate.waiting.length === 0)
     yield* finish(0, { http: null, status: call.end?.isOk === true ? 200 : 0, fromUs: call.fromUs });
-  for (let request = 0; request < lab.leftOut.most('callRequests'); request += 1) {
+  for (let request = 0; request < harness.leftOut.most('callRequests'); request += 1) {
     const [waiting] = gate.waiting;
     const http = waiting?.requests[0];
     if (waiting === undefined || http === undefined) break;
     if (request > 0 && !(yield* visitor.before({ call: index, request }, http))) return false;
     gate.waiting.shift();
-    const fromUs = lab.nowUs;
+    const fromUs = harness.nowUs;
     const seen = steps.answered.length;
     const response = (): Step | undefined =>
       steps.answered
         .slice(seen)
         .find(({ connection, sender }) => connection === waiting.connection && sender === host);
     gate.pass(waiting);
-    yield* lab.until(() => response() !== undefined || call.end !== null, RESPONSE_US_MAX);
+    yield* harness.until(() => response() !== undefined || call.end !== null, RESPONSE_US_MAX);
     const status = waiting.requests.length === 1 ? (response()?.status ?? 0) : 0;
     yield* finish(request, { http: { ...http, ...gate.forwarded }, status, fromUs });
     yield* isAtGate();
   }
-  if (gate.waiting.length > 0) lab.leftOut.reached('callRequests', functionOf(planned.op));
+  if (gate.waiting.length > 0) harness.leftOut.reached('callRequests', functionOf(planned.op));
   gate.open();
   for (const waiting of gate.waiting.splice(0)) gate.pass(waiting);
   return true;
 }
 
 /** Waits until the system has settled, and its data can be saved. */
-export function* rest(lab: Lab, call?: number): Script {
+export function* rest(harness: TrialHarness, call?: number): Script {
   const isWork = ({ commits, root }: Step): boolean =>
     commits.length > 0 || (root.kind === 'call' && root.id === call);
-  yield* lab.settle({ quietUs: QUIET_US, maxUs: SETTLE_US_MAX, isWork });
-  yield* waitUntilFree(lab, () => lab.data.obstacle(), SETTLE_US_MAX);
+  yield* harness.settle({ quietUs: QUIET_US, maxUs: SETTLE_US_MAX, isWork });
+  yield* waitUntilFree(harness, () => harness.data.obstacle(), SETTLE_US_MAX);
 }
 
 /** @returns the obstacle that has stayed; null: there is none */
 export function* waitUntilFree(
-  lab: Lab,
+  harness: TrialHarness,
   obstacleOf: () => string | null,
   maxUs: number,
 ): Script<string | null> {
-  const endUs = lab.nowUs + maxUs;
+  const endUs = harness.nowUs + maxUs;
   // The pauses grow, so that they cannot keep the rhythm of a poll.
   for (let pauseUs = 3_000; ; pauseUs += 1_300) {
     const obstacle = obstacleOf();
-    if (obstacle === null || lab.nowUs >= endUs) return obstacle;
-    yield* lab.sleep(pauseUs);
+    if (obstacle === null || harness.nowUs >= endUs) return obstacle;
+    yield* harness.sleep(pauseUs);
   }
 }
 
 /** Times in whole seconds must differ between trials, or they would seem to mean something. */
-export function* awaitNextSecond(lab: Lab): Script {
-  yield* lab.sleep(SECOND_US - (Math.floor(lab.wallMs * 1_000) % SECOND_US));
+export function* awaitNextSecond(harness: TrialHarness): Script {
+  yield* harness.sleep(SECOND_US - (Math.floor(harness.wallMs * 1_000) % SECOND_US));
 }

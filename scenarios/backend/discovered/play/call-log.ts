@@ -11,7 +11,7 @@ import type { DataChange } from '../../../../properties/atomic/outcome.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { onEachHost } from '../../../../sim/nemesis/storm.ts';
 import type { PlannedCall } from '../../atomic/plan/trial.ts';
-import type { Call as LabCall, Lab, Script } from '../../atomic/world/lab.ts';
+import type { Call as LabCall, TrialHarness, Script } from '../../atomic/world/harness.ts';
 import { restart } from '../../atomic/world/programs.ts';
 import type { SavedData } from '../../atomic/world/server-data.ts';
 import { waitOrThrow } from '../../atomic/world/starts.ts';
@@ -93,7 +93,7 @@ export function walkOf(calls: readonly Planned[]): readonly PlannedCall[] {
 }
 
 export class CallLog {
-  readonly lab: Lab;
+  readonly harness: TrialHarness;
   readonly calls: Call[] = [];
   /** The number of calls that were sent, including those that were undone. */
   sent = 0;
@@ -104,8 +104,8 @@ export class CallLog {
   /** The tables, keys and other data that timers have been seen to change. */
   readonly #background = new Set<string>();
 
-  constructor(lab: Lab) {
-    this.lab = lab;
+  constructor(harness: TrialHarness) {
+    this.harness = harness;
   }
 
   /**
@@ -114,9 +114,9 @@ export class CallLog {
    * @throws Obstacle
    */
   *begin(): Script {
-    yield* waitForPrograms(this.lab, this.#programs);
-    yield* this.#free(() => this.lab.data.obstacle());
-    this.lab.data.moveSequences({}, false);
+    yield* waitForPrograms(this.harness, this.#programs);
+    yield* this.#free(() => this.harness.data.obstacle());
+    this.harness.data.moveSequences({}, false);
   }
 
   /** Whether a call is still among the kept ones. */
@@ -138,7 +138,7 @@ export class CallLog {
    * @throws Obstacle
    */
   *getReady(): Script {
-    yield* waitForPrograms(this.lab, this.#programs);
+    yield* waitForPrograms(this.harness, this.#programs);
     this.#saved ??= yield* this.#save();
   }
 
@@ -148,21 +148,21 @@ export class CallLog {
    * @throws Obstacle
    */
   *send({ client, op, hasSession }: Planned, hasFailed = (): boolean => false): Script<Sent> {
-    const { lab } = this;
+    const { harness } = this;
     yield* this.getReady();
     // Drop the steps of earlier calls, because nothing reads them again and a search makes very many.
-    this.#noteTimers(lab.steps.answered.splice(0));
-    const call = lab.call(client, this.valueOf(op));
+    this.#noteTimers(harness.steps.answered.splice(0));
+    const call = harness.call(client, this.valueOf(op));
     this.sent += 1;
     this.latestRoute = op.f;
-    yield* lab.until(
-      () => call.end !== null || hasFailed() || lab.steps.answered.length > STEPS_MAX,
+    yield* harness.until(
+      () => call.end !== null || hasFailed() || harness.steps.answered.length > STEPS_MAX,
       CALL_US_MAX,
     );
-    const isEndless = lab.steps.answered.length > STEPS_MAX;
-    if (isEndless) yield* restart(lab, this.#ownHosts());
-    yield* rest(lab, call.id);
-    const { answered } = lab.steps;
+    const isEndless = harness.steps.answered.length > STEPS_MAX;
+    if (isEndless) yield* restart(harness, this.#ownHosts());
+    yield* rest(harness, call.id);
+    const { answered } = harness.steps;
     const steps = stepsOf(call, answered);
     const { status = 0, data = {} } = call.end?.isOk === true ? (call.end.value as HttpResponse) : {};
     const result = data as Sent['result'];
@@ -170,8 +170,8 @@ export class CallLog {
       isAside(op) ||
       answered.some(({ commits, root }) => commits.length > 0 && root.kind !== 'timer') ||
       (status > 0 && status < 400 && !op.f.startsWith('GET '));
-    if (mayHaveChanged) yield* this.#free(() => lab.data.obstacle());
-    const all = mayHaveChanged ? (this.#saved?.changes(lab.wallMs) ?? []) : [];
+    if (mayHaveChanged) yield* this.#free(() => harness.data.obstacle());
+    const all = mayHaveChanged ? (this.#saved?.changes(harness.wallMs) ?? []) : [];
     const changes = isAside(op) && !isPreparation(op) ? all : this.#withoutBackground(all, answered);
     const isSuccess = succeeds(op.f, status, result, changes);
     return {
@@ -241,7 +241,7 @@ export class CallLog {
   }
 
   #ownHosts(): readonly number[] {
-    return [...this.#programs].filter((host) => this.lab.hosts.isProgram(host));
+    return [...this.#programs].filter((host) => this.harness.hosts.isProgram(host));
   }
 
   #forgetSaved(): void {
@@ -250,8 +250,8 @@ export class CallLog {
   }
 
   *#save(): Script<SavedData> {
-    yield* this.#free(() => this.lab.data.obstacle());
-    return this.lab.data.save();
+    yield* this.#free(() => this.harness.data.obstacle());
+    return this.harness.data.save();
   }
 
   *#restore(data: SavedData): Script {
@@ -265,12 +265,12 @@ export class CallLog {
    * transaction.
    */
   *#free(obstacleOf: () => string | null): Script {
-    const { lab } = this;
-    if ((yield* waitUntilFree(lab, obstacleOf, OBSTACLE_US_MAX)) === null) return;
-    lab.steering.inject(disconnection, this.#ownHosts(), null)();
-    yield* lab.sleep(OBSTACLE_US_MAX);
-    yield* waitForPrograms(lab, this.#programs);
-    yield* waitOrThrow(lab, obstacleOf);
+    const { harness } = this;
+    if ((yield* waitUntilFree(harness, obstacleOf, OBSTACLE_US_MAX)) === null) return;
+    harness.steering.inject(disconnection, this.#ownHosts(), null)();
+    yield* harness.sleep(OBSTACLE_US_MAX);
+    yield* waitForPrograms(harness, this.#programs);
+    yield* waitOrThrow(harness, obstacleOf);
   }
 }
 

@@ -1,5 +1,5 @@
 /** Fetches the CSRF token for a write, as a browser would: with the cookies that the write will send. */
-import type { Script } from '../../atomic/world/lab.ts';
+import type { Script } from '../../atomic/world/harness.ts';
 import type { Call } from './call-log.ts';
 import type { Player } from './player.ts';
 import { isSafe, keyOf, type Route } from './recipe.ts';
@@ -46,7 +46,7 @@ export class CsrfTokens {
       return null;
     const parts = { fields: [], after: cookieGivers, cookieGivers, credential: player.credentialOf(session) };
     const op = requestOf(known.route, known.recipe, base, parts);
-    const client = scope.user % log.lab.hosts.clients;
+    const client = scope.user % log.harness.hosts.clients;
     return yield* player.keepIf({ client, op, hasSession: session !== null }, scope, false);
   }
 }

@@ -1,7 +1,7 @@
 /** Sends a request for `discovered()`, after creating what it needs: a login, rows and earlier results. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import { common, shownArea } from '../../../../properties/atomic/areas.ts';
-import type { Script } from '../../atomic/world/lab.ts';
+import type { Script } from '../../atomic/world/harness.ts';
 import { LOGIN_VALUES } from '../../../programs/services/linked-calls.ts';
 import { referencesIn, type Reference } from '../../../programs/services/references.ts';
 import { valueAt } from '../../../programs/services/response-values.ts';
@@ -127,7 +127,7 @@ export class Player {
     });
     // Programs limit the logins from one address. But with a document, each client is a user.
     const isOfUser = session !== null || route.document !== undefined || route.name === LOGIN_VALUES;
-    const client = (isOfUser ? scope.user : this.#requests) % log.lab.hosts.clients;
+    const client = (isOfUser ? scope.user : this.#requests) % log.harness.hosts.clients;
     return { client, op, fields, session, hasSession: session !== null };
   }
 

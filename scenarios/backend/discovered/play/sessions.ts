@@ -1,5 +1,5 @@
 /** Signs users up, gives them their roles, and logs them in. */
-import type { Script } from '../../atomic/world/lab.ts';
+import type { Script } from '../../atomic/world/harness.ts';
 import type { Call } from './call-log.ts';
 import type { Player } from './player.ts';
 import { Scope, type Session } from './scope.ts';
@@ -29,7 +29,7 @@ export class Sessions {
     const { log } = this.#player.stage;
     const key = `${role} ${user}`;
     const known = this.#made.get(key);
-    if (known !== undefined && log.has(known.login) && log.lab.nowUs - known.sinceUs < AGE_US_MAX)
+    if (known !== undefined && log.has(known.login) && log.harness.nowUs - known.sinceUs < AGE_US_MAX)
       return known;
     if (this.#open.has(role)) return null;
     this.#open.add(role);
@@ -56,7 +56,7 @@ export class Sessions {
       const call = route === signUp?.route ? first : yield* player.run({ route, fields: account }, scope);
       if (call === null) return null;
       const calls = scope.calls.filter((one) => log.has(one));
-      const session = { role, calls, login: call, sinceUs: log.lab.nowUs };
+      const session = { role, calls, login: call, sinceUs: log.harness.nowUs };
       // A login often ends the CSRF token from before it.
       const token = yield* player.csrfTokens.fetch(calls, session, scope);
       return token === null ? session : { ...session, calls: [...calls, token] };

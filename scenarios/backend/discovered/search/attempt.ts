@@ -3,7 +3,7 @@ import type { Json } from '../../../../core/observe-requests.ts';
 import type { Step } from '../../../../properties/atomic/steps.ts';
 import { serviceAt } from '../../../../properties/services/service-at.ts';
 import { definitionOf } from '../../../../sim/servers/index.ts';
-import type { Lab, Script } from '../../atomic/world/lab.ts';
+import type { TrialHarness, Script } from '../../atomic/world/harness.ts';
 import { bodyOf, type HttpCall } from '../../../programs/services/http-calls.ts';
 import { UPLOADS } from '../../../programs/services/uploads.ts';
 import type { Call, Mark, Sent } from '../play/call-log.ts';
@@ -150,10 +150,10 @@ export class Attempter {
       request,
       sent,
       observed,
-      works: sent.isSuccess && (isSafe(route) || sent.changes.length > 0 || !hasDatabase(log.lab)),
+      works: sent.isSuccess && (isSafe(route) || sent.changes.length > 0 || !hasDatabase(log.harness)),
       values,
       lookups: [
-        ...sent.steps.flatMap((step) => lookupsOf(step, log.lab)),
+        ...sent.steps.flatMap((step) => lookupsOf(step, log.harness)),
         ...observed.miscast.map((one) => ({ ...one, hasResult: false })),
       ].filter(({ value }) => !isOfVariable(value)),
       earlier: scope.calls.filter((call) => log.has(call)),
@@ -214,7 +214,7 @@ export function isUnwelcome({ sent, observed, recipe }: Attempt): boolean {
 }
 
 /** Without one, nothing shows whether a request has changed data. */
-function hasDatabase({ hosts }: Lab): boolean {
+function hasDatabase({ hosts }: TrialHarness): boolean {
   return hosts.services.some(({ hosts: [host = -1] }) => hosts.roleOf(host).role === 'database');
 }
 
@@ -227,7 +227,7 @@ export function hasFound({ hasResult, error, facts, hasUsedData }: Step): boolea
   );
 }
 
-function lookupsOf(step: Step, { hosts }: Lab): readonly Lookup[] {
+function lookupsOf(step: Step, { hosts }: TrialHarness): readonly Lookup[] {
   const { server, text, values } = step;
   const definition = definitionOf(serviceAt(hosts.services, server)?.kind ?? '');
   return (definition?.conditionsOf?.(text, values) ?? []).map(({ table, column, value }) => ({

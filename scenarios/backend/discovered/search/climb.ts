@@ -3,7 +3,7 @@
  * request gets further. When no change helps, it returns to attempts that took another way (`branches.ts`).
  */
 import assert from 'node:assert';
-import type { Script } from '../../atomic/world/lab.ts';
+import type { Script } from '../../atomic/world/harness.ts';
 import { setsCookies } from '../play/call-log.ts';
 import type { Lack } from '../play/player.ts';
 import {

@@ -4,7 +4,7 @@
  * value.
  */
 import { groupBy } from '../../../../properties/map-entries.ts';
-import type { Script } from '../../atomic/world/lab.ts';
+import type { Script } from '../../atomic/world/harness.ts';
 import { isOpaque } from '../play/cells.ts';
 import { isSafe, keyOf, type Book, type CsrfToken, type Known } from '../play/recipe.ts';
 import type { Place } from '../watch/observed.ts';

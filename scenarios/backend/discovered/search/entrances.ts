@@ -1,6 +1,6 @@
 /** Decides which routes and accounts `discovered()` tries as logins, and keeps those that work. */
 import type { Json } from '../../../../core/observe-requests.ts';
-import type { Script } from '../../atomic/world/lab.ts';
+import type { Script } from '../../atomic/world/harness.ts';
 import { setsCookies } from '../play/call-log.ts';
 import { tableOf } from '../play/cells.ts';
 import {
@@ -349,7 +349,7 @@ function* findCollections(open: readonly Climb[], { attempter }: Shared): Script
   if (lookups.every(({ column }) => catalog.tables.has(tableOf(column)))) return;
   // A mark waits until the servers can be asked.
   const mark = yield* log.mark();
-  catalog.addEmpty(log.lab.data.tables());
+  catalog.addEmpty(log.harness.data.tables());
   yield* log.reset(mark);
 }
 

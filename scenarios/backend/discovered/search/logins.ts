@@ -1,7 +1,7 @@
 /** Finds logins by their effect: a login gives something that turns a refusal into a success. */
 import { least } from 'd3-array';
 import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
-import type { Script } from '../../atomic/world/lab.ts';
+import type { Script } from '../../atomic/world/harness.ts';
 import { isDistinct, isOpaque, tableOf } from '../play/cells.ts';
 import {
   isSafe,

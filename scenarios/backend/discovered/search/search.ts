@@ -4,7 +4,7 @@ import { heartbeat } from '../../../../sim/heartbeat.ts';
 import { ScenarioError } from '../../../engine/input/scenario-error.ts';
 import { NO_FUNCTION } from '../../../programs/services/linked-calls.ts';
 import { showProgress } from '../../../engine/run/phases.ts';
-import type { Script } from '../../atomic/world/lab.ts';
+import type { Script } from '../../atomic/world/harness.ts';
 import { isSafe, type Book, type Field, type Route } from '../play/recipe.ts';
 import { failsValidation, type Attempt, type Attempter } from './attempt.ts';
 import { Climb, type Shared } from './climb.ts';

@@ -31,10 +31,10 @@ export function stagedPlan(plan: ScenarioPlan, workload: Workload | undefined, s
   const { episodes: own, phases } = plan.world;
   const slowerUs = slowerUsOf(plan);
   const likelyUs = sum(staged.stages, (stage) => stage.likelyUs + LOOK_US + 2 * slowerUs);
-  const weatherUs = Math.max(phases.weatherUs, likelyUs * (staged.isBusyAtRest ? SLACK.busy : SLACK.idle));
+  const faultPhaseUs = Math.max(phases.weatherUs, likelyUs * (staged.isBusyAtRest ? SLACK.busy : SLACK.idle));
   const episodes = [...own];
   const stages = staged.stages.map(({ faults, isCheck, isStart }): LoadStage => {
-    const afterUs = isStart === true ? 0 : weatherUs;
+    const afterUs = isStart === true ? 0 : faultPhaseUs;
     const ids = faults.map((draft) =>
       episodes.push({ id: episodes.length + 1, ...draft, when: { ...draft.when, afterUs } }),
     );
@@ -53,7 +53,7 @@ export function stagedPlan(plan: ScenarioPlan, workload: Workload | undefined, s
     ),
   );
   return {
-    ...withWorld(plan, { episodes, phases: { ...phases, weatherUs } }),
+    ...withWorld(plan, { episodes, phases: { ...phases, weatherUs: faultPhaseUs } }),
     clients: loads.map(({ operations }) => ({ mode: 'closed', operations })),
     stages,
     pickedFrom: { seed: staged.seed, calls: loads.map(({ used }) => used) },
@@ -104,7 +104,7 @@ function pick(
 
 /** As many as the drawn plan has. */
 function callsAfterHealing({ world, clients }: ScenarioPlan, client: number): number {
-  const { weatherUs, quorumUs, allUs, settlesAfterUs = allUs } = world.phases;
+  const { weatherUs: faultPhaseUs, quorumUs, allUs, settlesAfterUs = allUs } = world.phases;
   const healedUs = quorumUs + settlesAfterUs;
-  return Math.ceil(((clients[client]?.operations.length ?? 0) * healedUs) / (weatherUs + healedUs));
+  return Math.ceil(((clients[client]?.operations.length ?? 0) * healedUs) / (faultPhaseUs + healedUs));
 }

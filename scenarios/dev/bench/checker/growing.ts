@@ -1,7 +1,7 @@
 /**
  * Measures a history that grows for a long time: 50 clients put, get and compare-and-set on 100 keys of a
  * correct store. 1.5 % of the operations have an unknown result; of these, a third took effect at once, a
- * third later, a third never. The history is judged while it grows.
+ * third later, a third never. The history is checked while it grows.
  */
 import { casRegister, HistoryCheck } from '../../../../properties/index.ts';
 import type { CasRegisterOp } from '../../../../properties/index.ts';

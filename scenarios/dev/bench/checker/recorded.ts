@@ -1,5 +1,5 @@
 /**
- * Measures the time for judging recorded histories of real systems, without reading the files.
+ * Measures the time for checking recorded histories of real systems, without reading the files.
  *
  * The folder has a file `verdicts.tsv` with a heading and a line for each history: file, `true` or `false`
  * (whether it is linearizable), and the microseconds that another checker took.
@@ -33,7 +33,7 @@ export interface RecordedFigures {
 /** Number of timed rounds, after as many for warming up. */
 const ROUNDS = 60;
 
-/** @param once judge all histories only once, without warming up */
+/** @param once check all histories only once, without warming up */
 export function measure({
   folder,
   once,
@@ -44,9 +44,9 @@ export function measure({
   const all = recordedIn(folder);
   if (!once) for (const one of all) verify(folder, one);
   const rounds = once ? 1 : ROUNDS;
-  if (!once) for (let i = 0; i < rounds; i += 1) for (const one of all) judge(one);
+  if (!once) for (let i = 0; i < rounds; i += 1) for (const one of all) check(one);
   const us = all.map(() => [] as number[]);
-  for (let i = 0; i < rounds; i += 1) all.forEach((one, at) => us[at]!.push(judge(one)));
+  for (let i = 0; i < rounds; i += 1) all.forEach((one, at) => us[at]!.push(check(one)));
   return {
     files: all.map(({ file, referenceUs }, at) => ({ file, referenceUs, us: us[at]! })),
   };
@@ -84,7 +84,7 @@ const wrongVerdict = (file: string, verdict: string, isLinearizable: boolean): E
   new Error(`${file}: judged ${verdict}, but it is ${isLinearizable ? '' : 'not '}linearizable.`);
 
 /** Wall microseconds. */
-function judge({ model, operations }: Recorded): number {
+function check({ model, operations }: Recorded): number {
   const beganMs = performance.now();
   checkLinearizable(model, operations, { verdictOnly: true });
   return (performance.now() - beganMs) * 1e3;

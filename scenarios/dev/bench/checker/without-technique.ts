@@ -1,6 +1,6 @@
 /**
  * Counts the states that the search of all orders needs with one technique switched off. That search refutes
- * and explains violations, and judges streams. It is measured alone, because the search for one order would
+ * and explains violations, and checks streams. It is measured alone, because the search for one order would
  * decide most of these histories before its turn.
  */
 import { modelNamed, parseHistory } from '../../../../properties/index.ts';

@@ -1,5 +1,5 @@
 /**
- * The checker for linearizability. Each history is judged in a process of its own, because the memory that a
+ * The checker for linearizability. Each history is checked in a process of its own, because the memory that a
  * process has used never gets less.
  */
 import { existsSync } from 'node:fs';
@@ -32,18 +32,18 @@ const collectionSizes = [10_000, 100_000, 1_000_000];
 const collectionSizeMin = 100;
 
 export async function measure(measuring: Measuring): Promise<Measured> {
-  const growing = await judgeGrowing(measuring);
-  const coordinated = await judgeCoordinated(measuring);
-  const collections = await judgeCollections(measuring);
+  const growing = await checkGrowing(measuring);
+  const coordinated = await checkCoordinated(measuring);
+  const collections = await checkCollections(measuring);
   const { histories } = measuring;
-  const recorded = histories === undefined ? {} : await judgeRecorded(measuring, resolve(histories));
+  const recorded = histories === undefined ? {} : await checkRecorded(measuring, resolve(histories));
   return {
     figures: [...growing.figures!, ...coordinated, ...collections, ...(recorded.figures ?? [])],
     notes: [...growing.notes!, ...(recorded.notes ?? [])],
   };
 }
 
-async function judgeGrowing(measuring: Measuring): Promise<Measured> {
+async function checkGrowing(measuring: Measuring): Promise<Measured> {
   const figures: Figure[] = [];
   const notes: string[] = [];
   for (const { id, label, values, ...flags } of growingHistories) {
@@ -64,7 +64,7 @@ async function judgeGrowing(measuring: Measuring): Promise<Measured> {
   return { figures, notes };
 }
 
-async function judgeCoordinated({ repeats, stop, ...measuring }: Measuring): Promise<readonly Figure[]> {
+async function checkCoordinated({ repeats, stop, ...measuring }: Measuring): Promise<readonly Figure[]> {
   const figures: Figure[] = [];
   for (const model of ['lock', 'barrier'] as const) {
     measuring.onProgress(`${model}s`);
@@ -76,7 +76,7 @@ async function judgeCoordinated({ repeats, stop, ...measuring }: Measuring): Pro
 }
 
 /** Each history takes seconds in a process of its own, so it is measured once. */
-async function judgeCollections(measuring: Measuring): Promise<readonly Figure[]> {
+async function checkCollections(measuring: Measuring): Promise<readonly Figure[]> {
   const figures: Figure[] = [];
   for (const collection of ['queue', 'set'] as const) {
     for (const losesElement of [false, true]) {
@@ -96,14 +96,14 @@ async function judgeCollections(measuring: Measuring): Promise<readonly Figure[]
   return figures;
 }
 
-async function judgeRecorded(measuring: Measuring, folder: string): Promise<Measured> {
+async function checkRecorded(measuring: Measuring, folder: string): Promise<Measured> {
   if (!existsSync(join(folder, 'verdicts.tsv')))
     return { notes: [`no recorded histories: ${folder} has no verdicts.tsv`] };
-  const judge = (once: boolean): Promise<RecordedFigures> =>
+  const check = (once: boolean): Promise<RecordedFigures> =>
     measureInOwnProcess('checker/recorded', { folder, once }, { stop: measuring.stop });
-  const fresh = await repeated(measuring, 'recorded, in fresh processes', () => judge(true), 0);
+  const fresh = await repeated(measuring, 'recorded, in fresh processes', () => check(true), 0);
   measuring.onProgress('recorded, warm');
-  const { files } = await judge(false);
+  const { files } = await check(false);
   const referenceUs = sum(files, (one) => one.referenceUs);
   /** The time for all files, round by round. */
   const rounds = (all: RecordedFigures['files']): number[] =>

@@ -28,21 +28,23 @@ export async function measure(measuring: Measuring): Promise<Measured> {
   const world = coordinationChaosLasting(sized(measuring, chaosMs));
   const passes = await repeated(measuring, name, () => runSeeds(world, chaosSeeds));
   const pass = passes[0]!;
-  const rates = Object.entries(least).map(([reach, min]) => ({
-    reach,
+  const rates = Object.entries(least).map(([goals, min]) => ({
+    reach: goals,
     min,
-    rate: perVirtualSecond(pass, (result) => result.reach[reach] ?? 0) / REPLICAS,
+    rate: perVirtualSecond(pass, (result) => result.reach[goals] ?? 0) / REPLICAS,
   }));
   return {
     figures: chaosFigures(passes),
-    notes: [`a virtual second: ${rates.map(({ reach, rate }) => `${rate.toFixed(2)} ${reach}`).join(', ')}`],
+    notes: [
+      `a virtual second: ${rates.map(({ reach: goals, rate }) => `${rate.toFixed(2)} ${goals}`).join(', ')}`,
+    ],
     violations: [
       ...violationsOf(world, passes),
       ...rates
         .filter(({ rate, min }) => measuring.work === 1 && rate < min)
         .map(
-          ({ reach, rate, min }) =>
-            `at least ${min} ${reach} a virtual second; there were ${rate.toFixed(2)}`,
+          ({ reach: goals, rate, min }) =>
+            `at least ${min} ${goals} a virtual second; there were ${rate.toFixed(2)}`,
         ),
     ],
   };

@@ -55,9 +55,9 @@ export async function measure(measuring: Measuring): Promise<Measured> {
   };
 }
 
-/** The speed, and the share of the judgement. */
+/** The speed, and the share of the check. */
 export function chaosFigures(passes: readonly Pass[]): Figure[] {
-  const checked = ({ judgeS, wallS }: Pass): number => (100 * judgeS) / (judgeS + wallS);
+  const checked = ({ checkS, wallS }: Pass): number => (100 * checkS) / (checkS + wallS);
   return [
     figure('speed', 'speed', 'virtualSecondsPerWallSecond', passes, speedOf),
     figure('judged', 'judged afterwards', 'percentOfRun', passes, checked),

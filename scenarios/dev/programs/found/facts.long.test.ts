@@ -115,7 +115,7 @@ const needMore = ['invoices', 'stale'];
 test.each(services)('%s', async (service, facts, from) => {
   const {
     story: timeline,
-    firstStory,
+    firstStory: firstTimeline,
     terminal,
     short,
     shortLines,
@@ -134,5 +134,5 @@ test.each(services)('%s', async (service, facts, from) => {
   ).toEqual([]);
   expect(shortLines.length).toBeLessThanOrEqual(30);
   expect(timeline.length).toBeLessThanOrEqual(25);
-  expect(firstStory.filter(({ decides }) => decides === true)).toEqual([]);
+  expect(firstTimeline.filter(({ decides }) => decides === true)).toEqual([]);
 });

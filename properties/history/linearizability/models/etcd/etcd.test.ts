@@ -39,7 +39,7 @@ const putIf = (equals: number, succeeded: boolean, revision: number): Call => [
 ];
 
 /** The message of the violation, or the verdict, for calls that follow one another. */
-function judge(calls: readonly Call[]): string {
+function check(calls: readonly Call[]): string {
   const operations = calls.map(([op, value], id): EtcdOperation => ({
     id,
     process: id,
@@ -88,7 +88,7 @@ describe('the model etcd', () => {
       [get('a', 9), [{ f: 'compact', revision: 5 }, { error: 'compacted' }]],
     ],
   ])('accepts %s', (_, calls) => {
-    expect(judge(calls)).toBe('ok');
+    expect(check(calls)).toBe('ok');
   });
 
   test.each<[string, readonly Call[]]>([
@@ -131,12 +131,12 @@ describe('the model etcd', () => {
     ],
     ['at revision 90, the store had a = "1"', [get('a', 90, a1), get('a', 90)]],
   ])('says: %s', (words, calls) => {
-    expect(judge(calls)).toContain(words);
+    expect(check(calls)).toContain(words);
   });
 
   test('refuses a request with a field that it would ignore', () => {
     const request = { f: 'range', key: 'a', serializable: true } as const;
-    expect(() => judge([[request]])).toThrow(expect.objectContaining({ code: 'BAD_OPERATION' }) as Error);
+    expect(() => check([[request]])).toThrow(expect.objectContaining({ code: 'BAD_OPERATION' }) as Error);
   });
 
   test('sorts keys by their bytes in UTF-8', () => {

@@ -8,9 +8,9 @@ import type { Row } from '../../../../../properties/atomic/table.ts';
 import type { Request } from '../../plan/trial.ts';
 import { textsOf } from '../../requests/fields.ts';
 import * as cases from '../../search/cases.ts';
-import type { Asking, Judge, TrialKind } from '../../search/kind.ts';
+import type { Asking, TrialChecker, TrialKind } from '../../search/kind.ts';
 import * as pairs from '../../search/pairs.ts';
-import type { Lab, Script } from '../../world/lab.ts';
+import type { TrialHarness, Script } from '../../world/harness.ts';
 import type { TrialRun } from '../../world/trial-run.ts';
 import { otherUserTrialName, sentBy, subjectsOfUsers, type UsersCase } from './user-cases.ts';
 
@@ -54,7 +54,7 @@ export const otherUsers: TrialKind<UsersTrial> = {
   },
 
   /** Its suspect has two parties. */
-  *check(trial, { judge }) {
+  *check(trial, { check }) {
     const quick = { ...trial, isQuick: true };
     const forwards = yield { ...quick, schedule: pairs.ordered(0, 1) };
     const outcome = yield quick;
@@ -66,7 +66,7 @@ export const otherUsers: TrialKind<UsersTrial> = {
       // A second order can only explain more, so it is seldom needed.
       if (leakIn(seen, usual, factsOf(pair)) === null && foreignWriteIn(seen, usual) === null) continue;
       const ofPair = { ...quick, case: pair };
-      if ((yield* compare(ofPair, yield ofPair, judge)) !== null)
+      if ((yield* compare(ofPair, yield ofPair, check)) !== null)
         return { trial: { ...trial, case: pair }, isHarmful: true, data: [] };
     }
     return 'passed';
@@ -78,12 +78,12 @@ export const otherUsers: TrialKind<UsersTrial> = {
     return pairs.pairMoves(trial.schedule, (side) =>
       side === 0
         ? { type: 'send', side, request: a }
-        : { type: 'script', script: (run, { lab }) => sendInTurn(run, lab, others) },
+        : { type: 'script', script: (run, { harness }) => sendInTurn(run, harness, others) },
     );
   },
 
-  *verdict(trial, outcome, judge) {
-    const found = yield* compare(trial, outcome, judge);
+  *verdict(trial, outcome, check) {
+    const found = yield* compare(trial, outcome, check);
     return found === null
       ? cases.passedIfLoggedIn(outcome)
       : { state: 'found', described: describe(trial, outcome, found), isHarmful: true };
@@ -104,10 +104,10 @@ function withSideAsB(outcome: Outcome, side: Side): Outcome {
   return { ...outcome, responses: [0, side].map((party) => outcome.responses[party] ?? null), steps };
 }
 
-function* sendInTurn(run: TrialRun, lab: Lab, requests: readonly Request[]): Script {
+function* sendInTurn(run: TrialRun, harness: TrialHarness, requests: readonly Request[]): Script {
   for (const [i, request] of requests.entries()) {
     run.send(1 + i, request);
-    yield* lab.until(() => run.hasLatestEnded, TURN_US);
+    yield* harness.until(() => run.hasLatestEnded, TURN_US);
   }
 }
 
@@ -139,7 +139,11 @@ function factsOf({ parties, known, foreign }: UsersCase): UserFacts {
   return { sent: parties.map(sentBy), known, foreign };
 }
 
-function* compare(trial: UsersTrial, outcome: Outcome, judge: Judge): Asking<UsersTrial, Found | null> {
+function* compare(
+  trial: UsersTrial,
+  outcome: Outcome,
+  check: TrialChecker,
+): Asking<UsersTrial, Found | null> {
   const orders = [
     yield { ...trial, schedule: pairs.ordered(0, 1) },
     yield { ...trial, schedule: pairs.ordered(1, 0) },
@@ -160,7 +164,7 @@ function* compare(trial: UsersTrial, outcome: Outcome, judge: Judge): Asking<Use
   const foreign = foreignWriteIn(outcome, orders);
   if (foreign === null) return null;
   // A request may write the rows of others in one batch. Then the data is that of an order.
-  const facts = { ...pairs.plainFacts(judge), requests: textsOf(trial.case.parties) };
+  const facts = { ...pairs.plainFacts(check), requests: textsOf(trial.case.parties) };
   const race = yield* pairs.compareWithOrders<UsersTrial>(outcome, facts, function* (schedule, repeat) {
     return yield { ...trial, repeat, ...(schedule !== null && { schedule }) };
   });

@@ -17,7 +17,7 @@ import {
   type ServerFixes,
 } from '../../../../../sim/servers/index.ts';
 import type { UniqueIndex } from '../../../../../sim/store.ts';
-import type { Judge } from '../../search/kind.ts';
+import type { TrialChecker } from '../../search/kind.ts';
 import { isOutside, transactionOf } from './transactions.ts';
 import { makesDuplicates, updatedField, type RaceChanges } from './written-rows.ts';
 
@@ -53,17 +53,17 @@ export function withFixes(
   { orders }: Race,
   together: Outcome,
   constants: readonly string[],
-  judge: Judge,
+  check: TrialChecker,
 ): Described {
   const { violation } = described;
   const words = violation.trial?.requests.flatMap(({ text }) => text.split(/[^\w-]+/)) ?? [];
   const fixes = fixesFor({
     steps: causedSteps(together),
-    racing: racingSteps(together, orders, judge.roles.queues),
+    racing: racingSteps(together, orders, check.roles.queues),
     changes: { together: together.changes, orders: orders.map(({ changes }) => changes) },
     isConstant: (value) =>
       constants.includes(value) || (/^(true|false|t|f)$/.test(value) && !words.includes(value)),
-    fixesOf: (server) => definitionOf(serviceAt(judge.hosts.services, server)?.kind ?? '')?.fixes,
+    fixesOf: (server) => definitionOf(serviceAt(check.hosts.services, server)?.kind ?? '')?.fixes,
   });
   return { ...described, violation: { ...violation, fixes } };
 }

@@ -43,7 +43,7 @@ import {
 import { hasTokenOfLogin } from '../../requests/users.ts';
 import * as cases from '../../search/cases.ts';
 import { holdsOf } from '../../search/holds.ts';
-import type { Asking, Checked, Judge, Listed, Loss, Search, TrialKind } from '../../search/kind.ts';
+import type { Asking, Checked, TrialChecker, Listed, Loss, Search, TrialKind } from '../../search/kind.ts';
 import {
   aimOfPair,
   compareWithOrders,
@@ -129,24 +129,24 @@ export const race: TrialKind<RaceTrial> = {
 
   moves: movesOfRequests,
 
-  *verdict(trial, outcome, judge) {
+  *verdict(trial, outcome, checker) {
     const given = trial.case;
-    const found = yield* compare(trial, outcome, yield* factsOf(trial, judge), judge);
+    const found = yield* compare(trial, outcome, yield* factsOf(trial, checker), checker);
     if (found === 'unsure') return UNSURE;
     if (found === null)
       return given.loss === undefined
-        ? cases.passedIfWorking(given, yield inOrder(trial, A_THEN_B, judge))
+        ? cases.passedIfWorking(given, yield inOrder(trial, A_THEN_B, checker))
         : { state: 'passed' };
     const requests = [
       cases.shown(cases.requestOf(given, 0)),
       cases.shown(cases.requestOf(given, 1)),
     ] as const;
-    const onTwo = !trial.isOnOne && hasTwoReplicas(given, judge.hosts);
+    const onTwo = !trial.isOnOne && hasTwoReplicas(given, checker.hosts);
     const facts = {
       onTwo,
       users: usersOf(cases.requestOf(given, 0), cases.requestOf(given, 1)),
-      queues: judge.roles.queues,
-      unknownReaders: judge.roles.unknownReaders,
+      queues: checker.roles.queues,
+      unknownReaders: checker.roles.unknownReaders,
       isDriver: cases.isDriver,
     };
     const plain = describeRace(requests, found, cases.afterWinner(outcome), {
@@ -157,7 +157,7 @@ export const race: TrialKind<RaceTrial> = {
     const hasFixes = found.failed === undefined && given.loss === undefined;
     return {
       state: 'found',
-      described: hasFixes ? withFixes(plain, found, outcome, given.constants ?? [], judge) : plain,
+      described: hasFixes ? withFixes(plain, found, outcome, given.constants ?? [], checker) : plain,
       isHarmful: isHarmful(found),
     };
   },
@@ -234,36 +234,39 @@ function* trialsOfPair(
   given: PairCase,
   search: Search<RaceTrial>,
 ): Asking<RaceTrial, readonly RaceTrial[] | null> {
-  const { subject, judge, seen } = search;
+  const { subject, check: checker, seen } = search;
   const plain = {
     kind: race.id,
     case: given,
     isOnOne: subject.usesMemory,
     repeat: 0,
-    isQuick: judge.isRestoring,
+    isQuick: checker.isRestoring,
   };
-  const forwards = yield inOrder(plain, A_THEN_B, judge);
+  const forwards = yield inOrder(plain, A_THEN_B, checker);
   if (cases.breaksSerials(given, forwards))
     return yield* trialsOfPair({ ...given, hasShortSerials: true }, search);
   if (!cases.isAsExpected(given, forwards)) return null;
   if (subject.depth === 'best' && acts(forwards, 1))
     return trialsWith(given, overlapsOf(given, 0, [forwards], search));
-  const backwards = yield inOrder(plain, B_THEN_A, judge);
+  const backwards = yield inOrder(plain, B_THEN_A, checker);
   const orders = [forwards, backwards];
-  if (!orders.some((order) => acts(order, 1)) || !cases.isNew(patternOf(given, orders, judge.settings), seen))
+  if (
+    !orders.some((order) => acts(order, 1)) ||
+    !cases.isNew(patternOf(given, orders, checker.settings), seen)
+  )
     return [];
   const ofA = trialsWith(given, overlapsOf(given, 0, orders, search));
   const isCopy = JSON.stringify(given.parties[0]) === JSON.stringify(given.parties[1]);
   if (isCopy || !acts(backwards, 1) || subject.depth === 'best') return ofA;
   // A finding calls the held request A.
   const ofB = trialsWith(swapped(given, backwards), overlapsOf(given, 1, orders, search));
-  return ofA.toSpliced(Math.ceil(judge.leftOut.most('trials') / 2), 0, ...ofB);
+  return ofA.toSpliced(Math.ceil(checker.leftOut.most('trials') / 2), 0, ...ofB);
 }
 
 /** A is held again at each step after its loss. The orders then follow the winner, so A must fit there. */
 function* trialsAfterLoss(
   given: PairCase,
-  { judge, progress }: Search<RaceTrial>,
+  { check: checker, progress }: Search<RaceTrial>,
 ): Asking<RaceTrial, readonly RaceTrial[]> {
   const plain = { kind: race.id, case: given, isOnOne: false, repeat: 0 };
   const lost = yield { ...plain, schedule: LOSES };
@@ -271,15 +274,15 @@ function* trialsAfterLoss(
   const others = (yield { ...plain, schedule: ordered(1, 0) }).steps.filter(({ owner }) => owner === 1);
   const onlyA = (outcome: Outcome): Outcome => ({ ...outcome, responses: outcome.responses.slice(0, 1) });
   progress.hasVerdict = true;
-  if (!fitsOrder(onlyA(lost), onlyA(serial), { ...(yield* factsOf(plain, judge)), ignoresUnread: true })) {
-    judge.leftOut.add({
+  if (!fitsOrder(onlyA(lost), onlyA(serial), { ...(yield* factsOf(plain, checker)), ignoresUnread: true })) {
+    checker.leftOut.add({
       subject: race.nameOf(given),
       reason:
         'the request that loses the race does not behave as if it came second, so it was not raced against a third one',
     });
     return [];
   }
-  const holds = holdsOf(causedSteps(cases.afterWinner(lost)), others, rolesOf(given, judge), false);
+  const holds = holdsOf(causedSteps(cases.afterWinner(lost)), others, rolesOf(given, checker), false);
   return trialsWith(
     given,
     holds.flatMap(({ hold, meetsData }) => (meetsData ? [{ hold, isOnOne: false }] : [])),
@@ -303,7 +306,7 @@ function overlapsOf(
   orders: readonly Outcome[],
   search: Search<RaceTrial>,
 ): readonly Overlap[] {
-  const { hosts, settings } = search.judge;
+  const { hosts, settings } = search.check;
   const { usesMemory, depth } = search.subject;
   const second = 1 - first;
   const held = cases.requestOf(given, first);
@@ -314,7 +317,7 @@ function overlapsOf(
       : causedSteps(order).filter(({ owner }) => owner === second),
   );
   const isAnywhere = usesMemory || settings.comparesBody(held) || (first === 0 && !given.expected.writes);
-  const holds = holdsOf(own, others, rolesOf(given, search.judge), isAnywhere);
+  const holds = holdsOf(own, others, rolesOf(given, search.check), isAnywhere);
   const hasTwo = hasTwoReplicas(given, hosts);
   const mayShareMemory = isAnywhere || (first === 0 && held.route === cases.requestOf(given, 1).route);
   const onData = holds.flatMap(({ hold, meetsData }) => (meetsData ? [{ hold, isOnOne: !hasTwo }] : []));
@@ -339,36 +342,36 @@ function overlapsOf(
 /** @param triesOneOrder most pairs commute, so the other order is seldom needed */
 function* check(
   trial: RaceTrial,
-  { subject, judge, progress }: Search<RaceTrial>,
+  { subject, check: checker, progress }: Search<RaceTrial>,
   triesOneOrder: boolean,
 ): Asking<Trial, Checked<RaceTrial>> {
   const wantsWarning = subject.depth === 'all' && progress.suspects.length === 0;
-  const onLeftOut = (leftOut: LeftOut): void => judge.leftOut.add(leftOut);
-  const facts = { ...(yield* factsOf(trial, judge)), ignoresUnread: !wantsWarning, onLeftOut };
-  let own = { ...trial, isQuick: judge.isRestoring };
+  const onLeftOut = (leftOut: LeftOut): void => checker.leftOut.add(leftOut);
+  const facts = { ...(yield* factsOf(trial, checker)), ignoresUnread: !wantsWarning, onLeftOut };
+  let own = { ...trial, isQuick: checker.isRestoring };
   let outcome = yield own;
-  const fits = triesOneOrder && fitsOrder(outcome, yield inOrder(own, A_THEN_B, judge), facts);
-  let found = fits ? null : yield* compare(own, outcome, facts, judge);
+  const fits = triesOneOrder && fitsOrder(outcome, yield inOrder(own, A_THEN_B, checker), facts);
+  let found = fits ? null : yield* compare(own, outcome, facts, checker);
   // A quick trial does not wait for the jobs that only write logs.
   if (own.isQuick && typeof found === 'object' && found?.differs === 'unread') {
     own = { ...trial, isQuick: false };
     outcome = yield own;
-    found = yield* compare(own, outcome, facts, judge);
+    found = yield* compare(own, outcome, facts, checker);
   }
   // A trial says nothing if its requests have not overlapped, or if both were turned away.
   const hasOverlapped = outcome.hit !== null || aimOfPair(trial.schedule) === null;
   const isRefused = outcome.responses.slice(0, 2).every((response) => response?.result === 'refused');
   if (found === 'unsure' || (found === null && (!hasOverlapped || isRefused))) return 'undecided';
   if (subject.depth === 'all' && !fits && (found === null || !isHarmful(found)))
-    progress.losses.push(...(yield* lossesIn(own, outcome, judge)));
+    progress.losses.push(...(yield* lossesIn(own, outcome, checker)));
   if (
     found === null ||
     isOfTicks(found, outcome) ||
     !(isHarmful(found) || wantsWarning || found.differs === 'error')
   )
     return 'passed';
-  if (yield* goesWrongAlone(trial.case, outcome, found, judge)) return 'passed';
-  const steps = racingSteps(cases.afterWinner(outcome), found.orders, judge.roles.queues);
+  if (yield* goesWrongAlone(trial.case, outcome, found, checker)) return 'passed';
+  const steps = racingSteps(cases.afterWinner(outcome), found.orders, checker.roles.queues);
   const mistake = namesOfSteps(steps ?? []).join();
   return {
     trial,
@@ -384,14 +387,14 @@ function* check(
 function* lossesIn(
   trial: RaceTrial,
   { steps, hit, hitUntilUs }: Outcome,
-  judge: Judge,
+  checker: TrialChecker,
 ): Asking<RaceTrial, readonly Loss[]> {
   const { case: given, schedule } = trial;
   const loss = aimOfPair(schedule);
   const own = steps.filter(({ owner }) => owner === 0);
   const hasWon = steps.every(({ owner, answeredUs }) => owner !== 1 || answeredUs <= hitUntilUs);
   if (loss === null || hit === null || !hasWon || given.loss !== undefined) return [];
-  const orders = [yield inOrder(trial, A_THEN_B, judge), yield inOrder(trial, B_THEN_A, judge)];
+  const orders = [yield inOrder(trial, A_THEN_B, checker), yield inOrder(trial, B_THEN_A, checker)];
   const isUnseen = (step: Step): boolean =>
     orders.every(
       (order) =>
@@ -403,7 +406,7 @@ function* lossesIn(
   const later = own.filter(({ takenUs }) => takenUs >= hitUntilUs);
   if (!later.some((step) => step.facts.isControl !== true && isUnseen(step))) return [];
   const third = renewed(cases.requestOf(given, 1), { unique: given.unique ?? [] }, PARTNER_NUMBER - 1);
-  const parties = [cases.requestOf(given, 0), third, placed(trial, 1, judge.hosts)];
+  const parties = [cases.requestOf(given, 0), third, placed(trial, 1, checker.hosts)];
   return [{ given: { ...given, parties, loss }, steps: own, later }];
 }
 
@@ -463,7 +466,7 @@ function* asUnswapped<Result>(asking: Asking<Trial, Result>, given: PairCase): A
 /* The references. */
 
 /** A search on restored data uses one run of each order for both placements. */
-function inOrder(trial: Omit<PairTrial, 'schedule'>, order: Order, { hosts }: Judge): PairTrial {
+function inOrder(trial: Omit<PairTrial, 'schedule'>, order: Order, { hosts }: TrialChecker): PairTrial {
   const isOnOne = trial.isQuick === true ? false : trial.isOnOne && hasTwoReplicas(trial.case, hosts);
   return { ...trial, isOnOne, schedule: { type: 'order', order } };
 }
@@ -472,7 +475,7 @@ function* compare(
   trial: RaceTrial,
   outcome: Outcome,
   facts: RaceFacts,
-  judge: Judge,
+  checker: TrialChecker,
 ): Asking<RaceTrial, Race | 'unsure' | null> {
   const ofTwo = (run: Outcome): Outcome => ({ ...run, responses: run.responses.slice(0, 2) });
   // Without both requests, the rule would expect no change at all. But a winner has made one.
@@ -480,16 +483,16 @@ function* compare(
     return 'unsure';
   return yield* compareWithOrders<RaceTrial>(ofTwo(outcome), facts, function* (schedule, repeat) {
     return ofTwo(
-      yield schedule === null ? { ...trial, repeat } : inOrder({ ...trial, repeat }, schedule.order, judge),
+      yield schedule === null ? { ...trial, repeat } : inOrder({ ...trial, repeat }, schedule.order, checker),
     );
   });
 }
 
-function rolesOf({ checkedLogs = [] }: PairCase, { roles }: Judge): Roles {
+function rolesOf({ checkedLogs = [] }: PairCase, { roles }: TrialChecker): Roles {
   return { ...roles, read: [...roles.read, ...checkedLogs] };
 }
 
-function* factsOf(trial: Omit<RaceTrial, 'schedule'>, judge: Judge): Asking<RaceTrial, RaceFacts> {
+function* factsOf(trial: Omit<RaceTrial, 'schedule'>, checker: TrialChecker): Asking<RaceTrial, RaceFacts> {
   const given = trial.case;
   const a = cases.requestOf(given, 0);
   const b = cases.requestOf(given, 1);
@@ -499,8 +502,8 @@ function* factsOf(trial: Omit<RaceTrial, 'schedule'>, judge: Judge): Asking<Race
     usersOf(a, b) === 'none' ? isEnding || unknownHeadersOf(a).length > 0 : usersOf(a, b) === 'one';
   const lost = given.loss === undefined ? undefined : yield { ...trial, schedule: LOSES };
   return {
-    ...plainFacts(judge),
-    roles: rolesOf(given, judge),
+    ...plainFacts(checker),
+    roles: rolesOf(given, checker),
     requests: textsOf(given.parties),
     isIdempotent: asksAgain(a, b),
     isRepeat: mayBeOne && formatHttpRequest(a) === formatHttpRequest(b),

@@ -9,7 +9,7 @@ import { sentTo } from '../../search/cases.ts';
 import { logInAgain } from '../../search/log-in.ts';
 import { pairMoves, type PairSchedule } from '../../search/pairs.ts';
 import { QUIET_US } from '../../survey/pace.ts';
-import type { Lab, Script } from '../../world/lab.ts';
+import type { TrialHarness, Script } from '../../world/harness.ts';
 import type { Bench, Move } from '../../world/moves.ts';
 import { timersOf } from '../../world/programs.ts';
 import * as ticks from '../../world/ticks.ts';
@@ -43,8 +43,8 @@ export function movesOfTicks(given: TimerCase, schedule: PairSchedule): readonly
   };
   const waitsForRequest = schedule.type === 'order' && schedule.order.sides[0] !== tickSideOf(given);
   const leadMs = waitsForRequest ? RESPONSE_MS_MAX + given.quietUs / 1_000 : LEAD_MS;
-  const approach = script((run, { lab }) =>
-    isJob(tick) ? approachJob(run, lab, given, tick) : approachTimer(run, lab, given, tick, leadMs),
+  const approach = script((run, { harness }) =>
+    isJob(tick) ? approachJob(run, harness, given, tick) : approachTimer(run, harness, given, tick, leadMs),
   );
   // The second tick must come within the second in which both are due.
   const briefly = script((run) => run.settle(QUIET_US / 2));
@@ -58,63 +58,81 @@ export function movesOfTicks(given: TimerCase, schedule: PairSchedule): readonly
   ];
 }
 
-function* approachTimer(run: TrialRun, lab: Lab, given: TimerCase, tick: TimerTick, leadMs: number): Script {
+function* approachTimer(
+  run: TrialRun,
+  harness: TrialHarness,
+  given: TimerCase,
+  tick: TimerTick,
+  leadMs: number,
+): Script {
   const loginMs = given.labels === undefined ? 0 : RESPONSE_MS_MAX;
-  yield* ticks.approach(lab, tick, lab.hosts.replicasOf(tick.host), leadMs + loginMs);
-  const endUs = lab.nowUs + loginMs * 1_000;
-  yield* logIn(run, lab, given);
-  if (tick.slots !== null && loginMs > 0) yield* lab.sleep(Math.max(0, endUs - lab.nowUs));
+  yield* ticks.approach(harness, tick, harness.hosts.replicasOf(tick.host), leadMs + loginMs);
+  const endUs = harness.nowUs + loginMs * 1_000;
+  yield* logIn(run, harness, given);
+  if (tick.slots !== null && loginMs > 0) yield* harness.sleep(Math.max(0, endUs - harness.nowUs));
 }
 
 /** A worker takes the job whenever it likes. So the job's first step waits on its way. */
-function* approachJob(run: TrialRun, lab: Lab, given: TimerCase, { slots, send, others }: JobTick): Script {
-  const { sends, hosts } = lab;
+function* approachJob(
+  run: TrialRun,
+  harness: TrialHarness,
+  given: TimerCase,
+  { slots, send, others }: JobTick,
+): Script {
+  const { sends, hosts } = harness;
   sends.aim({ name: send, nth: 1 });
-  yield* ticks.skipToRun(lab, slots, (given.ageMs ?? 0) - timersOf(lab).skippedMs);
-  yield* lab.until(() => sends.delayed !== null, ticks.JOB_START_US);
+  yield* ticks.skipToRun(harness, slots, (given.ageMs ?? 0) - timersOf(harness).skippedMs);
+  yield* harness.until(() => sends.delayed !== null, ticks.JOB_START_US);
   const worker = sends.delayed?.host;
   if (worker === undefined) return sends.release();
-  if (others.length > 0) yield* lab.settle({ ...OTHER_JOBS, isWork: ({ commits }) => commits.length > 0 });
+  if (others.length > 0)
+    yield* harness.settle({ ...OTHER_JOBS, isWork: ({ commits }) => commits.length > 0 });
   // The requests of that replica may need the connection that is delayed.
   const other = hosts.replicasOf(worker).find((host) => host !== worker) ?? worker;
   run.renew = (request) => (request.http?.host === worker ? sentTo(request, other) : request);
-  yield* logIn(run, lab, given);
+  yield* logIn(run, harness, given);
 }
 
 /** A login may have expired since the walk. */
-function* logIn(run: TrialRun, lab: Lab, { parties: [, , party], labels }: TimerCase): Script {
+function* logIn(run: TrialRun, harness: TrialHarness, { parties: [, , party], labels }: TimerCase): Script {
   const { renew } = run;
   const login = party === undefined || isTick(party) ? undefined : renew(party);
   if (login?.http === undefined || labels === undefined) return;
-  const withTokens = yield* logInAgain(lab, { request: login, labels });
+  const withTokens = yield* logInAgain(harness, { request: login, labels });
   run.renew = (request) => withTokens(renew(request));
 }
 
 /** @param isAgain it follows the trial, and has no response of its own */
 function* startTimer(
   run: TrialRun,
-  { lab, roles }: Bench,
+  { harness, roles }: Bench,
   tick: TimerTick,
   side: Side,
   isAgain: boolean,
 ): Script {
-  const isNear = ticks.isNear(lab, tick, tick.host);
+  const isNear = ticks.isNear(harness, tick, tick.host);
   // Time is not skipped while the other party is held.
   const canCome = isNear || isAgain || run.hit === null;
-  if (isAgain || (!isNear && canCome)) yield* ticks.approach(lab, tick, [tick.host], 0);
-  if (canCome) yield* ticks.awaitSlot(lab, tick);
+  if (isAgain || (!isNear && canCome)) yield* ticks.approach(harness, tick, [tick.host], 0);
+  if (canCome) yield* ticks.awaitSlot(harness, tick);
   const owns = (step: Step): boolean =>
     step.sender === tick.host &&
     !step.blocks &&
     step.root.kind !== 'call' &&
     (step.root.kind === 'timer' || !isOfOthers(step, tick, roles));
-  const responseTo = responderOf(lab, roles, isNear ? '' : LATER);
+  const responseTo = responderOf(harness, roles, isNear ? '' : LATER);
   run.begin({ side, owns, overtakesUs: OVERTAKES_US, ...(!isAgain && { responseTo }) });
-  if (canCome) yield* ticks.runRound(lab, tick.key, tick.host, owns);
+  if (canCome) yield* ticks.runRound(harness, tick.key, tick.host, owns);
 }
 
-function* startJob(run: TrialRun, { lab, roles }: Bench, job: JobTick, side: Side, isAgain: boolean): Script {
-  const { steps, sends } = lab;
+function* startJob(
+  run: TrialRun,
+  { harness, roles }: Bench,
+  job: JobTick,
+  side: Side,
+  isAgain: boolean,
+): Script {
+  const { steps, sends } = harness;
   const from = steps.answered.length;
   const ofRun = (): readonly Step[] =>
     stepsOfRun([...steps.answered.slice(from), ...steps.open.values()], job);
@@ -125,13 +143,13 @@ function* startJob(run: TrialRun, { lab, roles }: Bench, job: JobTick, side: Sid
     ofRun().includes(step);
   // With one replica, the request before it may still wait for the connection that is delayed.
   const isInTime = sends.delayed !== null && (run.hit !== null || !run.hasOpenRequest);
-  const responseTo = responderOf(lab, roles, isInTime ? '' : LATER);
+  const responseTo = responderOf(harness, roles, isInTime ? '' : LATER);
   const isNextRun = run.hasBegun(side);
   run.begin({ side, owns, overtakesUs: OVERTAKES_US, ...(!isAgain && { responseTo }) });
   if (sends.delayed === null) return;
-  if (isNextRun) yield* ticks.skipToRun(lab, job.slots, 0);
+  if (isNextRun) yield* ticks.skipToRun(harness, job.slots, 0);
   else sends.release();
-  yield* lab.until(() => ofRun().length > 0, ticks.JOB_START_US);
+  yield* harness.until(() => ofRun().length > 0, ticks.JOB_START_US);
 }
 
 /** The steps of its worker, from the first one of the job until that of another scheduled job. */
@@ -148,7 +166,11 @@ function isOfOthers({ name }: Step, { names }: Tick, { idle, jobs }: Roles): boo
 }
 
 /** A tick that finds its lock taken counts as not made. */
-function responderOf({ nowUs }: Lab, roles: Roles, body: string): (steps: readonly Step[]) => Response {
+function responderOf(
+  { nowUs }: TrialHarness,
+  roles: Roles,
+  body: string,
+): (steps: readonly Step[]) => Response {
   return (steps) => ({
     status: 'ticked',
     result: steps.some((step) => step.takenUs >= nowUs && partsOf(step, roles).length > 0)

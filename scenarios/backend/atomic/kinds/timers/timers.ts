@@ -20,7 +20,7 @@ import type { Request } from '../../plan/trial.ts';
 import { textsOf } from '../../requests/fields.ts';
 import * as cases from '../../search/cases.ts';
 import { holdsOf, type HeldRequest } from '../../search/holds.ts';
-import type { Asking, Judge, TrialKind, Verdict } from '../../search/kind.ts';
+import type { Asking, TrialChecker, TrialKind, Verdict } from '../../search/kind.ts';
 import * as pairs from '../../search/pairs.ts';
 import { age } from '../../world/ticks.ts';
 import { LATER, movesOfTicks } from './tick-moves.ts';
@@ -53,8 +53,8 @@ export const timers: TrialKind<TimerTrial> = {
 
   list: (survey, leftOut) => [...subjectsOfTimers(survey, leftOut), ...subjectsOfJobs(survey, leftOut)],
 
-  *trialsOf(given, { judge, progress, seen }) {
-    const { roles } = judge;
+  *trialsOf(given, { check, progress, seen }) {
+    const { roles } = check;
     const side = tickSideOf(given);
     const plain = { kind: timers.id, case: given, isOnOne: false, repeat: 0 };
     const alone = yield { ...plain, schedule: pairs.ordered(side) };
@@ -68,7 +68,7 @@ export const timers: TrialKind<TimerTrial> = {
       (mayGetWork && workIn(yield { ...plain, schedule: pairs.ordered(1, 0) }, side, roles).length > 0);
     // Two ticks do the same in each state in which one writes the same.
     const isWanted = hasWork && (hasRequest || cases.isNew(work.join(), seen));
-    const trials = isWanted ? yield* trialsOfCase(plain, judge) : [];
+    const trials = isWanted ? yield* trialsOfCase(plain, check) : [];
     if (trials === null) return null;
     // Older data is only needed until the tick has work that matters.
     const isEnough = work.some(
@@ -78,23 +78,23 @@ export const timers: TrialKind<TimerTrial> = {
       if (older !== given && older.start === given.start && older.parties[1] === given.parties[1])
         progress.left.delete(older);
     const isIdle = !isWanted && !progress.hasVerdict && progress.left.size === 1;
-    if (isIdle) judge.leftOut.add({ subject: given.name, reason: 'the tick had no work, even after a year' });
+    if (isIdle) check.leftOut.add({ subject: given.name, reason: 'the tick had no work, even after a year' });
     // A tick with one step is atomic.
     progress.hasVerdict ||= isIdle || (isWanted && trials.length === 0);
     return trials;
   },
 
-  *beforeData({ case: given }, { lab }) {
+  *beforeData({ case: given }, { harness }) {
     const tick = tickAt(given);
     // A scheduled job would run at once. So its own moves skip the time.
-    if (!isJob(tick)) yield* age(lab, tick, lab.hosts.replicasOf(tick.host), given.ageMs ?? 0);
+    if (!isJob(tick)) yield* age(harness, tick, harness.hosts.replicasOf(tick.host), given.ageMs ?? 0);
   },
 
   moves: (trial) => movesOfTicks(trial.case, trial.schedule),
 
-  *verdict(trial, outcome, judge) {
-    if (trial.schedule.type === 'order') return yield* verdictOfOrder(trial, outcome, judge);
-    const found = yield* compare(trial, outcome, judge);
+  *verdict(trial, outcome, check) {
+    if (trial.schedule.type === 'order') return yield* verdictOfOrder(trial, outcome, check);
+    const found = yield* compare(trial, outcome, check);
     if (found === 'unsure') return UNSURE;
     if (found === null) return { state: 'passed' };
     const given = trial.case;
@@ -109,7 +109,7 @@ export const timers: TrialKind<TimerTrial> = {
         ? 'give a response that neither order of the two gives'
         : 'leave data that neither order of the two leaves';
     const unread =
-      found.differs === 'unread' ? ` ${unreadWords('that data', judge.roles.unknownReaders)}` : '';
+      found.differs === 'unread' ? ` ${unreadWords('that data', check.roles.unknownReaders)}` : '';
     const error = `give a server error. ${errorWords('The request', found.differs)}`;
     const own = {
       rule: timers.id,
@@ -156,7 +156,7 @@ function workIn({ steps, changes }: Outcome, side: Side, roles: Roles): readonly
 /** Null: the login of the request has expired. */
 function* trialsOfCase(
   plain: Omit<TimerTrial, 'schedule'>,
-  judge: Judge,
+  check: TrialChecker,
 ): Asking<TimerTrial, readonly TimerTrial[] | null> {
   const given = plain.case;
   const isTwice = requestsOf(given).length === 0;
@@ -167,7 +167,7 @@ function* trialsOfCase(
   const ofTick = stepsOfFirst(forwards, 0);
   const ofOther = isTwice ? ofTick : stepsOfFirst(backwards, 1);
   // Here the queue that a tick empties is data, too.
-  const roles = { ...judge.roles, queues: [], read: areasIn([...ofTick, ...ofOther], 'reads') };
+  const roles = { ...check.roles, queues: [], read: areasIn([...ofTick, ...ofOther], 'reads') };
   const swapped = {
     ...given,
     parties: [...given.parties.slice(0, 2).toReversed(), ...given.parties.slice(2)],
@@ -179,7 +179,7 @@ function* trialsOfCase(
     ? []
     : holdsOf(ofOther, ofTick, roles, false).filter(({ meetsData }) => meetsData);
   const serial: TimerTrial = { ...plain, schedule: pairs.ordered(0, 1) };
-  const isDoubled = isTwice && (yield* doubledIn(serial, forwards, judge)).length > 0;
+  const isDoubled = isTwice && (yield* doubledIn(serial, forwards, check)).length > 0;
   const held = (own: TimerCase, holds: readonly HeldRequest[]): readonly TimerTrial[] =>
     holds.map(({ hold }) => ({ ...plain, case: own, schedule: pairs.overlap(hold) }));
   // Each party gets its first holds before the other gets its later ones.
@@ -194,7 +194,7 @@ function* trialsOfCase(
 function* compare(
   trial: TimerTrial,
   outcome: Outcome,
-  judge: Judge,
+  check: TrialChecker,
 ): Asking<TimerTrial, Race | 'unsure' | null> {
   const given = trial.case;
   const isTwice = requestsOf(given).length === 0;
@@ -204,14 +204,14 @@ function* compare(
   const ofTwo = (run: Outcome): Outcome => ({ ...run, responses: run.responses.slice(0, 2) });
   // A tick reads data, too.
   const read = [
-    ...judge.roles.read,
-    ...areasIn(causedSteps(outcome), 'reads').filter((area) => !judge.roles.queues.includes(area)),
+    ...check.roles.read,
+    ...areasIn(causedSteps(outcome), 'reads').filter((area) => !check.roles.queues.includes(area)),
   ];
   const facts = {
-    ...pairs.plainFacts(judge),
-    roles: { ...judge.roles, read },
+    ...pairs.plainFacts(check),
+    roles: { ...check.roles, read },
     requests: textsOf(requestsOf(given)),
-    onLeftOut: (leftOut: LeftOut) => judge.leftOut.add(leftOut),
+    onLeftOut: (leftOut: LeftOut) => check.leftOut.add(leftOut),
   };
   if (isTwice) {
     const orders = [
@@ -219,7 +219,7 @@ function* compare(
       yield { ...trial, schedule: pairs.ordered(1, 0) },
     ];
     const signed = fieldsOfReplicas(orders);
-    facts.isExcepted = (name) => signed.includes(name) || judge.settings.exceptsData(name);
+    facts.isExcepted = (name) => signed.includes(name) || check.settings.exceptsData(name);
   }
   const runs = [outcome];
   const found = yield* pairs.compareWithOrders<TimerTrial>(
@@ -235,7 +235,7 @@ function* compare(
   // A timer that is late still ticks after the request. But a job then overlaps it.
   const hasLateOrder = !isTwice && runs.some(isLate) && (found !== null || isJob(tick));
   const hasOtherJob =
-    found !== null && isJob(tick) && runs.some((run) => hasJobBehind(run, tick, judge.roles));
+    found !== null && isJob(tick) && runs.some((run) => hasJobBehind(run, tick, check.roles));
   return hasLateOrder || hasOtherJob ? 'unsure' : found;
 }
 
@@ -260,15 +260,19 @@ function hasJobBehind({ steps }: Outcome, { names, others }: JobTick, roles: Rol
 function* doubledIn(
   trial: TimerTrial,
   both: Outcome,
-  { roles, settings }: Judge,
+  { roles, settings }: TrialChecker,
 ): Asking<TimerTrial, readonly Row[]> {
   if (both.responses[1]?.body === LATER) return [];
   return doubledByTicks(both, yield { ...trial, schedule: pairs.ordered(0) }, roles, settings.exceptsData);
 }
 
-function* verdictOfOrder(trial: TimerTrial, outcome: Outcome, judge: Judge): Asking<TimerTrial, Verdict> {
+function* verdictOfOrder(
+  trial: TimerTrial,
+  outcome: Outcome,
+  check: TrialChecker,
+): Asking<TimerTrial, Verdict> {
   const given = trial.case;
-  const rows = requestsOf(given).length === 0 ? yield* doubledIn(trial, outcome, judge) : [];
+  const rows = requestsOf(given).length === 0 ? yield* doubledIn(trial, outcome, check) : [];
   if (rows.length === 0) return { state: 'passed' };
   const areas = rows.map(({ area }) => area);
   const [first, other] = [0, 1].map((side) =>

@@ -1,4 +1,4 @@
-/** Histories that are judged while they come, and files that are too large to be kept. */
+/** Histories that are checked while they come, and files that are too large to be kept. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,9 +6,9 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { set } from '../../../properties/history/linearizability/models/set.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import { modelNamed } from '../../../properties/history/linearizability/models-by-name.ts';
-import { judgeFile } from './judge-file.ts';
-import { judgeStream } from './judge-stream.ts';
-import type { CheckedHistory, JudgeOptions } from './judge-operations.ts';
+import { checkHistoryFile } from './check-file.ts';
+import { checkStream } from './check-stream.ts';
+import type { CheckedHistory, HistoryCheckOptions } from './check-operations.ts';
 
 let folder = '';
 beforeAll(() => {
@@ -16,8 +16,8 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const guessed: JudgeOptions = { named: null, maxStates: undefined, howFar: false, onProgress() {} };
-const by = (model: AnyModel): JudgeOptions => ({ ...guessed, named: { model, file: null } });
+const guessed: HistoryCheckOptions = { named: null, maxStates: undefined, howFar: false, onProgress() {} };
+const by = (model: AnyModel): HistoryCheckOptions => ({ ...guessed, named: { model, file: null } });
 const registers = by(modelNamed('cas-register'));
 
 /** Operations one after another: `w x 1`, `r x 1`; what is read is what was answered. */
@@ -58,7 +58,7 @@ function streamed(
   options = registers,
   { ends = true, keepMax = 100, stop = going, onWait = () => {} } = {},
 ): Promise<CheckedHistory> {
-  return judgeStream('-', source(all, ends, onWait), options, () => {}, stop, keepMax);
+  return checkStream('-', source(all, ends, onWait), options, () => {}, stop, keepMax);
 }
 
 describe('a history that comes in', () => {
@@ -68,7 +68,7 @@ describe('a history that comes in', () => {
       cut: null,
       streamed: { decided: 4 },
       result: { verdict: 'ok', operations: 4 },
-      counts: { total: 4, ok: 4, failed: 0, unknown: 0, processes: 1, notJudged: 0 },
+      counts: { total: 4, ok: 4, failed: 0, unknown: 0, processes: 1, notChecked: 0 },
     });
   });
 
@@ -179,7 +179,7 @@ describe('a history that comes in', () => {
       'standard input has no operation that the model cas-register knows (put)',
     );
     expect(await streamed([...others, ...lines('w x 1', 'r x 1')])).toMatchObject({
-      counts: { notJudged: 1 },
+      counts: { notChecked: 1 },
       warning: 'The responses to put were not checked, because the model cas-register has no such operation.',
     });
   });
@@ -202,8 +202,8 @@ describe('a file of more operations than are kept', () => {
 
   test('is judged while it is read, and what a violation is about is read again for the reason', () => {
     const file = written('wrong.jsonl', lines(...long));
-    const whole = judgeFile(file, guessed);
-    const large = judgeFile(file, guessed, (operations) => operations > 3);
+    const whole = checkHistoryFile(file, guessed);
+    const large = checkHistoryFile(file, guessed, (operations) => operations > 3);
     expect(whole).toMatchObject({ cut: null, streamed: null, counts: { total: 7 } });
     expect(large).toMatchObject({ cut: 'violation', modelFrom: 'guess', counts: { total: 5 } });
     expect(large.result).toMatchObject({
@@ -215,7 +215,7 @@ describe('a file of more operations than are kept', () => {
 
   test('is linearizable if it is when read to its end', () => {
     const file = written('right.jsonl', lines(...long.filter((text) => text !== 'r x 1')));
-    expect(judgeFile(file, guessed, (operations) => operations > 3)).toMatchObject({
+    expect(checkHistoryFile(file, guessed, (operations) => operations > 3)).toMatchObject({
       cut: null,
       streamed: { decided: 6 },
       result: { verdict: 'ok' },
@@ -225,7 +225,7 @@ describe('a file of more operations than are kept', () => {
   test('gets the model that fits all of it', () => {
     // The file is read in parts of 64 KiB, and the first one is too large to keep.
     const file = written('late.jsonl', [' '.repeat(30_000), ...lateVersion]);
-    expect(judgeFile(file, guessed, (operations) => operations > 3)).toMatchObject({
+    expect(checkHistoryFile(file, guessed, (operations) => operations > 3)).toMatchObject({
       model: 'versioned-register',
       streamed: { decided: 601 },
       result: { verdict: 'ok' },
@@ -238,9 +238,9 @@ describe('a file of more operations than are kept', () => {
       ...all.flatMap((i) => call('enqueue', i, i)),
       ...call('drain', null, all),
     ]);
-    expect(judgeFile(file, by(modelNamed('queue')), (operations) => operations > 3).result.verdict).toBe(
-      'ok',
-    );
+    expect(
+      checkHistoryFile(file, by(modelNamed('queue')), (operations) => operations > 3).result.verdict,
+    ).toBe('ok');
   });
 
   test('is kept all the same where the model has to know all of it', () => {
@@ -249,7 +249,7 @@ describe('a file of more operations than are kept', () => {
       '{"type":"ok","process":0,"value":true}',
     ]).flat();
     expect(
-      judgeFile(written('set.jsonl', adds), by(set as AnyModel), (operations) => operations > 3),
+      checkHistoryFile(written('set.jsonl', adds), by(set as AnyModel), (operations) => operations > 3),
     ).toMatchObject({
       streamed: null,
       result: { verdict: 'ok' },

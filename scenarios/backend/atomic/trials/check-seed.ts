@@ -8,16 +8,16 @@ import { functionOf } from '../../../../properties/services/calls.ts';
 import { addCounters, type Counts } from '../../../../reports/result/counters.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { OwnRun, SeedResult } from '../../../engine/run/run-contract.ts';
-import type { Judging, SteeredRun } from '../../../programs/runtime/steerer.ts';
+import type { Checking, SteeredRun } from '../../../programs/runtime/steerer.ts';
 import { inPhase } from '../../../engine/run/phases.ts';
 import { counterOf, COUNTERS, kindOf } from '../kinds/index.ts';
 import { ID, taskOf, withTask, type TaskOf } from '../plan/task.ts';
 import { keyOfTrial, type PlannedCall, type Subject } from '../plan/trial.ts';
-import { progressOf, type Judge, type Progress, type Suspect } from '../search/kind.ts';
+import { progressOf, type TrialChecker, type Progress, type Suspect } from '../search/kind.ts';
 import { outweighs, searchSubject } from '../search/search.ts';
 import { guessedReadsIn } from '../survey/survey.ts';
-import type { Lab } from '../world/lab.ts';
-import type { CrashJudge } from './crashes.ts';
+import type { TrialHarness } from '../world/harness.ts';
+import type { CrashChecker } from './crashes.ts';
 import { withFound } from './found.ts';
 import { FreshRuns, type Confirmation } from './fresh-runs.ts';
 import type { Searched } from './search-world.ts';
@@ -28,23 +28,23 @@ const COST_OF_RESCUE = 12.5;
 /** Further worlds are dear. */
 const HAS_VIOLATION = 'it already has a violation, so its remaining cases were not run';
 
-export class SeedJudge {
+export class SeedChecker {
   readonly #plan: ScenarioPlan;
   readonly #task: TaskOf<'subjects'>;
   readonly #first: SteeredRun;
-  readonly #judging: Judging;
+  readonly #checking: Checking;
   readonly #fresh: FreshRuns;
-  readonly #crashes: CrashJudge;
+  readonly #crashes: CrashChecker;
   /** By the subjects of their findings. */
   readonly #violations = new Map<string, OwnRun>();
   readonly #warnings = new Map<string, Warning>();
   /** As in `Suspect`, of those warnings. */
   readonly #unread = new Set<string>();
   /** The names of the subjects with a verdict for some trial. */
-  readonly #judged = new Set<string>();
+  readonly #checked = new Set<string>();
   /** By their names: the worst suspect that a fresh run has confirmed, and the subject of its finding. */
   readonly #worst = new Map<string, { readonly suspect: Suspect; readonly finding: string | undefined }>();
-  /** The keys of the trials that fresh runs have judged. */
+  /** The keys of the trials that fresh runs have checked. */
   readonly #confirmed = new Set<string>();
   /** The names of those that need no further trial. */
   readonly #finished = new Set<string>();
@@ -62,21 +62,21 @@ export class SeedJudge {
     plan: ScenarioPlan,
     task: TaskOf<'subjects'>,
     first: SteeredRun,
-    judge: Judge,
-    judging: Judging,
-    crashes: CrashJudge,
+    check: TrialChecker,
+    checking: Checking,
+    crashes: CrashChecker,
   ) {
     this.#plan = plan;
     this.#task = task;
     this.#subjects = new Set(task.subjects);
-    judge.leftOut.add(...(task.leftOut ?? []));
+    check.leftOut.add(...(task.leftOut ?? []));
     this.#first = first;
     this.#crashes = crashes;
-    this.#judging = { ...judging, run: crashes.run };
-    this.#fresh = new FreshRuns(plan, task.walk, judge, crashes.run);
+    this.#checking = { ...checking, run: crashes.run };
+    this.#fresh = new FreshRuns(plan, task.walk, check, crashes.run);
   }
 
-  judge(): SeedResult {
+  check(): SeedResult {
     const { subjects } = this.#task;
     // A failure counts only in a world in which no data was put back.
     if (subjects.length === 0) this.#keep({ plan: this.#plan, result: this.#first.result });
@@ -94,41 +94,41 @@ export class SeedJudge {
   }
 
   #leaveOut(subject: string, reason: string): void {
-    this.#fresh.judge.leftOut.add({ subject, reason });
+    this.#fresh.check.leftOut.add({ subject, reason });
   }
 
   /** @returns the subjects that only fresh worlds can finish */
   #searchRestoredData(): readonly Subject[] {
-    const { leftOut } = this.#fresh.judge;
+    const { leftOut } = this.#fresh.check;
     const stuck: Subject[] = [];
     let left: readonly Subject[] = this.#task.subjects.filter(({ usesMemory }) => !usesMemory);
-    let lab = this.#first.steered as Lab<Searched>;
+    let harness = this.#first.steered as TrialHarness<Searched>;
     let { stopsAtSuspect = false } = this.#task;
     let worlds = 0;
     for (let isFirst = true; ; isFirst = false) {
-      const rest = this.#restOfWorld(lab, left);
+      const rest = this.#restOfWorld(harness, left);
       // A subject that has ended its world would end the next one, too.
-      stuck.push(...rest.filter(({ name }) => name === lab.result?.current?.name));
+      stuck.push(...rest.filter(({ name }) => name === harness.result?.current?.name));
       left = rest.filter((subject) => !stuck.includes(subject));
       // Only a world that has done all that it could counts against the cap.
       const wasCutShort =
-        stopsAtSuspect || lab.result?.current !== undefined || lab.result?.hasStopped === true;
+        stopsAtSuspect || harness.result?.current !== undefined || harness.result?.hasStopped === true;
       if (!wasCutShort) worlds += 1;
       if (left.length === 0 || worlds === leftOut.most('worlds')) break;
       // The first finding comes early. Without one, a second world may stop early, too.
       stopsAtSuspect &&= isFirst && this.#violations.size === 0;
       const task = { ...this.#task, subjects: left, stopsAtSuspect, head: undefined };
-      lab = this.#judging.run(withTask(this.#plan, task)).steered as Lab<Searched>;
+      harness = this.#checking.run(withTask(this.#plan, task)).steered as TrialHarness<Searched>;
     }
     for (const { name } of left) leftOut.reached('worlds', name);
     return [...stuck, ...left];
   }
 
   /** Confirms the suspects of a world. @returns its subjects that have cases left */
-  #restOfWorld(lab: Lab<Searched>, given: readonly Subject[]): readonly Subject[] {
-    const { result: searched, succeeded, leftOut } = lab;
+  #restOfWorld(harness: TrialHarness<Searched>, given: readonly Subject[]): readonly Subject[] {
+    const { result: searched, succeeded, leftOut } = harness;
     for (const name of succeeded) this.#succeeded.add(name);
-    this.#fresh.judge.leftOut.add(...leftOut.entries, ...guessedReadsIn(lab));
+    this.#fresh.check.leftOut.add(...leftOut.entries, ...guessedReadsIn(harness));
     this.#trials += searched?.trials ?? 0;
     const subjects = [...new Set([...given, ...(searched?.progress.keys() ?? [])])];
     const progress = new Map(
@@ -150,11 +150,11 @@ export class SeedJudge {
     if (this.#worst.has(given.name)) return this.#leaveOut(given.name, HAS_VIOLATION);
     const subject = { ...given, usesMemory: true };
     const progress = progressOf(subject);
-    const { failed, judge, trials } = this.#fresh;
+    const { failed, check, trials } = this.#fresh;
     const failures = failed.length;
-    const most = judge.leftOut.most('freshRuns', cost);
-    this.#fresh.answer(searchSubject(kindOf(subject), subject, judge, progress), most);
-    if (this.#fresh.trials - trials >= most) judge.leftOut.reached('freshRuns', subject.name, most);
+    const most = check.leftOut.most('freshRuns', cost);
+    this.#fresh.answer(searchSubject(kindOf(subject), subject, check, progress), most);
+    if (this.#fresh.trials - trials >= most) check.leftOut.reached('freshRuns', subject.name, most);
     const hasFailed = failed.length > failures;
     this.#confirmAll(subject, progress.suspects);
     const isOver = hasFailed || this.#worst.has(subject.name);
@@ -176,12 +176,12 @@ export class SeedJudge {
   #restOf(subject: Subject, { left, hasVerdict }: Progress): Subject[] {
     const { name, depth } = subject;
     this.#subjects.add(subject);
-    if (hasVerdict) this.#judged.add(name);
+    if (hasVerdict) this.#checked.add(name);
     const isOver =
       left.size === 0 || (hasVerdict && this.#worst.has(name) && left.size < subject.cases.length);
     if (isOver && depth === 'all') this.#finished.add(name);
     if (isOver && left.size > 0) this.#leaveOut(name, HAS_VIOLATION);
-    if (isOver && depth === 'all' && !this.#judged.has(name))
+    if (isOver && depth === 'all' && !this.#checked.has(name))
       this.#leaveOut(name, 'its request was always refused, or its runs could not be compared');
     return isOver || this.#finished.has(name) ? [] : [{ ...subject, cases: [...left] }];
   }
@@ -189,7 +189,7 @@ export class SeedJudge {
   /** A subject reports its worst violation. Without one, it reports one warning. */
   #confirmAll(subject: Subject, suspects: readonly Suspect[], walks?: Searched['walks']): void {
     const { name } = subject;
-    const { leftOut } = this.#fresh.judge;
+    const { leftOut } = this.#fresh.check;
     const isWanted = (suspect: Suspect): boolean => {
       const worst = this.#worst.get(name)?.suspect;
       return (
@@ -199,7 +199,7 @@ export class SeedJudge {
     let harmful = suspects.filter((suspect) => suspect.isHarmful && isWanted(suspect));
     for (let runs = 0; harmful.length > 0 && runs < leftOut.most('suspects'); runs += 1) {
       const next = harmful.reduce((worst, suspect) => (outweighs(suspect, worst) ? suspect : worst));
-      this.#judgeSuspect(next, subject, walks?.get(next));
+      this.#checkSuspect(next, subject, walks?.get(next));
       harmful = harmful.filter(isWanted);
     }
     const reported = this.#worst.get(name)?.suspect;
@@ -213,18 +213,18 @@ export class SeedJudge {
     this.#mayWarn.push(() => {
       const warning = suspects.find((suspect) => !suspect.isHarmful && !this.#hasWarnedOf(suspect));
       if (warning !== undefined && !this.#worst.has(name) && isWanted(warning))
-        this.#judgeSuspect(warning, subject, walks?.get(warning));
+        this.#checkSuspect(warning, subject, walks?.get(warning));
     });
   }
 
   /** Most pairs may differ in the audit log. One warning says so, unless a rule asks for more. */
   #hasWarnedOf({ unread }: Suspect): boolean {
-    return unread !== undefined && this.#unread.has(unread) && !this.#fresh.judge.settings.hasRules;
+    return unread !== undefined && this.#unread.has(unread) && !this.#fresh.check.settings.hasRules;
   }
 
-  #judgeSuspect(suspect: Suspect, subject: Subject, shortWalk: readonly PlannedCall[] | undefined): void {
+  #checkSuspect(suspect: Suspect, subject: Subject, shortWalk: readonly PlannedCall[] | undefined): void {
     const { name } = subject;
-    const { failed, judge } = this.#fresh;
+    const { failed, check } = this.#fresh;
     const failures = failed.length;
     this.#confirmed.add(keyOfTrial(suspect.trial));
     const {
@@ -239,7 +239,7 @@ export class SeedJudge {
     }
     if (verdict.state === 'undecided' || plain.undecided.length > 0) this.#undecided.add(name);
     if (verdict.state !== 'found' || plain.undecided.length > 0) return;
-    const result = withFound(plain, verdict, suspect.trial, judge.settings, taskOf(plan).walk);
+    const result = withFound(plain, verdict, suspect.trial, check.settings, taskOf(plan).walk);
     const [warning] = result.suspicions ?? [];
     const lines = keyOfMistake(verdict.described.violation.mistake);
     if (warning !== undefined && !this.#warnings.has(lines)) this.#warnings.set(lines, warning);
@@ -247,8 +247,8 @@ export class SeedJudge {
       this.#unread.add(suspect.unread);
       const reason =
         'it never worked. If it reads the data that a warning names, that warning may be a real bug';
-      for (const route of judge.roles.unknownReaders?.slice(0, 1) ?? [])
-        judge.leftOut.add({ subject: route, reason, isGuess: true });
+      for (const route of check.roles.unknownReaders?.slice(0, 1) ?? [])
+        check.leftOut.add({ subject: route, reason, isGuess: true });
     }
     const finding = result.findings[0]?.subject;
     if (verdict.isHarmful && finding !== undefined) {
@@ -267,7 +267,7 @@ export class SeedJudge {
     const { trial } = suspect;
     const usesMemory = subject.usesMemory || kindOf(trial).hasFreshReferences === true;
     if (shortWalk !== undefined && shortWalk.length <= trial.case.start.call) {
-      const short = new FreshRuns(this.#plan, shortWalk, this.#fresh.judge, this.#judging.run);
+      const short = new FreshRuns(this.#plan, shortWalk, this.#fresh.check, this.#checking.run);
       const confirmation = short.confirm(trial, usesMemory);
       const { verdict, result } = confirmation;
       this.#trials += short.trials;
@@ -286,7 +286,7 @@ export class SeedJudge {
     if (this.#violations.has(subject)) return;
     const finding: Finding = { ...first, subject };
     this.#violations.set(subject, { plan, result: { ...result, findings: [finding] } });
-    this.#judging.onFinding(this.#result(false));
+    this.#checking.onFinding(this.#result(false));
   }
 
   /** @param isWhole false: the seed goes on, so no subject is unfinished yet */
@@ -296,11 +296,11 @@ export class SeedJudge {
     const { result } = this.#first;
     const runs = [...this.#violations.values()];
     const isTried = ({ name }: Subject): boolean =>
-      this.#finished.has(name) && this.#judged.has(name) && !this.#undecided.has(name);
+      this.#finished.has(name) && this.#checked.has(name) && !this.#undecided.has(name);
     const once = (texts: readonly string[]): Counts => Object.fromEntries(texts.map((text) => [text, 1]));
     const ones = (isWanted: (subject: Subject) => boolean): Counts =>
       once(subjects.filter(isWanted).map(({ name }) => name));
-    const { leftOut } = this.#fresh.judge;
+    const { leftOut } = this.#fresh.check;
     const due = isWhole ? subjects.filter(({ depth }) => depth === 'all') : [];
     const entered = new Set(leftOut.entries.map(({ subject }) => subject));
     assert(
@@ -320,7 +320,7 @@ export class SeedJudge {
       );
     const counters = {
       ...Object.fromEntries(COUNTERS.map((counter) => [counter, countsOf(counter)])),
-      'atomic-begun': ones(({ name }) => this.#judged.has(name)),
+      'atomic-begun': ones(({ name }) => this.#checked.has(name)),
       'atomic-unfinished': ones((subject) => isWhole && subject.depth === 'all' && !isTried(subject)),
       ...leftOut.counters(1),
       // The walk may end before the first call of a function does.

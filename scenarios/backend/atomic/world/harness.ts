@@ -67,7 +67,7 @@ const LOOK_US = 20_000;
 const CRASHES_MAX = 12;
 const never = (): boolean => false;
 
-export class Lab<Result = unknown> implements SteeredWorld, Probe {
+export class TrialHarness<Result = unknown> implements SteeredWorld, Probe {
   readonly hosts: Hosts;
   readonly steps: StepLog;
   readonly crashes: CrashLog;
@@ -97,7 +97,12 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
   #onCrash: (() => void) | null = null;
   #delayed: { readonly atUs: number; readonly work: () => void }[] = [];
 
-  constructor(hosts: Hosts, world: () => World, needs: Needs, script: (lab: Lab) => Script<Result>) {
+  constructor(
+    hosts: Hosts,
+    world: () => World,
+    needs: Needs,
+    script: (harness: TrialHarness) => Script<Result>,
+  ) {
     this.hosts = hosts;
     this.isTold = needs.isTold;
     this.keptDown = needs.keptDown;
@@ -246,7 +251,7 @@ export class Lab<Result = unknown> implements SteeredWorld, Probe {
     }
     while (!this.#world().isStopped && (nowUs >= this.#wait.untilUs || this.#wait.isOver())) {
       heartbeat();
-      // A script only schedules the events of programs. The time that it takes to judge is not theirs.
+      // A script only schedules the events of programs. The time that it takes to check is not theirs.
       const next = ownWork(() => this.#script.next());
       if (next.done === true) {
         this.result = next.value;

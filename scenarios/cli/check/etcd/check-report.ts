@@ -13,11 +13,15 @@ import { counted } from '../../../../reports/words/figures.ts';
 import { InputError } from '../../../engine/input/input-error.ts';
 import { joinWarnings } from '../../hints.ts';
 import { bytesOf, shownName, unreadable } from '../history-input.ts';
-import { judgeOperations, type CheckedHistory, type JudgeOptions } from '../judge-operations.ts';
+import { checkOperations, type CheckedHistory, type HistoryCheckOptions } from '../check-operations.ts';
 import type { EtcdReportFiles } from './find-reports.ts';
 
-/** @throws InputError INCOMPLETE_REPORT, the codes of `HistoryError`, and those of `judgeOperations` */
-export function judgeEtcdReport(name: string, files: EtcdReportFiles, options: JudgeOptions): CheckedHistory {
+/** @throws InputError INCOMPLETE_REPORT, the codes of `HistoryError`, and those of `checkOperations` */
+export function checkEtcdReport(
+  name: string,
+  files: EtcdReportFiles,
+  options: HistoryCheckOptions,
+): CheckedHistory {
   const started = performance.now();
   const reader = new EtcdReportReader();
   for (const file of files.operations) {
@@ -36,8 +40,8 @@ export function judgeEtcdReport(name: string, files: EtcdReportFiles, options: J
     lineOf: () => undefined,
   };
   // The search for weaker guarantees cannot use the revisions, and would run out of budget on a real report.
-  const judging = { ...options, howFar: false };
-  const checked = judgeOperations(name, history, judging, { readMs: performance.now() - started });
+  const checking = { ...options, howFar: false };
+  const checked = checkOperations(name, history, checking, { readMs: performance.now() - started });
   const unchecked = uncheckedParts(operations, files, reader.unknownFields);
   return unchecked.length === 0
     ? checked

@@ -1,7 +1,7 @@
 /**
- * Judges one recorded history. A file is read once, and then judged as a whole. A file that does not fit into
- * memory is judged while it is read. If it has a violation, the part that matters is read again to explain
- * it.
+ * Checks one recorded history. A file is read once, and then checked as a whole. A file that does not fit
+ * into memory is checked while it is read. If it has a violation, the part that matters is read again to
+ * explain it.
  */
 import { HistoryReader } from '../../../properties/history/formats/history-reader.ts';
 import { OperationCollector } from '../../../properties/history/formats/operation-collector.ts';
@@ -20,30 +20,34 @@ import { isDrain } from './drains.ts';
 import { EventClues } from './event-clues.ts';
 import { GrowingHistory } from './growing-history.ts';
 import { bytesOf, isMemoryFull, shownName, unreadable } from './history-input.ts';
-import { judgeOperations, type CheckedHistory, type JudgeOptions } from './judge-operations.ts';
+import { checkOperations, type CheckedHistory, type HistoryCheckOptions } from './check-operations.ts';
 import { refused } from './model-fit.ts';
 
 /**
- * Reads and judges a file.
+ * Reads and checks a file.
  * @param isFull whether no more than this many operations can be kept
  * @throws InputError HISTORY_NOT_FOUND, HISTORY_NOT_READABLE, the codes of `HistoryError`, and those of
- *   `judgeOperations`
+ *   `checkOperations`
  */
-export function judgeFile(file: string, options: JudgeOptions, isFull = isMemoryFull): CheckedHistory {
+export function checkHistoryFile(
+  file: string,
+  options: HistoryCheckOptions,
+  isFull = isMemoryFull,
+): CheckedHistory {
   const started = performance.now();
   let history = read(file, options, isFull);
   if (history === null) {
     const model = modelForEvents(file, options);
-    if (model !== null) return judgeLarge(file, options, model);
+    if (model !== null) return checkLarge(file, options, model);
     history = read(file, options, () => false)!;
   }
-  return judgeOperations(file, history, options, { readMs: performance.now() - started });
+  return checkOperations(file, history, options, { readMs: performance.now() - started });
 }
 
-/** `null`: the history is too large to keep, and its beginning can be judged while it is read. */
+/** `null`: the history is too large to keep, and its beginning can be checked while it is read. */
 function read(
   file: string,
-  options: JudgeOptions,
+  options: HistoryCheckOptions,
   isFull: (operations: number) => boolean,
 ): ParsedHistory | null {
   const reader = new HistoryReader({ ...options, name: shownName(file) });
@@ -59,25 +63,25 @@ function read(
   return historyOf(reader, collected);
 }
 
-/** If operations carry their places in a log, judging the whole history is faster. */
+/** If operations carry their places in a log, checking the whole history is faster. */
 function startsInOrder(
   reader: HistoryReader,
   collected: OperationCollector,
-  { named, initial }: JudgeOptions,
+  { named, initial }: HistoryCheckOptions,
 ): boolean {
   const { operations, cameAsEvents } = collected;
   if (!cameAsEvents || operations.some((o) => o.place > 0 || isDrain(o.op, named))) return false;
   const model = named?.model ?? builtIn(reader.model ?? onlyModel(fittingModels(operations)));
-  if (model === null || !judgesEvents(model)) return false;
+  if (model === null || !checksEvents(model)) return false;
   // Only the whole history confirms an initial value that its beginning suggests.
   return (initial ?? reader.initial) !== null || assumedInitial(model, historyOf(reader, collected)) === null;
 }
 
 /**
  * Reads a large file to its end without keeping it, because its last line may still change the model.
- * @returns the model that can judge it event by event; `null` if it has to be judged as a whole
+ * @returns the model that can check it event by event; `null` if it has to be checked as a whole
  */
-function modelForEvents(file: string, options: JudgeOptions): AnyModel | null {
+function modelForEvents(file: string, options: HistoryCheckOptions): AnyModel | null {
   const { named } = options;
   if (named !== null && !isDrain({ f: 'drain' }, named)) return named.model;
   const limits = { operations: Number.MAX_SAFE_INTEGER };
@@ -89,18 +93,18 @@ function modelForEvents(file: string, options: JudgeOptions): AnyModel | null {
   }
   for (const event of unreadable(() => reader.end())) clues.take(event);
   const model = named?.model ?? builtIn(reader.model ?? onlyModel(clues.models.fitting()));
-  return !clues.needsWhole && judgesEvents(model) ? model : null;
+  return !clues.needsWhole && checksEvents(model) ? model : null;
 }
 
 function builtIn(name: string | null): AnyModel | null {
   return name !== null && modelNames.some((known) => known === name) ? modelNamed(name) : null;
 }
 
-function judgesEvents(model: AnyModel | null): boolean {
+function checksEvents(model: AnyModel | null): boolean {
   return model !== null && model.needsWhole !== true && monitorOf(model) === undefined;
 }
 
-function judgeLarge(file: string, options: JudgeOptions, { name }: AnyModel): CheckedHistory {
+function checkLarge(file: string, options: HistoryCheckOptions, { name }: AnyModel): CheckedHistory {
   const growing = new GrowingHistory(file, options, { keepMax: 0, guess: name });
   for (const chunk of bytesOf(file)) {
     growing.push(chunk);
@@ -117,12 +121,12 @@ function judgeLarge(file: string, options: JudgeOptions, { name }: AnyModel): Ch
 }
 
 /**
- * Judges the key of the violation again, up to the return that cannot be placed. `null`: not decided within
+ * Checks the key of the violation again, up to the return that cannot be placed. `null`: not decided within
  * the budget.
  */
 function reasonOf(
   file: string,
-  options: JudgeOptions,
+  options: HistoryCheckOptions,
   model: AnyModel,
   { key, operation }: StreamedViolation,
 ): Pick<CheckedHistory, 'result' | 'shown'> | null {

@@ -5,26 +5,26 @@ import type { RunSteered, SteeredRun } from '../../../programs/runtime/steerer.t
 import { kindOf } from '../kinds/index.ts';
 import { ID, withTask, type TaskOf, type WorkingRoute } from '../plan/task.ts';
 import type { Subject, Trial } from '../plan/trial.ts';
-import { progressOf, type Judge, type Verdict } from '../search/kind.ts';
+import { progressOf, type TrialChecker, type Verdict } from '../search/kind.ts';
 import { isAccepted, searchSubject } from '../search/search.ts';
-import type { Lab } from '../world/lab.ts';
-import type { CrashJudge } from './crashes.ts';
+import type { TrialHarness } from '../world/harness.ts';
+import type { CrashChecker } from './crashes.ts';
 import { withFound } from './found.ts';
 import { FreshRuns, resultOf } from './fresh-runs.ts';
 import { withEditLines } from './needed-edits.ts';
 
-export function judgeRepro(
+export function checkRepro(
   plan: ScenarioPlan,
   task: TaskOf<'trial'>,
   first: SteeredRun,
-  judge: Judge,
-  crashes: CrashJudge,
+  check: TrialChecker,
+  crashes: CrashChecker,
 ): SeedResult {
   const { trial } = task;
-  const isSkipped = task.mustWork === undefined && isAccepted(kindOf(trial), trial.case, judge.settings);
+  const isSkipped = task.mustWork === undefined && isAccepted(kindOf(trial), trial.case, check.settings);
   const crashed = isSkipped ? null : crashes.resultOf(plan, task, first);
   if (crashed !== null) return crashed;
-  const result = judgeOutcome(plan, task, first, judge, crashes.run);
+  const result = checkOutcome(plan, task, first, check, crashes.run);
   if (isSkipped || result.findings.length > 0) return result;
   // A fix may have moved the crash, or turned a race into one, as a unique index does.
   const [other] = crashes.confirmAll().flatMap((confirmed) => confirmed.result.findings);
@@ -37,11 +37,11 @@ export function judgeRepro(
   };
 }
 
-function judgeOutcome(
+function checkOutcome(
   plan: ScenarioPlan,
   task: TaskOf<'trial'>,
   first: SteeredRun,
-  judge: Judge,
+  check: TrialChecker,
   run: RunSteered,
 ): SeedResult {
   const { trial } = task;
@@ -52,24 +52,24 @@ function judgeOutcome(
       return withEditLines(result, task.walk, trial.case);
     // The code has changed, and a program now fails on restored data. It may do so only there.
     const alone = { ...task, hasReferences: false };
-    return judgeOutcome(plan, alone, run(withTask(plan, alone)), judge, run);
+    return checkOutcome(plan, alone, run(withTask(plan, alone)), check, run);
   }
-  if (task.mustWork === undefined && isAccepted(kind, trial.case, judge.settings)) return result;
-  const fresh = new FreshRuns(plan, task.walk, judge, run);
+  if (task.mustWork === undefined && isAccepted(kind, trial.case, check.settings)) return result;
+  const fresh = new FreshRuns(plan, task.walk, check, run);
   let verdict = fresh.verdictOf(trial, first);
   const hasAim = kind.aimOf?.(trial.schedule) != null;
   const isStepGone = hasAim && resultOf(first)?.outcome.hit === null;
-  if (verdict.state === 'passed' && isStepGone) verdict = judgeOtherSteps(trial, fresh);
+  if (verdict.state === 'passed' && isStepGone) verdict = checkOtherSteps(trial, fresh);
   else if (verdict.state === 'passed' && task.mustWork !== undefined && hasAim) {
     // A second check before the write only moves the race.
-    const elsewhere = judgeOtherSteps(trial, fresh);
+    const elsewhere = checkOtherSteps(trial, fresh);
     if (elsewhere.state === 'found') verdict = elsewhere;
   }
   if (verdict.state !== 'found' || !verdict.isHarmful) verdict = brokenRequest(plan, task, run) ?? verdict;
   if (verdict.state === 'undecided')
     return { ...result, undecided: [{ property: ID, message: verdict.why }] };
   const settings =
-    task.mustWork === undefined ? judge.settings : { ...judge.settings, exceptsFinding: () => false };
+    task.mustWork === undefined ? check.settings : { ...check.settings, exceptsFinding: () => false };
   return verdict.state === 'passed' ? result : withFound(result, verdict, trial, settings, task.walk);
 }
 
@@ -77,7 +77,7 @@ function judgeOutcome(
 function brokenRequest(plan: ScenarioPlan, task: TaskOf<'trial'>, run: RunSteered): Verdict | null {
   const { mustWork = [] } = task;
   if (mustWork.length === 0) return null;
-  const { result: working = [] } = run(withTask(plan, { ...task, type: 'alone' })).steered as Lab<
+  const { result: working = [] } = run(withTask(plan, { ...task, type: 'alone' })).steered as TrialHarness<
     WorkingRoute[]
   >;
   for (const { route, writes } of mustWork) {
@@ -92,7 +92,7 @@ function brokenRequest(plan: ScenarioPlan, task: TaskOf<'trial'>, run: RunSteere
 }
 
 /** The step of a repro is gone, because the code has changed. So the steps that it has now are tried. */
-function judgeOtherSteps(trial: Trial, fresh: FreshRuns): Verdict {
+function checkOtherSteps(trial: Trial, fresh: FreshRuns): Verdict {
   const subject: Subject = {
     kind: trial.kind,
     name: '',
@@ -101,7 +101,7 @@ function judgeOtherSteps(trial: Trial, fresh: FreshRuns): Verdict {
     usesMemory: false,
   };
   const progress = progressOf(subject);
-  fresh.answer(searchSubject(kindOf(subject), subject, fresh.judge, progress));
+  fresh.answer(searchSubject(kindOf(subject), subject, fresh.check, progress));
   for (const suspect of progress.suspects) {
     const { verdict } = fresh.confirm(suspect.trial, true);
     if (verdict.state !== 'found') continue;

@@ -1,5 +1,5 @@
 /**
- * Judges runs of real processes with the checkers for simulated runs: linearizability of the clients'
+ * Checks runs of real processes with the checkers for simulated runs: linearizability of the clients'
  * history, and all properties that need no global order of observations. The recordings of replicas are
  * merged by their common monotonic clock, but only to show evidence in order of time.
  */
@@ -17,18 +17,18 @@ export const checkedOfRecordings: readonly Property[] = [
   linearizable('register'),
 ];
 
-export interface Judgement {
+export interface KillVerdict {
   readonly findings: readonly Finding[];
   readonly undecided: readonly { readonly property: string; readonly message: string }[];
   readonly observations: number;
 }
 
 /** @param replicas the observation files of each replica, one for each start */
-export function judge(
+export function check(
   replicas: readonly (readonly string[])[],
   clients: readonly RecordedObservation[],
   hosts: number,
-): Judgement {
+): KillVerdict {
   const watchers = new Watchers(checkedOfRecordings, {
     servers: replicas.map((_, id) => id),
     hosts,

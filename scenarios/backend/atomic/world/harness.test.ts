@@ -1,13 +1,13 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { onOwnWork } from '../../../../sim/heartbeat.ts';
-import { Lab } from './lab.ts';
+import { TrialHarness } from './harness.ts';
 
 test('the time in which a script judges does not count as a hang of a program', () => {
   let isOwnWork = false;
   onTestFinished(onOwnWork((isAtWork) => (isOwnWork = isAtWork)));
   const world = { nowUs: 0, isStopped: false, stop: () => {} };
   const needs = { isTold: false, watchesTimers: false, keptDown: [] };
-  const lab = new Lab(
+  const harness = new TrialHarness(
     {} as never,
     () => world as never,
     needs,
@@ -16,6 +16,6 @@ test('the time in which a script judges does not count as a hang of a program', 
       return isOwnWork;
     },
   );
-  lab.look();
-  expect([lab.result, isOwnWork]).toEqual([true, false]);
+  harness.look();
+  expect([harness.result, isOwnWork]).toEqual([true, false]);
 });

@@ -1,10 +1,10 @@
-/** Judges a history that arrives through a pipe, and stops at the first certain violation. */
+/** Checks a history that arrives through a pipe, and stops at the first certain violation. */
 import { GrowingHistory, streamKeptMax } from './growing-history.ts';
 import { isMemoryFull } from './history-input.ts';
-import type { CheckedHistory, JudgeOptions } from './judge-operations.ts';
+import type { CheckedHistory, HistoryCheckOptions } from './check-operations.ts';
 
 /**
- * A history that is judged as a whole is first looked at after this time, also if its source falls silent.
+ * A history that is checked as a whole is first looked at after this time, also if its source falls silent.
  */
 const firstLookMs = 1_000;
 /** The pause after a look is this many times as long as the look, so that reading gets most of the time. */
@@ -13,19 +13,19 @@ const pausePerLook = 8;
 /**
  * @param onMore called now and then with the number of operations so far
  * @param stop interrupts reading
- * @throws InputError as `judgeFile`
+ * @throws InputError as `checkHistoryFile`
  */
-export async function judgeStream(
+export async function checkStream(
   file: string,
   source: AsyncIterable<Uint8Array>,
-  options: JudgeOptions,
+  options: HistoryCheckOptions,
   onMore: (operations: number) => void,
   stop: AbortSignal,
   keepMax = streamKeptMax,
   isFull = isMemoryFull,
 ): Promise<CheckedHistory> {
   let growing = new GrowingHistory(file, options, { keepMax, mayWait: true });
-  /** All that was read, for as long as the history may have to be judged event by event after all. */
+  /** All that was read, for as long as the history may have to be checked event by event after all. */
   let bytes: Uint8Array[] = [];
   let lookAt = performance.now() + firstLookMs;
   for await (const chunk of until(source, stop)) {

@@ -1,4 +1,4 @@
-/** Chooses a model for a history, and judges the history as a whole. */
+/** Chooses a model for a history, and checks the history as a whole. */
 import type { HowFar } from '../../../properties/history/consistency/how-far.ts';
 import { onlyModel } from '../../../properties/history/formats/guess-model.ts';
 import type { FirstValue } from '../../../properties/history/formats/history-event.ts';
@@ -33,7 +33,7 @@ import {
   untestedWarning,
 } from '../hints.ts';
 
-export interface JudgeOptions extends Pick<
+export interface HistoryCheckOptions extends Pick<
   HistoryReadOptions,
   'format' | 'keyed' | 'ignoreTimes' | 'strictCas'
 > {
@@ -82,9 +82,9 @@ export interface CheckedHistory {
   readonly order: HistoryOrder | null;
   /** An assumption on which the verdict rests. */
   readonly warning: string | null;
-  readonly strictCas: JudgeOptions['strictCas'];
+  readonly strictCas: HistoryCheckOptions['strictCas'];
   /**
-   * Set if the history was judged while it arrived and not kept: the number of operations in the proved
+   * Set if the history was checked while it arrived and not kept: the number of operations in the proved
    * prefixes of all keys.
    */
   readonly streamed: { readonly decided: number } | null;
@@ -101,25 +101,25 @@ interface Spent {
 }
 
 /**
- * Judges a history.
+ * Checks a history.
  * @param times time for reading it
  * @throws InputError WHICH_MODEL, UNFIT_MODEL, MODEL_THREW, UNKNOWN_MODEL, BAD_MODEL, BAD_OPERATION,
  *   BAD_INITIAL
  */
-export function judgeOperations(
+export function checkOperations(
   file: string,
   parsed: ParsedHistory,
-  options: JudgeOptions,
+  options: HistoryCheckOptions,
   times: Spent,
 ): CheckedHistory {
   const history = withDrainsAsDequeues(parsed, options.named, (line, why) => unsaid(file, line, why));
   for (const { op } of history.operations) refuseOtherWorkload(file, op, options.named);
   const withoutNil = options.named === null ? withNilAsEmpty(history) : null;
   if (withoutNil !== null) {
-    const checked = judgeOperations(file, withoutNil, options, times);
+    const checked = checkOperations(file, withoutNil, options, times);
     return { ...checked, warning: joinWarnings([nilReadsWarning, checked.warning]) };
   }
-  const checked = judgeByFittingModel(file, history, options, times);
+  const checked = checkByFittingModel(file, history, options, times);
   if (checked.result.verdict === 'violation' && checked.modelFile === null && options.keyed === undefined)
     refuseIfKeysUnclear(file, history);
   if (!options.howFar || checked.result.verdict === 'ok') return checked;
@@ -134,25 +134,25 @@ export function judgeOperations(
   };
 }
 
-function judgeByFittingModel(
+function checkByFittingModel(
   file: string,
   history: ParsedHistory,
-  options: JudgeOptions,
+  options: HistoryCheckOptions,
   times: Spent,
 ): CheckedHistory {
-  if (options.named !== null) return judgeBy(options.named, 'option', file, history, options, times);
+  if (options.named !== null) return checkBy(options.named, 'option', file, history, options, times);
   const isReported = history.modelFrom === 'file';
   const name = isReported ? history.model : onlyModel(history.fitting);
-  if (name === null) return judgeInDoubt(file, history, options, times);
+  if (name === null) return checkInDoubt(file, history, options, times);
   const named = { model: builtInModel(name), file: null };
-  return judgeBy(named, isReported ? 'file' : 'guess', file, history, options, times);
+  return checkBy(named, isReported ? 'file' : 'guess', file, history, options, times);
 }
 
-/** Judges a history by each model that fits. */
-function judgeInDoubt(
+/** Checks a history by each model that fits. */
+function checkInDoubt(
   file: string,
   history: ParsedHistory,
-  options: JudgeOptions,
+  options: HistoryCheckOptions,
   times: Spent,
 ): CheckedHistory {
   const { models, isOpen } = history.fitting;
@@ -166,9 +166,9 @@ function judgeInDoubt(
     // Only the first violation is ever shown.
     const verdictOnly = options.verdictOnly === true || checked.some(isRefuted);
     try {
-      checked.push(judgeBy(named, 'guess', file, history, { ...options, showsOrder, verdictOnly }, times));
+      checked.push(checkBy(named, 'guess', file, history, { ...options, showsOrder, verdictOnly }, times));
     } catch (error) {
-      // A model that cannot judge the history does not fit.
+      // A model that cannot check the history does not fit.
       if (!(error instanceof InputError)) throw error;
       refusal ??= error;
     }
@@ -188,12 +188,12 @@ function judgeInDoubt(
 
 const isRefuted = ({ result }: CheckedHistory): boolean => result.verdict === 'violation';
 
-function judgeBy(
+function checkBy(
   { model: asNamed, file: modelFile }: LoadedModel,
   modelFrom: CheckedHistory['modelFrom'],
   file: string,
   history: ParsedHistory,
-  options: JudgeOptions,
+  options: HistoryCheckOptions,
   { readMs, checkMs = 0 }: Spent,
 ): CheckedHistory {
   const started = performance.now();
@@ -219,7 +219,7 @@ function judgeBy(
     if (result.verdict === 'violation' && !verdictOnly) {
       const hint = given === null && modelFile === null ? hintSentence(model, history, result, limits) : '';
       const unchecked =
-        counts.notJudged === 0 ? '' : uncheckedSentence(model, uncheckedNames(model, history));
+        counts.notChecked === 0 ? '' : uncheckedSentence(model, uncheckedNames(model, history));
       result = { ...result, message: result.message + faultSentence(faults, result) + hint + unchecked };
       shown = historyViolation(model, history.operations, result, faults);
     }
@@ -231,7 +231,7 @@ function judgeBy(
       warning = joinWarnings([
         isUntested ? untestedWarning(model, counts) : undefined,
         assumed?.warning,
-        counts.notJudged === 0 ? undefined : uncheckedWarning(model, uncheckedNames(model, history)),
+        counts.notChecked === 0 ? undefined : uncheckedWarning(model, uncheckedNames(model, history)),
         isWrongIfStrict ? strictCasWarning : undefined,
       ]);
     }
