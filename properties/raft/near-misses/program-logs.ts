@@ -7,6 +7,7 @@ import type { RaftMessage } from '../../../core/observe-messages.ts';
 import type { Evidence } from '../../finding.ts';
 import { madeAt } from '../../map-entries.ts';
 import { noteEvidence, type Noted } from '../noted/notes.ts';
+import { entryKey } from '../sparse-log.ts';
 import { couldWinWords, sideThatCouldWin, type Entry, type Replicas } from './could-win.ts';
 import { KnownLog } from './known-log.ts';
 import { isAnother, type Moment, type NearMiss } from './near-miss.ts';
@@ -109,7 +110,7 @@ export class ProgramLogs implements Replicas {
     if (note.shownBy === undefined) this.#noting.add(note.node);
     for (const entry of note.entries) {
       log.append(entry);
-      madeAt(this.#appendedAtUs, keyOf(entry), () => note.at);
+      madeAt(this.#appendedAtUs, entryKey(entry), () => note.at);
     }
   }
 
@@ -146,7 +147,7 @@ export class ProgramLogs implements Replicas {
       message: couldWinWords(this.#did(commit), side.map(this.#nameOf)),
       side,
       lacking: side.filter((host) => this.lacksEntry(host)),
-      sinceUs: Math.max(this.#electedAtUs, this.#appendedAtUs.get(keyOf(commit)) ?? 0),
+      sinceUs: Math.max(this.#electedAtUs, this.#appendedAtUs.get(entryKey(commit)) ?? 0),
     } as const;
     this.#add(miss, side);
   }
@@ -167,8 +168,4 @@ export class ProgramLogs implements Replicas {
   #did({ index, note }: Commit): string {
     return `${this.#nameOf(note.node)} ${note.shownBy === undefined ? 'applied' : 'committed'} entry ${index}`;
   }
-}
-
-function keyOf({ index, term }: Entry): string {
-  return `${index} ${term}`;
 }

@@ -7,6 +7,7 @@
 import type { EntryFacts } from '../../../core/observe-notes.ts';
 import { madeAt } from '../../map-entries.ts';
 import type { CheckedCount } from '../../property.ts';
+import { entryKey, SparseLog } from '../sparse-log.ts';
 import type { Noted, NoteHandlers } from './notes.ts';
 
 type Append = Noted<'raft.appended' | 'raft.recovered'>;
@@ -27,7 +28,7 @@ type Pair = readonly [NotedEntry, NotedEntry];
 type OnMismatch = (shared: Pair, mayBeSnapshot: boolean) => void;
 
 interface Log {
-  readonly entries: Map<number, NotedEntry>;
+  readonly entries: SparseLog<NotedEntry>;
   readonly applied: Set<number>;
 }
 
@@ -51,7 +52,7 @@ class Logs {
     if (note.name === 'raft.recovered' || note.shownBy !== undefined) log.entries.clear();
     for (const facts of note.entries) {
       const { index, term } = facts;
-      if ((log.entries.get(index)?.term ?? term) !== term) this.truncate(note, index);
+      if (log.entries.conflictsWith(facts)) log.entries.truncate(index);
       const entry = { index, term, command: facts.command, note, before: log.entries.get(index - 1) };
       log.entries.set(index, entry);
       this.#compareCommand(entry);
@@ -60,8 +61,7 @@ class Logs {
   }
 
   truncate(note: Noted, from: number): void {
-    const { entries } = this.#logOf(note);
-    for (const index of entries.keys()) if (index >= from) entries.delete(index);
+    this.#logOf(note).entries.truncate(from);
   }
 
   apply(note: Noted<'raft.applied'>): void {
@@ -73,12 +73,12 @@ class Logs {
   }
 
   #logOf(note: Noted): Log {
-    return madeAt(this.#logs, note.process, () => ({ entries: new Map(), applied: new Set() }));
+    return madeAt(this.#logs, note.process, () => ({ entries: new SparseLog(), applied: new Set() }));
   }
 
   #compareCommand(entry: NotedEntry): void {
     if (entry.command === null) return;
-    const first = madeAt(this.#commands, keyOf(entry), () => entry);
+    const first = madeAt(this.#commands, entryKey(entry), () => entry);
     if (first.command !== entry.command) this.#onMismatch([first, entry], false);
   }
 
@@ -89,14 +89,10 @@ class Logs {
     // this process would not apply that itself.
     const isCovered = before.index <= this.#highestApplied && !log.applied.has(before.index);
     if (isCovered && before.note !== entry.note && before.term !== entry.term) return;
-    const first = madeAt(this.#neighbours, keyOf(entry), () => entry);
+    const first = madeAt(this.#neighbours, entryKey(entry), () => entry);
     if (first.before?.term !== before.term)
       this.#onMismatch([first, entry], this.#highestApplied < 0 && entry.note.shownBy === undefined);
   }
-}
-
-function keyOf({ index, term }: EntryFacts): string {
-  return `${index} ${term}`;
 }
 
 export function followLogs(checked: CheckedCount, onMismatch: OnMismatch): NoteHandlers {

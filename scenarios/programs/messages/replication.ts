@@ -1,6 +1,7 @@
 /** Works out the logs of replicas from the AppendEntries and the replies that they send. */
 import type { EntryFacts, RaftNote } from '../../../core/observe-notes.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
+import { entryKey, SparseLog } from '../../../properties/raft/sparse-log.ts';
 import { noProof, type Heard, type Proof } from './heard.ts';
 import type { Numbering } from './numbering.ts';
 
@@ -13,7 +14,7 @@ interface Shown {
 
 class Replica {
   /** By index: the last entry that it has acknowledged or sent. It may have been replaced since. */
-  readonly log = new Map<number, EntryFacts & { readonly shownBy: number }>();
+  readonly log = new SparseLog<EntryFacts & { readonly shownBy: number }>();
   /** The index and term of each entry that it has ever sent, or that was ever sent to it. */
   readonly offered = new Set<string>();
   /** Up to this index, it may have got entries in a way that Stormglass cannot read. */
@@ -44,7 +45,7 @@ export class Replication {
     const { term, group, commit } = message;
     const sender = this.#replica(from);
     for (const entry of message.entries)
-      for (const replica of [sender, this.#replica(to)]) replica.offered.add(keyOf(entry));
+      for (const replica of [sender, this.#replica(to)]) replica.offered.add(entryKey(entry));
     // A retry of an earlier term shows a log that its sender may no longer have.
     if (term < sender.highestTerm) return noProof;
     sender.highestTerm = term;
@@ -114,8 +115,8 @@ export class Replication {
   /** @param entries neighbours in the sender's log */
   #hasLogged({ from, number, message: { group } }: Heard, entries: readonly EntryFacts[]): RaftNote[] {
     const { log } = this.#replica(from);
-    const replaced = entries.find(({ index, term }) => (log.get(index)?.term ?? term) !== term)?.index;
-    if (replaced !== undefined) for (const index of log.keys()) if (index >= replaced) log.delete(index);
+    const replaced = entries.find((entry) => log.conflictsWith(entry))?.index;
+    if (replaced !== undefined) log.truncate(replaced);
     for (const entry of entries)
       if (!log.has(entry.index)) log.set(entry.index, { shownBy: number, ...entry });
     const appended = { name: 'raft.appended', group, entries } as const;
@@ -136,7 +137,7 @@ function entryBefore({ message: { prevIndex, prevTerm } }: Heard<'AppendEntries'
 }
 
 function mayHave({ log, offered, unreadUpTo }: Replica, entry: EntryFacts): boolean {
-  return log.get(entry.index)?.term === entry.term || offered.has(keyOf(entry)) || entry.index <= unreadUpTo;
+  return log.get(entry.index)?.term === entry.term || offered.has(entryKey(entry)) || entry.index <= unreadUpTo;
 }
 
 function tellsMore(entry: EntryFacts, known: EntryFacts | undefined): boolean {
@@ -145,8 +146,4 @@ function tellsMore(entry: EntryFacts, known: EntryFacts | undefined): boolean {
 
 function hasOtherCommand(known: EntryFacts | undefined, { term, command }: EntryFacts): boolean {
   return known?.term === term && known.command !== null && command !== null && known.command !== command;
-}
-
-function keyOf({ index, term }: EntryFacts): string {
-  return `${index} ${term}`;
 }
