@@ -156,6 +156,7 @@ export type {
   System,
   Waits,
   Workload,
+  WorkloadContext,
   WrittenSpec,
 } from './engine/author/scenario.ts';
 export { protocol } from './engine/author/protocol.ts';

@@ -21,11 +21,21 @@ export function longerLoad(
   isEnough: (operations: readonly PlannedOperation[]) => boolean,
 ): readonly PlannedOperation[] {
   for (let doublings = 2; ; doublings += 1) {
-    const totalUs = (phases.weatherUs + phases.quorumUs + (phases.settlesAfterUs ?? 0)) * (1 << doublings);
+    const faultPhaseUs = phases.weatherUs;
+    const totalUs = (faultPhaseUs + phases.quorumUs + (phases.settlesAfterUs ?? 0)) * (1 << doublings);
     const random = streamOf(seed, `plan/clients/${client}`);
     const common = streamOf(seed, 'plan/load');
     const { operations } = inUtc(() =>
-      workload.draw({ servers, client, clients, weatherUs: phases.weatherUs, totalUs, random, common }),
+      workload.draw({
+        servers,
+        client,
+        clients,
+        faultPhaseUs,
+        weatherUs: faultPhaseUs,
+        totalUs,
+        random,
+        common,
+      }),
     );
     heartbeat();
     if (isEnough(operations) || doublings === DOUBLINGS_MAX) return operations;

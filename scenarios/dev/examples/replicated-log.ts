@@ -167,7 +167,7 @@ export const replicatedLog = (trustsWrites = false): Scenario =>
     healMs: { quorum: 0, all: 4_000 },
     process: replicatedLogSystem(trustsWrites),
     workload: {
-      draw: ({ random, weatherUs: faultPhaseUs }) => ({
+      draw: ({ random, faultPhaseUs }) => ({
         mode: 'closed',
         operations: Array.from({ length: faultPhaseUs / 20_000 }, () => ({
           waitUs: random.below(40_000),

@@ -46,6 +46,7 @@ const fields: NamesOf<Omit<ScenarioSpec, 'extraFaults'>> = {
   disk: true,
   rhoPpm: true,
   properties: true,
+  coverageGoals: true,
   reach: true,
   progressBoundMs: true,
   vary: true,
@@ -160,7 +161,11 @@ function checkFunctions(name: string, system: System, called: readonly string[])
 
 function ownGoal(name: string, item: CoverageGoal): CoverageGoal {
   if (typeof (item as Partial<CoverageGoal> | null)?.watch === 'function') return item;
-  return bad(name, `reach holds ${outlineOf(item)}.`, "Write reach: ['leader-elected'], or your own Reach.");
+  return bad(
+    name,
+    `coverageGoals holds ${outlineOf(item)}.`,
+    "Write coverageGoals: ['leader-elected'], or a goal of your own.",
+  );
 }
 
 function outlineOf(value: unknown): string {
@@ -259,7 +264,9 @@ export function scenario(spec: ScenarioSpec): Scenario {
   }
   const nemeses = spec.faults ?? [];
   const faults = flattenFaults(name, nemeses, heal.quorum > 0);
-  const reach = (spec.reach ?? []).map((item) =>
+  // Released programs read and replace `reach` in the `spec` of a scenario, so it holds the goals by that name.
+  const { coverageGoals = spec.reach, ...rest } = spec;
+  const goals = (coverageGoals ?? []).map((item) =>
     typeof item === 'string' ? goalNamed(name, item) : ownGoal(name, item),
   );
 
@@ -289,8 +296,8 @@ export function scenario(spec: ScenarioSpec): Scenario {
     system,
     properties,
     faults,
-    spec,
-    reach,
+    spec: 'coverageGoals' in spec ? { ...rest, reach: coverageGoals ?? [] } : spec,
+    reach: goals,
     progressBoundUs: progressBoundMs * 1_000,
     rhoPpm,
     plan(seed) {

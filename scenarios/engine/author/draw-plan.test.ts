@@ -17,6 +17,32 @@ const base: ScenarioSpec = {
   properties: [],
 };
 
+describe('the plain names of options', () => {
+  const goalsOf = (spec: ScenarioSpec) => scenario(spec).reach.map(({ name }) => name);
+
+  test('coverageGoals and the released reach can each replace the other in a spec', () => {
+    const { spec } = scenario({ ...base, coverageGoals: ['leader-elected'] });
+    expect(goalsOf(spec!)).toEqual(['leader-elected']);
+    expect(goalsOf({ ...spec!, reach: ['re-elected'] })).toEqual(['re-elected']);
+    expect(goalsOf({ ...spec!, coverageGoals: ['healed'] })).toEqual(['healed']);
+  });
+
+  test('a workload gets the length of the fault phase by both names', () => {
+    const lengths: number[] = [];
+    scenario({
+      ...base,
+      clients: 1,
+      workload: {
+        draw(context) {
+          lengths.push(context.faultPhaseUs, context.weatherUs);
+          return base.workload!.draw(context);
+        },
+      },
+    }).plan(1);
+    expect(lengths).toEqual([5_000_000, 5_000_000]);
+  });
+});
+
 describe('a plan', () => {
   test('depends only on the seed, and is JSON', () => {
     const { plan } = scenario(base);

@@ -131,7 +131,15 @@ function drawLoads(
   const totalUs = faultPhaseUs + quorumUs + (atEnd.length > 0 ? 0 : allUs);
   return Array.from({ length: cluster.clients }, (_, client) => {
     const random = stream(`clients/${client}`);
-    const context = { ...cluster, client, weatherUs: faultPhaseUs, totalUs, random, common: stream('load') };
+    const context = {
+      ...cluster,
+      client,
+      faultPhaseUs,
+      weatherUs: faultPhaseUs,
+      totalUs,
+      random,
+      common: stream('load'),
+    };
     return workload?.draw(context) ?? { mode: 'closed', operations: [] };
   });
 }

@@ -10,7 +10,7 @@ export function registerGoals(goals: readonly CoverageGoal[]): void {
 }
 
 /**
- * Finds a registered reach by name.
+ * Finds a built-in coverage goal by name.
  * @throws ScenarioError with the nearest names, and the command that lists all
  */
 export function goalNamed(scenario: string, name: string): CoverageGoal {

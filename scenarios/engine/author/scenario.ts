@@ -207,24 +207,30 @@ export interface Afterwards {
   readonly baseline?: Baseline | undefined;
 }
 
+/** What a workload knows when it draws the operations of one client. */
+export interface WorkloadContext {
+  readonly client: number;
+  readonly clients: number;
+  /** Number of servers: hosts 0 … servers − 1. */
+  readonly servers: number;
+  /** The groups of this run, if the system has several. */
+  readonly groups?: readonly Group[];
+  /** The length of the fault phase, with which the run begins. Only a test's own context may lack it. */
+  readonly faultPhaseUs?: number;
+  /** @deprecated Use `faultPhaseUs`. */
+  readonly weatherUs: number;
+  readonly totalUs: number;
+  /** Random numbers for this client. */
+  readonly random: Words;
+  /** Random numbers that are the same for every client of a run, for what they share, such as keys. */
+  readonly common: Words;
+}
+
 /** Draws the operations of one client. */
-export interface Workload {
+export interface Workload<Context extends WorkloadContext = WorkloadContext> {
   /** Client functions that the operations call by name. */
   readonly functions?: readonly string[];
-  draw(context: {
-    readonly client: number;
-    readonly clients: number;
-    /** Number of servers: hosts 0 … servers − 1. */
-    readonly servers: number;
-    /** The groups of this run, if the system has several. */
-    readonly groups?: readonly Group[];
-    readonly weatherUs: number;
-    readonly totalUs: number;
-    /** Random numbers for this client. */
-    readonly random: Words;
-    /** Random numbers that are the same for every client of a run, for what they share, such as keys. */
-    readonly common: Words;
-  }): ClientPlan;
+  draw(context: Context): ClientPlan;
 }
 
 /** The argument of `scenario()`. Durations are in milliseconds of virtual time. */
@@ -247,7 +253,7 @@ export interface ScenarioSpec {
   readonly minSeeds?: number;
   // eslint-disable-next-line @typescript-eslint/no-explicit-any -- any configuration will do
   readonly process: System<any> | ((ports: Ports) => Process);
-  readonly workload?: Workload;
+  readonly workload?: Workload<WorkloadContext & { readonly faultPhaseUs: number }>;
   /** Fault classes that draw their own episodes, or nemeses (crashes(), partitions() …). */
   readonly faults?: readonly (Fault | Nemesis)[];
   /**
@@ -270,6 +276,8 @@ export interface ScenarioSpec {
   readonly rhoPpm?: number;
   readonly properties: readonly Property[];
   /** Names of built-in coverage goals, or your own. */
+  readonly coverageGoals?: readonly (string | CoverageGoal)[];
+  /** @deprecated Use `coverageGoals`. */
   readonly reach?: readonly (string | CoverageGoal)[];
   /** Longest time for an operation in a healed phase (default 10,000). */
   readonly progressBoundMs?: number;

@@ -137,7 +137,9 @@ function entryBefore({ message: { prevIndex, prevTerm } }: Heard<'AppendEntries'
 }
 
 function mayHave({ log, offered, unreadUpTo }: Replica, entry: EntryFacts): boolean {
-  return log.get(entry.index)?.term === entry.term || offered.has(entryKey(entry)) || entry.index <= unreadUpTo;
+  return (
+    log.get(entry.index)?.term === entry.term || offered.has(entryKey(entry)) || entry.index <= unreadUpTo
+  );
 }
 
 function tellsMore(entry: EntryFacts, known: EntryFacts | undefined): boolean {

@@ -66,7 +66,7 @@ export const agentScenarios: readonly Scenario[] = [
       clientFaults({ everyMs: [4_000, 12_000], lastMs: [500, 4_000], crash: 1, pause: 1 }),
     ],
     properties,
-    reach: ['re-elected', 'watch-outlived-leader', 'session-closed', 'session-expired', 'keys-full'],
+    coverageGoals: ['re-elected', 'watch-outlived-leader', 'session-closed', 'session-expired', 'keys-full'],
   }),
   /** A replica's history of changes begins at its snapshot, and holds few. */
   replicated({
@@ -84,7 +84,7 @@ export const agentScenarios: readonly Scenario[] = [
       clientFaults({ everyMs: [2_000, 6_000], lastMs: [1_000, 12_000], pause: 1 }),
     ],
     properties,
-    reach: ['restarted-from-snapshot', 'watch-fell-behind', 'watch-outlived-leader'],
+    coverageGoals: ['restarted-from-snapshot', 'watch-fell-behind', 'watch-outlived-leader'],
   }),
   replicated({
     name: 'agents-elect',
@@ -108,6 +108,6 @@ export const agentScenarios: readonly Scenario[] = [
       }),
     ],
     properties: [...raftSafety, ...lockProperties, ...agentProperties, deadlineNotLate],
-    reach: ['re-elected', 'granted-from-queue', 'lease-expired', 'watch-outlived-leader'],
+    coverageGoals: ['re-elected', 'granted-from-queue', 'lease-expired', 'watch-outlived-leader'],
   }),
 ];

@@ -24,7 +24,7 @@ export const barriers: readonly Scenario[] = [
       crashes({ everyMs: [2_000, 8_000], downMs: [200, 1_500], leader: 0.7, power: 0.3 }),
     ],
     properties: barrierSafetyWithSessionsOf(10_000_000),
-    reach: [
+    coverageGoals: [
       're-elected',
       'barrier-tripped',
       'barrier-timed-out',
@@ -53,7 +53,13 @@ export const barriers: readonly Scenario[] = [
       crashes({ everyMs: [3_000, 9_000], downMs: [200, 1_500], leader: 0.7 }),
     ],
     properties: barrierSafetyWithSessionsOf(10_000_000),
-    reach: ['barrier-tripped', 'barrier-waiter-left', 'barrier-emptied', 'session-closed', 'arrival-waited'],
+    coverageGoals: [
+      'barrier-tripped',
+      'barrier-waiter-left',
+      'barrier-emptied',
+      'session-closed',
+      'arrival-waited',
+    ],
   }),
   /** A generation trips or breaks, and all its participants are told the same (CURATOR-318). */
   replicated({
@@ -75,7 +81,7 @@ export const barriers: readonly Scenario[] = [
       slowLinks({ everyMs: [2_000, 6_000], lastMs: [500, 3_000], delayUs: [5_000, 60_000] }),
     ],
     properties: barrierSafety,
-    reach: ['barrier-tripped', 'barrier-timed-out', 'deadline-raced-arrival', 're-elected'],
+    coverageGoals: ['barrier-tripped', 'barrier-timed-out', 'deadline-raced-arrival', 're-elected'],
   }),
   /** A reset ends the generation that it names, or changes nothing. */
   replicated({
@@ -90,6 +96,6 @@ export const barriers: readonly Scenario[] = [
       crashes({ everyMs: [4_000, 12_000], downMs: [200, 1_500], leader: 0.7 }),
     ],
     properties: barrierSafety,
-    reach: ['barrier-tripped', 'barrier-reset', 'reset-came-late', 'barrier-broken-by-parent'],
+    coverageGoals: ['barrier-tripped', 'barrier-reset', 'reset-came-late', 'barrier-broken-by-parent'],
   }),
 ];

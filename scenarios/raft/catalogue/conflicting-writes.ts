@@ -24,7 +24,7 @@ export default replicated({
     jumpingWallClocks(),
   ],
   properties: siblingSafety,
-  reach: [
+  coverageGoals: [
     're-elected',
     'siblings-kept',
     'values-merged',

@@ -45,7 +45,7 @@ export function coordinationChaosLasting(durationMs: number): Scenario {
       }),
     ],
     properties: coordinationSafety,
-    reach: [
+    coverageGoals: [
       'lock-granted',
       'lease-expired',
       'barrier-tripped',

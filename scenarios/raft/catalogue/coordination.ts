@@ -60,7 +60,7 @@ export const coordination: readonly Scenario[] = [
       ...barrierProperties,
       linearizable(barrierWithSessionsOf(10_000_000)),
     ],
-    reach: [
+    coverageGoals: [
       'restarted-from-snapshot',
       'session-expired',
       'lease-expired',
@@ -101,7 +101,7 @@ export const coordination: readonly Scenario[] = [
       crashes({ everyMs: [3_000, 9_000], downMs: [200, 1_500], leader: 0.7 }),
     ],
     properties: lockSafetyWithSessionsOf(10_000_000).filter(({ id }) => id !== 'progress'),
-    reach: ['session-closed', 'session-expired', 'session-lost-at-work', 'waiter-died', 're-elected'],
+    coverageGoals: ['session-closed', 'session-expired', 'session-lost-at-work', 'waiter-died', 're-elected'],
   }),
   /**
    * Off-by-one mistakes show only at a limit, and some only after a restart. The histories of locks and
@@ -130,7 +130,7 @@ export const coordination: readonly Scenario[] = [
       crashes({ everyMs: [4_000, 12_000], downMs: [100, 800], leader: 0.7 }),
     ],
     properties: [...raftSafety, ...lockProperties, ...barrierProperties, limitsExact, deadlineNotLate],
-    reach: [
+    coverageGoals: [
       'restarted-from-snapshot',
       'locks-full',
       'queue-full',
@@ -164,6 +164,6 @@ export const coordination: readonly Scenario[] = [
     workload: manyKeys(2_500),
     faults: [majorityRestarts({ everyMs: [1_500, 4_000], downMs: [50, 300] })],
     properties: [...raftSafety, limitsExact],
-    reach: ['keys-full', 'restarted-from-snapshot'],
+    coverageGoals: ['keys-full', 'restarted-from-snapshot'],
   }),
 ];

@@ -34,5 +34,5 @@ export default replicated({
     partitions({ everyMs: [1_500, 4_000], lastMs: [200, 900], kinds: { isolatedLeader: 1 } }),
   ],
   properties: [...safetyAndProgress, repairAbstains, caughtUpFirst],
-  reach: ['crashed-in-fsync', 'repaired', 'snapshot-installed', 're-elected'],
+  coverageGoals: ['crashed-in-fsync', 'repaired', 'snapshot-installed', 're-elected'],
 });

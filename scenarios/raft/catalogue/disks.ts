@@ -32,7 +32,7 @@ export const disks: readonly Scenario[] = [
         kinds: { isolatedLeader: 2, isolatedAtElection: 1 },
       }),
     ],
-    reach: ['crashed-in-fsync', 'fsync-outlasted-election', 'torn-tail-cut', 're-elected'],
+    coverageGoals: ['crashed-in-fsync', 'fsync-outlasted-election', 'torn-tail-cut', 're-elected'],
   }),
   /**
    * Fsyncs take tens of milliseconds, so power cuts tear long unsynced tails. What a recovery has cut off
@@ -52,7 +52,7 @@ export const disks: readonly Scenario[] = [
       majorityRestarts({ everyMs: [2_000, 5_000], downMs: [20, 300] }),
       crashesAtRenames,
     ],
-    reach: ['crashed-in-fsync', 'torn-tail-cut', 're-elected', 'restarted-from-snapshot'],
+    coverageGoals: ['crashed-in-fsync', 'torn-tail-cut', 're-elected', 'restarted-from-snapshot'],
   }),
   /**
    * A replica must stop after a failed fsync and never repeat it. The data stays readable, and a second fsync
@@ -71,7 +71,7 @@ export const disks: readonly Scenario[] = [
       writeErrors({ lastMs: [20, 600] }),
       readErrors({ lastMs: [20, 300] }),
     ],
-    reach: ['disk-failed', 're-elected', 'crashed-in-fsync'],
+    coverageGoals: ['disk-failed', 're-elected', 'crashed-in-fsync'],
   }),
   /** A batch, a snapshot or the segment of a recovery is cut short. */
   replicated({
@@ -86,7 +86,7 @@ export const disks: readonly Scenario[] = [
       crashes({ everyMs: [800, 3_000], downMs: [20, 500], power: 0.5 }),
       crashesAtRenames,
     ],
-    reach: ['disk-was-full', 'disk-failed', 're-elected', 'snapshot-taken'],
+    coverageGoals: ['disk-was-full', 'disk-failed', 're-elected', 'snapshot-taken'],
   }),
   /**
    * Damage shows when a server starts again. A server that has lost entries that it had acknowledged must not
@@ -104,7 +104,7 @@ export const disks: readonly Scenario[] = [
       crashes({ everyMs: [500, 2_500], downMs: [20, 500], power: 0.5, leader: 0.4, aimedAtFsync: 0.2 }),
       partitions({ everyMs: [3_000, 6_000], lastMs: [300, 1_500] }),
     ],
-    reach: [
+    coverageGoals: [
       'damage-found',
       'repaired',
       'snapshot-damaged',
@@ -133,7 +133,7 @@ export const disks: readonly Scenario[] = [
       partitions({ everyMs: [2_000, 5_000], lastMs: [300, 1_500] }),
       readErrors({ lastMs: [300, 1_500] }),
     ],
-    reach: ['snapshot-rewritten', 'snapshot-damaged', 'repaired', 'snapshot-installed'],
+    coverageGoals: ['snapshot-rewritten', 'snapshot-damaged', 'repaired', 'snapshot-installed'],
   }),
   /**
    * A server rots again while it is repaired, its disk fills up while the repaired log is written, and fsyncs
@@ -160,7 +160,7 @@ export const disks: readonly Scenario[] = [
       writeErrors({ everyMs: [3_000, 7_000], lastMs: [20, 300] }),
       crashesAtRenames,
     ],
-    reach: [
+    coverageGoals: [
       'damage-found',
       'repaired',
       'snapshot-damaged',

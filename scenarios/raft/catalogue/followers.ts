@@ -41,7 +41,14 @@ export const followers: readonly Scenario[] = [
       }),
       crashes({ everyMs: [1_500, 4_000], downMs: [100, 600], power: 0.5 }),
     ],
-    reach: ['read-at-leader', 'read-at-follower', 're-elected', 'two-leaders', 'redirected', 'read-refused'],
+    coverageGoals: [
+      'read-at-leader',
+      'read-at-follower',
+      're-elected',
+      'two-leaders',
+      'redirected',
+      'read-refused',
+    ],
   }),
   replicated({
     name: 'transfer-storm',
@@ -56,7 +63,7 @@ export const followers: readonly Scenario[] = [
       crashes({ everyMs: [1_500, 4_000], downMs: [100, 600], power: 0.5, leader: 0.5 }),
       lossyLinks({ everyMs: [2_000, 5_000], lastMs: [500, 2_000] }),
     ],
-    reach: ['leadership-transferred', 'transfer-given-up', 'read-at-leader'],
+    coverageGoals: ['leadership-transferred', 'transfer-given-up', 'read-at-leader'],
   }),
   /** The target can only catch up because the leader stops accepting writes during a transfer. */
   scenario({
@@ -77,7 +84,7 @@ export const followers: readonly Scenario[] = [
     workload: mix({ put: 1 }, { thinkUs: 1_000, mode: 'open', transferEveryMs: [300, 1_500] }),
     faults: [pauses({ everyMs: [1_000, 3_000], lastMs: [100, 600], leader: 0.5 })],
     properties: safetyAndProgress,
-    reach: ['leadership-transferred'],
+    coverageGoals: ['leadership-transferred'],
   }),
   /** A transfer goes on where it was, or starts again. A snapshot is never put together from two. */
   replicated({
@@ -106,7 +113,7 @@ export const followers: readonly Scenario[] = [
       duplicatingLinks({ everyMs: [1_500, 4_000] }),
       reorderingLinks({ everyMs: [1_500, 4_000] }),
     ],
-    reach: ['snapshot-installed', 'snapshot-resumed', 'snapshot-begun-anew', 'snapshot-superseded'],
+    coverageGoals: ['snapshot-installed', 'snapshot-resumed', 'snapshot-begun-anew', 'snapshot-superseded'],
   }),
   /**
    * One follower is slow, or its links or its disk are. The leader’s window for it is small and runs full,
@@ -132,6 +139,6 @@ export const followers: readonly Scenario[] = [
       pauses({ everyMs: [1_500, 4_000], lastMs: [100, 800] }),
       fsyncStalls({ everyMs: [2_000, 5_000] }),
     ],
-    reach: ['proposal-refused', 'uncommitted-full', 're-elected'],
+    coverageGoals: ['proposal-refused', 'uncommitted-full', 're-elected'],
   }),
 ];

@@ -69,5 +69,5 @@ export default scenario({
   workload: longTurns,
   faults: [growing],
   properties: lockSafety.filter(({ id }) => id !== 'progress'),
-  reach: ['work-started', 'fixed-lease-lost', 'adaptive-lease-grew', 'adaptive-lease-shrank'],
+  coverageGoals: ['work-started', 'fixed-lease-lost', 'adaptive-lease-grew', 'adaptive-lease-shrank'],
 });

@@ -3,7 +3,7 @@
  *
  * A scenario gives ranges, such as `clients: [2, 5]`, and each seed draws its own values from them.
  * `replicated()` adds what all of these share: three to five replicas, the properties of Raft, and checks of
- * linearizability and of progress after the faults are healed. `reach` lists coverage goals. A campaign of 50
+ * linearizability and of progress after the faults are healed. It also lists coverage goals. A campaign of 50
  * seeds or more fails if none of them gets into such a situation, because then passing would prove little.
  */
 import { crashes } from '../../../sim/nemesis/crashes.ts';
@@ -26,7 +26,7 @@ export const leaders: readonly Scenario[] = [
     durationMs: 10_000,
     workload: mix({ put: 4, get: 5, delete: 1, cas: 2 }),
     extraFaults: harmlessFaults,
-    reach: ['leader-elected', 'snapshot-taken', 'proposal-refused', 'redirected', 'healed'],
+    coverageGoals: ['leader-elected', 'snapshot-taken', 'proposal-refused', 'redirected', 'healed'],
   }),
   /**
    * Entries that an earlier leader left on some disks must neither be committed by counting nor get lost
@@ -42,7 +42,13 @@ export const leaders: readonly Scenario[] = [
       // Of ten crashes, four hit the leader, four a leader that was just elected, and two any server.
       crashes({ everyMs: [300, 1_500], downMs: [100, 1_200], leader: 0.4, aimedAtElection: 0.4, power: 0.5 }),
     ],
-    reach: ['re-elected', 'snapshot-installed', 'log-truncated', 'reply-remembered', 'operation-unknown'],
+    coverageGoals: [
+      're-elected',
+      'snapshot-installed',
+      'log-truncated',
+      'reply-remembered',
+      'operation-unknown',
+    ],
   }),
   /**
    * The next leader is cut off before the first one is back. So long logs of old terms meet short logs of
@@ -65,7 +71,12 @@ export const leaders: readonly Scenario[] = [
       crashes({ everyMs: [1_500, 5_000], downMs: [100, 600], power: 0.5 }),
       slowLinks({ everyMs: [2_000, 6_000], lastMs: [500, 2_000], delayUs: [2_000, 40_000] }),
     ],
-    reach: ['leader-deposed-uncommitted', 'stepped-down-without-quorum', 'two-leaders', 'log-truncated'],
+    coverageGoals: [
+      'leader-deposed-uncommitted',
+      'stepped-down-without-quorum',
+      'two-leaders',
+      'log-truncated',
+    ],
   }),
   /** Each short term leaves entries on a few disks, which later leaders must neither trust nor lose. */
   replicated({
@@ -76,6 +87,6 @@ export const leaders: readonly Scenario[] = [
     process: replica({ batchEntries: [1, 4], snapshotEvery: [20, 1_000] }),
     workload: mix({ put: 6, get: 3, cas: 1 }),
     faults: [leaderChurn(), crashes({ everyMs: [1_000, 4_000], downMs: [1, 200], aimedAtVote: 0.3 })],
-    reach: ['re-elected', 'leader-deposed-uncommitted', 'two-leaders', 'log-truncated'],
+    coverageGoals: ['re-elected', 'leader-deposed-uncommitted', 'two-leaders', 'log-truncated'],
   }),
 ];

@@ -74,7 +74,7 @@ export const leaseReads: readonly Scenario[] = [
       crashes({ everyMs: [1_000, 3_000], downMs: [20, 400], power: 0.3 }),
     ],
     properties: [...raftSafety, leasedRegister],
-    reach: ['read-by-lease', 'read-at-leader', 'leadership-transferred', 'two-leaders', 're-elected'],
+    coverageGoals: ['read-by-lease', 'read-at-leader', 'leadership-transferred', 'two-leaders', 're-elected'],
   }),
   /**
    * The same, but the replicas expect good clocks. Then a lease may outlive the promise of its voters, and
@@ -91,6 +91,6 @@ export const leaseReads: readonly Scenario[] = [
     workload,
     faults: [cutOffLeaders, driftingClocks({ everyMs: [100, 500], lastMs: [1_000, 4_000], ppm: 700_000 })],
     properties: [...raftSafety, leasedRegister, writes],
-    reach: ['read-by-lease', 'lease-outlived', 'two-leaders', 're-elected'],
+    coverageGoals: ['read-by-lease', 'lease-outlived', 'two-leaders', 're-elected'],
   }),
 ];

@@ -24,7 +24,12 @@ export const links: readonly Scenario[] = [
     durationMs: 12_000,
     workload: mix({ put: 3, get: 5, cas: 1 }),
     faults: [partitions({ everyMs: [500, 2_000], lastMs: [300, 2_500], kinds: { oneWay: 1 } })],
-    reach: ['re-elected', 'stepped-down-without-quorum', 'leader-deposed-uncommitted', 'operation-unknown'],
+    coverageGoals: [
+      're-elected',
+      'stepped-down-without-quorum',
+      'leader-deposed-uncommitted',
+      'operation-unknown',
+    ],
   }),
   /** In a ring, every server sees a majority, but each sees another one. */
   replicated({
@@ -37,7 +42,7 @@ export const links: readonly Scenario[] = [
     faults: [
       partitions({ everyMs: [700, 2_500], lastMs: [500, 3_000], kinds: { bridge: 2, ring: 1, split: 1 } }),
     ],
-    reach: ['re-elected', 'stepped-down-without-quorum', 'log-truncated'],
+    coverageGoals: ['re-elected', 'stepped-down-without-quorum', 'log-truncated'],
   }),
   /** Links change every 40 ms. */
   replicated({
@@ -49,7 +54,7 @@ export const links: readonly Scenario[] = [
       flappingLinks({ everyMs: [500, 2_500], lastMs: [500, 3_000] }),
       partitions({ everyMs: [2_000, 5_000], lastMs: [300, 1_000], kinds: { isolatedLeader: 1 } }),
     ],
-    reach: ['re-elected', 'reply-remembered', 'stepped-down-without-quorum'],
+    coverageGoals: ['re-elected', 'reply-remembered', 'stepped-down-without-quorum'],
   }),
   replicated({
     name: 'lossy-and-slow',
@@ -68,7 +73,7 @@ export const links: readonly Scenario[] = [
       slowLinks({ everyMs: [1_000, 4_000], lastMs: [500, 2_000], delayUs: [5_000, 60_000] }),
       crashes({ everyMs: [1_500, 4_000], downMs: [100, 800], leader: 0.6 }),
     ],
-    reach: ['re-elected', 'vote-split', 'reply-remembered', 'operation-unknown'],
+    coverageGoals: ['re-elected', 'vote-split', 'reply-remembered', 'operation-unknown'],
   }),
   /** The network stays like this while progress is checked. */
   replicated({
@@ -90,7 +95,7 @@ export const links: readonly Scenario[] = [
         kinds: { isolated: 1, isolatedLeader: 1 },
       }),
     ],
-    reach: ['re-elected', 'snapshot-installed', 'log-truncated', 'reply-remembered'],
+    coverageGoals: ['re-elected', 'snapshot-installed', 'log-truncated', 'reply-remembered'],
   }),
   /**
    * By then there is another term, another boot, or the session has moved on. No such vote, acknowledgement,
@@ -111,6 +116,6 @@ export const links: readonly Scenario[] = [
         kinds: { isolatedLeader: 1, isolated: 1 },
       }),
     ],
-    reach: ['re-elected', 'log-truncated', 'reply-remembered', 'snapshot-installed'],
+    coverageGoals: ['re-elected', 'log-truncated', 'reply-remembered', 'snapshot-installed'],
   }),
 ];

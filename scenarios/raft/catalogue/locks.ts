@@ -32,7 +32,7 @@ export const locks: readonly Scenario[] = [
       partitions({ everyMs: [3_000, 9_000], lastMs: [500, 3_000] }),
     ],
     properties: lockSafety,
-    reach: [
+    coverageGoals: [
       're-elected',
       'lock-queued',
       'granted-from-queue',
@@ -64,7 +64,12 @@ export const locks: readonly Scenario[] = [
       crashes({ everyMs: [6_000, 15_000], downMs: [200, 1_500], leader: 0.7 }),
     ],
     properties: lockSafety,
-    reach: ['lease-expired', 'granted-from-queue', 'stale-token-refused', 'holder-slept-through-lease'],
+    coverageGoals: [
+      'lease-expired',
+      'granted-from-queue',
+      'stale-token-refused',
+      'holder-slept-through-lease',
+    ],
   }),
   /**
    * The resource cannot ask who holds the lock. It stores the greatest token that it has seen with its data,
@@ -91,7 +96,7 @@ export const locks: readonly Scenario[] = [
       crashes({ everyMs: [8_000, 20_000], downMs: [200, 1_500], leader: 0.7 }),
     ],
     properties: lockSafety,
-    reach: [
+    coverageGoals: [
       'lease-expired',
       'granted-from-queue',
       'holder-slept-through-lease',
@@ -123,7 +128,7 @@ export const locks: readonly Scenario[] = [
       crashes({ everyMs: [2_000, 6_000], downMs: [200, 2_000], leader: 0.8, power: 0.3 }),
     ],
     properties: lockSafety,
-    reach: [
+    coverageGoals: [
       're-elected',
       'lease-expired',
       'holder-died-with-waiter',
@@ -144,7 +149,7 @@ export const locks: readonly Scenario[] = [
       crashes({ everyMs: [4_000, 12_000], downMs: [200, 1_500], leader: 0.8 }),
     ],
     properties: lockSafety,
-    reach: ['lease-expired', 'work-started', 're-elected', 'granted-from-queue'],
+    coverageGoals: ['lease-expired', 'work-started', 're-elected', 'granted-from-queue'],
   }),
   /**
    * Servers’ clocks run up to a third too fast or too slow, so leases end early without their holders
@@ -172,7 +177,7 @@ export const locks: readonly Scenario[] = [
     // The model of the lock expects leases of their full length. Elections depend on clocks too, so progress
     // is not checked.
     properties: lockSafety.filter(({ id }) => id !== 'linearizable-lock' && id !== 'progress'),
-    reach: ['lease-expired', 'granted-from-queue', 'stale-token-refused'],
+    coverageGoals: ['lease-expired', 'granted-from-queue', 'stale-token-refused'],
   }),
   growingLatency,
   /**
@@ -197,7 +202,7 @@ export const locks: readonly Scenario[] = [
       crashes({ everyMs: [6_000, 15_000], downMs: [200, 1_500], leader: 0.7 }),
     ],
     properties: lockSafety,
-    reach: ['reentrant-holder-died', 'lock-reentered', 'lease-expired', 'granted-from-queue'],
+    coverageGoals: ['reentrant-holder-died', 'lock-reentered', 'lease-expired', 'granted-from-queue'],
   }),
   /** No lock may go to a client that is gone (etcd#11456). */
   replicated({
@@ -224,7 +229,7 @@ export const locks: readonly Scenario[] = [
       crashes({ everyMs: [8_000, 20_000], downMs: [200, 1_500], leader: 0.7 }),
     ],
     properties: lockSafetyWithSessionsOf(10_000_000),
-    reach: [
+    coverageGoals: [
       'waiter-died',
       'waiter-timed-out',
       'granted-from-queue',
@@ -268,7 +273,7 @@ export const locks: readonly Scenario[] = [
       crashes({ everyMs: [3_000, 9_000], downMs: [200, 1_500], leader: 0.7 }),
     ],
     properties: lockSafety,
-    reach: [
+    coverageGoals: [
       'waiter-cancelled',
       'cancel-overtook-request',
       'cancel-came-late',
@@ -298,7 +303,12 @@ export const locks: readonly Scenario[] = [
       crashes({ everyMs: [6_000, 15_000], downMs: [200, 1_500], leader: 0.7 }),
     ],
     properties: guardedDataSafety,
-    reach: ['lease-expired', 'granted-from-queue', 'stale-token-refused', 'holder-slept-through-lease'],
+    coverageGoals: [
+      'lease-expired',
+      'granted-from-queue',
+      'stale-token-refused',
+      'holder-slept-through-lease',
+    ],
   }),
   /**
    * Clients that die right after their start leave their sessions behind. When the limit is reached, new ones
@@ -333,7 +343,7 @@ export const locks: readonly Scenario[] = [
       crashes({ everyMs: [10_000, 30_000], downMs: [200, 1_500], leader: 0.7 }),
     ],
     properties: [...safety, ...lockProperties, limitsExact, deadlineNotLate],
-    reach: ['sessions-full', 'session-expired', 'lease-expired', 'lock-granted'],
+    coverageGoals: ['sessions-full', 'session-expired', 'lease-expired', 'lock-granted'],
   }),
   /** The client library renews the lock by itself. */
   replicated({
@@ -356,7 +366,7 @@ export const locks: readonly Scenario[] = [
       crashes({ everyMs: [4_000, 12_000], downMs: [200, 2_000], leader: 0.6 }),
     ],
     properties: lockSafety,
-    reach: [
+    coverageGoals: [
       're-elected',
       'lock-queued',
       'granted-from-queue',

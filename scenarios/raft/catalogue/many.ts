@@ -38,7 +38,7 @@ export function manyGroups(count: number, name = 'many-groups'): Scenario {
       crashes({ everyMs: [2_000, 5_000], downMs: [20, 1_500], leader: 0.5, power: 0.5 }),
       partitions({ everyMs: [4_000, 8_000], lastMs: [500, 2_500] }),
     ],
-    reach: ['groups-led-apart', 're-elected', 'healed', 'journal-restored'],
+    coverageGoals: ['groups-led-apart', 're-elected', 'healed', 'journal-restored'],
   });
 }
 
@@ -61,7 +61,7 @@ export const many: readonly Scenario[] = [
       partitions({ everyMs: [1_000, 2_500], lastMs: [300, 1_000], kinds: { split: 2, isolatedLeader: 1 } }),
       minorityRestarts({ everyMs: [1_500, 3_000] }),
     ],
-    reach: ['leader-elected', 're-elected', 'healed'],
+    coverageGoals: ['leader-elected', 're-elected', 'healed'],
   }),
   manyGroups(40),
   /**
@@ -92,7 +92,7 @@ export const many: readonly Scenario[] = [
       writeErrors({ everyMs: [3_000, 7_000], lastMs: [20, 300] }),
       crashesAtRenames,
     ],
-    reach: [
+    coverageGoals: [
       'fsync-shared',
       'journal-restored',
       'journal-damaged',
@@ -135,7 +135,7 @@ export const many: readonly Scenario[] = [
       reorderingLinks({ everyMs: [2_000, 5_000] }),
     ],
     properties: [...safetyAndProgress, idleGroupsRest],
-    reach: ['groups-led-apart', 're-elected', 'healed'],
+    coverageGoals: ['groups-led-apart', 're-elected', 'healed'],
   }),
   /**
    * Groups ask for sleep a second after their election, and just then the healing cuts off a host. A round
@@ -159,7 +159,7 @@ export const many: readonly Scenario[] = [
     faults: [],
     extraFaults: harmlessFaults,
     properties: [...raftSafety, idleGroupsRest],
-    reach: ['groups-led-apart', 'healed'],
+    coverageGoals: ['groups-led-apart', 'healed'],
   }),
   /** Each fault has ended long before the next one, so every leader always reaches one of its followers. */
   scenario({
@@ -175,6 +175,6 @@ export const many: readonly Scenario[] = [
     faults: [partitions({ everyMs: [3_000, 4_000], lastMs: [400, 1_500], kinds: { bridge: 1 } })],
     extraFaults: harmlessFaults,
     properties: [...safety, leaderStays],
-    reach: ['groups-led-apart'],
+    coverageGoals: ['groups-led-apart'],
   }),
 ];

@@ -46,7 +46,13 @@ export const members: readonly Scenario[] = [
       partitions({ everyMs: [1_500, 4_000], lastMs: [300, 1_500] }),
     ],
     properties: [...safetyAndProgress, ...memberProperties],
-    reach: ['members-changed', 'leader-removed', 'removed-unaware', 'promoted-in-failure', 're-elected'],
+    coverageGoals: [
+      'members-changed',
+      'leader-removed',
+      'removed-unaware',
+      'promoted-in-failure',
+      're-elected',
+    ],
   }),
   replicated({
     name: 'group-grows-and-shrinks',
@@ -65,7 +71,7 @@ export const members: readonly Scenario[] = [
       lossyLinks({ everyMs: [1_500, 4_000], lastMs: [500, 2_000] }),
     ],
     properties: [...safetyAndProgress, ...memberProperties],
-    reach: ['members-changed', 're-elected'],
+    coverageGoals: ['members-changed', 're-elected'],
   }),
   /** A new voter may have to vote before it knows that it is one. */
   replicated({
@@ -84,7 +90,7 @@ export const members: readonly Scenario[] = [
       lossyLinks({ everyMs: [1_000, 3_000], lastMs: [500, 2_000] }),
     ],
     properties: [...safetyAndProgress, ...memberProperties],
-    reach: ['members-changed', 'leader-removed', 're-elected'],
+    coverageGoals: ['members-changed', 'leader-removed', 're-elected'],
   }),
   replicated({
     name: 'all-replaced-at-once',
@@ -102,7 +108,7 @@ export const members: readonly Scenario[] = [
       partitions({ everyMs: [1_500, 4_000], lastMs: [300, 1_500] }),
     ],
     properties: [...safetyAndProgress, ...memberProperties],
-    reach: ['members-disjoint', 'leader-removed', 're-elected'],
+    coverageGoals: ['members-disjoint', 'leader-removed', 're-elected'],
   }),
   replicated({
     name: 'power-cuts-in-changes',
@@ -117,7 +123,7 @@ export const members: readonly Scenario[] = [
     ),
     faults: [crashes({ everyMs: [300, 1_000], downMs: [50, 600], aimedAtChange: 1 })],
     properties: [...safetyAndProgress, ...memberProperties],
-    reach: ['crashed-in-learners-step', 'crashed-in-joint-step', 'crashed-in-final-step'],
+    coverageGoals: ['crashed-in-learners-step', 'crashed-in-joint-step', 'crashed-in-final-step'],
   }),
   /**
    * Slow links and small windows hold the entry of the change back, so that it reaches no other disk.
@@ -147,7 +153,7 @@ export const members: readonly Scenario[] = [
       crashes({ everyMs: [100, 500], downMs: [20, 200], power: 0.3 }),
     ],
     properties: [...safety, ...memberProperties],
-    reach: ['members-changed', 'log-truncated', 're-elected'],
+    coverageGoals: ['members-changed', 'log-truncated', 're-elected'],
   }),
   /** Some messages take so long that a copy of a request arrives when later changes are done. */
   scenario({
@@ -173,7 +179,7 @@ export const members: readonly Scenario[] = [
       pauses({ everyMs: [1_000, 3_000], lastMs: [400, 1_500], leader: 1 }),
     ],
     properties: [...safety, ...memberProperties],
-    reach: ['members-changed', 'leader-removed', 're-elected'],
+    coverageGoals: ['members-changed', 'leader-removed', 're-elected'],
   }),
   replicated({
     name: 'removed-stay-up',
@@ -191,7 +197,7 @@ export const members: readonly Scenario[] = [
       lossyLinks({ everyMs: [1_500, 4_000], lastMs: [500, 2_000] }),
     ],
     properties: [...safetyAndProgress, ...memberProperties],
-    reach: ['members-changed', 'leader-removed', 'removed-unaware'],
+    coverageGoals: ['members-changed', 'leader-removed', 'removed-unaware'],
   }),
   /** No links fail: a client that is cut off while all its servers leave has no way to find the group. */
   replicated({
@@ -210,6 +216,6 @@ export const members: readonly Scenario[] = [
     faults: [crashes({ everyMs: [1_500, 3_000], downMs: [100, 1_000], leader: 0.6, power: 0.3 })],
     extraFaults: harmlessFaults,
     properties: [...safetyAndProgress, ...memberProperties],
-    reach: ['members-disjoint', 'leader-removed', 'removed-unaware'],
+    coverageGoals: ['members-disjoint', 'leader-removed', 'removed-unaware'],
   }),
 ];

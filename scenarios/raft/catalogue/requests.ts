@@ -46,7 +46,7 @@ export const requests: readonly Scenario[] = [
       smallLimits({ locksHeld: [1, 3], lockQueue: [1, 2] }),
     ),
     properties: lockSafety.filter(isSafety),
-    reach: ['granted-from-queue', 'lease-expired', 'waiter-timed-out', 'restarted-from-snapshot'],
+    coverageGoals: ['granted-from-queue', 'lease-expired', 'waiter-timed-out', 'restarted-from-snapshot'],
   }),
   scenario({
     ...fromSnapshots,
@@ -59,7 +59,12 @@ export const requests: readonly Scenario[] = [
       oldestGenerations,
     ),
     properties: barrierSafety.filter(isSafety),
-    reach: ['barrier-tripped', 'barrier-timed-out', 'barrier-broken-by-parent', 'restarted-from-snapshot'],
+    coverageGoals: [
+      'barrier-tripped',
+      'barrier-timed-out',
+      'barrier-broken-by-parent',
+      'restarted-from-snapshot',
+    ],
   }),
   scenario({
     ...fromSnapshots,
@@ -70,7 +75,7 @@ export const requests: readonly Scenario[] = [
     process: replica({ founders: 3, snapshotEvery: [5, 40], keptBehind: 0 }),
     workload: inTurn(drawnRequests('closed', 200, anyOperatorRequest(9)), mix({ put: 1, get: 1 })),
     properties: [...safety, ...memberProperties],
-    reach: ['members-changed', 're-elected'],
+    coverageGoals: ['members-changed', 're-elected'],
   }),
   /** The histories are not searched, because many requests are open at once. */
   scenario({
@@ -89,6 +94,6 @@ export const requests: readonly Scenario[] = [
       slowLinks({ everyMs: [300, 1_500], lastMs: [500, 3_000], delayUs: [20_000, 60_000] }),
     ],
     properties: [...raftSafety, ...lockProperties, ...barrierProperties, limitsExact, deadlineNotLate],
-    reach: ['barrier-tripped', 'barrier-timed-out', 'lease-expired', 'waiter-timed-out'],
+    coverageGoals: ['barrier-tripped', 'barrier-timed-out', 'lease-expired', 'waiter-timed-out'],
   }),
 ];

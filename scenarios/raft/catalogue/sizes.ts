@@ -31,7 +31,7 @@ export const sizes: readonly Scenario[] = [
       pauses(),
       crashesAtRenames,
     ],
-    reach: [
+    coverageGoals: [
       'crashed-in-fsync',
       'torn-tail-cut',
       'restarted-from-snapshot',
@@ -66,7 +66,13 @@ export const sizes: readonly Scenario[] = [
       minorityRestarts({ everyMs: [2_000, 5_000] }),
       fsyncStalls({ everyMs: [3_000, 6_000], lastMs: [200, 1_500] }),
     ],
-    reach: ['re-elected', 'vote-split', 'two-leaders', 'log-truncated', 'stepped-down-without-quorum'],
+    coverageGoals: [
+      're-elected',
+      'vote-split',
+      'two-leaders',
+      'log-truncated',
+      'stepped-down-without-quorum',
+    ],
   }),
   /**
    * A host takes down a member of each of its groups. The groups must not mix anything up: each elects,
@@ -85,7 +91,7 @@ export const sizes: readonly Scenario[] = [
       crashes({ everyMs: [1_500, 5_000], downMs: [200, 1_500], leader: 0.5, power: 0.5 }),
       partitions({ everyMs: [6_000, 12_000], lastMs: [500, 2_000] }),
     ],
-    reach: [
+    coverageGoals: [
       'groups-led-apart',
       'crash-deposed-two',
       're-elected',

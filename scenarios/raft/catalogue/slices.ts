@@ -36,7 +36,7 @@ export const slices: readonly Scenario[] = [
       rottingSnapshots({ everyMs: [50, 300] }),
       fullDisks({ everyMs: [3_000, 8_000], lastMs: [50, 400] }),
     ],
-    reach: [...goals, 'snapshot-rewritten'],
+    coverageGoals: [...goals, 'snapshot-rewritten'],
   }),
   replicated({
     name: 'coordination-in-slices',
@@ -53,6 +53,6 @@ export const slices: readonly Scenario[] = [
     ),
     faults,
     properties: coordinationSafety,
-    reach: goals,
+    coverageGoals: goals,
   }),
 ];

@@ -76,7 +76,7 @@ export function standardChaosLasting(durationMs: number): Scenario {
     ...steadyWorld,
     faults: serverFaults,
     properties: safety,
-    reach: ['re-elected', 'leader-deposed-uncommitted', 'crashed-in-fsync', 'reply-remembered'],
+    coverageGoals: ['re-elected', 'leader-deposed-uncommitted', 'crashed-in-fsync', 'reply-remembered'],
   });
 }
 

@@ -34,7 +34,7 @@ export const stragglers: readonly Scenario[] = [
       duplicatingLinks({ everyMs: [1_500, 4_000] }),
       reorderingLinks({ everyMs: [1_500, 4_000] }),
     ],
-    reach: ['snapshot-installed', 'restarted-from-snapshot', 'reply-remembered', 're-elected'],
+    coverageGoals: ['snapshot-installed', 'restarted-from-snapshot', 'reply-remembered', 're-elected'],
   }),
   /**
    * Index and term of the last entry are then those of the snapshot: in votes, in consistency checks, and
@@ -56,7 +56,7 @@ export const stragglers: readonly Scenario[] = [
         kinds: { isolatedLeader: 1, isolated: 1 },
       }),
     ],
-    reach: ['re-elected', 'snapshot-installed', 'restarted-from-snapshot'],
+    coverageGoals: ['re-elected', 'snapshot-installed', 'restarted-from-snapshot'],
   }),
   replicated({
     name: 'long-pause',
@@ -65,7 +65,7 @@ export const stragglers: readonly Scenario[] = [
     durationMs: 12_000,
     workload: mix({ put: 3, get: 5, cas: 1 }),
     faults: [pauses({ everyMs: [400, 2_000], lastMs: [200, 2_500], leader: 0.5 })],
-    reach: ['leader-paused', 'two-leaders', 'leader-deposed-uncommitted', 're-elected'],
+    coverageGoals: ['leader-paused', 'two-leaders', 'leader-deposed-uncommitted', 're-elected'],
   }),
   /** No decision may depend on wall clocks. */
   replicated({
@@ -78,7 +78,7 @@ export const stragglers: readonly Scenario[] = [
       jumpingWallClocks(),
       partitions({ everyMs: [1_000, 3_000], lastMs: [300, 1_500], kinds: { isolatedLeader: 1, split: 1 } }),
     ],
-    reach: ['re-elected', 'two-leaders', 'leader-deposed-uncommitted'],
+    coverageGoals: ['re-elected', 'two-leaders', 'leader-deposed-uncommitted'],
   }),
   replicated({
     name: 'minority-restarts',
@@ -87,7 +87,7 @@ export const stragglers: readonly Scenario[] = [
     durationMs: 12_000,
     workload: mix({ put: 3, get: 4, delete: 1, cas: 1 }),
     faults: [minorityRestarts(), fsyncStalls({ everyMs: [1_500, 5_000], lastMs: [200, 1_500] })],
-    reach: ['re-elected', 'fsync-outlasted-election', 'snapshot-installed'],
+    coverageGoals: ['re-elected', 'fsync-outlasted-election', 'snapshot-installed'],
   }),
   /** Acknowledged entries must be on a quorum of disks. */
   replicated({
@@ -100,6 +100,6 @@ export const stragglers: readonly Scenario[] = [
       majorityRestarts({ everyMs: [800, 3_000], downMs: [50, 800] }),
       partitions({ everyMs: [1_500, 4_000], lastMs: [200, 1_000], kinds: { isolatedLeader: 1, split: 1 } }),
     ],
-    reach: ['re-elected', 'restarted-from-snapshot', 'torn-tail-cut', 'operation-unknown'],
+    coverageGoals: ['re-elected', 'restarted-from-snapshot', 'torn-tail-cut', 'operation-unknown'],
   }),
 ];

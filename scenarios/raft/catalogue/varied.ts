@@ -116,7 +116,7 @@ export function variedScenario(base: Scenario, given: Variation): Scenario {
     faults: drawn?.map((one) => faultNamed(one, base)) ?? base.spec.faults ?? [],
     ...(variation.faults?.length === 0 && { healMs: healedAtOnce(base) }),
     ...(drawn !== undefined && { extraFaults: [] }),
-    reach: [],
+    coverageGoals: [],
   };
   const varied = scenario(spec);
   const idle = whyTooFewHosts(varied) ?? whyTooShort(varied, spec, drawn);

@@ -105,7 +105,7 @@ function worldOf(nodes: number, times: Times): Scenario {
     ...steadyWorld,
     faults: [theLeaderDies],
     properties: raftSafety,
-    reach: [stopwatch(times)],
+    coverageGoals: [stopwatch(times)],
   });
 }
 
