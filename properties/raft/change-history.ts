@@ -36,10 +36,10 @@ export interface Step {
 }
 
 export function isSameRoles(a: Roles, b: Roles): boolean {
-  return isSame(a.voters, b.voters) && isSame(a.learners, b.learners);
+  return areSameMembers(a.voters, b.voters) && areSameMembers(a.learners, b.learners);
 }
 
-function isSame(a: readonly number[], b: readonly number[]): boolean {
+export function areSameMembers(a: readonly number[], b: readonly number[]): boolean {
   return a.length === b.length && a.every((one) => b.includes(one));
 }
 

@@ -9,6 +9,7 @@ import type { EntryKind, Envelope, ObservationOf } from '../../core/observe.ts';
 import { checkedCount } from '../checked-count.ts';
 import { hostNamer } from '../words.ts';
 import type { Property } from '../property.ts';
+import { areSameMembers } from './change-history.ts';
 
 type Configuration = Pick<ObservationOf<'membersChanged'>, 'since' | 'voters' | 'outgoing' | 'learners'>;
 
@@ -188,10 +189,6 @@ export const configurationOrder: Property = {
 };
 
 function overlap(a: Configuration, b: Configuration): boolean {
-  if (isSame(a.voters, b.voters)) return true;
-  return isSame(b.outgoing, a.voters) || isSame(a.outgoing, b.voters);
-}
-
-function isSame(a: readonly number[], b: readonly number[]): boolean {
-  return a.length === b.length && a.every((one) => b.includes(one));
+  if (areSameMembers(a.voters, b.voters)) return true;
+  return areSameMembers(b.outgoing, a.voters) || areSameMembers(a.outgoing, b.voters);
 }

@@ -264,7 +264,8 @@ export function scenario(spec: ScenarioSpec): Scenario {
   }
   const nemeses = spec.faults ?? [];
   const faults = flattenFaults(name, nemeses, heal.quorum > 0);
-  // Released programs read and replace `reach` in the `spec` of a scenario, so it holds the goals by that name.
+  // Released programs read and replace `reach` in the `spec` of a scenario, so it holds the goals by that
+  // name.
   const { coverageGoals = spec.reach, ...rest } = spec;
   const goals = (coverageGoals ?? []).map((item) =>
     typeof item === 'string' ? goalNamed(name, item) : ownGoal(name, item),

@@ -112,7 +112,7 @@ function removePidChecks(binary: Binary, finder: Finder): void {
     let isPid = false;
     while (code.next() && !(isPid && (code.op === Op.eq || code.op === Op.ne)))
       isPid = code.op === Op.const && code.index === PROCESS;
-    if (!isPid) missing('a check of the process id');
+    if (!isPid) missingInPglite('a check of the process id');
     code.bytes.set([Op.drop, Op.const, Number(code.op === Op.eq)], code.start - 2);
   }
 }
@@ -129,7 +129,7 @@ class Finder {
   }
 
   exported(name: string): number {
-    return this.#binary.exported.get(name) ?? missing(name);
+    return this.#binary.exported.get(name) ?? missingInPglite(name);
   }
 
   addressOf(variable: string): number {
@@ -144,7 +144,7 @@ class Finder {
   }
 
   withParameters(name: string, func: number, parameters: number): number {
-    return this.#binary.signatureOf(func).parameters.length === parameters ? func : missing(name);
+    return this.#binary.signatureOf(func).parameters.length === parameters ? func : missingInPglite(name);
   }
 
   /** The only function with this many parameters that has one of these pieces of code. */
@@ -155,14 +155,14 @@ class Finder {
       .map((place) => binary.bodies.findLastIndex((body) => body.byteOffset <= this.#code.byteOffset + place))
       .map((index) => binary.imported.length + index)
       .filter((func) => binary.signatureOf(func).parameters.length === parameters);
-    return new Set(functions).size === 1 ? functions[0]! : missing(name);
+    return new Set(functions).size === 1 ? functions[0]! : missingInPglite(name);
   }
 
   /** The address of the variable that gets the result of `hash_create` with this name. */
   tableNamed(name: string): number {
     const text = new Writer().byte(Op.const).signed(this.#memory.indexOf(`${name}\0`)).written;
     const places = placesOf(this.#code, text);
-    return places.length === 1 ? addressBefore(this.#code, places[0]!) : missing(name);
+    return places.length === 1 ? addressBefore(this.#code, places[0]!) : missingInPglite(name);
   }
 
   /** The address of the first variable that a function passes to this code. */
@@ -175,7 +175,7 @@ class Finder {
 /** The address of a variable that the code pushes just before this place. */
 function addressBefore(code: Buffer, place: number): number {
   const start = place - ADDRESS_BYTES;
-  return code[start - 1] === Op.const ? new Reader(code, start).number() : missing('a variable');
+  return code[start - 1] === Op.const ? new Reader(code, start).number() : missingInPglite('a variable');
 }
 
 function placesOf(bytes: Buffer, piece: Uint8Array): number[] {
@@ -184,6 +184,6 @@ function placesOf(bytes: Buffer, piece: Uint8Array): number[] {
   return places;
 }
 
-function missing(name: string): never {
+export function missingInPglite(name: string): never {
   throw new Error(`This build of PGlite keeps ${name} elsewhere.`);
 }

@@ -6,6 +6,7 @@ import { DEFAULT_NAME } from '../processes/login.ts';
 import { errorField, messagesOf, rowsOf } from '../protocol.ts';
 import { localNameOf } from './catalog.ts';
 import { ask, CANCELLED } from './tables.ts';
+import { quotedName } from '../script.ts';
 
 /** The types of the columns in SQL, by their names. */
 type Types = ReadonlyMap<string, string>;
@@ -42,7 +43,7 @@ function statementOf(source: string, types: Types, { where, set }: RowEdit): str
   // The server makes arrays, composites and bytes of their JSON.
   const typed = (name: string, value: unknown): string =>
     `(SELECT v FROM json_to_record(${literal(JSON.stringify({ v: value }))}) AS r (v ${types.get(name)}))`;
-  const names = Object.keys(set).map(quoted);
+  const names = Object.keys(set).map(quotedName);
   const values = Object.entries(set).map(([name, value]) => typed(name, value));
   if (where === undefined)
     return names.length === 0
@@ -51,14 +52,10 @@ function statementOf(source: string, types: Types, { where, set }: RowEdit): str
   const conditions = Object.entries(where).map(([name, value]) => {
     // `json` has no equality.
     const cast = types.get(name) === 'json' ? '::jsonb' : '';
-    return `t.${quoted(name)}${cast} ${value === null ? 'IS NULL' : `= ${typed(name, value)}${cast}`}`;
+    return `t.${quotedName(name)}${cast} ${value === null ? 'IS NULL' : `= ${typed(name, value)}${cast}`}`;
   });
   const changes = names.map((name, i) => `${name} = ${values[i]}`);
   return `UPDATE ${source} AS t SET ${changes.join()} WHERE ${['true', ...conditions].join(' AND ')}`;
-}
-
-function quoted(name: string): string {
-  return `"${name.replaceAll('"', '""')}"`;
 }
 
 /** This form means the same whatever `standard_conforming_strings` is. */

@@ -3,6 +3,7 @@ import type { Range } from '../pglite/libraries.ts';
 import type { Module } from '../processes/process.ts';
 import { asBuffer } from '../wasm/bytes.ts';
 import { PAGE_BYTES } from './file-history.ts';
+import { missingInPglite } from '../pglite/functions.ts';
 
 /** `ShmemIndex` begins the shared memory. Each entry has a name, then an address and a size. */
 const [INDEX_BYTES_MAX, NAME_BYTES] = [1 << 16, 48];
@@ -43,7 +44,7 @@ export class SharedState {
     this.#module = module;
     const find = (name: string): Range => {
       const at = Buffer.from(module.memory.buffer, start, INDEX_BYTES_MAX).indexOf(`${name}\0`);
-      if (at < 0) missing(name);
+      if (at < 0) missingInPglite(name);
       const from = module.word(start + at + NAME_BYTES);
       return { from, to: from + module.word(start + at + NAME_BYTES + 4) };
     };
@@ -57,7 +58,7 @@ export class SharedState {
     this.#readers = find('shmInvalBuffer');
     this.#prepared = find('Prepared Transaction Table');
     const hasSecondId = module.word(descriptors.from + this.#descriptorBytes + Tag.end) === 1;
-    if (!hasSecondId || this.#blocksAt < 0 || blocks.to > pool.to) missing('its buffers');
+    if (!hasSecondId || this.#blocksAt < 0 || blocks.to > pool.to) missingInPglite('its buffers');
   }
 
   get hasPreparedTransactions(): boolean {
@@ -160,11 +161,7 @@ export class SharedState {
     const readers: number[] = [];
     for (let at = this.#readers.from + Reader.first; at < this.#readers.to; at += Reader.bytes)
       if (left.delete(this.#module.word(at))) readers.push(at);
-    if (left.size > 0) missing('its invalidations');
+    if (left.size > 0) missingInPglite('its invalidations');
     return readers;
   }
-}
-
-function missing(name: string): never {
-  throw new Error(`This build of PGlite keeps ${name} elsewhere.`);
 }
