@@ -96,7 +96,7 @@ class FoldStates<S> {
 }
 
 /**
- * Defines a property: a fold over the observations of each boot of a host (or of another `scope`).
+ * Defines a property of your own, which keeps a state and reads observations.
  *
  * ```ts
  * property('no-gap', { start: () => 0, on: {

@@ -17,6 +17,7 @@ export const SERVER = 'matched-server';
 /** With a trigger on requests: both ends of the connection. The fault needs that request, not its instant. */
 export const REQUEST = 'matched-request';
 
+/** Aims a fault of your own at these hosts. */
 export function hosts(...numbers: readonly number[]): Target {
   return { hosts: numbers };
 }

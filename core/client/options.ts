@@ -24,11 +24,11 @@ export interface ClientConfig {
   readonly node: number;
   /** How often this client has started, from 1. It keeps attempts of different boots apart. */
   readonly boot: number;
-  /** How long to wait for a response to one attempt (300 ms). */
+  /** How long to wait for a response before the client tries again. Default: 300 ms. */
   readonly attemptTimeoutUs?: number;
-  /** How long to try in all (5 s). */
+  /** How long to retry an operation. Default: 5 s. */
   readonly giveUpUs?: number;
-  /** 10 s … 10 min (30 s). */
+  /** How long its session lasts without contact to the group: 10 s to 10 min. Default: 30 s. */
   readonly sessionTtlUs?: number;
   /**
    * The replicas that answer reads (default: the leader). With `any`, a read begins at a random replica, and
@@ -37,8 +37,9 @@ export interface ClientConfig {
   readonly readsAt?: ReadsAt;
   /** How often a waiting request is repeated (1 s). */
   readonly resubscribeUs?: number;
-  /** Bounds of the wait after a refusal that names no leader (20 ms, 50 ms): integers from 1, in order. */
+  /** The shortest wait after a refusal that names no leader. Default: 20 ms. */
   readonly retryMinUs?: number;
+  /** The longest such wait. Default: 50 ms. */
   readonly retryMaxUs?: number;
   /**
    * With this, the client follows the members of its group. Its driver then makes the connections that

@@ -4,7 +4,7 @@
  * refused.
  *
  * The memory is at most a second old, and a peer that was down all the time knows nothing. So it finds most
- * copies, not all: docs/core/members-and-backups.md says how to restore a backup.
+ * copies, not all: docs/core/operate.md says how to restore a backup.
  */
 import { readFileSync } from 'node:fs';
 import { rename, writeFile } from 'node:fs/promises';

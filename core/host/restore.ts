@@ -61,6 +61,7 @@ interface Source extends Pick<Backup, 'cluster' | 'replica' | 'met'> {
 }
 
 /**
+ * Creates the folder of a new group's first replica from a backup.
  * @throws HostError if a folder cannot be used, or the backup is damaged
  * @throws RangeError if `tokenMargin` is out of its bounds
  */

@@ -122,7 +122,7 @@ function loseIdentity(what: string): never {
  * The log's term and vote, or the snapshot's term if that is higher. The snapshot may be durable first:
  * entries committed elsewhere are applied and saved here while the write with them is in flight. No vote of
  * that term was sent, because it would have been durable. If the last record of a damaged log rots, nothing
- * vouches for it, and it is cut as torn together with its vote (docs/testbed/guarantees.md).
+ * vouches for it, and it is cut as torn together with its vote (docs/core/deploy.md).
  */
 function termAndVoteOf(
   { term, votedFor }: KeptLog,

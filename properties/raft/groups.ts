@@ -29,9 +29,7 @@ import { monotonic } from './monotonic.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
 import { voteOnce } from './vote-once.ts';
 
-/**
- * Properties of every run of Raft, including sessions and processes, but not linearizability and progress.
- */
+/** The checkers for the safety rules of Raft. They do not include linearizability and progress. */
 export const raftSafety: readonly Property[] = [
   processAlive,
   electionSafety,
@@ -45,7 +43,7 @@ export const raftSafety: readonly Property[] = [
   exactlyOnce,
 ];
 
-/** Further properties of runs with locks. */
+/** The checkers for locks. */
 export const lockProperties: readonly Property[] = [
   lockExclusion,
   fencingMonotonic,
@@ -59,7 +57,7 @@ export const lockProperties: readonly Property[] = [
   noLockAfterAbort,
 ];
 
-/** Further properties of runs with barriers. */
+/** The checkers for barriers. */
 export const barrierProperties: readonly Property[] = [
   barrierNotEarly,
   barrierNotLate,

@@ -24,7 +24,9 @@ export interface LostUpdatesOptions {
    * fields (`cart:*.note`) and files. `*` stands for any text.
    */
   readonly except?: readonly string[];
-  /** A lost time of a write is a warning. In these data, it is a violation. */
+  /**
+   * If both writes only store the current time, a lost update is a warning. In these data, it is a violation.
+   */
   readonly rule?: readonly string[];
 }
 

@@ -50,7 +50,7 @@ export const commands = {
         changed: {
           type: 'string',
           describe:
-            'for backends: run only the tests that your edits since this commit or branch can affect. Without a value: your uncommitted edits',
+            'for backends: run only the tests that your edits since this commit or branch can affect. Without a value: your uncommitted edits. It needs the history back to the merge base. Upload no SARIF from such a run, because that closes the alerts of the bugs that it did not test',
         },
       }),
       ...variation,
@@ -83,7 +83,7 @@ export const commands = {
         seed: text('run only this seed'),
         first: text('first seed, or "random" (default: 1)'),
         shard: text(
-          'run one part of the seeds, such as 2/4 on the second of four machines. In parallel jobs of GitLab, write "auto". In an indexed Job of Kubernetes with four completions, write "auto/4"',
+          'run one part of the seeds, such as 2/4 on the second of four machines. In parallel jobs of GitLab, write "auto". In an indexed Job of Kubernetes with four completions, write "auto/4". Only the first shard checks whether known findings are gone',
         ),
         workers,
         verify: text('share of the seeds to run twice more, to detect nondeterminism, such as 1/20'),
@@ -104,7 +104,9 @@ export const commands = {
       'other-seeds': text(
         'if a repro passes now, check that the bug is not just hidden: run its faults and operations with up to this many other seeds (default: 200; 0 skips this)',
       ),
-      'allow-known': flag('exit with 0 if "accept" has marked all findings of the replay as known'),
+      'allow-known': flag(
+        'exit with 0 if "accept" has marked all findings of the replay as known. A replay may end before later findings of its seed',
+      ),
       ignore: {
         ...ignore,
         describe: 'with the name of a scenario: ignore findings that contain this text, as "run" does',

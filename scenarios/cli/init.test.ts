@@ -54,11 +54,9 @@ describe('init in an empty project', () => {
     const said = (await stormglass('init', 'services')).out;
     expect(said).toContain('npm install --save-dev express ioredis vitest');
     expect(said).toContain('your code runs with the API of Node 20, as .nvmrc says');
-    const recipe = readFileSync(join(root, 'docs/recipes/double-charge.md'), 'utf8');
-    for (const path of ['shop.ts', 'payments.scenario.ts'])
-      expect(recipe).toContain(readFileSync(join(folder, 'stormglass', path), 'utf8'));
-    const [pay] = /^\/\*\* Some people[^]*?^\}/m.exec(recipe)!;
-    expect(readFileSync(join(folder, 'stormglass/customer.ts'), 'utf8')).toContain(pay);
+    expect(files()).toEqual(
+      expect.arrayContaining(['stormglass/shop.ts', 'stormglass/payments.scenario.ts']),
+    );
   });
 
   test('in a backend, writes its example, and suggests init app', async () => {

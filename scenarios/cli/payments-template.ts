@@ -1,6 +1,6 @@
 /**
  * `init services` writes a shop of ordinary code that charges some orders twice, and the scenario that finds
- * it. docs/recipes/double-charge.md shows the same files.
+ * it. docs/recipes/double-charge/ follows it to the fix.
  */
 import type { Example } from './init-templates.ts';
 

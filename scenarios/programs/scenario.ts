@@ -14,7 +14,7 @@ import { mixedOf } from './schedule/fault-mix.ts';
 const USUAL_DURATION_MS = 20_000;
 
 /**
- * Checks a scenario and fills in the defaults.
+ * Describes one test: the system, its load, its faults, and the properties that must hold.
  * @returns a scenario whose `plan(seed)` draws everything that is decided before a run starts
  * @throws ScenarioError (`BAD_SCENARIO`) with the field, its value, and what to write instead
  */

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { folderWith } from '../../sim/guest/harness.test-support.ts';
 import { program, programOfCheckout, root, runNode } from '../cli/installed-package.test-support.ts';
-import { projectOf } from '../dev/documents/manual.test-support.ts';
+import { projectOf, recipe } from '../dev/documents/manual.test-support.ts';
 
-const recipe = projectOf(['recipes/replicated-service'], []);
+const project = projectOf([recipe('replicated-service')], []);
 
 test('serve passes without a warning, and has the same hash in another installation and folder', () => {
   const words = ['run', 'serve', '--seeds', '2', '--workers', '1', '--out', folderWith({})];
@@ -17,5 +17,5 @@ test('serve passes without a warning, and has the same hash in another installat
 });
 
 test('the recipe passes', async () => {
-  await recipe.expectToHold('group-scenario.ts', 3);
+  await project.expectToHold('group-scenario.ts', 3);
 });

@@ -29,8 +29,9 @@ import { HandingOver, handOverFolder } from './vitest-hand-over.ts';
 
 /** Which seeds `expectHolds` runs, and how long it examines a failure. */
 export interface ExpectHoldsOptions {
+  /** The number of seeds to run. */
   readonly seeds: number;
-  /** The first of them; default 1. */
+  /** The first seed. Default: 1. */
   readonly first?: number;
   /**
    * Most wall time, in milliseconds, for shrinking a failing run and for the experiments that find its
@@ -43,13 +44,9 @@ export interface ExpectHoldsOptions {
 }
 
 /**
- * Runs a scenario's seeds one after the other and rejects at the first that violates a property, that leaves
- * one undecided, or, from the scenario's `minSeeds` on, where a fault class never fired or a coverage goal
- * was never reached; also where no operation of a client succeeded, or no model of `linearizable()` knows
- * what was asked. For protocols, that takes two seeds. It also rejects if the checkers of Raft, of locks or
- * of barriers have checked nothing in ordinary programs.
- * `STORMGLASS_SEED=31` in the environment runs that one seed instead.
- * The reporter `stormglass/vitest-reporter` writes reports of all such calls of a test run.
+ * Runs the seeds of a scenario in a test, and rejects at the first that fails or is undecided. It also
+ * rejects if the runs have tested too little. `STORMGLASS_SEED=31` in the environment runs only that seed.
+ * The reporter `stormglass/vitest-reporter` writes reports of all such calls.
  * @throws Error with the property, the seed, what happened and what led to it, for services its cause,
  *   and the command that replays it
  */

@@ -63,9 +63,8 @@ export const stuckAnswer = onAnswer(
 /** Which responses a fault hits. */
 export interface AnswerOptions {
   /**
-   * `commits`: `COMMIT`, `EXEC`, and SQL writes outside of transactions. `writes`: requests that changed
-   * data, and all of HTTP but `GET`, `HEAD` and `OPTIONS`. `reads`: the others. `{ text }`: requests that
-   * contain this text, in any case. Default: any request.
+   * Limits the fault to `'commits'`, `'writes'` or `'reads'`, or with `{ text }` to the requests that contain
+   * that text. An SQL write outside a transaction is a commit, too.
    */
   readonly to?: 'commits' | 'writes' | 'reads' | { readonly text: string } | undefined;
   /** Only requests that these services send or get. Default: all. */

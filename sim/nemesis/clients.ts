@@ -33,11 +33,12 @@ export const waiterCrash = down(
  * and `waiter`.
  * @param options.everyMs start to start (default 2–6 s)
  * @param options.lastMs how long each lasts (default 0.5–8 s)
- * @param options.crash frequency of crashes of a random client (default 0)
- * @param options.pause of pauses of a random client (default 0)
- * @param options.holderCrash of crashes of a client that holds a lock (default 0)
- * @param options.holderPause of pauses of a client that holds a lock (default 0)
- * @param options.waiterCrash of crashes of a client that waits (default 0)
+ * @param options.crash the relative frequency of crashes of a random client (default 0). Set at least one
+ *   frequency.
+ * @param options.pause the relative frequency of pauses of a random client (default 0)
+ * @param options.holderCrash the relative frequency of crashes of a lock's holder (default 0)
+ * @param options.holderPause the relative frequency of pauses of a lock's holder (default 0)
+ * @param options.waiterCrash the relative frequency of crashes of a client that waits (default 0)
  * @throws BadFaultError if no frequency is above 0
  */
 export function clientFaults(options: {

@@ -61,8 +61,7 @@ const driftRate: NumberRule = {
 
 /**
  * The clock of one server at a time changes its rate.
- * @param options.ppm the largest change in ppm, in both directions (default 5,000); the drift of the hosts
- *   themselves leaves room for it within ρ
+ * @param options.ppm the largest change of a clock's rate, in parts per million (default 5,000)
  * @param options.only the services or replicas that it may hit (default: all)
  */
 export function driftingClocks(

@@ -145,8 +145,8 @@ export function resets(options: ConnectionOptions = {}): Nemesis {
  * Single TCP connections of services stay open and carry nothing, also after the faults are over. New
  * connections work.
  * @param options.everyMs default 2–8 s
- * @param options.stuck the share of them that still acknowledge, as a stuck proxy does, so that TCP never
- *   gives up (default 0.5). The others lose all packets
+ * @param options.stuck the share of connections that still acknowledge packets, as behind a stuck proxy, so
+ *   that TCP never gives up (default 0.5)
  * @throws BadFaultError if an option or a name is unknown, or a time or the share is wrong
  */
 export function silentConnections(options: ConnectionOptions & { readonly stuck?: number } = {}): Nemesis {
@@ -191,7 +191,8 @@ export function splitWrites(
  * accepts.
  * @param options.only the services to choose from (default: the built-in servers; without any, all services)
  * @param options.lastMs how long the trouble lasts at most (default 1–5 s)
- * @param options.closing the share of runs in which it closes connections (default 0.5)
+ * @param options.closing the share of runs in which the server closes connections instead of refusing them
+ *   (default 0.5)
  * @throws BadFaultError if an option or a name is unknown, or a time or the share is wrong
  */
 export function startTrouble(

@@ -141,17 +141,14 @@ export function aimedKind(fault: Fault, weight: number, moments: readonly Moment
  * Single servers crash and restart.
  * @param options.everyMs start to start (default 1–4 s)
  * @param options.downMs how long each stays down (default 0.2–2 s)
- * @param options.power share of power cuts among the crashes of random servers, 0 … 1 (default 0.5). Leaders
- *   lose their process, and crashes aimed at an fsync, a vote or a change are power cuts.
- * @param options.aimedAtFsync share of power cuts aimed at an fsync in flight (default 0)
- * @param options.aimedAtRename share aimed at a file that was just renamed or removed (default 0). `power`
- *   applies to these, too.
- * @param options.aimedAtVote share aimed at a vote that is being written or given (default 0)
- * @param options.aimedAtElection share that hits a leader within 60 ms of its election (default 0)
- * @param options.aimedAtChange share that hits a server at any step of a change of the members (default 0)
- * @param options.leader share that hits the current leader (default 0)
- * @param options.downMax how many of these crashes may overlap (default: no limit), as planned. An aimed
- *   crash counts from when it is armed, so it may overlap the next one if its moment comes late.
+ * @param options.power the share of crashes at random moments that are power cuts, from 0 to 1 (default 0.5)
+ * @param options.aimedAtFsync the share of crashes that are power cuts during an fsync (default 0)
+ * @param options.aimedAtRename the share that come just after a file is renamed or removed (default 0)
+ * @param options.aimedAtVote the share that are power cuts while a server votes (default 0)
+ * @param options.aimedAtElection the share that hit a leader just after its election (default 0)
+ * @param options.aimedAtChange the share that are power cuts during a membership change (default 0)
+ * @param options.leader the share that hit the current leader (default 0)
+ * @param options.downMax how many of these crashes are planned to overlap at most (default: no limit)
  * @param options.only the services or replicas that it may hit (default: all)
  */
 export function crashes(
@@ -282,7 +279,7 @@ export function majorityRestarts(
 /**
  * One server goes down in each `perMs`. The phases of healing end an outage that would last longer than the
  * faults.
- * @param options.perMs length of the period that holds one outage (default 100 s)
+ * @param options.perMs each period of this length has one outage (default 100 s)
  * @param options.lastMs (default 25–35 s)
  * @param options.atMs when the outage starts within its period (default: anywhere in the first half)
  * @param options.only the services or replicas that it may hit (default: all)

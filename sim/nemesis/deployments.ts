@@ -46,7 +46,7 @@ export interface DeploymentOptions {
   readonly only?: Only;
   /** The time from the start of one deployment to that of the next (default 3–8 s). */
   readonly everyMs?: Span;
-  /** From SIGTERM to SIGKILL (default: `graceMs` of the service, or 30 s as in Kubernetes). */
+  /** The time from SIGTERM to SIGKILL (default 30 s). Without it, the `graceMs` of the service counts. */
   readonly graceMs?: Span;
   /** How long before SIGTERM `balancer()` stops sending requests to a replica (default 500 ms). */
   readonly drainMs?: Span;

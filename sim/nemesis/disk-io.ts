@@ -69,8 +69,8 @@ function errorStorm(
  * Some or all reads of one server fail with EIO.
  * @param options.everyMs start to start (default 1.5–5 s)
  * @param options.lastMs until the disk works again (default 0.1–1.5 s)
- * @param options.restart whether the server is restarted then, and sometimes also when the errors begin
- *   (default true)
+ * @param options.restart whether the server is restarted when its disk works again, and sometimes also when
+ *   the errors begin (default true)
  * @param options.only the services or replicas that it may hit (default: all)
  */
 export function readErrors(
@@ -88,8 +88,8 @@ export function readErrors(
  * Some or all writes of one server fail with EIO, or write only their first bytes.
  * @param options.everyMs start to start (default 1.5–5 s)
  * @param options.lastMs until the disk works again (default 0.1–1.5 s)
- * @param options.restart whether the server is restarted then, and sometimes also when the errors begin
- *   (default true)
+ * @param options.restart whether the server is restarted when its disk works again, and sometimes also when
+ *   the errors begin (default true)
  * @param options.only the services or replicas that it may hit (default: all)
  */
 export function writeErrors(

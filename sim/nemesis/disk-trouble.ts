@@ -102,7 +102,7 @@ const LITTLE_ROOM = [0, 300] as const;
  * @param options.everyMs start to start (default 1.5–5 s)
  * @param options.lastMs until there is room again (default 0.3–2 s)
  * @param options.restart whether the server is started again when there is room (default true)
- * @param options.roomBytes how much still fits (default 0–20,000; without a restart 0–300)
+ * @param options.roomBytes how many more bytes fit on the disk (default 0–20,000; without a restart 0–300)
  * @param options.only the services or replicas that it may hit (default: all)
  */
 export function fullDisks(
@@ -140,7 +140,8 @@ const drawDamaged = (context: DrawContext): Pick<EpisodeDraft, 'target' | 'args'
  * Damage to durable data, on a minority of the servers that is drawn for each run (the fault atlas).
  * @param options.everyMs start to start (default 1–3 s)
  * @param options.downMs how long the server stays down (default 0.1–1 s)
- * @param options.misdirected share of misdirected writes, 0 … 1 (default 0.3)
+ * @param options.misdirected the share of cases in which a write has landed in the wrong place; the others
+ *   are bit rot (default 0.3)
  */
 export function damage(
   options: {

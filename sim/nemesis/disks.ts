@@ -97,8 +97,10 @@ export function isolatedStalledLeaders(
 /**
  * @param options.everyMs start to start (default 1–4 s)
  * @param options.lastMs how long a stall lasts (default 0.2–5 s)
- * @param options.leader share that hits the current leader, 0 … 1 (default 0.3; needs the selector `leader`)
- * @param options.inVote share that begins with a change of term, 0 … 1 (default 0.2)
+ * @param options.leader the share of stalls that hit the current leader (default 0.3). Set it to 0 if there
+ *   is no leader.
+ * @param options.inVote the share that begin with a change of term (default 0.2). Set it to 0 for Node
+ *   programs.
  * @param options.only the services or replicas that it may hit (default: all). With it,
  *   the two shares are 0 by default, because services have no leader and no terms
  */

@@ -170,7 +170,7 @@ export function flappingLinks(options: LinkOptions = {}): Nemesis {
   return limitable('flappingLinks()', options, usual, (times) => linkStorm(flapping, times, 0));
 }
 
-/** @param options.lossPpm added loss in ppm (default 5–40 %) */
+/** @param options.lossPpm how many more of a million messages are lost (default 5–40 %) */
 export function lossyLinks(options: LinkOptions & { readonly lossPpm?: Span } = {}): Nemesis {
   checkAmounts('lossyLinks()', options, { lossPpm: addedRate });
   return limitable(
@@ -181,7 +181,7 @@ export function lossyLinks(options: LinkOptions & { readonly lossPpm?: Span } = 
   );
 }
 
-/** @param options.delayUs added delay in µs (default 1–80 ms) */
+/** @param options.delayUs how many microseconds longer a message takes (default 1–80 ms) */
 export function slowLinks(options: LinkOptions & { readonly delayUs?: Span } = {}): Nemesis {
   checkAmounts('slowLinks()', options, { delayUs: addedDelay });
   return limitable('slowLinks()', options, { ...usual, delayUs: [1_000, 80_000] }, ({ delayUs, ...times }) =>
@@ -189,7 +189,7 @@ export function slowLinks(options: LinkOptions & { readonly delayUs?: Span } = {
   );
 }
 
-/** @param options.ppm added copies in ppm (default 10–60 %) */
+/** @param options.ppm how many of a million messages arrive twice (default 10–60 %) */
 export function duplicatingLinks(options: LinkOptions & { readonly ppm?: Span } = {}): Nemesis {
   checkAmounts('duplicatingLinks()', options, { ppm: addedRate });
   return limitable(
@@ -200,7 +200,7 @@ export function duplicatingLinks(options: LinkOptions & { readonly ppm?: Span } 
   );
 }
 
-/** @param options.ppm share of messages that later ones overtake, in ppm (default 10–60 %) */
+/** @param options.ppm how many of a million messages are overtaken by later ones (default 10–60 %) */
 export function reorderingLinks(options: LinkOptions & { readonly ppm?: Span } = {}): Nemesis {
   checkAmounts('reorderingLinks()', options, { ppm: addedRate });
   return limitable('reorderingLinks()', options, { ...usual, ppm: [100_000, 600_000] }, ({ ppm, ...times }) =>

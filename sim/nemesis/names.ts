@@ -48,8 +48,7 @@ function movable(context: DrawContext): readonly number[] {
  * @param options.only the services that move (default: all, but for servers that others know by address)
  * @param options.everyMs start to start (default 3–8 s)
  * @param options.downMs how long the replica is away (default 0.2–2 s)
- * @param options.dnsLateMs how much later DNS follows, which is so in half of the cases (default 0.5–5 s; 0:
- *   always at once)
+ * @param options.dnsLateMs how long DNS may keep returning the old address (default 0.5–5 s)
  * @throws BadFaultError if an option or a name is unknown, or a time is wrong
  */
 export function newAddresses(
@@ -97,7 +96,7 @@ function askers({ servers, clients, services = [] }: DrawContext): number[] {
  * @param options.only the services whose lookups are hit (default: all of your programs, and the clients)
  * @param options.everyMs start to start (default 2–6 s). Half of the runs also begin with such a time
  * @param options.lastMs how long each time lasts (default 0.5–5 s)
- * @param options.slow the share of the times in which lookups wait (default 0.5)
+ * @param options.slow the share of these faults in which lookups hang instead of failing (default 0.5)
  * @throws BadFaultError if an option or a name is unknown, or a time or the share is wrong
  */
 export function dnsFailures(

@@ -281,7 +281,9 @@ export interface PartitionKinds {
  * `isolatedLeader` and `oneWay` need the system's selector `leader`, `isolatedAtElection` its observation
  * `leaderElected`, `isolatedAtTransfer` its observation `transferStarted`, and `isolatedAtChange` its
  * observation `membersChanged`.
- * @param options.kinds default: splits and isolated servers, equally often
+ * @param options.kinds the relative frequencies of the shapes `split`, `isolated`, `oneWay`, `bridge`,
+ *   `ring`, `isolatedLeader`, `isolatedAtElection`, `isolatedAtTransfer` and `isolatedAtChange`. Only the
+ *   first three work with `only`.
  * @param options.everyMs start to start (default 1–3 s)
  * @param options.lastMs how long each lasts (default 0.3–1.5 s)
  * @param options.only the services that are cut off, by the kinds `split`, `isolated` and `oneWay` (default:

@@ -34,8 +34,7 @@ export const leaderPause = pausing(
  * Pauses of single servers.
  * @param options.everyMs start to start (default 1–4 s)
  * @param options.lastMs how long each lasts (default 0.2–2 s: longer than an election)
- * @param options.leader share of pauses that hit the current leader, 0 … 1 (default 0; needs the selector
- *   `leader`)
+ * @param options.leader the share of pauses that hit the current leader (default 0)
  * @param options.only the services or replicas that it may hit (default: all)
  */
 export function pauses(

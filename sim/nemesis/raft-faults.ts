@@ -37,8 +37,7 @@ type Timeouts = (from: number, to: number, plusMs?: number) => [number, number];
 
 /**
  * Crashes, power cuts, pauses, partitions, slow disks and late messages, at the pace of a Raft's elections.
- * Odd seeds have `leaderChurn()`. Even seeds have partitions and pauses instead, and a slow network and slow
- * disks. A field that the scenario sets in `network` or `fsync` keeps the scenario's value.
+ * Some seeds cut off each new leader, as `leaderChurn()` does.
  * @throws BadFaultError for an unknown or invalid option
  */
 export function raftFaults(options: RaftFaultsOptions = {}): readonly Nemesis[] {

@@ -37,7 +37,7 @@ export function badTls(what: string): HostError {
   return new HostError(
     'BAD_TLS',
     `${what}.`,
-    'docs/core/tls.md says what the files must hold; npx stormglass certs makes some.',
+    'docs/core/deploy.md#tls says what the files must hold; npx stormglass certs makes some.',
   );
 }
 

@@ -33,9 +33,7 @@ export function isLinearizability(property: Property): property is Linearizabili
 }
 
 /**
- * Checks the history after the run. If completions name their place in the log (`completed.place`, or the
- * first `applied` for unknown results), it first tries the order of the log. Otherwise, and in runs that
- * always search, it searches for an order within the run's budget.
+ * Checks after the run that the history of the clients is linearizable for this model.
  *
  * @param model the name of a built-in model, or a model
  * @throws UnknownModel if there is no built-in model of that name, BadModel if the model has no `init` or no

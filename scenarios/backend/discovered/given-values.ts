@@ -17,12 +17,15 @@ export type GivenValue =
   | readonly GivenValue[]
   | { readonly [name: string]: GivenValue };
 
-/** What the owner states of the requests of one route. The search fills in the fields that are not named. */
+/** What you state about the requests of one route. The search fills in the fields that you leave out. */
 export interface RouteValues {
-  /** For GraphQL, these are the variables. */
+  /** Fields of the body. For GraphQL, these are the variables. */
   readonly body?: Readonly<Record<string, GivenValue>> | readonly GivenValue[];
+  /** Parameters of the path, such as `id` in `/orders/{id}`. */
   readonly path?: Readonly<Record<string, GivenValue>>;
+  /** Parameters of the query. */
   readonly query?: Readonly<Record<string, GivenValue>>;
+  /** Headers, such as an API key. */
   readonly headers?: Readonly<Record<string, GivenValue>>;
   /** The type of a small file to upload, by the name of its field: `{ receipt: 'pdf' }`. */
   readonly files?: Readonly<Record<string, 'png' | 'jpeg' | 'pdf' | 'csv' | undefined>>;

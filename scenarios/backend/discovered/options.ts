@@ -24,11 +24,11 @@ export interface DiscoveredOptions extends Pick<CallsOptions, 'thinkMs' | 'perSe
    */
   readonly values?: { readonly [route: string]: RouteValues };
   /**
-   * An export of the clients' module that makes missing state through the API, such as a filled cart. It gets
-   * `{ url, headers }`, where the headers have the login of the user whose request comes next.
+   * The name of a function of the clients' module that creates missing data through the API, such as a filled
+   * cart. It gets `{ url, headers }`, where the headers hold the login of the user whose request comes next.
    */
   readonly prepare?: string;
-  /** The most requests of the search before the first seed. Default: 1,500, or fewer if it stalls. */
+  /** The number of requests after which the search stops. Default: 1,500, or fewer if it stalls. */
   readonly searchRequests?: number;
 }
 

@@ -11,7 +11,7 @@ import type { Cause, Learnt, Refusal } from './outcomes.ts';
 const ERRORS_MAX = 4;
 const MESSAGE_MAX = 130;
 const UNWANTED_MAX = 8;
-const GUIDE = 'node_modules/stormglass/docs/backends/discovered.md';
+const GUIDE = 'node_modules/stormglass/docs/backends/requests.md';
 
 export function operationsOf(learnt: Learnt): Operations {
   const { working, refusals } = learnt;

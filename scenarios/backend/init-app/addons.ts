@@ -2,7 +2,7 @@
 import { installedFor, packagesOf } from '../../programs/project/manifest.ts';
 import type { Reading } from './read-app.ts';
 
-/** Addons run outside the simulation. docs/backends/native-addons.md lists these as working. */
+/** Addons run outside the simulation. These are known to work. */
 export const workingAddons = [
   ...['bcrypt', 'argon2', '@node-rs/argon2'],
   ...['sharp', '@swc/core', '@css-inline/css-inline', 'next'],

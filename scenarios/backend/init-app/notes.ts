@@ -39,9 +39,9 @@ export function onServers(
     ].find(Boolean);
     if (sign === undefined) return [];
     if (title === 'S3')
-      return [`S3 is left out (${sign}). If the application needs it: ${manual}/servers/other-servers.md#s3`];
+      return [`S3 is left out (${sign}). If the application needs it: ${manual}/backends/servers.md#s3`];
     return [
-      `${title} is not simulated (${sign}). If the application needs it, disable that part, or write a fake: ${manual}/servers/other-servers.md`,
+      `${title} is not simulated (${sign}). If the application needs it, disable that part, or write a fake: ${manual}/backends/servers.md#a-server-of-your-own`,
     ];
   });
   const unknown = foreign
@@ -49,7 +49,7 @@ export function onServers(
     .filter((one) => !sideTool.test(imageName(one)) && !sideTool.test(one.name))
     .map(noteOnLeftOut);
   const apis = packages.filter((name) => externalApi.test(name));
-  const offline = `A run has no internet, so calls through ${apis.join(', ')} fail. To simulate these APIs: ${manual}/servers/http-stubs.md`;
+  const offline = `A run has no internet, so calls through ${apis.join(', ')} fail. To simulate these APIs: ${manual}/backends/servers.md#http-stubs`;
   return [...missing, ...unknown, ...(apis.length === 0 ? [] : [offline])];
 }
 

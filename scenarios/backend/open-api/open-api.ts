@@ -31,7 +31,9 @@ export interface OpenApiOptions extends Omit<CallsOptions, 'readers'>, HeadersOp
   readonly only?: readonly string[];
   /** Routes not to call. */
   readonly except?: readonly string[];
-  /** The file of a second document. It gives the body of each route for which the first names no field. */
+  /**
+   * The file of a second document, which supplies the request bodies that the first one does not describe.
+   */
   readonly fieldsFrom?: string;
 }
 

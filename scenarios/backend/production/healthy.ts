@@ -24,52 +24,44 @@ export type HealthCheckOption = boolean | { readonly except?: readonly string[] 
 
 /** Options of `healthy()`. Every check is on by default. */
 export interface HealthyOptions extends WarningOptions {
-  /**
-   * A call, or the handler of a request, never ends after the faults are over. Exceptions: functions; for
-   * handlers also routes and services.
-   */
+  /** Whether to check that calls and request handlers end. Exceptions: client functions, routes, services. */
   readonly hangs?: HealthCheckOption;
-  /** A function never works again after the faults are over. Exceptions: functions. */
+  /**
+   * Whether to check that each client function works again after the faults. Exceptions: client functions.
+   */
   readonly recovery?: HealthCheckOption;
-  /** A program dies of an uncaught error, and is restarted. Exceptions: services, errors, lines. */
+  /**
+   * Whether to check that no restarted program dies of an uncaught error. Exceptions: services, errors
+   * (`TypeError: *`), lines (`shop.ts:14`).
+   */
   readonly crashes?: HealthCheckOption;
-  /** A program outlasts its grace time after SIGTERM. Exceptions: services. */
+  /** Whether to check that programs stop in time after SIGTERM. Exceptions: services. */
   readonly shutdown?: HealthCheckOption;
   /**
-   * Something grows over rounds of calls and rest. Exceptions: services, lines, and `connections`, `timers`,
-   * `listeners` or `transactions`.
+   * Whether to check for leaks. Exceptions: services, lines, and the words `connections`, `timers`,
+   * `listeners` and `transactions`.
    */
   readonly leaks?: HealthCheckOption;
-  /** A 5xx, a reset or a timeout under only short delays. Exceptions: functions, routes, statuses. */
+  /** Whether to check for errors that no fault explains. Exceptions: client functions, routes, statuses. */
   readonly errors?: HealthCheckOption;
   /** Checks the same as `lostUpdates()`. If the scenario lists that too, its own options count. */
   readonly lostUpdates?: HealthCheckOption;
-  /**
-   * A warning: a sender that uses replicas in turn never uses one of them again after the faults.
-   * Its texts name services.
-   */
+  /** Whether to warn of a replica that gets no requests after the faults. Exceptions: services. */
   readonly replicas?: boolean | WarningRules;
-  /**
-   * A warning: a program drops or fails a request that it is working on when SIGTERM comes. Its texts name
-   * services or routes.
-   */
+  /** Whether to warn of requests that are dropped at SIGTERM. Exceptions: services, routes. */
   readonly drops?: boolean | WarningRules;
-  /** A warning: a server dies before it listens, and comes up after a restart. Its texts name services. */
+  /** Whether to warn of a server that comes up only after a restart. Exceptions: services. */
   readonly starts?: boolean | WarningRules;
   /**
-   * A warning: a service prints an error again and again, without a fault or long after the faults. Its texts
-   * name services, errors or lines.
+   * Whether to warn of an error that a service prints again and again. Exceptions: services, errors, lines.
    */
   readonly logs?: boolean | WarningRules;
   /**
-   * A warning: after the faults, a poll, a subscription or a timer has stopped, or a service connects again
-   * and again. Its texts name services, requests or lines.
+   * Whether to warn of a poll, a subscription or a timer that does not resume after the faults. Exceptions:
+   * services, requests, lines.
    */
   readonly background?: boolean | WarningRules;
-  /**
-   * The meaning of "never": how long a call may hang, and a function may fail, after the faults are over. In
-   * milliseconds of virtual time, from 1,000 to 3,600,000. Default: 120,000.
-   */
+  /** How long a call may hang or keep failing after the faults: 1,000 to 3,600,000. Default: 120,000. */
   readonly withinMs?: number;
 }
 
@@ -77,8 +69,8 @@ export interface HealthyOptions extends WarningOptions {
 const WITHIN_MS = 120_000;
 
 /**
- * The checks that every backend should pass. Only for `services()`. Once the faults are over, clients call
- * each function again; in some seeds, rounds of calls and rest follow.
+ * The checks that every backend should pass. Each option of a check takes `false` or `{ except: [...] }`, and
+ * that of a warning also takes `{ rule: true }`.
  *
  * ```ts
  * properties: [...healthy({ hangs: { except: ['subscribe'] } }), atEnd('everyOrderIsPaidOnce')]

@@ -44,11 +44,8 @@ export interface ProductionOptions {
 }
 
 /**
- * The faults of production, for a system of `services()`: `faults: production()`. A baseline run lists the
- * steps of the system. Then seeds take turns: short delays only; pairs of a step and a fault; random crashes,
- * deployments and broken connections, some longer than usual timeouts. Runs become as long as their
- * faults. The first `plan()` of the scenario makes the baseline run, so it must not be called inside a
- * promise.
+ * The faults that backends meet in production, for a system of `services()`: `faults: production()`. The
+ * first `plan()` of the scenario makes a run without faults, so it must not be called inside a promise.
  * @throws BadFaultError if an option is wrong
  */
 export function production(options: ProductionOptions = {}): readonly Nemesis[] {

@@ -18,11 +18,14 @@ export type { WarningRules };
 
 /** Each warning is on by default, and `false` switches it off. */
 export interface WarningOptions {
-  /** A call wrote a part of what its function always writes, and nothing finished or undid that. */
+  /** Whether to warn of a partial write, which is a call that stores only some of its usual writes. */
   readonly halfDone?: boolean | WarningRules;
-  /** A second row, or the same request to an outside service twice. */
+  /**
+   * Whether to warn of a row that is inserted twice, or of a request to an outside service that is sent
+   * twice.
+   */
   readonly twice?: boolean | WarningRules;
-  /** One call caused ten times the requests that it causes in a baseline run. */
+  /** Whether to warn of a call that causes many times its usual number of requests. */
   readonly amplified?: boolean | WarningRules;
 }
 
@@ -105,8 +108,7 @@ function nowAndThen(look: (nowUs: number) => void): (nowUs: number) => void {
 }
 
 /**
- * The three warnings, which `healthy()` includes. They can be wrong, so they fail no run unless an option
- * makes them a rule. Only for `services()`.
+ * The warnings `halfDone`, `twice` and `amplified`, without the other checks of `healthy()`.
  * @throws ScenarioError if an option is unknown or has the wrong type
  */
 export function warnings(options: WarningOptions = {}): readonly Property[] {

@@ -13,9 +13,10 @@ function newSection(): string {
   return readFileSync(path, 'utf8');
 }
 
-test('creates the file, with the section that the manual shows', () => {
-  const page = readFileSync(new URL('../../../docs/backends/coding-agents.md', import.meta.url), 'utf8');
-  expect(page).toContain(`\`\`\`text\n${newSection()}\`\`\``);
+test('creates the file, with a section that tells an agent what to run and what not to', () => {
+  expect(newSection()).toMatch(
+    /^## Testing with Stormglass\n[^]*stormglass run --json[^]*Never run `stormglass accept`/,
+  );
 });
 
 test.each([

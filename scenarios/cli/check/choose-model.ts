@@ -70,7 +70,7 @@ export function whichModel(
     `${shownName(file)} does not say which model it belongs to: it has ${asked}${fit}.`,
     [
       first === undefined
-        ? 'try: … --model FILE.ts, with a model of your own; docs/histories/models.md lists the built-in ones'
+        ? 'try: … --model FILE.ts, with a model of your own; docs/reference/models.md lists the built-in ones'
         : `try: … --model ${first}, or --model FILE.ts with a model of your own`,
     ],
   );

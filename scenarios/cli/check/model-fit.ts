@@ -33,7 +33,7 @@ export function checkReads(file: string, { operations, fitting, lineOf }: Parsed
 }
 
 const tryOperation =
-  'try: record what the model needs, or name another --model; docs/histories/models.md lists the operations of each model';
+  'try: record what the model needs, or name another --model; docs/reference/models.md lists the operations of each model';
 
 /** The error for an operation that lacks a field the model needs. @param line its line, if known */
 export function unsaid(file: string, line: number | undefined, missing: string): InputError {
@@ -69,7 +69,7 @@ export function refused(error: unknown, file: string, modelFile: string | null):
   }
   if (error instanceof BadModel) {
     return new InputError('BAD_MODEL', `${modelFile ?? shownName(file)}: ${error.message}`, [
-      'try: fix the model; docs/histories/models.md shows one in ten lines',
+      'try: fix the model; docs/histories/check.md shows one in ten lines',
     ]);
   }
   if (modelFile === null) return error;

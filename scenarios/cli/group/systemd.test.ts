@@ -6,8 +6,10 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { groupCommands } from './commands.ts';
 
-const page = readFileSync(new URL('../../../docs/core/deploy.md', import.meta.url), 'utf8');
-const unit = /^```ini\n(\[Unit\]\n.*?)^```$/ms.exec(page)![1]!;
+const unit = readFileSync(
+  new URL('../../../docs/recipes/systemd/stormglass.service', import.meta.url),
+  'utf8',
+);
 const isInstalled = spawnSync('systemd-analyze', ['--version']).status === 0;
 
 /** @returns the exit code, and the complaints about this unit. A misspelt setting is only a warning. */

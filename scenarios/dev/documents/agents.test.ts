@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
@@ -12,8 +12,7 @@ test('the three agents of the manual follow one plan, and pass both barriers', a
   onTestFinished(() => group.end());
   await group.startAll({ cluster: 'stormglass' });
   await group.leader();
-  const page = readFileSync(join(root, 'docs/core/client.md'), 'utf8');
-  writeFileSync(join(group.root, 'agent.mjs'), /```js\n(\/\/ agent\.mjs\n.*?)```/s.exec(page)![1]!);
+  copyFileSync(join(root, 'docs/recipes/agents/agent.mjs'), join(group.root, 'agent.mjs'));
   mkdirSync(join(group.root, 'node_modules'));
   symlinkSync(root, join(group.root, 'node_modules/stormglass'));
 

@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { ampleTime, projectOf } from './manual.test-support.ts';
 
-const project = projectOf(['backends/discovered'], ['express', 'pg', '@electric-sql']);
+const project = projectOf(['backends/requests'], ['express', 'pg', '@electric-sql']);
 
 const schema = `
 CREATE TABLE users (

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { program, runNode } from '../../cli/installed-package.test-support.ts';
 import { chromiumPath, testBrowser, whySkipped } from '../../engine/page/chromium.test-support.ts';
-import { ampleTime, markedBlocks, projectOf, readPage } from './manual.test-support.ts';
+import { ampleTime, markedBlocks, projectOf, readPage, recipe } from './manual.test-support.ts';
 import { expectPicture } from './pictures.test-support.ts';
 
-const project = projectOf(['recipes/double-charge'], ['express', 'ioredis']);
+const project = projectOf([recipe('double-charge')], ['express', 'ioredis']);
 const browser = testBrowser();
 
 test('the shop charges twice', async () => {
@@ -35,13 +35,13 @@ describe.skipIf(chromiumPath() === null)(`the picture${whySkipped}`, () => {
 });
 
 test('with an idempotency key, the repro and the ten seeds pass', () => {
-  const recipe = readPage('recipes/double-charge');
+  const page = readPage(recipe('double-charge'));
   const shop = readFileSync(join(project.folder, 'stormglass/shop.ts'), 'utf8');
   project.write(
     'stormglass/shop.ts',
-    shop.replace(/await fetch.*\n/, markedBlocks('fix', recipe).get('shop.ts')!),
+    shop.replace(/await fetch.*\n/, markedBlocks('fix', page).get('shop.ts')!),
   );
-  const [, replay] = /Replay: +npx stormglass (.*)/.exec(recipe)!;
+  const [, replay] = /Replay: +npx stormglass (.*)/.exec(page)!;
   // The process of `project.run` has loaded the shop before its fix.
   const runAnew = (command: string) => runNode(project.folder, [program, ...command.split(' ')]);
   expect(runAnew(replay!)).toMatchObject({ code: 0, out: expect.stringContaining('passes now') });

@@ -1,21 +1,23 @@
 /** The examples of services that have a fix on their page, and the lines that the fix replaces. */
+import { recipe } from './manual.test-support.ts';
+
 export const examples = [
   {
-    page: 'backends/first-scenario',
+    page: 'install',
     scenario: 'wallet-scenario.ts',
     failingSeed: 1,
     file: 'wallet.ts',
     mistake: /const isCovered[^]*balance -= amount;/,
   },
   {
-    page: 'recipes/lock-lost-in-failover',
+    page: recipe('lock-lost-in-failover'),
     scenario: 'seats.ts',
     failingSeed: 5,
     file: 'hall.ts',
     mistake: "if (request.method === 'POST') tickets.push(seat);",
   },
   {
-    page: 'recipes/grpc-retry',
+    page: recipe('grpc-retry'),
     scenario: 'invoices.ts',
     failingSeed: 1,
     file: 'bank-server.ts',

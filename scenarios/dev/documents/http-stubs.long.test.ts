@@ -1,6 +1,8 @@
 /** These tests take too long for `http-stubs.test.ts`. */
 import { expect, test } from 'vitest';
-import { charge } from './http-stubs.test-support.ts';
+import { charge, project } from './http-stubs.test-support.ts';
+
+test('the recipe passes', () => project.expectToHold('payments.ts', 5));
 
 test('the slow stub takes seconds', async () =>
   expect(await charge('slow', ['amount=5'])).toMatch(/[3-8]s 200 /));

@@ -1,9 +1,12 @@
-import { projectOf } from './manual.test-support.ts';
+import { projectOf, recipe } from './manual.test-support.ts';
 
-const project = projectOf(['servers/http-stubs']);
+export const project = projectOf([recipe('payment-stub')]);
+
+const reliable = { errors: 0, lostAnswers: 0, lateAnswers: 0 };
+const stubs = { reliable, slow: { ...reliable, latencyMs: [3_000, 8_000] }, failing: { errors: 1 } };
 
 /** Runs a shop that sends these form bodies. Returns the output, with a line for each response. */
-export async function charge(stub: string, bodies: string[]): Promise<string> {
+export async function charge(stub: keyof typeof stubs, bodies: string[]): Promise<string> {
   const name = `${stub}-${bodies.length}`;
   project.write(
     `${name}-shop.ts`,
@@ -15,8 +18,8 @@ export async function charge(stub: string, bodies: string[]): Promise<string> {
   );
   project.write(
     `${name}.ts`,
-    `import { atEnd, scenario, services } from 'stormglass';
-     import { ${stub} as stripe } from './provider-stubs.ts';
+    `import { atEnd, scenario, services, stub } from 'stormglass';
+     const stripe = stub('./provider.ts', ${JSON.stringify(stubs[stub])});
      const shop = { run: './${name}-shop.ts', env: { NODE_OPTIONS: '--import ./redirect.ts' }, restartMs: 100 };
      const process = services({ stripe, shop }, { client: './provider-check.ts' });
      export default scenario({ name: 'shop', durationMs: 10_000, process, properties: [atEnd('nobodyPaidTwice')] });`,

@@ -1,6 +1,4 @@
-/**
- * The stubs of docs/servers/http-stubs.md answer as the page says, to a client with a fixed HTTPS address.
- */
+/** The stub of the recipe responds as the manual says, to a client with a fixed HTTPS address. */
 import { expect, test } from 'vitest';
 import { charge } from './http-stubs.test-support.ts';
 

@@ -78,8 +78,37 @@ test('every page that a source, a script or a document names exists', () => {
 
 test('the README links to the index, and the index to every page', () => {
   expect(linksOf('README.md').map(({ file }) => file)).toContain('docs/README.md');
-  const listed = linksOf('docs/README.md').map(({ file }) => file);
-  expect(pages.filter((page) => !listed.includes(page))).toEqual(['docs/README.md']);
+  const listed = ['docs/README.md', 'docs/recipes/README.md'].flatMap(linksOf).map(({ file }) => file);
+  const unlisted = pages.filter((page) => !listed.includes(page) && !read(page).startsWith('# Moved'));
+  expect(unlisted).toEqual(['docs/README.md']);
+});
+
+test('the links that releases have written into files and results still lead somewhere', () => {
+  const released = [
+    'guides/clients.md',
+    'backends/discovered.md',
+    'backends/secrets.md',
+    'core/tls.md',
+    'histories/etcd.md',
+    'histories/formats.md',
+    'histories/models.md',
+    'protocols/lock.md',
+    'protocols/notes.md',
+    'protocols/raft.md',
+    'servers/http-stubs.md',
+    'servers/other-servers.md#s3',
+  ].map((link) => link.split('#'));
+  expect(released.filter(([page, anchor]) => isBroken({ file: `docs/${page}`, anchor }))).toEqual([]);
+});
+
+test('a recipe names the packages that its files import', () => {
+  for (const manifest of files.filter((path) => /^docs\/recipes\/.*package\.json$/.test(path))) {
+    const code = files.filter((path) => path.startsWith(`${posix.dirname(manifest)}/`)).map(read);
+    const imported = code.join('\n').match(/(?<=^import .* from ')(?!\.|node:|stormglass)[^']+/gm) ?? [];
+    if (/ postgres\(/.test(code.join())) imported.push('@electric-sql/pglite');
+    const { devDependencies = {} } = JSON.parse(read(manifest)) as { devDependencies?: object };
+    expect(new Set(Object.keys(devDependencies)), manifest).toEqual(new Set(imported));
+  }
 });
 
 test('a page shows every picture, or links to it', () => {
@@ -93,8 +122,9 @@ test('the commands that install the package name its version', () => {
   expect(new Set(text.match(/(?<=stormglass[-@])\d+\.\d+\.\d+/g))).toEqual(new Set([version]));
 });
 
-test('every code block is closed, and holds no paragraph of prose', () => {
+test('every code block is closed and formatted, and holds no paragraph of prose', () => {
   for (const path of ['README.md', ...pages]) {
+    expect(read(path), path).not.toContain('prettier-ignore');
     const fences = read(path).match(/^```.*/gm) ?? [];
     expect(fences.map((fence) => (fence === '```' ? ')' : '(')).join(''), path).toMatch(/^(\(\))*$/);
     for (const [, block] of read(path).matchAll(/^```(?!text)\w+\n([^]*?)^```$/gm))

@@ -15,7 +15,10 @@ test('the example has the card that its page shows, and no mistake with its fix'
 });
 
 test('the resource refuses the old tokens of the fenced lock', async () => {
-  await project.expectAsShown('run --scenario fenced.scenario.ts --reporter terminal,html', 0);
+  const { code, out } = await project.run('run --scenario fenced.scenario.ts --reporter terminal,html');
+  expect(out).toMatch(/^ {2}long pauses.* limit \S+ \S+ +passed /m);
+  expect(out).toMatch(/^ {2}server restarts +limit \S+ \S+ +limit /m);
+  expect(code).toBe(0);
 });
 
 test.skipIf(chromiumPath() === null)(
@@ -28,7 +31,7 @@ test.skipIf(chromiumPath() === null)(
 test.skipIf(chromiumPath() === null)(
   `the picture has three libraries side by side${whySkipped}`,
   async () => {
-    await project.expectAsShown('run --scenario stormglass/compare.scenario.mjs --reporter terminal,html', 1);
+    await project.expectAsShown('run --scenario compare.scenario.mjs --reporter terminal,html', 1);
     await expectPicture(
       browser,
       'lock-comparison',
@@ -37,6 +40,9 @@ test.skipIf(chromiumPath() === null)(
     );
   },
 );
+
+test('the scenario of the guide finds the mistake of redlock', async () =>
+  expect(await project.run('run --scenario redlock.scenario.mjs --fail-fast')).toMatchObject({ code: 1 }));
 
 test('a failover gives the fenced lock two masters, which is a limit', async () => {
   const sentinels = "{ name: 'mymaster', sentinels: [{ host: 'sentinel-1', port: 26379 }] }";

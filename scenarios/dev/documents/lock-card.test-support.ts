@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect } from 'vitest';
-import { projectOf } from './manual.test-support.ts';
+import { projectOf, recipe } from './manual.test-support.ts';
 
 export function lockProject() {
   const project = projectOf(
-    ['protocols/lock'],
+    ['protocols/lock', recipe('locks'), recipe('core-cards')],
     ['ioredis', 'redlock', 'proper-lockfile', 'vitest', '@types'],
   );
   const file = 'stormglass/lock.ts';

@@ -17,7 +17,7 @@ import { afterAll, beforeAll, expect } from 'vitest';
 import { installPackage, root, runCommand } from '../../cli/installed-package.test-support.ts';
 import { expectCaptures } from './captures.test-support.ts';
 
-/** The paths in docs/, without `.md`. */
+/** The paths in docs/, without `.md`. The page of a recipe is the README of its folder. */
 export const allPages = (): string[] =>
   readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((path) => path.endsWith('.md'))
@@ -31,6 +31,17 @@ export function markedBlocks(kind: string, text: string): Map<string, string> {
   const blocks = text.matchAll(new RegExp(`^<!-- ${kind}: (.*) -->\\n\\n\`\`\`\\w+\\n([^]*?)^\`\`\`$`, 'gm'));
   return new Map([...blocks].map(([, name, block]) => [name!, block!]));
 }
+
+/** The files in the folder of a recipe. Its package.json is left out, because the tests install nothing. */
+function recipeFiles(page: string): [string, string][] {
+  if (!/^recipes\/.+\/README$/.test(page)) return [];
+  const folder = join(root, 'docs', dirname(page));
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.includes('.') && name !== 'README.md' && name !== 'package.json')
+    .map((name) => [name, readFileSync(join(folder, name), 'utf8')]);
+}
+
+export const recipe = (name: string): string => `recipes/${name}/README`;
 
 function filesOf(text: string): Map<string, string> {
   const blocks = text.matchAll(/^```\w+\n((?:\/\/|--) (\S+\.\w+)\n[^]*?)^```$/gm);
@@ -46,7 +57,7 @@ export const ampleTime = '--shrink-time 1h';
 /** A project with the files of these pages and these packages, for the tests of one file. */
 export function projectOf(pages: readonly string[], packages: readonly string[] = []) {
   const text = pages.map(readPage).join('\n');
-  const files = filesOf(text);
+  const files = new Map([...filesOf(text), ...pages.flatMap(recipeFiles)]);
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'stormglass-manual-')));
 
   function write(name: string, content: string): void {

@@ -7,10 +7,10 @@ import { describe, expect, test } from 'vitest';
 import { root } from '../../cli/installed-package.test-support.ts';
 import { chromiumPath, testBrowser, whySkipped } from '../../engine/page/chromium.test-support.ts';
 import { isRenewing } from './captures.test-support.ts';
-import { projectOf } from './manual.test-support.ts';
+import { projectOf, recipe } from './manual.test-support.ts';
 import { expectPicture, textPathOf } from './pictures.test-support.ts';
 
-const project = projectOf(['../README', 'histories/check']);
+const project = projectOf(['../README', recipe('jepsen-history')]);
 const browser = testBrowser();
 
 describe.skipIf(chromiumPath() === null)(`the picture${whySkipped}`, () => {

@@ -3,9 +3,9 @@ import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { projectOf } from './manual.test-support.ts';
+import { projectOf, recipe } from './manual.test-support.ts';
 
-const project = projectOf(['backends/assertions']);
+const project = projectOf([recipe('lost-jobs')]);
 const run = 'run --scenario mailer.scenario.ts --seed 1 --no-shrink --no-what-if';
 
 test('the mailer fails as its page shows', () => project.expectAsShown(run, 1));

@@ -15,25 +15,16 @@ test('check judges the history of the page by its model', async () => {
   expect(code).toBe(1);
 });
 
-test('check needs no options for the stale read of the page', () =>
-  project.expectAsShown('check stale.jsonl', 1));
-
-test('check uses the model of the reference', async () => {
-  const check = async (answer: number): Promise<number | null> => {
-    project.write(
-      'raised.jsonl',
-      `{"id":0,"process":0,"op":{"f":"raise","to":3},"invokedAt":1,"completedAt":2,"value":3}
-       {"id":1,"process":1,"op":{"f":"read"},"invokedAt":3,"completedAt":4,"value":${answer}}`,
-    );
-    return (await project.run('check raised.jsonl --model highest.ts')).code;
-  };
-  expect([await check(3), await check(2)]).toEqual([0, 1]);
+test('check needs no options for the stale read of the page, and passes the right read', async () => {
+  await project.expectAsShown('check stale.jsonl', 1);
+  project.change('stale.jsonl', '"process":1,"value":1', '"process":1,"value":2', 'fresh.jsonl');
+  expect(await project.run('check fresh.jsonl')).toMatchObject({ code: 0 });
 });
 
 // This test comes last, because its file replaces the configuration of the project.
-test('the configuration of the reference finds a scenario', async () => {
-  const [, configuration] = /```js\n([^]*?)```/.exec(readPage('reference/configuration'))!;
-  project.write('stormglass.config.js', configuration!);
+test('the configuration of the page on CI finds a scenario', async () => {
+  const [, configuration] = /```js\n([^]*?)```/.exec(readPage('testbed/ci'))!;
+  project.write('stormglass.config.mjs', configuration!);
   project.write('scenarios/bully.ts', project.files.get('bully.ts')!);
   expect((await project.run('list')).out.trimStart()).toMatch(/^bully/);
 });

@@ -11,8 +11,8 @@ import { ampleTime, markedBlocks, projectOf } from './manual.test-support.ts';
 import { expectPicture } from './pictures.test-support.ts';
 
 const readme = readFileSync(join(root, 'README.md'), 'utf8');
-/** This guide goes on with the race that the README finds. */
-const guide = 'docs/backends/fix-a-race.md';
+/** These pages go on with the race that the README finds. */
+const guides = ['docs/backends/start.md', 'docs/backends/checks.md'];
 const project = projectOf([], ['express', 'pg', '@electric-sql']);
 const withoutScenarios = projectOf(['../README']);
 const browser = testBrowser();
@@ -27,7 +27,7 @@ async function follow(block: string, where = project): Promise<(number | null)[]
   for (const command of commands.map((one) => one.trim())) {
     const { code, out } = await where.run(command.startsWith('run') ? `${command} ${ampleTime}` : command);
     const name = `npx stormglass ${command}`;
-    if (markedBlocks('capture', readme).has(name)) expectCaptures(['README.md'], name, out);
+    if (markedBlocks('capture', readme).has(name)) expectCaptures(['README.md', ...guides], name, out);
     codes.push(code);
   }
   return codes;
@@ -42,7 +42,7 @@ beforeAll(() => {
 test('init app and run find the race of the club, and show tries fixes and writes its script', async () => {
   expect(await follow('backend')).toEqual([0, 1]);
   const tryFixes = 'show 1 --try-fixes';
-  expectCaptures([guide], `npx stormglass ${tryFixes}`, (await project.run(tryFixes)).out);
+  expectCaptures(guides, `npx stormglass ${tryFixes}`, (await project.run(tryFixes)).out);
   expect(await project.run('show 1 --emit script=race.mjs')).toMatchObject({ code: 0 });
 });
 
@@ -60,7 +60,7 @@ withRealServer((postgres) => {
     const application = { file: at('server.js'), env: (DATABASE_URL: string) => ({ DATABASE_URL }) };
     const variables = { RACE_POSTGRES_URL: `postgres://postgres@127.0.0.1:${port}/postgres` };
     const { code, out } = await (await scriptRunner(at('race.mjs'), application, variables))();
-    expectCaptures([guide], 'node race.mjs --yes', out);
+    expectCaptures(guides, 'node race.mjs --yes', out);
     expect(code).toBe(1);
   });
 });

@@ -4,21 +4,19 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { program, runNode } from '../../cli/installed-package.test-support.ts';
 import { examples } from './fixes.test-support.ts';
-import { ampleTime, projectOf, readPage } from './manual.test-support.ts';
+import { ampleTime, projectOf, readPage, recipe } from './manual.test-support.ts';
 
 const project = projectOf(
   [
     ...examples.map(({ page }) => page),
-    'backends/scenario-by-hand',
-    'recipes/lost-update',
-    'recipes/killed-worker',
-    'recipes/job-claimed-twice',
-    'recipes/upsert-twice',
-    'backends/production',
-    'backends/atomic-calls',
+    recipe('lost-update'),
+    recipe('killed-worker'),
+    recipe('job-claimed-twice'),
+    recipe('upsert-twice'),
+    recipe('pool-without-listener'),
+    recipe('last-admin'),
     'testbed/test-runners',
-    'backends/findings',
-    'testbed/replay',
+    'testbed/read-a-failure',
   ],
   ['express', 'ioredis', 'pg', 'mongodb', '@electric-sql', '@grpc'],
 );
@@ -63,7 +61,7 @@ test('the wallet has its condition, and its replay shows its logs and variables'
   await project.expectAsShown(`${replay} --trace --focus wallet`, 1);
   await project.expectAsShown(`${replay} --print 'wallet.ts:9 [amount, balance]'`, 1);
   const [, options] = /Debug: +replay with (.*)/.exec((await project.run(replay)).out)!;
-  expect(readPage('testbed/replay')).toContain(`${replay} ${options}\n`);
+  expect(readPage('testbed/read-a-failure')).toContain(`${replay} ${options}\n`);
 });
 
 test('the invoices fail as their page shows, and shrink writes the test that the guide shows', async () => {
@@ -73,7 +71,11 @@ test('the invoices fail as their page shows, and shrink writes the test that the
   const shrink = 'shrink stormglass-out/invoices-1.json --emit vitest=paid-twice.test.ts';
   expect(readPage('testbed/test-runners')).toContain(shrink);
   expect(await project.run(`${shrink} ${ampleTime}`)).toMatchObject({ code: 1 });
-  expect(readFileSync(emitted, 'utf8')).toBe(project.files.get('paid-twice.test.ts'));
+  // The page shows the file as the formatter prints it.
+  const unformatted = (text: string): string => text.replaceAll(/\s+/g, '').replaceAll(/,(?=[\])])/g, '');
+  expect(unformatted(readFileSync(emitted, 'utf8'))).toBe(
+    unformatted(project.files.get('paid-twice.test.ts')!),
+  );
 });
 
 test('a killed child process pays twice, and the job that checks first holds', async () => {

@@ -7,16 +7,10 @@ import { basename, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { runExampleTests } from '../../cli/example-tests.test-support.ts';
 import { expectExcerpt } from './captures.test-support.ts';
-import { projectOf } from './manual.test-support.ts';
+import { projectOf, recipe } from './manual.test-support.ts';
 
 const project = projectOf(
-  [
-    'backends/first-scenario',
-    'testbed/test-runners',
-    'histories/running-system',
-    'protocols/explore',
-    'testbed/planted-bugs',
-  ],
+  ['install', 'testbed/test-runners', recipe('running-system'), 'protocols/explore', 'testbed/scenarios'],
   ['vitest', 'fast-check'],
 );
 const shrink = 'shrink stormglass-out/early-acks-1.json --emit vitest=early-acks.test.ts';

@@ -1,4 +1,4 @@
-/** Runs the commands of docs/core/deploy.md in network namespaces, and those of docs/core/tls.md. */
+/** Runs the commands of docs/core/deploy.md in network namespaces. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -56,6 +56,6 @@ test('the commands for three machines lead to a working group', ({ skip }) => {
 test('the commands for openssl make the certificate of a replica', () => {
   const cwd = newFolder();
   const authority = 'openssl req -x509 -newkey rsa:2048 -noenc -subj /CN=own -keyout ca.key -out ca.pem';
-  execFileSync('sh', ['-ec', `${authority}\n${commandsOf('tls', 'openssl')}`], { cwd, stdio: 'pipe' });
+  execFileSync('sh', ['-ec', `${authority}\n${commandsOf('deploy', 'openssl')}`], { cwd, stdio: 'pipe' });
   expect(certifiedId(tlsFilesOf(cwd, 'replica-0'), 'stormglass')).toBe(0);
 });

@@ -1,4 +1,5 @@
 /** Every block of TypeScript in the manual type-checks under strict flags, or another test runs it. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root, runNode } from '../../cli/installed-package.test-support.ts';
@@ -21,6 +22,7 @@ const project = projectOf(pages, [
 
 const text = pages.map(readPage).join('\n');
 const fixes = markedBlocks('fix', text);
+const copies = markedBlocks('from', text);
 const forJest = markedBlocks('jest', text);
 
 /**
@@ -28,7 +30,7 @@ const forJest = markedBlocks('jest', text);
  * them.
  */
 function fragments(): string[] {
-  const known = new Set([project.files, fixes, forJest].flatMap((blocks) => [...blocks.values()]));
+  const known = new Set([project.files, fixes, forJest, copies].flatMap((blocks) => [...blocks.values()]));
   return [...text.matchAll(/^ *```(?:ts|typescript)\n([^]*?)^ *```$/gm)]
     .map(([, block]) => block!)
     .filter((block) => !known.has(block))
@@ -58,7 +60,12 @@ test('the blocks that are not type-checked here are those that other tests run',
   expect([...forJest.keys()]).toEqual(['package.json', 'tsconfig.json', 'wallet.test.ts']);
 });
 
-test('all other blocks type-check', () => {
+test('a block that shows a file of a recipe is that file', () => {
+  expect(copies.size).toBeGreaterThan(0);
+  for (const [path, block] of copies) expect(block).toBe(readFileSync(join(root, 'docs', path), 'utf8'));
+});
+
+test('all other blocks and the recipes type-check', () => {
   const files = [...project.files.keys()].filter((name) => name.endsWith('.ts'));
   // A file that is no longer recognised would pass unseen.
   expect([...files].sort()).toMatchInlineSnapshot(`
@@ -84,7 +91,6 @@ test('all other blocks type-check', () => {
       "group-client.ts",
       "group-scenario.ts",
       "hall.ts",
-      "highest.ts",
       "invoice-numbers.ts",
       "invoices.ts",
       "kv.ts",
@@ -99,13 +105,13 @@ test('all other blocks type-check', () => {
       "orders.ts",
       "paid-twice.test.ts",
       "payer.ts",
+      "payments.ts",
       "payout-job.ts",
       "payouts-client.ts",
       "payouts-scenario.ts",
       "payouts.ts",
       "points.ts",
       "provider-check.ts",
-      "provider-stubs.ts",
       "provider.ts",
       "redirect.ts",
       "register.ts",
@@ -114,6 +120,7 @@ test('all other blocks type-check', () => {
       "sender-scenario.ts",
       "sender.ts",
       "shop-deployed.ts",
+      "shop.ts",
       "src/server.ts",
       "steps-down.ts",
       "teams-client.ts",
@@ -121,13 +128,11 @@ test('all other blocks type-check', () => {
       "teams.ts",
       "tickets.ts",
       "two-leaders.ts",
-      "typed.ts",
       "visitor.ts",
       "visitors.ts",
       "visits-scenario.ts",
       "visits.ts",
       "wallet-client.ts",
-      "wallet-crashes.ts",
       "wallet-faults.ts",
       "wallet-property.ts",
       "wallet-scenario.ts",

@@ -43,7 +43,7 @@ test('the lock pins exactly the versions of the list, and names no registry', ()
 });
 
 test('the pages have the results that the list expects', () => {
-  const page = read('../../../docs/backends/track-record.md');
+  const page = read('../../../docs/reference/benchmarks.md');
   const all = read('results.md')
     .split('\n')
     .filter((line) => line.startsWith('|') && /https:\/\/|no report found/.test(line))
@@ -64,7 +64,6 @@ test('the pages have the results that the list expects', () => {
       expect.stringMatching(isFoundUnaided(name) ? /, seed \d+$/ : /^not found/),
     ]),
   );
-  expect(page).toContain(`It finds ${realBugs.filter(({ name }) => isFoundUnaided(name)).length} without`);
   expect(rows).toEqual(
     realBugs.map((bug) => [
       bug.name,

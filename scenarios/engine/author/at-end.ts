@@ -22,11 +22,9 @@ export function isAtEnd(property: Property): property is AtEndProperty {
 }
 
 /**
- * A property that is a plain assertion. A client calls the function after all faults are healed and all
- * calls have ended. If the function throws or rejects, that is a violation. It may wait or retry while the
- * services recover, for up to half a minute of virtual time, or `settleMs`. If it could not run, because a
- * connection broke, was refused or got no response, it is called up to three times more. Then the run fails
- * with the rule `could-not-run`.
+ * An assertion on the final state. A client calls the exported function of this name after the faults and the
+ * calls have ended. If the function throws or rejects, that is a violation. It is called again if its
+ * connection fails, so it must be safe to repeat.
  * @param name a function that the clients' module exports; also the id of the property
  */
 export function atEnd(name: string, options: AtEndOptions = {}): AtEndProperty {

@@ -40,14 +40,17 @@ import { usualPlanOf } from './plan-parts.ts';
  * the names that the system gives them. Times are in milliseconds of virtual time, and may have fractions.
  */
 export interface ExactRun {
+  /** The number of hosts that are not clients. */
   readonly servers: number;
-  /** Default: as many as faults and operations name. */
+  /** The number of clients. Default: as many as the faults and the operations name. */
   readonly clients?: number;
+  /** The faults, such as `[{ atMs: 310, fault: 'crash', hosts: ['bank'], forMs: 640 }]`. */
   readonly faults?: readonly ExactFault[];
+  /** The operations, such as `[{ atMs: 20, client: 'client-1', op: { f: 'pay', amount: 250 } }]`. */
   readonly operations?: readonly ExactOperation[];
-  /** Single messages with a fate of their own. */
+  /** What happens to single messages, such as `[{ from: 'bank', to: 'client-1', nth: 3, lost: true }]`. */
   readonly messages?: readonly ExactMessage[];
-  /** How long faults last at most, and the end of the run unless `healMs` follows. */
+  /** When the faults end. Without `healMs`, the run also ends then. */
   readonly untilMs: number;
   /** Healed phases after that, as in `scenario()`. Default: none. */
   readonly healMs?: { readonly quorum: number; readonly all: number };
@@ -57,20 +60,17 @@ export interface ExactRun {
   readonly messageMs?: number;
   /** How long every fsync takes. Default: the shortest time of the scenario. */
   readonly fsyncMs?: number;
-  /**
-   * Permanent behaviour of links, as in `scenario()`, for a run that needs noise. Default: no message is
-   * lost, copied or held back by chance.
-   */
+  /** How links behave, as in `scenario()`. Default: no message is lost, copied or held back by chance. */
   readonly network?: Partial<NetworkPlan>;
   /** A varying duration of fsyncs, as in `scenario()`. */
   readonly fsync?: DelaySpec;
   /** As in `scenario()`. Default: the disk of the scenario. */
   readonly disk?: 'ordered' | 'reordering';
-  /** Clocks that drift, by host. Default: none. */
+  /** How much the clock of each host drifts, in parts per million. Default: not at all. */
   readonly driftPpm?: { readonly [host: string]: number };
-  /** Servers of each group, for a system that runs several. Default: drawn. */
+  /** The servers of each Raft group, if the system has several. Default: the seed chooses them. */
   readonly groups?: readonly { readonly id: number; readonly voters: readonly string[] }[];
-  /** Fields of the system's configuration. The others are drawn. */
+  /** Fields of the system's configuration. The seed chooses the others. */
   readonly configuration?: object;
 }
 
@@ -181,9 +181,8 @@ const messageFields: NamesOf<ExactMessage> = {
 };
 
 /**
- * The same system and properties in a run where only this happens: for a test that keeps a bug fixed. What
- * `run` leaves open, such as election timeouts, is drawn from the seed, so that
- * `expectHolds(exactly(…), { seeds: 50 })` tries it with 50 different choices.
+ * Wraps a scenario, so that its runs have only the faults and operations that you list. The seed still
+ * decides the rest, such as election timeouts.
  * @throws ScenarioError (`BAD_SCENARIO`) if the scenario cannot run this, with the entry and the reason:
  *   `operations[1]: …`
  */

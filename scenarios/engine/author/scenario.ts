@@ -209,16 +209,19 @@ export interface Afterwards {
 
 /** What a workload knows when it draws the operations of one client. */
 export interface WorkloadContext {
+  /** The number of this client, from 0. */
   readonly client: number;
+  /** The number of clients. */
   readonly clients: number;
   /** Number of servers: hosts 0 … servers − 1. */
   readonly servers: number;
   /** The groups of this run, if the system has several. */
   readonly groups?: readonly Group[];
-  /** The length of the fault phase, with which the run begins. Only a test's own context may lack it. */
+  /** The length of the fault phase, with which the run begins. */
   readonly faultPhaseUs?: number;
   /** @deprecated Use `faultPhaseUs`. */
   readonly weatherUs: number;
+  /** The time to fill with operations. It includes the phases after the faults. */
   readonly totalUs: number;
   /** Random numbers for this client. */
   readonly random: Words;
@@ -235,34 +238,43 @@ export interface Workload<Context extends WorkloadContext = WorkloadContext> {
 
 /** The argument of `scenario()`. Durations are in milliseconds of virtual time. */
 export interface ScenarioSpec {
-  /** `leader-crash`: letters, digits, `-` and `/`. */
+  /** The name in commands, reports and file names. It may have letters, digits, `-` and `/`. */
   readonly name: string;
-  /** The situation that it tries, in one sentence. */
+  /** One sentence about the scenario, which `stormglass list` prints. */
   readonly summary?: string;
-  /** Servers: 1 to 64, and at most 51 for the built-in replica. May be left out with `services()`. */
+  /**
+   * The number of servers, or a range `[min, max]` from which each seed picks one: 1 to 64, and at most 51
+   * for the built-in Raft. Leave it out with `services()`.
+   */
   readonly nodes?: Range;
+  /** The number of clients, or a range: up to 64. Default: 3 if there is a workload. */
   readonly clients?: Range;
   /** How long faults may start. */
   readonly durationMs: number;
   /**
-   * Lengths of the healed phases. Default 0; with a `progress` property, the bound + 1 s each; with
-   * `atEnd()`, up to a minute after all is healed.
+   * The lengths of the two phases after the faults, as `{ quorum, all }`. Default: as long as the properties
+   * need, which is 0 for most.
    */
   readonly healMs?: { readonly quorum: number; readonly all: number };
-  /** Number of seeds from which coverage is checked (default 50). */
+  /**
+   * From this many seeds on, each fault must have had an effect and each coverage goal must have been
+   * reached, or the campaign does not pass. Default: 50.
+   */
   readonly minSeeds?: number;
   // eslint-disable-next-line @typescript-eslint/no-explicit-any -- any configuration will do
+  /** What runs on the servers: `replica()`, `services()`, or a protocol of your own. */
   readonly process: System<any> | ((ports: Ports) => Process);
+  /** What the clients do, such as `mix()`, `calls()` or `discovered()`. */
   readonly workload?: Workload<WorkloadContext & { readonly faultPhaseUs: number }>;
-  /** Fault classes that draw their own episodes, or nemeses (crashes(), partitions() …). */
+  /** The faults to inject, such as `[crashes(), partitions()]`. Default: none. */
   readonly faults?: readonly (Fault | Nemesis)[];
   /**
-   * Permanent behaviour of links. Missing fields are drawn for each seed: up to 2 % of messages each are
-   * lost, duplicated, reordered; of `services()` up to 0.01 %. With `{ lossPpm: 0 }` only faults lose
-   * messages.
+   * How links behave without a fault. `delay` is `{ minUs, maxUs, tailPpm, tailMaxUs }`, and the rates
+   * `lossPpm`, `duplicationPpm` and `reorderPpm` are in parts per million. Each seed draws the rates that you
+   * leave out. With `{ lossPpm: 0 }`, only faults lose messages.
    */
   readonly network?: Partial<NetworkPlan>;
-  /** Duration of an fsync (default 0.1–1 ms, one in 200 up to 20 ms more). */
+  /** How long an fsync takes, in the form of `network.delay`. */
   readonly fsync?: DelaySpec;
   /**
    * Which unsynced creations, renames and removals of files survive a power cut. `'ordered'` (default): all
@@ -270,22 +282,21 @@ export interface ScenarioSpec {
    */
   readonly disk?: 'ordered' | 'reordering';
   /**
-   * Bound of the clocks' drift in ppm (default 10,000: 1 %). Each host draws its drift within it. Clocks of
-   * `services()` drift only if you set it, or by a fault.
+   * How much a clock may run too fast or too slow, in parts per million. Default: 10,000, which is 1 %. The
+   * clocks of `services()` drift that much only if you set this field.
    */
   readonly rhoPpm?: number;
+  /** The rules that must hold in every run. Stormglass adds `process-alive`. */
   readonly properties: readonly Property[];
-  /** Names of built-in coverage goals, or your own. */
+  /** Situations that at least one seed must reach: names from `stormglass list --all`, or your own. */
   readonly coverageGoals?: readonly (string | CoverageGoal)[];
   /** @deprecated Use `coverageGoals`. */
   readonly reach?: readonly (string | CoverageGoal)[];
-  /** Longest time for an operation in a healed phase (default 10,000). */
+  /** How long the property `progress` lets an operation take after the faults. Default: 10,000. */
   readonly progressBoundMs?: number;
   /**
-   * Whether seeds also try what the scenario does not ask for (default: no). Some get jumps of the wall
-   * clock, copied and reordered messages, clocks that drift by all of `rhoPpm`, or a disk that reorders
-   * unsynced names. With `replica()`, they also draw the options that you have not fixed. Seed 1 is never
-   * varied, and the others depend on the scenario's name.
+   * Whether seeds also try what the scenario does not ask for, such as worse clocks, reordered messages, and
+   * unusual options of `replica()`. Default: false.
    */
   readonly vary?: boolean;
   /** Replaces the faults that `vary` adds. @internal */
@@ -293,7 +304,10 @@ export interface ScenarioSpec {
 }
 
 /** As `ScenarioSpec`. With `services()`, `durationMs` may be left out: it is then 20,000. */
-export type WrittenSpec = Omit<ScenarioSpec, 'durationMs'> & { readonly durationMs?: number };
+export type WrittenSpec = Omit<ScenarioSpec, 'durationMs'> & {
+  /** The length of the fault phase. Only `services()` has a default, which is 20,000. */
+  readonly durationMs?: number;
+};
 
 /**
  * A mix of faults chooses among many classes, and not every class has an effect on every system. @internal

@@ -28,26 +28,20 @@ export interface Mix {
 
 /** The shape of the load that `mix()` draws. */
 export interface MixOptions {
-  /** Number of keys `k0` …, shared by all clients (default 1–24). */
+  /** The number of keys, which all clients share. Default: 1 to 24. */
   readonly keys?: Range;
-  /**
-   * Mean time between operations in ms, exponentially distributed: after the previous one ended (closed loop)
-   * or began (open loop). Default 10–200.
-   */
+  /** The mean time between two operations of a client. Default: 10 to 200. */
   readonly thinkMs?: Range;
   /**
-   * `closed`: one operation at a time. `open`: start operations whether or not earlier ones have ended.
-   * `drawn` (default): one client in three is open.
+   * With `'closed'`, a client has one operation at a time. With `'open'`, it does not wait for earlier ones.
+   * With the default, `'drawn'`, there are clients of both kinds.
    */
   readonly mode?: 'closed' | 'open' | 'drawn';
-  /** Operations in one burst of an open loop; bursts come about every two seconds (default 8–160). */
+  /** How many operations an open client starts in one burst. Default: 8 to 160. */
   readonly burst?: Range;
   /** Mean time between operations in µs instead of `thinkMs`, for fractions of a ms. */
   readonly thinkUs?: number;
-  /**
-   * If set, the first client always runs a closed loop, and about this often asks for leadership to move to a
-   * server drawn at random.
-   */
+  /** If set, the first client asks for a transfer of the leadership about this often. */
   readonly transferEveryMs?: Range;
 }
 
@@ -114,7 +108,7 @@ export function drawRange(range: Range, random: Pick<Words, 'between'>): number 
 }
 
 /**
- * A workload of register operations.
+ * A workload of `put`, `get`, `delete` and `cas`. Its first argument has their relative weights.
  * @param weights `{ put: 3, get: 5 }`
  * @throws RangeError if no weight is above 0, ScenarioError for an unknown name or a wrong number
  */

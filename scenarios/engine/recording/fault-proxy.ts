@@ -21,6 +21,7 @@ export interface ProxyFaults {
   readonly delayMsMax?: number;
   /** One in this many chunks is delayed by `stallMs` instead; 0: none. */
   readonly stallOneIn?: number;
+  /** The length of such a stall in milliseconds. */
   readonly stallMs?: number;
   /**
    * For one in this many requests the connection is cut, before the request or instead of its reply; 0: none.
@@ -51,6 +52,7 @@ interface Passage {
 }
 
 /**
+ * A TCP proxy that delays and cuts the connections to a real server.
  * ```ts
  * const proxy = await FaultProxy.start({ port: 6379, seed: 7, delayMsMax: 5, cutOneIn: 20 });
  * const client = createClient({ host: '127.0.0.1', port: proxy.port });

@@ -79,7 +79,7 @@ export function runTwice(
   return { same: false, message, divergence: null };
 }
 
-/** `verifyRun` for the plan of a seed. */
+/** Runs a seed twice and compares the events, to detect nondeterminism. */
 export function verifySeed(
   scenario: Scenario,
   seed: number,

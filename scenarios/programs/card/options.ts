@@ -17,19 +17,16 @@ export interface CardOptions
    * and share its files.
    */
   readonly servers?: { readonly [host: string]: string | Service };
-  /** The longest time that the library sleeps between two tries. Default: as long as it has waited so far. */
+  /**
+   * The longest time that the library sleeps between two attempts to take the lock. State it if the card
+   * reports a mistake of progress while the library merely sleeps.
+   */
   readonly retryMaxMs?: number;
-  /** False states that the library works although the workers' wall clocks jump. Default: true. */
+  /** Set it to false if the library must stay correct when a worker's wall clock jumps. Default: true. */
   readonly dependsOnClocks?: boolean;
-  /**
-   * True states that a restart of a server loses nothing that the library was told is stored. Default: only
-   * if the options of all servers prove that.
-   */
+  /** States that the servers lose no data in a restart. Default: true only if their options prove that. */
   readonly durable?: boolean;
-  /**
-   * True states that the library works while a minority of three or more servers is away. If it does not,
-   * that is then a mistake and no limit. Default: false.
-   */
+  /** States that the library works while a minority of three or more servers is away. Default: false. */
   readonly majoritySuffices?: boolean;
   /** How long the servers need before the first call. Default: 0. */
   readonly startMs?: number;
@@ -41,7 +38,10 @@ export interface ElectionOptions extends CardOptions {
   readonly ttlMs: number;
   /** Whether the library renews the lease during the work. Default: true for an election, else false. */
   readonly renews?: boolean;
-  /** The signal aborts before another can get the lock, unless the holder is paused. Default: false. */
+  /**
+   * States that the signal aborts before another caller can get the lock, unless the holder is paused.
+   * Default: false.
+   */
   readonly signalsInTime?: boolean;
 }
 
@@ -49,11 +49,11 @@ export interface ElectionOptions extends CardOptions {
 export interface LockOptions extends ElectionOptions {
   /** How many callers a semaphore admits at once, up to 8. Default: 1. */
   readonly permits?: number;
-  /** It is a read-write lock, so `mode` is `'read'` or `'write'`. Default: false. */
+  /** States that it is a read-write lock, so that some calls get the `mode` `'read'`. Default: false. */
   readonly readers?: boolean;
   /** A holder may ask for its lock again. The nested call has the same `owner`. Default: false. */
   readonly reentrant?: boolean;
-  /** `name` is a list of names, and a call needs all of them. Default: false. */
+  /** States that one call takes several locks at once. `name` is then an array. Default: false. */
   readonly severalNames?: boolean;
   /** The lock belongs to a whole process, so each worker gets only one call at a time. Default: false. */
   readonly perProcess?: boolean;

@@ -8,22 +8,22 @@ import { bytesAsText } from './fields.ts';
 
 /** A body or a message that one replica sends to another. */
 export interface ReplicaMessage {
-  /** Its JSON, or a message of MessagePack or gRPC as an object. Undefined: it has another encoding. */
+  /** The decoded JSON, MessagePack or gRPC message, or `undefined` if it has another encoding. */
   // eslint-disable-next-line @typescript-eslint/no-explicit-any -- as the result of JSON.parse
   readonly json: any;
-  /** Without the framing of HTTP, WebSocket and gRPC. Over TCP, one JSON object, or else one write. */
+  /** Its raw bytes, without the framing of HTTP, WebSocket and gRPC. */
   readonly bytes: Uint8Array;
-  /**
-   * The path of its request in HTTP or gRPC, or of its WebSocket, or its channel at a broker, and whether it
-   * is a response.
-   */
+  /** The path of its request or its WebSocket, or its channel in Redis. */
   readonly path: string;
+  /** Whether it is the response to a request. */
   readonly isResponse: boolean;
-  /** The query after that path, without `?`, and its namespace in Socket.IO. Each is empty if it has none. */
+  /** The query after that path, without `?`. */
   readonly query?: string;
+  /** Its namespace in Socket.IO. */
   readonly namespace?: string;
-  /** The names of the two hosts. */
+  /** The name of the host that sent it. */
   readonly from: string;
+  /** The name of the host that it was sent to. */
   readonly to: string;
 }
 

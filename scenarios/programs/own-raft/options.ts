@@ -26,7 +26,7 @@ export interface RaftOptions extends Pick<
 > {
   /** The name of the scenario (default `raft`). */
   readonly name?: string;
-  /** By the name of its host: two or more replicas. */
+  /** Two or more replicas, by the names of their hosts. */
   readonly replicas: { readonly [host: string]: RaftReplica };
   /**
    * Other hosts, as for `services()`, such as a broker or a gateway. The usual faults can cut a
@@ -44,18 +44,15 @@ export interface RaftOptions extends Pick<
   /** The HTTP request that reads a key: `GET /kv/$key`. With it, the history must be linearizable. */
   readonly read?: string;
   /**
-   * In place of these two: a module that exports `write({ key, value, host, port, signal })`, and perhaps
-   * `read({ key, host, port, signal })`. Each asks one replica once, and throws if that one refuses.
+   * In place of `write` and `read`: a module that exports `write({ key, value, host, port, signal })`, and
+   * optionally `read({ key, host, port, signal })`. Each asks one replica once, and throws if it refuses.
    */
   readonly client?: string;
   /** The election timeout, in milliseconds. Faults and timeouts are multiples of it. */
   readonly electionMs: number;
   /** The time in which the replicas start and elect a leader, if it is many election timeouts. Default: 0. */
   readonly startMs?: number;
-  /**
-   * How long faults happen in each run, after a calm beginning of 8 election timeouts. Default: `startMs` and
-   * 60 election timeouts.
-   */
+  /** The length of the fault phase. Default: a multiple of `electionMs`. */
   readonly durationMs?: number;
   /** Whether replicas crash and lose power. That is only fair if they keep their state on a disk. */
   readonly crashes: boolean;
@@ -66,11 +63,11 @@ export interface RaftOptions extends Pick<
   /** Translates messages whose names or encoding Stormglass does not know. */
   readonly message?: ReadMessage;
   /**
-   * How much Stormglass can read in the messages. Default: `'logs'`. With less, a campaign can pass although
-   * the rules that need more had nothing to check. With `'nothing'`, the usual faults do not aim at leaders.
+   * How much Stormglass can read in the messages: `'logs'` (the default), `'elections'` or `'nothing'`. With
+   * less than `'logs'`, a campaign can pass without the rules that need more.
    */
   readonly messagesShow?: 'logs' | 'elections' | 'nothing';
-  /** Faults in place of the usual ones. */
+  /** Faults in place of `raftFaults()`. */
   readonly faults?: readonly (Fault | Nemesis)[];
 }
 

@@ -13,8 +13,8 @@ import { readSchema } from './postgres-schema.ts';
 /** How a PostgreSQL server starts. */
 export interface PostgresOptions {
   /**
-   * What fills a new database, in this order: files with SQL, folders of migrations in SQL, or a schema of
-   * Prisma (a file or a folder). Paths are relative to the file that calls `postgres()`.
+   * The path, or a list of paths, of SQL files, folders of SQL migrations, or a Prisma schema. Paths are
+   * relative to the file that calls `postgres()`.
    */
   readonly schema?: string | readonly string[];
   /**

@@ -12,10 +12,7 @@ const SAVE = '3600 1 300 100 60 10000';
 
 /** Settings with the same meaning as in Redis. */
 export interface RedisOptions {
-  /**
-   * Keep an append-only file on the host's disk and read it at the next start (default: data is only in
-   * memory).
-   */
+  /** Whether to keep an append-only file, and to read it at the next start. Default: false. */
   readonly appendonly?: boolean;
   /**
    * When to fsync that file (default `'everysec'`): before each response, every second, or when the operating
@@ -37,9 +34,9 @@ export interface RedisOptions {
    * is a master).
    */
   readonly replicaOf?: string;
-  /** A master refuses writes with fewer replicas that have answered within ten seconds (default 0). */
+  /** A master refuses writes while it has fewer replicas that do not lag. Default: 0. */
   readonly minReplicasToWrite?: number;
-  /** Within how many seconds (default 10). */
+  /** A replica lags if it has not responded for this many seconds. Default: 10. */
   readonly minReplicasMaxLag?: number;
   /** Sentinels promote the replica with the lowest number, and never one with 0 (default 100). */
   readonly replicaPriority?: number;

@@ -14,16 +14,17 @@ export interface CallFields {
   readonly [name: string]: unknown;
 }
 
-/** Available when the fields of a call are computed. */
+/** What a function in `calls()` gets when it computes the argument of a call. */
 export interface CallContext {
-  /** Number of the client, from 0, and the number of clients. */
+  /** The number of this client, from 0. */
   readonly client: number;
+  /** The number of clients. */
   readonly clients: number;
   /** Number of earlier calls of this client. */
   readonly calls: number;
   /** Random numbers for this client: `random.below(50)`, `random.between(1, 6)`. */
   readonly random: Words;
-  /** A new id each time, which no other call of the run has: `c1x7`. */
+  /** A function that returns an id which no other call of the run has, such as `c1x7`. */
   readonly unique: () => string;
   /** Whether this client calls only the functions of the option `readers` in this run. */
   readonly isReader?: boolean;
@@ -31,7 +32,7 @@ export interface CallContext {
 
 /** How often clients call. */
 export interface CallsOptions {
-  /** Mean time between the end of a client's call and its next one, in ms (default 10–200). */
+  /** The mean pause between the calls of a client. Default: 10 to 200, and longer in `recorded()`. */
   readonly thinkMs?: Range;
   /**
    * Calls per second of all clients together, started whether or not earlier ones have ended; replaces
@@ -41,8 +42,8 @@ export interface CallsOptions {
   /** Relative frequency of functions (default 1 each): `{ pay: 5 }`. */
   readonly weights?: { readonly [name: string]: number };
   /**
-   * The functions that only read: `['read']`. In half of the seeds, the last of several clients calls only
-   * these. No refused write then sends it away from a deposed leader or a stale replica.
+   * The functions that only read: `['read']`. In some seeds, one client calls only these. No refused write
+   * then sends it away from a deposed leader, so it can see stale reads.
    */
   readonly readers?: readonly string[];
 }

@@ -17,13 +17,15 @@ export interface Service {
   readonly replicas?: number;
   /** Further names by which programs find its hosts: `['db_1']`. Several services may share one. */
   readonly aliases?: readonly string[];
+  /** Its environment variables, or a function that gets the number of the replica and returns them. */
   readonly env?: Environment | ((replica: number) => Environment);
+  /** Its command-line arguments. */
   readonly args?: readonly string[];
-  /** Further arguments of one replica, which follow `args`. Replicas count from 1. */
+  /** A function that gets the number of the replica, from 1, and returns arguments that follow `args`. */
   readonly replicaArgs?: (replica: number) => readonly string[];
   /**
-   * Restart a program this long after it ends. Default: it stays down, and that is a violation unless it
-   * exited normally.
+   * Restarts the program this long after an uncaught error or `process.exit()` has ended it. Without it, a
+   * program that ends with an error is a violation.
    */
   readonly restartMs?: number;
   /** Files of later versions of the program, oldest first, which `deployments()` brings. Default: none. */
@@ -44,7 +46,7 @@ export interface Service {
   readonly commands?: { readonly [name: string]: CommandStub | string | null };
   /**
    * Modules that it gets in place of others: `{ bcrypt: 'bcryptjs', argon2: './argon2.cjs' }`. Each side is a
-   * package, or a file relative to the file that calls `services()`. A stand-in itself gets the original.
+   * package or a file. The replacement itself can still import the original.
    */
   readonly modules?: { readonly [name: string]: string };
   /**

@@ -33,8 +33,8 @@ export interface ServicesOptions {
   /** The module whose exported functions the clients call. */
   readonly client?: string;
   /**
-   * An export of that module, which each client calls before its first call, with `{ client, attempt }`: its
-   * number from 0, and that of this login from 1. It may return `{ headers }` for the calls of `openApi()`.
+   * The name of a function of that module, which each client calls before its first call. It gets `{ client,
+   * attempt }`, and may return `{ headers }` for the requests of `openApi()`.
    */
   readonly login?: string;
   /**
@@ -53,8 +53,8 @@ export interface ServicesOptions {
    */
   readonly node?: number | string;
   /**
-   * Programs, clients and jobs do not find `.env` and its kind, so no real secret reaches a run. Examples
-   * such as `.env.example` stay. Default: false.
+   * Hides `.env` and similar files from all programs, so that no real secret reaches a run. Examples such as
+   * `.env.example` stay visible. Default: false.
    */
   readonly hideEnvFiles?: boolean;
   /**
@@ -65,8 +65,7 @@ export interface ServicesOptions {
 }
 
 /**
- * A system of ordinary programs: `services({ shop: { run: './shop.ts', replicas: 3 } }, {
- * client: './customer.ts' })`.
+ * A system of ordinary Node programs and built-in servers, by their host names.
  * @param given by name: the file of a program, or the program with its settings
  * @throws ScenarioError for missing files and invalid names or numbers
  */

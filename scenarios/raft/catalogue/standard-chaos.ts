@@ -50,11 +50,7 @@ export const serverFaults: readonly Nemesis[] = [
 ];
 
 /**
- * The benchmark's world. It never changes, so that figures stay comparable. Five voters with the usual
- * timings take a snapshot every 1,000 entries and keep 200. Four closed-loop clients use 32 keys, and half of
- * their operations write. Reads go through the log, as they did when this world was defined. The network
- * takes 0.3–1 ms, with up to 20 ms more for 2 % of the messages, 1 % loss and 1 % copies. Fsyncs take 0.1–1
- * ms.
+ * The built-in scenario `standard-chaos`, with another duration.
  *
  * A fault starts every 1–3 s and lasts 0.3–1.5 s: 40 % crashes (a quarter of them power cuts during an
  * fsync), 30 % splits, 30 % isolated servers. In each 100 s one server is down for 25–35 s. Nothing is healed

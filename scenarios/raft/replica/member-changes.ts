@@ -22,7 +22,7 @@ export interface MemberChangesOptions {
 /** How long new voters may take to get the log. */
 const WITHIN_US = 3_000_000;
 
-/** The first client is the operator. @param others what the other clients do */
+/** A workload for the built-in Raft in which the first client changes the members. */
 export function memberChanges(options: MemberChangesOptions, others: Workload): Workload {
   const everyMs = options.everyMs ?? [500, 3_000];
   const voters = options.voters ?? [1, 5];

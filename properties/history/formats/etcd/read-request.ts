@@ -73,7 +73,8 @@ function refuseOthers(struct: GoStruct, known: readonly string[]): void {
 }
 
 export function notModelled({ place }: GoStruct, what: string): HistoryError {
-  const next = "check this report with etcd's own tests; docs/histories/etcd.md lists what the model knows";
+  const next =
+    "check this report with etcd's own tests; docs/reference/models.md#etcd lists what the model knows";
   return new HistoryError('BAD_EVENT', place, `the model etcd does not know ${what}`, next);
 }
 

@@ -30,18 +30,18 @@ export type KindName = (typeof KIND_NAMES)[number];
 /** Options of `atomicCalls()`. In their texts, `*` stands for any text. */
 export interface AtomicCallsOptions {
   /**
-   * Accepted findings, and data that does not count. Each finding prints the text that names it. A text is a
-   * route or a function (`POST /likes`), a pair (`POST /likes + DELETE /posts/*`), the half-done requests of
-   * a route (`POST /orders alone`), a table, a key or a stub (`audit_log`, `views:*`), or a column
-   * (`posts.views`). With data after a colon, a text accepts only the finding in which that data differs
-   * (`POST /likes + POST /likes: posts likes`).
+   * What to accept or leave out. Each violation prints the text that accepts it. A text is a route or a
+   * client function (`POST /likes`), a pair (`POST /likes + DELETE /posts/*`), the partial writes of a route
+   * (`POST /orders alone`), a table, a key or a stub (`audit_log`, `views:*`), or a column (`posts.views`).
+   * With data after a colon, it accepts only the race in that data (`POST /likes + POST /likes: posts
+   * likes`).
    */
   readonly except?: readonly string[];
   /** Also compares the bodies of responses: of all routes, or of these. Default: only their statuses. */
   readonly bodies?: boolean | readonly string[];
-  /** Makes warnings violations: all, or those of these routes, functions and pairs. */
+  /** Turns warnings into violations: all with `true`, or those of the listed routes, functions and pairs. */
   readonly rule?: boolean | readonly string[];
-  /** Kinds of trials that are not made. Default: none. */
+  /** Kinds of trials to leave out, such as `['start-ups']`. A wrong name prints the valid ones. */
   readonly skip?: readonly KindName[];
   /** Multiplies all caps on the search: a whole number from 1 to 8 (default 1). */
   readonly effort?: number;

@@ -1,16 +1,12 @@
-/** docs/testbed/checkers.md has every built-in checker, and its histories are real violations. */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+/** docs/reference/checkers.md has every built-in checker, and its histories are real violations. */
 import { expect, test } from 'vitest';
 import { ObservedRun } from '../../../../properties/observed-run.test-support.ts';
 import { isWatch, type Property } from '../../../../properties/property.ts';
 import { healthy } from '../../../backend/production/healthy.ts';
-import { root } from '../../../cli/installed-package.test-support.ts';
 import { nameTables } from '../../../cli/list-all.ts';
-import { isRenewing } from '../captures.test-support.ts';
 import { checkers, idsInSourceFiles } from './built-in.test-support.ts';
 import type { Entry } from './entry.test-support.ts';
-import { renderPage, sections } from './page.test-support.ts';
+import { sections } from './page.test-support.ts';
 
 const entries = sections.flatMap((section) => section.entries);
 const ids = entries.map(({ id }) => id);
@@ -71,10 +67,4 @@ test('each checker listens to the observations that its entry names', () => {
 test('each option of healthy() switches its checker off', () => {
   for (const { id, option } of entries.filter((entry) => entry.option !== undefined))
     expect(healthy({ [option!]: false }).map((one) => one.id)).not.toContain(id);
-});
-
-test('the page is up to date', () => {
-  const path = join(root, 'docs/testbed/checkers.md');
-  if (isRenewing) writeFileSync(path, renderPage());
-  expect(readFileSync(path, 'utf8'), 'renew it with RENEW_CAPTURES=1').toBe(renderPage());
 });

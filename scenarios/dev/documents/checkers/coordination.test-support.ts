@@ -308,7 +308,7 @@ export const barriers: Section = {
 export const limits: Section = {
   title: 'Limits and deadlines',
   introduction:
-    'The core has [limits](docs/core/limits.md), such as the number of keys, and deadlines, such as the expiry of a session. If a request is refused because a queue is full, the models for linearizability do not check that it really was full. A separate checker therefore verifies such refusals.',
+    'The core has [limits](docs/core/operate.md#limits), such as the number of keys, and deadlines, such as the expiry of a session. If a request is refused because a queue is full, the models for linearizability do not check that it really was full. A separate checker therefore verifies such refusals.',
   entries: [
     {
       id: 'limits-exact',
@@ -415,7 +415,7 @@ const put = (index: number, key: string, value: number, session = 0): Step =>
 export const watches: Section = {
   title: 'Watches, listings and elections',
   introduction:
-    'Clients of the core can [watch keys and locks](docs/core/client.md#watch-keys-and-locks), list keys, write keys that vanish when their session ends, and [elect a leader among themselves](docs/core/client.md#elect-a-leader-among-clients). These checkers compare what the clients are told with the changes that the servers have applied.',
+    'Clients of the core can [watch keys and locks](docs/core/client.md#watches), list keys, write keys that vanish when their session ends, and [elect a leader among themselves](docs/core/client.md#elections). These checkers compare what the clients are told with the changes that the servers have applied.',
   entries: [
     {
       id: 'watch-gapless',

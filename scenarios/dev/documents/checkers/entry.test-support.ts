@@ -1,4 +1,4 @@
-/** The types of the texts in docs/testbed/checkers.md, and the steps that act out their histories. */
+/** The types of the texts in docs/reference/checkers.md, and the steps that act out their histories. */
 import type { ObservedRun } from '../../../../properties/observed-run.test-support.ts';
 import type { Property } from '../../../../properties/property.ts';
 import type { HealthyOptions } from '../../../backend/production/healthy.ts';

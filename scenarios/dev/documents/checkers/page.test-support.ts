@@ -1,4 +1,4 @@
-/** Renders docs/testbed/checkers.md from the texts in this folder and from the real checkers. */
+/** Renders docs/reference/checkers.md from the texts in this folder and from the real checkers. */
 import { checkers, raftScenarios, serveCheckers, sources } from './built-in.test-support.ts';
 import { barriers, concurrentWrites, limits, locks, watches } from './coordination.test-support.ts';
 import type { Entry, Section } from './entry.test-support.ts';
@@ -47,25 +47,25 @@ const relyOnClocks = [...checkers.values()]
 
 const introduction = [
   '# Checkers',
-  '<!-- Generated from scenarios/dev/documents/checkers/. Edit the texts there. -->',
+  '<!-- Generated from scenarios/dev/documents/checkers/. To renew it: npm run reference -->',
   'This page lists every built-in checker: what it promises, a short history that violates it, and what it needs to see. Use it to look up an id from a failure, such as `✗ election-safety`, or to choose checkers for a scenario.',
   'A _checker_, which the API calls a _property_, monitors one invariant during a simulated run. It reads _observations_, which are events such as “n0 was elected leader of term 3” or “this fsync has completed”. The checker `election-safety`, for example, remembers the leader of each term, and reports a violation when it observes a second one.',
   "Many checkers were written for _the core_, which is Stormglass's own Raft with keys, locks and barriers. The entry of such a checker usually lists the main observations that it reads. [A protocol of your own](docs/protocols/write-a-protocol.md) can emit the same observations as the core. For an unchanged Node program, Stormglass itself observes the clients' calls and the network traffic. A program can also make _notes_: it calls a function of `stormglass/notes` to report what it has done.",
   'In the histories, n0, n1 and n2 are the servers of a Raft group, and c0 and c1 are clients. The last step of each history is the one that breaks the rule.',
   '## Which checkers a scenario has',
-  'A _scenario_ describes one test: the system, its workload and its faults. It has the checkers that you list in its field [`properties`](docs/reference/scenario.md), such as `properties: [...raftSafety, progress]`, and it always has [`process-alive`](#process-alive).',
+  'A _scenario_ describes one test: the system, its workload and its faults. It has the checkers that you list in its field [`properties`](docs/reference/options.md#scenario), such as `properties: [...raftSafety, progress]`, and it always has [`process-alive`](#process-alive).',
   [
     '- **For the core,** list the array [`raftSafety`](#raft), and add [`lockProperties`](#locks) or [`barrierProperties`](#barriers) if the workload uses locks or barriers. The same arrays check programs that make [notes about their Raft, lock or barrier](docs/protocols/notes.md).',
     '- **For a protocol of your own,** list [`progress`](#progress), and the invariants that you write with [`property()`](docs/testbed/properties.md).',
     '- **For any system with clients,** list [`linearizable(model)`](#linearizability).',
-    '- **For a backend,** list [`healthy()`](#the-health-of-a-backend), [`atomicCalls()`](#atomic-calls), [`lostUpdates()`](#lost-updates), or [the checkers for jobs, messages and stored data](#jobs-messages-and-stored-data). Add [assertions of your own](docs/backends/assertions.md) with `atEnd()` or `checkNotes()`.',
+    '- **For a backend,** list [`healthy()`](#the-health-of-a-backend), [`atomicCalls()`](#atomic-calls), [`lostUpdates()`](#lost-updates), or [the checkers for jobs, messages and stored data](#jobs-messages-and-stored-data). Add [assertions of your own](docs/backends/checks.md#your-own-assertions) with `atEnd()` or `checkNotes()`.',
     '- **For an existing Raft or lock library,** you list nothing, because [`raftScenario()`](docs/protocols/raft.md) and the scenarios of a [report card](#report-cards) choose their own checkers.',
   ].join('\n'),
   'Import these names from `stormglass`. The entries below also name single checkers of the core, such as `electionSafety` and `mergeLaws()`, which come from `stormglass/properties`. An id that is not on this page either ends with the name of a note, as `all-done-sent` does, or was chosen by the scenario, for example as the first argument of `property()`.',
   `Every [built-in Raft scenario](docs/testbed/scenarios.md) has all of \`raftSafety\`, and most have further checkers. All of them check linearizability, except ${codeList(withoutLinearizability)}.`,
   '## Checkers that are reported as not checked',
   'A checker that had nothing to look at has not passed. For example, `lock-exclusion` proves nothing if no lock was ever granted. Most built-in checkers therefore count what they have checked, and the summary of a `run` without violations lists such a checker as _not checked_ if its count is zero in all runs. Usually the workload never reached that situation, or your program does not make the notes that the checker needs. Some checkers of Raft, locks and barriers work only on the core, so they are not checked for your own Node programs.',
-  `Some rules hold only if the clocks are reasonably accurate. Stormglass therefore skips checkers such as ${codeList(relyOnClocks)} in a run whose clocks may drift by more than the scenario's [\`rhoPpm\`](docs/reference/scenario.md), which is 1 % by default.`,
+  `Some rules hold only if the clocks are reasonably accurate. Stormglass therefore skips checkers such as ${codeList(relyOnClocks)} in a run whose clocks may drift by more than the scenario's [\`rhoPpm\`](docs/reference/options.md#scenario), which is 1 % by default.`,
 ];
 
 function needsOf({ observes = [], needs = '' }: Entry): string {
@@ -99,7 +99,7 @@ function blocksOf(entry: Entry, { entries }: Section): string[] {
   ];
 }
 
-export function renderPage(): string {
+export function renderCheckers(): string {
   const blocks = sections.flatMap((section) => [
     `## ${section.title}`,
     section.introduction,
@@ -107,5 +107,5 @@ export function renderPage(): string {
   ]);
   const text = `${[...introduction, ...blocks].join('\n\n')}\n`;
   // The texts link from the root of the repository, so that a search for a page's path finds them.
-  return text.replaceAll('](docs/testbed/', '](').replaceAll('](docs/', '](../');
+  return text.replaceAll('](docs/reference/', '](').replaceAll('](docs/', '](../');
 }

@@ -70,7 +70,7 @@ export const cards: Section = {
     {
       id: 'card-limits',
       promise:
-        'This id labels the limits on a card. A limit does not fail the test. It gets a repro file all the same, so that you can [replay](docs/testbed/replay.md) the run and see what happens.',
+        'This id labels the limits on a card. A limit does not fail the test. It gets a repro file all the same, so that you can [replay](docs/testbed/read-a-failure.md#replay-it) the run and see what happens.',
       history: [
         'Worker A gets a lock with a lease of 2 seconds, and begins its work.',
         'A fault pauses A for 5 seconds, so its lease expires.',
@@ -84,12 +84,12 @@ export const cards: Section = {
 export const notes: Section = {
   title: 'Jobs, messages and stored data',
   introduction:
-    "These checkers read notes that your services make with `record(name, fields)` from `stormglass/notes`. For example, a worker calls `record('done', { job: 7 })` when it has finished job 7. [Assertions](docs/backends/assertions.md#ready-made-properties) describes their options. Renaming a note can add a suffix to the checker's id: `allDone({ done: 'paid' })` has the id `all-done-paid`.",
+    "These checkers read notes that your services make with `record(name, fields)` from `stormglass/notes`. For example, a worker calls `record('done', { job: 7 })` when it has finished job 7. [The page on notes](docs/protocols/notes.md#jobs-messages-and-stored-data) lists them. Renaming a note can add a suffix to the checker's id: `allDone({ done: 'paid' })` has the id `all-done-paid`.",
   entries: [
     {
       id: 'all-done',
       promise:
-        "Every job that was accepted is eventually done. After the faults and the clients' calls have ended, the run waits for open jobs for up to `settleMs`, which is three minutes of simulated time by default. If jobs are still being finished then, the run is undecided. Jobs that are accepted more than 10 seconds into this wait are ignored.",
+        "Every job that was accepted is eventually done. After the faults and the clients' calls have ended, the run waits for open jobs for up to `settleMs`, which is three minutes of simulated time by default. If jobs are still being finished then, the run is undecided.",
       history: [
         ['The API records `accepted` for job 7.', record(n0, 'accepted', { job: 7 })],
         ['A worker takes job 7 from the queue, and crashes.'],
@@ -189,12 +189,12 @@ export const notes: Section = {
 export const races: Section = {
   title: 'Races in a backend',
   introduction:
-    'These two checkers need neither assertions nor notes, because they watch the requests that your services send and receive. They work only with [`services()`](docs/reference/services.md).',
+    'These two checkers need neither assertions nor notes, because they watch the requests that your services send and receive. They work only with [`services()`](docs/reference/options.md#services).',
   entries: [
     {
       id: 'atomic-calls',
       promise:
-        'Two concurrent requests have the same outcome as if one of them had run before the other, although a request may fail if it leaves no data behind and no deadlock is the cause. A request that is hit by a fault stores all of its writes or none. Stormglass learns the allowed outcomes by running your application on the same requests one at a time. [The guide to `atomicCalls()`](docs/backends/atomic-calls.md) also covers the races of jobs, timers, start-ups and caches, which are reported under the same id.',
+        'Two concurrent requests have the same outcome as if one of them had run before the other, although a request may fail if it leaves no data behind and no deadlock is the cause. A request that is hit by a fault stores all of its writes or none. Stormglass learns the allowed outcomes by running your application on the same requests one at a time. [The guide to `atomicCalls()`](docs/backends/checks.md#races-and-partial-writes) also covers the races of jobs, timers, start-ups and caches, which are reported under the same id.',
       history: [
         'One seat is left. When two requests to book it run one after the other, the second is refused.',
         'Request A sees that the seat is free, and Stormglass pauses A before its write.',
@@ -206,7 +206,7 @@ export const races: Section = {
     {
       id: 'lost-updates',
       promise:
-        'No request overwrites a change that another request has made since the first one read the data. [Lost updates](docs/backends/assertions.md#lost-updates) lists the databases and commands that the checker understands.',
+        'No request overwrites a change that another request has made since the first one read the data. [The guide](docs/backends/checks.md#lost-updates) has an example.',
       history: [
         'Request A reads a balance of 100 from Redis.',
         'Request B reads 100, subtracts 20, and writes 80.',
@@ -220,7 +220,7 @@ export const races: Section = {
 export const health: Section = {
   title: 'The health of a backend',
   introduction:
-    "[`healthy()`](docs/backends/production.md#what-healthy-checks) returns checkers for what every backend should do, such as recovering after a fault. They work only with [`services()`](docs/reference/services.md), and need neither assertions nor notes. A _call_ is one execution of a function of your test's clients, such as `placeOrder()`. The 120 seconds below are simulated time, and the option `withinMs` changes them.",
+    "[`healthy()`](docs/backends/checks.md#hangs-crashes-and-leaks) returns checkers for what every backend should do, such as recovering after a fault. They work only with [`services()`](docs/reference/options.md#services), and need neither assertions nor notes. A _call_ is one execution of a function of your test's clients, such as `placeOrder()`. The 120 seconds below are simulated time, and the option `withinMs` changes them.",
   entries: [
     {
       id: 'calls-end',
@@ -259,7 +259,7 @@ export const health: Section = {
     {
       id: 'no-crashes',
       promise:
-        'No program dies of an uncaught error or an unhandled rejection, even if it is restarted afterwards. In a scenario with a workload, a server that dies before it listens only gets a warning, unless it never comes up, or keeps dying for 30 seconds without a fault.',
+        'No program dies of an uncaught error or an unhandled rejection, even if it is restarted afterwards.',
       history: [
         'A service is serving requests, and a fault resets its connection to the database.',
         "The connection emits an `'error'` event that has no listener, so the process dies and is restarted.",
@@ -276,7 +276,7 @@ export const health: Section = {
         'The grace period ends, and the process is killed.',
       ],
       needs:
-        'The faults must include [deployments](docs/backends/deployments.md), as `faults: production()` does.',
+        'The faults must include [deployments](docs/recipes/graceful-shutdown/README.md), as `faults: production()` does.',
       option: 'shutdown',
     },
     {
@@ -295,7 +295,7 @@ export const health: Section = {
     {
       id: 'no-errors',
       promise:
-        'Once the services have started, no call gets a 5xx status, a connection reset or a timeout unless a fault may explain it. Timeouts under two seconds never count. Only errors that reach a client count, because a retry between services may still save the call.',
+        'Once the services have started, no call gets a 5xx status, a connection reset or a timeout unless a fault may explain it. Only errors that reach a client count, because a retry between services may still save the call.',
       history: [
         'Calls of `signUp()` succeed, and no fault has been injected.',
         'Two calls overlap, and one of them gets status 500.',
@@ -308,7 +308,7 @@ export const health: Section = {
 export const warnings: Section = {
   title: 'Warnings about a backend',
   introduction:
-    'The remaining checkers of `healthy()` report behaviour that looks wrong but may be intended, so they print a [warning](docs/backends/production.md#warnings) and do not fail the run. Most of them compare the run with a _baseline run_, which has no faults. The option that turns a warning off can also make it a violation, as in `healthy({ twice: { rule: true } })`. `suspicions()` returns only the first three checkers.',
+    'The remaining checkers of `healthy()` report behaviour that looks wrong but may be intended, so they print a [warning](docs/backends/checks.md#hangs-crashes-and-leaks) and do not fail the run. Most of them compare the run with a _baseline run_, which has no faults. The option that turns a warning off can also make it a violation, as in `healthy({ twice: { rule: true } })`. `suspicions()` returns only the first three checkers.',
   entries: [
     {
       id: 'half-done',
@@ -335,7 +335,7 @@ export const warnings: Section = {
     {
       id: 'amplified',
       promise:
-        'This checker warns of a retry storm: one call whose quick retries cause at least ten times as many requests as any call of that function in the baseline run.',
+        'This checker warns of a retry storm: one call whose quick retries cause many times more requests than any call of that function in the baseline run.',
       history: [
         'In the baseline run, each call of `getPrice()` causes at most two requests.',
         'In another run, a fault makes the price service fail.',
@@ -357,19 +357,19 @@ export const warnings: Section = {
     {
       id: 'drains',
       promise:
-        'This checker warns if a program drops or fails an HTTP request that it was working on when SIGTERM came. It considers only routes that have been served at least three times, always within a second, because a shutdown may rightly end a long poll. It ignores failures that come two seconds or more after SIGTERM, or that another fault may explain.',
+        'This checker warns if a program drops or fails an HTTP request that it was working on when SIGTERM came.',
       history: [
         'A service has served `POST /orders` several times, each time within a second.',
         'A deployment sends SIGTERM while the service is working on another such request.',
         'The service exits at once, without a response.',
       ],
-      needs: 'The faults must include [deployments](docs/backends/deployments.md).',
+      needs: 'The faults must include [deployments](docs/recipes/graceful-shutdown/README.md).',
       option: 'drops',
     },
     {
       id: 'logged-errors',
       promise:
-        'This checker warns if a service prints the same error at least five times, either after the start-up and without any fault, or until long after the faults. Errors of requests that get a 4xx or 5xx status do not count.',
+        'This checker warns if a service prints the same error again and again, either after the start-up and without any fault, or until long after the faults. Errors of requests that get a 4xx or 5xx status do not count.',
       history: [
         'A fault resets the connection between a worker and its queue.',
         'The worker prints `Error: Channel closed` once a second, which it never does without faults.',
@@ -394,7 +394,7 @@ export const warnings: Section = {
 export const serve: Section = {
   title: "Stormglass's own server",
   introduction:
-    'The built-in scenario [`serve`](docs/recipes/replicated-service.md#the-built-in-scenario-serve) runs the command `stormglass serve`, which is the core as a real server, together with its client library. Besides `healthy()`, `linearizable-register` and `at-most-holders`, it has these checkers of its own.',
+    'The built-in scenario [`serve`](docs/recipes/replicated-service/README.md) runs the command `stormglass serve`, which is the core as a real server, together with its client library. Besides `healthy()`, `linearizable-register` and `at-most-holders`, it has these checkers of its own.',
   entries: [
     {
       id: 'fences-in-order',
@@ -468,7 +468,7 @@ export const serve: Section = {
         'The replica never rejoins the group.',
       ],
       needs:
-        "Only the replicas' responses, because it is an [`atEnd()`](docs/backends/assertions.md#an-assertion-at-the-end) function.",
+        "Only the replicas' responses, because it is an [`atEnd()`](docs/backends/checks.md#your-own-assertions) function.",
     },
   ],
 };

@@ -38,7 +38,7 @@ export const liveness: Section = {
     {
       id: 'process-alive',
       promise:
-        'No process throws an uncaught error, leaves a rejected promise unhandled, exits with an error, or runs into an infinite loop. A server of the core may stop for good only because of a disk fault, or because its group has removed it. This checker ignores the crash of a child process, and of a service that is restarted, for example by [`restartMs`](docs/reference/services.md#a-service) or [`production()`](docs/backends/production.md). Use [`no-crashes`](#no-crashes) to check restarted services.',
+        'No process throws an uncaught error, leaves a rejected promise unhandled, exits with an error, or runs into an infinite loop. A server of the core may stop for good only because of a disk fault, or because its group has removed it. This checker ignores the crash of a child process, and of a service that is restarted, for example by [`restartMs`](docs/reference/options.md#service) or [`production()`](docs/backends/checks.md#faults-of-production). Use [`no-crashes`](#no-crashes) to check restarted services.',
       history: [
         ['n1 starts.', see(n1, 'started')],
         [
@@ -51,7 +51,7 @@ export const liveness: Section = {
     {
       id: 'progress',
       promise:
-        'The system works again once a majority of its servers is healed, and also once all hosts are healed. An operation that a healed client begins must succeed within `progressBoundMs`, which is 10 seconds by default. Some failures are excused, such as that of a session that expired during the faults. An operation that asks to wait, as for a lock, may take that much longer. Within `progressBoundMs`, each healed member of a group of the core, including a learner, must also apply the committed entries, unless disk damage has stopped it. It must answer or refuse each request that reaches it, even if the client has already retried elsewhere, and send a result that it already has within half a second. Only a request whose entry was replaced, by another leader or by a snapshot, may go unanswered. A member that hears its leader must name that leader to clients, and must not refuse every read.',
+        'The system works again once a majority of its servers is healed, and also once all hosts are healed. An operation that a healed client begins must succeed within `progressBoundMs`, which is 10 seconds by default. Some failures are excused, such as that of a session that expired during the faults. An operation that asks to wait, as for a lock, may take that much longer. In the core, each healed member must also apply the committed entries, and respond to requests.',
       history: [
         ['A partition ends, and all hosts can reach each other again.', healed],
         ['c0 sends a write.', invoke(c0, 1, { f: 'put' })],
@@ -59,12 +59,12 @@ export const liveness: Section = {
       ],
       observes: ['invoked', 'completed'],
       needs:
-        'The clients must keep sending operations after the faults. Reads at followers and learners are checked only in seeds whose clients read at any replica. Built-in scenarios in which operations may rightly fail, such as `full-house`, check only the rules for members. [Progress](docs/testbed/properties.md#check-liveness-with-progress) explains how to use this checker with a protocol of your own.',
+        'The clients must keep sending operations after the faults. [Progress](docs/testbed/properties.md#check-that-the-system-recovers) explains how to use this checker with a protocol of your own.',
     },
     {
       id: 'raft-progress',
       promise:
-        'If a write to your own Raft has succeeded earlier in the run, a write succeeds again after the faults. The limit is the start-up time of a replica (`startMs`) plus 30 election timeouts of at least 150 ms each. Replicas may be slow to reconnect, so this time does not begin before all have heard from each other again, or the run has lasted twice as long as its fault phase.',
+        'If a write to your own Raft has succeeded earlier in the run, a write succeeds again after the faults. The limit is many election timeouts, and a finding prints it.',
       history: [
         'A write succeeds.',
         'A partition separates the leader from the other replicas, and then ends.',
@@ -72,7 +72,7 @@ export const liveness: Section = {
         'A client tries to write at each replica in turn for 30 election timeouts, and every attempt fails.',
       ],
       needs:
-        'The scenario must say [how a client writes](docs/protocols/raft.md#options-of-raftscenario), with the option `write` or `client`.',
+        'The scenario must say [how a client writes](docs/reference/options.md#raftscenario), with the option `write` or `client`.',
     },
   ],
 };
@@ -231,11 +231,11 @@ const otherModels = modelNames.filter(
 export const linearizability: Section = {
   title: 'Linearizability',
   introduction:
-    "After the run, these checkers search for one order of the clients' operations that explains every response. If one operation ended before another began, it must come first in that order. A [model](docs/histories/models.md) says which responses are right when operations happen one at a time. If the search exceeds its budget, the run is _undecided_: it has neither passed nor failed.",
+    "After the run, these checkers search for one order of the clients' operations that explains every response. If one operation ended before another began, it must come first in that order. A [model](docs/reference/models.md) says which responses are right when operations happen one at a time. If the search exceeds its budget, the run is _undecided_: it has neither passed nor failed.",
   entries: [
     {
       id: 'linearizable-MODEL',
-      promise: `The history is linearizable for the model whose name ends the id. This is the name of [a model of your own](docs/histories/models.md#a-model-of-your-own), or of a built-in one. Besides the ids with a heading below, the built-in models give ${new Intl.ListFormat('en-GB').format(otherModels.map((name) => `\`linearizable-${name}\``))}. The example uses the model \`counter\`.`,
+      promise: `The history is linearizable for the model whose name ends the id. This is the name of [a model of your own](docs/histories/check.md#a-model-of-your-own), or of a built-in one. Besides the ids with a heading below, the built-in models give ${new Intl.ListFormat('en-GB').format(otherModels.map((name) => `\`linearizable-${name}\``))}. The example uses the model \`counter\`.`,
       checker: linearizable('counter'),
       history: [
         [
@@ -246,7 +246,7 @@ export const linearizability: Section = {
       ],
       observes: ['invoked', 'completed'],
       needs:
-        "The clients' operations and responses must have [the form that the model expects](docs/histories/models.md#built-in-models).",
+        "The clients' operations and responses must have [the form that the model expects](docs/reference/models.md).",
     },
     {
       id: 'linearizable-register',
@@ -402,7 +402,7 @@ export const membership: Section = {
     {
       id: 'removed-retires',
       promise:
-        'A removed server stops asking for votes. At first the server may not know of its removal, because the leader no longer sends it entries. After the faults, it must learn of its removal within about ten elections, if it asks a voter that knows. Once it has learned, it may start no election, unless a restart makes it forget.',
+        'A removed server stops asking for votes. At first the server may not know of its removal, because the leader no longer sends it entries. After the faults, it must learn of its removal from a voter that knows.',
       history: [
         ['n2 is told that the group has removed it.', see(n2, 'removed', { since: 5 })],
         ['n2 asks for votes in term 4.', see(n2, 'campaigned', { term: 4, pre: true, byTransfer: false })],
@@ -428,7 +428,7 @@ export const membership: Section = {
 export const repairAndRest: Section = {
   title: 'Log repair and idle groups',
   introduction:
-    'These checkers cover two features of the core that the Raft paper lacks. A server whose log is damaged repairs it from the other servers, unless it has also lost its term and vote. And when [many Raft groups share the same hosts](docs/testbed/scenarios.md#several-raft-groups-on-the-same-hosts), an idle group can _sleep_: it stops its heartbeats and election timers until something wakes it.',
+    'These checkers cover two features of the core that the Raft paper lacks. A server whose log is damaged repairs it from the other servers, unless it has also lost its term and vote. And when [many Raft groups share the same hosts](docs/testbed/scenarios.md#change-the-members-or-run-several-groups), an idle group can _sleep_: it stops its heartbeats and election timers until something wakes it.',
   entries: [
     {
       id: 'repair-abstains',
@@ -461,7 +461,7 @@ export const repairAndRest: Section = {
       ],
       observes: ['leaderElected', 'committed', 'invoked', 'completed'],
       needs:
-        'The group must be idle for the last four seconds of [a phase in which hosts are healed](docs/reference/scenario.md#the-phases-of-a-run).',
+        'The group must be idle for the last four seconds of [a phase in which hosts are healed](docs/testbed/faults.md#the-phases-of-a-run).',
     },
     {
       id: 'leader-stays',

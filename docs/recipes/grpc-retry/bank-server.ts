@@ -1,0 +1,17 @@
+// Records a payment at once, and responds later.
+import grpc from '@grpc/grpc-js';
+import { Bank, type Payment } from './bank-api.ts';
+
+const payments: Payment[] = [];
+const server = new grpc.Server();
+server.addService(Bank.service, {
+  pay({ request }: grpc.ServerUnaryCall<Payment, {}>, answer: grpc.sendUnaryData<{}>) {
+    payments.push(request);
+    setTimeout(() => answer(null, {}), 300); // Books it.
+  },
+  list(stream: grpc.ServerWritableStream<{}, Payment>) {
+    for (const payment of payments) stream.write(payment);
+    stream.end();
+  },
+});
+server.bindAsync('0.0.0.0:50051', grpc.ServerCredentials.createInsecure(), () => {});
