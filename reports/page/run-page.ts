@@ -458,10 +458,7 @@ export interface Reseeded {
     readonly seq: number;
     /** How many broke the same property. */
     readonly violated: number;
-    /**
-     * How many neither broke it nor held: checked undecided, not run to their end, or ended by something
-     * else.
-     */
+    /** How many had no verdict on it: they were undecided, did not finish, or ended for another reason. */
     readonly undecided: number;
   }[];
   /** The step of the timeline from which on every reseeded run breaks; null where there is none. */

@@ -59,10 +59,7 @@ function formatList(scenarios: readonly ScenarioDescription[]): string[] {
     ...hanging(`  ${scenario.name}`.padEnd(width), scenario.summary === '' ? '—' : scenario.summary),
     ...(scenario.goals.length === 0
       ? []
-      : hanging(
-          `${' '.repeat(width)}coverage goals: `,
-          scenario.goals.map((goals) => goals.name).join(', '),
-        )),
+      : hanging(`${' '.repeat(width)}coverage goals: `, scenario.goals.map((goal) => goal.name).join(', '))),
   ];
   const own = scenarios.filter(({ ref }) => ref.from === 'file');
   const builtIn = scenarios.filter(({ ref }) => ref.from === 'catalogue');

@@ -207,7 +207,7 @@ function toTally({
     reach: [],
     progressBoundUs: 5_000_000,
     assumptions: off.map(([property]) => ({ property, assumes: ['drift<=rho'] })),
-    reachSentences: goals.map(([goalCounts, sentence]) => ({ name: goalCounts, sentence })),
+    reachSentences: goals.map(([name, sentence]) => ({ name, sentence })),
   };
   const tally = emptyTally(about, 1, 1_000);
   const findings = violated.flatMap(([property, runs, from, message]) =>

@@ -25,7 +25,7 @@ export interface Pair {
   readonly row?: number;
 }
 
-export interface CoverageGoal {
+export interface FaultScope {
   /** The hosts of the user's own programs that faults may hit. */
   readonly programs: readonly number[];
   /** All hosts that faults may hit. */
@@ -65,8 +65,8 @@ const RANK = {
 };
 
 /** The steps of the usual work come first, and among them the steps that write. */
-export function pairsOf(steps: readonly BaselineStep[], reach: CoverageGoal): readonly Pair[] {
-  return steps.flatMap((step) => pairsWith(step, reach)).sort((a, b) => rankOf(a) - rankOf(b));
+export function pairsOf(steps: readonly BaselineStep[], scope: FaultScope): readonly Pair[] {
+  return steps.flatMap((step) => pairsWith(step, scope)).sort((a, b) => rankOf(a) - rankOf(b));
 }
 
 function rankOf({ step, how }: Pair): number {
@@ -76,7 +76,7 @@ function rankOf({ step, how }: Pair): number {
   return rank;
 }
 
-function pairsWith(step: BaselineStep, { programs, hosts, mayRepeat }: CoverageGoal): readonly Pair[] {
+function pairsWith(step: BaselineStep, { programs, hosts, mayRepeat }: FaultScope): readonly Pair[] {
   const { sender, server } = step;
   if (!hosts.includes(sender) && !hosts.includes(server)) return [];
   const lose: Pair = { step, how: 'lose', fault: lostAnswer, select: REQUEST };

@@ -12,7 +12,7 @@ import { MATCHED, REQUEST, SERVER } from '../../../sim/targets.ts';
 import type { PlanContext } from '../../programs/schedule/experiments.ts';
 import { aftermathsOf, type Aftermath, type Answered } from './aftermaths.ts';
 import type { BaselineStep } from './baseline-steps.ts';
-import { episodeOf, timeOf, type Draft, type Pair, type CoverageGoal } from './pairs.ts';
+import { episodeOf, timeOf, type Draft, type Pair, type FaultScope } from './pairs.ts';
 
 /** A second fault, at a step of the recovery from the first. */
 export interface Recovery {
@@ -23,7 +23,7 @@ export interface Recovery {
 }
 
 /** The single pairs, and the hosts that faults may hit. */
-interface Targets extends CoverageGoal {
+interface Targets extends FaultScope {
   readonly pairs: readonly Pair[];
   readonly databases: readonly number[];
 }

@@ -13,7 +13,7 @@ export function formatMutant({ file, start, original, replacement }: Mutant): st
 
 function formatSurvival({ turns }: Outcome): string {
   const runs = turns.reduce((sum, { seeds }) => sum + seeds, 0);
-  const reaching = turns.filter(({ reaches: goals }) => goals).length;
+  const reaching = turns.filter(({ reaches }) => reaches).length;
   const differing = turns.filter(({ differs }) => differs).length;
   const ran = `${runs} runs of ${turns.length} scenarios`;
   if (reaching === 0) return `${ran}. No scenario reached the mutated code.`;

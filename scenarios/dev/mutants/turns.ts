@@ -50,14 +50,14 @@ export function turnsFor(surveyed: readonly Surveyed[], id: string, family: stri
 }
 
 /** A scenario that has not reached the mutated code still gets some time, because a later seed may. */
-function shareOf({ isRelated, rate, reaches: goals, differs }: Turn): number {
-  if (!goals) return isRelated ? 10 : 1;
+function shareOf({ isRelated, rate, reaches, differs }: Turn): number {
+  if (!reaches) return isRelated ? 10 : 1;
   return (50 + 100 * rate) * (differs ? 4 : 1);
 }
 
 /** The scenario that is furthest behind its share. All that reach the mutant run before any other. */
 export function nextTurn(turns: readonly Turn[]): Turn {
-  const reaching = turns.filter(({ reaches: goals }) => goals);
+  const reaching = turns.filter(({ reaches }) => reaches);
   const eligible = reaching.some(({ seeds }) => seeds === 0) ? reaching : turns;
   const used = (turn: Turn): number => turn.cpuSeconds / shareOf(turn);
   return eligible.reduce((best, turn) => (used(turn) < used(best) ? turn : best));

@@ -6,7 +6,7 @@ const byName = new Map<string, CoverageGoal>();
 
 /** Lets scenarios name these coverage goals. A system registers its own when its module is loaded. */
 export function registerGoals(goals: readonly CoverageGoal[]): void {
-  for (const goalCounts of goals) byName.set(goalCounts.name, goalCounts);
+  for (const goal of goals) byName.set(goal.name, goal);
 }
 
 /**

@@ -290,7 +290,7 @@ export interface ScenarioSpec {
   readonly properties: readonly Property[];
   /** Situations that at least one seed must reach: names from `stormglass list --all`, or your own. */
   readonly coverageGoals?: readonly (string | CoverageGoal)[];
-  /** @deprecated Use `coverageGoals`. */
+  /** @deprecated Use `coverageGoals`, which wins if both are set. */
   readonly reach?: readonly (string | CoverageGoal)[];
   /** How long the property `progress` lets an operation take after the faults. Default: 10,000. */
   readonly progressBoundMs?: number;

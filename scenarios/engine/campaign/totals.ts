@@ -142,7 +142,7 @@ export function emptyCampaign(options: CampaignOptions): CampaignTally {
           file: scenario.ref.from === 'file' ? shownPath(scenario.ref.file) : null,
           line: scenario.ref.from === 'file' ? definitionLine(scenario.ref) : null,
           digest: digestOf(scenario.ref),
-          reach: scenario.goals.map((goals) => goals.name),
+          reach: scenario.goals.map((goal) => goal.name),
           reachSentences: scenario.goals.map(({ name, sentence }) => ({ name, sentence })),
         },
         seed(0),

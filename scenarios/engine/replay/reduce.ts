@@ -9,8 +9,9 @@
  * | operations | of each client: all, halves … from the end and from the beginning |
  * | groups | one of several, with its operations |
  * | hosts | the last client; the last server, if no fault and no group refers to it |
- * | durations | time after the last fault, then half of the time with faults; the healed phases; half of a
- * fault | | weather | clock drift, loss, duplication, reordering, slow links and disks |
+ * | durations | time after the last fault, then half of the time with faults; the healed phases |
+ * | length of a fault | half of it |
+ * | conditions | clock drift, loss, duplication, reordering, slow links and disks |
  */
 import { restCutOff } from '../../../sim/nemesis/partitions.ts';
 import type { ClockPlan, DelaySpec, Episode, PhasePlan } from '../../../sim/plan.ts';

@@ -1,4 +1,7 @@
-/** The budget of experiments. It counts runs, so that their result is the same on every machine. */
+/**
+ * Limits how often a failing run is repeated with a moved or removed fault, to find the cause of its failure.
+ * The limit counts runs and not seconds, so that the cause is the same on every machine.
+ */
 
 /** Enough for both edges of a window, and for eight runs on each side of it. */
 const standardRunsMax = 72;

@@ -72,7 +72,7 @@ function* resultOf(harness: TrialHarness, task: FixTask, settings: Settings): Sc
   if (work.type === 'walk') return { value: yield* effectsOfWalk(harness, task.walk, work.duplicates) };
   const { roles } = work;
   const bench = { harness, roles, comparesBody: settings.comparesBody };
-  const check: TrialChecker = {
+  const checker: TrialChecker = {
     roles,
     hosts: harness.hosts,
     settings,
@@ -84,13 +84,14 @@ function* resultOf(harness: TrialHarness, task: FixTask, settings: Settings): Sc
     yield* tryFresh(
       bench,
       { type: 'trial', walk: task.walk, roles, trial: work.trial, isTold: false },
-      check,
+      checker,
     );
     return { value: (harness.result as FreshResult).outcome };
   }
   yield* walkTo(harness, task.walk, work.trial.case.start);
   const trial = { ...work.trial, case: withOwnIds(work.trial.case, harness) };
-  const asking = work.type === 'judge' ? checkFix(trial, work.unfixed, check) : observeUnfixed(trial, check);
+  const asking =
+    work.type === 'judge' ? checkFix(trial, work.unfixed, checker) : observeUnfixed(trial, checker);
   return { value: yield* answerOnRestoredData<Results['judge' | 'observe']>(bench, trial, asking) };
 }
 

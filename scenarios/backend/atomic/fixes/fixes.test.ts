@@ -221,7 +221,7 @@ describe('the verdict', () => {
     repeat: 0,
   };
   const hosts = new Hosts([], { servers: 0, clients: 2 } as ConstructorParameters<typeof Hosts>[1]);
-  const check: TrialChecker = {
+  const checker: TrialChecker = {
     roles: roles(),
     hosts,
     settings: settingsOf({}, []),
@@ -254,8 +254,8 @@ describe('the verdict', () => {
   }
 
   function verdictOf(together: (held: number) => Outcome) {
-    const unfixed = answer(observeUnfixed(trial, check), (held) => overlap(held, 200));
-    return answer(checkFix(trial, unfixed!, check), together);
+    const unfixed = answer(observeUnfixed(trial, checker), (held) => overlap(held, 200));
+    return answer(checkFix(trial, unfixed!, checker), together);
   }
 
   test('a fix helps if the held request always loses', () =>
@@ -274,5 +274,5 @@ describe('the verdict', () => {
   );
 
   test('a race that does not show without the fix gives nothing to compare with', () =>
-    expect(answer(observeUnfixed(trial, check), (held) => overlap(held, 409))).toBeNull());
+    expect(answer(observeUnfixed(trial, checker), (held) => overlap(held, 409))).toBeNull());
 });

@@ -87,7 +87,7 @@ function orEnded<T>(work: () => T): T | Ended {
 class Worlds {
   readonly #scenario: Scenario;
   readonly #asked: FixesToTry;
-  readonly #check: TrialChecker;
+  readonly #checker: TrialChecker;
   readonly #ofTrial: { readonly roles: TrialChecker['roles']; readonly trial: PairTrial };
   /** Whether the race depends on the memory of a program, so that each trial needs a world. */
   #needsFresh: boolean;
@@ -97,7 +97,7 @@ class Worlds {
     const { roles, trial, hasReferences } = taskOf(asked.plan) as TaskOf<'trial'>;
     this.#scenario = scenario;
     this.#asked = asked;
-    this.#check = {
+    this.#checker = {
       roles,
       hosts: hostsOf(scenario, asked.plan),
       settings,
@@ -116,7 +116,7 @@ class Worlds {
     if (unfixed === null)
       return { verdict: 'undecided', why: 'the race does not show without it. Run the scenario again' };
     const verdict = this.#needsFresh
-      ? this.#answerFresh(change, checkFix(this.#ofTrial.trial, unfixed, this.#check))
+      ? this.#answerFresh(change, checkFix(this.#ofTrial.trial, unfixed, this.#checker))
       : this.#run(this.#asked.plan, change, { type: 'judge', ...this.#ofTrial, unfixed });
     if (verdict.verdict !== 'helps') return verdict;
     // The repro has only the calls that its trial needs. The seed has all.
@@ -138,7 +138,7 @@ class Worlds {
       if (unfixed !== null && !(unfixed instanceof Ended)) return unfixed;
     }
     this.#needsFresh = true;
-    return this.#answerFresh(NO_CHANGE, observeUnfixed(this.#ofTrial.trial, this.#check));
+    return this.#answerFresh(NO_CHANGE, observeUnfixed(this.#ofTrial.trial, this.#checker));
   }
 
   #answerFresh<T>(change: Change, asking: Asking<PairTrial, T>): T {

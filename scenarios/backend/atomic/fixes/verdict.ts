@@ -31,24 +31,24 @@ const SIDES: readonly Side[] = [0, 1];
 const NAMES = 'AB';
 
 /** @returns null if the race does not show. A trial with a fix would then say nothing */
-export function* observeUnfixed(trial: PairTrial, check: TrialChecker): Asking<PairTrial, Unfixed | null> {
+export function* observeUnfixed(trial: PairTrial, checker: TrialChecker): Asking<PairTrial, Unfixed | null> {
   const orders = effectsOfOrders(yield* runOrders(trial, 0));
-  const verdict = yield* race.verdict(trial, yield trial, check);
+  const verdict = yield* race.verdict(trial, yield trial, checker);
   return verdict.state === 'found' ? { orders, isHarmful: verdict.isHarmful } : null;
 }
 
 export function* checkFix(
   trial: PairTrial,
   unfixed: Unfixed,
-  check: TrialChecker,
+  checker: TrialChecker,
 ): Asking<PairTrial, FixVerdict> {
   const changed = firstDifference(unfixed.orders, effectsOfOrders(yield* runOrders(trial, 0)));
   if (changed !== null) return { verdict: 'in-vain', why: changed };
   const outcomes: Outcome[] = [];
   // The first orders may have steps that never come again, such as a read that fills a cache.
-  for (const overlap of overlapsOf(trial, yield* runOrders(trial, 1), check)) {
+  for (const overlap of overlapsOf(trial, yield* runOrders(trial, 1), checker)) {
     const outcome = yield overlap;
-    const verdict = yield* race.verdict(overlap, outcome, check);
+    const verdict = yield* race.verdict(overlap, outcome, checker);
     const when = whenOf(overlap.schedule, outcome);
     if (verdict.state === 'found' && (verdict.isHarmful || !unfixed.isHarmful))
       return { verdict: 'in-vain', why: `the race remains ${when}` };
@@ -83,12 +83,16 @@ function effectsOfOrders(orders: readonly Outcome[]): readonly Effects[] {
 }
 
 /** The trial of the finding, then each hold of each request, and both at once. */
-function overlapsOf(trial: PairTrial, orders: readonly Outcome[], check: TrialChecker): readonly PairTrial[] {
+function overlapsOf(
+  trial: PairTrial,
+  orders: readonly Outcome[],
+  checker: TrialChecker,
+): readonly PairTrial[] {
   const held = orders.flatMap((order, first) => {
     const own = stepsOfFirst(order, first);
     const others = orders.flatMap(causedSteps).filter(({ owner }) => owner !== first);
-    const beforeWrites = holdsOf(own, others, check.roles, false);
-    const afterData = holdsOf(own, others, check.roles, true).filter(({ meetsData }) => meetsData);
+    const beforeWrites = holdsOf(own, others, checker.roles, false);
+    const afterData = holdsOf(own, others, checker.roles, true).filter(({ meetsData }) => meetsData);
     return [...beforeWrites, ...afterData].map(({ hold }): PairSchedule => ({
       type: 'overlap',
       first,
@@ -101,7 +105,7 @@ function overlapsOf(trial: PairTrial, orders: readonly Outcome[], check: TrialCh
     { type: 'overlap', first: 0, hold: null },
   ];
   // On one replica, a lock in its memory may hide what the fix leaves open.
-  const placements = hasTwoReplicas(trial.case, check.hosts) ? [trial.isOnOne, false] : [trial.isOnOne];
+  const placements = hasTwoReplicas(trial.case, checker.hosts) ? [trial.isOnOne, false] : [trial.isOnOne];
   return [...new Set(placements)].flatMap((isOnOne) =>
     firstOfEach(schedules, (schedule) => JSON.stringify(schedule)).map((schedule) => ({
       ...trial,

@@ -67,7 +67,7 @@ export const halfDone: TrialKind<SingleTrial> = {
     return parts.length < 2 ? null : { ...given, parties, usual: parts.flat() };
   },
 
-  *trialsOf(listedCase, { check, progress, seen }) {
+  *trialsOf(listedCase, { checker: check, progress, seen }) {
     const plain = { kind: halfDone.id, case: listedCase, isOnOne: true, repeat: 0 };
     const breaksSerials =
       listedCase.loss === undefined && cases.breaksSerials(listedCase, yield { ...plain, schedule: WHOLE });
@@ -83,7 +83,7 @@ export const halfDone: TrialKind<SingleTrial> = {
     return faults.map(({ fault, at }) => ({ ...trial, schedule: { type: 'fault', fault, at } }));
   },
 
-  *check(trial, { check }) {
+  *check(trial, { checker: check }) {
     // A quick trial does not wait for a recovery.
     const checked = yield* checkByVerdict(
       halfDone,
@@ -221,12 +221,15 @@ function* tryRepeat(
   trial: SingleTrial,
   broken: Outcome,
   whole: Outcome,
-  check: TrialChecker,
+  checker: TrialChecker,
 ): Asking<SingleTrial, boolean> {
   const { schedule } = trial;
   if (schedule.type === 'whole' || broken.hit?.owner !== 0) return false;
   const repeated = yield { ...trial, schedule: { ...schedule, isRepeated: true } };
-  return isFinishedByRepeat(repeated, whole, { roles: check.roles, isExcepted: check.settings.exceptsData });
+  return isFinishedByRepeat(repeated, whole, {
+    roles: checker.roles,
+    isExcepted: checker.settings.exceptsData,
+  });
 }
 
 /** @returns the route that gives the caller a new token in place of the lost one, if there is one */

@@ -81,7 +81,7 @@ export const ownWork: TrialKind<OwnTrial> = {
         : [];
     }),
 
-  *trialsOf(given, { check, progress, seen }) {
+  *trialsOf(given, { checker: check, progress, seen }) {
     const plain = plainTrial(given);
     const whole = withAllJobs(yield plain, check.roles);
     if (!cases.isAsExpected(given, whole)) return null;
@@ -90,7 +90,7 @@ export const ownWork: TrialKind<OwnTrial> = {
     return delays.map((slow) => ({ ...plain, schedule: { slow } }));
   },
 
-  *check({ case: given, schedule: { slow } }, { check }) {
+  *check({ case: given, schedule: { slow } }, { checker: check }) {
     const plain = plainTrial(given);
     const found = slow && (yield* tryDelay(plain, slow, withAllJobs(yield plain, check.roles), check));
     return found == null
@@ -147,17 +147,22 @@ export function* goesWrongAlone(
   pair: Case<Request>,
   together: Outcome,
   { differing }: Race,
-  check: TrialChecker,
+  checker: TrialChecker,
 ): Asking<Trial, boolean> {
   const areasOf = (rows: readonly Row[]): readonly string[] => rows.map(({ area }) => area);
   for (const [side, request] of pair.hasOwnWork === true ? pair.parties.entries() : []) {
     const plain = plainTrial({ ...pair, parties: [request] });
-    const whole = withAllJobs(yield plain, check.roles);
-    const own = withAllJobs(together, check.roles).steps.filter(
+    const whole = withAllJobs(yield plain, checker.roles);
+    const own = withAllJobs(together, checker.roles).steps.filter(
       ({ owner }) => owner === side || owner === 'job',
     );
-    for (const slow of check.leftOut.take('trials', nameOf(request.route), delaysIn(whole, check), COST)) {
-      const found = yield* tryDelay(plain, slow, whole, check);
+    for (const slow of checker.leftOut.take(
+      'trials',
+      nameOf(request.route),
+      delaysIn(whole, checker),
+      COST,
+    )) {
+      const found = yield* tryDelay(plain, slow, whole, checker);
       const { slow: late, rival } = found?.trial.schedule ?? {};
       const hasOvertaken = isBeforeIn(own, rival?.step, late?.step);
       const isSameData =
@@ -211,11 +216,11 @@ function* tryDelay(
   plain: OwnTrial,
   slow: Delay,
   whole: Outcome,
-  check: TrialChecker,
+  checker: TrialChecker,
 ): Asking<OwnTrial, { readonly trial: OwnTrial; readonly rows: readonly Row[] } | null> {
-  const { steps } = withAllJobs(yield { ...plain, schedule: { slow } }, check.roles);
+  const { steps } = withAllJobs(yield { ...plain, schedule: { slow } }, checker.roles);
   const step = stepAt(whole.steps, slow.step);
-  const overtaker = (step === undefined ? [] : laterRivalsOf(step, whole.steps, check.roles)).find(
+  const overtaker = (step === undefined ? [] : laterRivalsOf(step, whole.steps, checker.roles)).find(
     (candidate) => isBeforeIn(steps, nameIn(whole.steps, candidate), slow.step),
   );
   const rival =
@@ -224,7 +229,7 @@ function* tryDelay(
   // A finding calls the step of the request slow.
   const schedule = step?.owner === 'job' ? { slow: rival, rival: slow } : { slow, rival };
   const trial = { ...plain, schedule };
-  const rows = yield* rowsOf(trial, yield trial, check);
+  const rows = yield* rowsOf(trial, yield trial, checker);
   return rows === null || rows.length === 0 ? null : { trial, rows };
 }
 
@@ -288,12 +293,12 @@ function* awaitRetries(_: TrialRun, { harness }: Bench): Script {
 function* rowsAtEnd(
   trial: OwnTrial,
   outcome: Outcome,
-  check: TrialChecker,
+  checker: TrialChecker,
 ): Asking<OwnTrial, readonly Row[] | null> {
-  const late = yield* rowsOf(trial, outcome, check);
+  const late = yield* rowsOf(trial, outcome, checker);
   if (late === null || late.length === 0) return late;
   const quick = { ...trial, isQuick: true };
-  const early = yield* rowsOf(quick, yield quick, check);
+  const early = yield* rowsOf(quick, yield quick, checker);
   return early && late.filter(({ data }) => early.some((row) => row.data === data));
 }
 

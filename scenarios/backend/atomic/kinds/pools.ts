@@ -74,7 +74,7 @@ export const pools: TrialKind<PoolTrial> = {
     return [{ kind: pools.id, case: given, schedule: 'burst', isOnOne: true, repeat: 0 }];
   },
 
-  *check(trial, { check }): Asking<PoolTrial, Checked<PoolTrial>> {
+  *check(trial, { checker: check }): Asking<PoolTrial, Checked<PoolTrial>> {
     const { pool } = yield { ...trial, isQuick: check.isRestoring };
     if (pool === undefined) return 'undecided';
     return pool.isStarved ? { trial, isHarmful: true, data: [] } : 'passed';

@@ -49,7 +49,7 @@ export const staleReads: TrialKind<ReadTrial> = {
     survey.operations.flatMap((writer) => (isSafe(exampleOf(writer)) ? [] : listed(writer, survey, leftOut))),
 
   *trialsOf(given, search) {
-    const { check, progress } = search;
+    const { checker: check, progress } = search;
     const plain = { kind: staleReads.id, case: given, isOnOne: true, repeat: 0 };
     const forwards = yield* flushed(
       { ...plain, isQuick: check.isRestoring, schedule: { ...pairs.ordered(0, 1), waits: false } },
@@ -63,7 +63,7 @@ export const staleReads: TrialKind<ReadTrial> = {
   },
 
   *check(trial, search) {
-    const { check } = search;
+    const { checker: check } = search;
     for (const waits of [false, true]) {
       const quick = { ...trial, isQuick: check.isRestoring, schedule: { ...trial.schedule, waits } };
       const found = yield* compare(quick, yield* flushed(quick, search), check, (run) =>
@@ -224,17 +224,17 @@ function withoutReads(outcome: Outcome): Outcome {
 function* compare(
   trial: ReadTrial,
   outcome: Outcome,
-  check: TrialChecker,
+  checker: TrialChecker,
   run: (trial: ReadTrial) => Asking<ReadTrial, Outcome>,
 ): Asking<ReadTrial, Compared> {
   const { case: given, schedule } = trial;
   if (schedule.type === 'flush' || outcome.hit === null) return null;
   const hasWritingRead = outcome.steps.some(
-    (step) => typeof step.owner === 'number' && step.owner >= READ && partsOf(step, check.roles).length > 0,
+    (step) => typeof step.owner === 'number' && step.owner >= READ && partsOf(step, checker.roles).length > 0,
   );
   if (hasWritingRead) return null;
   const facts = {
-    ...pairs.plainFacts(check),
+    ...pairs.plainFacts(checker),
     requests: textsOf(given.parties),
     ignoresUnread: true,
     allowsErrors: true,
@@ -249,7 +249,7 @@ function* compare(
     });
   const ofData = yield* checked(withoutReads);
   if (ofData !== null) return ofData === 'unsure' ? ofData : null;
-  for (const side of replicasOf(given, check.hosts).keys()) {
+  for (const side of replicasOf(given, checker.hosts).keys()) {
     const withRead = (candidate: Outcome): Outcome => {
       const { status = '', body = '', result } = candidate.responses[READ + side] ?? {};
       const name = cases.requestOf(given, READ).route;

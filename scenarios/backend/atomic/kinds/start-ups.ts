@@ -60,7 +60,7 @@ export const startUps: TrialKind<StartTrial> = {
     ]);
   },
 
-  *trialsOf(given, { check, progress }) {
+  *trialsOf(given, { checker: check, progress }) {
     const plain = { kind: startUps.id, case: given, isOnOne: false, repeat: 0 };
     const serial = yield { ...plain, schedule: pairs.ordered(0, 1) };
     progress.hasVerdict = true;

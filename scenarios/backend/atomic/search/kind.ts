@@ -34,7 +34,7 @@ export interface TrialKind<T extends Trial = Trial> {
   /** Translates a trial into the moves that carry it out, such as sending a request or pausing it. */
   moves(trial: T, hosts: Hosts): readonly Move[];
   /** Decides whether an outcome is correct, by asking for the trial's references and comparing with them. */
-  verdict(trial: T, outcome: Outcome, check: TrialChecker): Asking<T, Verdict>;
+  verdict(trial: T, outcome: Outcome, checker: TrialChecker): Asking<T, Verdict>;
   /** A cheaper test that the search uses instead of `verdict`. Confirming a failure still uses `verdict`. */
   check?(trial: T, search: Search<T>): Asking<Trial, Checked<T>>;
   /** If all trials of a case were undecided, keep the case, so that another world tries it again. */
@@ -54,7 +54,7 @@ export interface TrialKind<T extends Trial = Trial> {
   /** Whether the user's options exclude a case. By default, `except` must match its name or a request. */
   isAccepted?(given: T['case'], settings: Settings): boolean;
   /** Makes a case that tests the steps which only the loser of a race sends. Null if none is needed. */
-  caseAfter?(loss: Loss, check: TrialChecker): T['case'] | null;
+  caseAfter?(loss: Loss, checker: TrialChecker): T['case'] | null;
   /** Runs before the starting data of a trial is restored or saved. */
   beforeData?(trial: T, bench: Bench): Script;
   /** A trial of this kind may leave a program stuck, so each reference needs a fresh world of its own. */
@@ -113,7 +113,7 @@ export interface TrialChecker {
 /** The state of the search through the cases of one subject. */
 export interface Search<T extends Trial = Trial> {
   readonly subject: Subject<T['case']>;
-  readonly check: TrialChecker;
+  readonly checker: TrialChecker;
   readonly progress: Progress<T>;
   /** A kind records here what earlier cases have covered, so that later cases can skip it. */
   readonly seen: Set<string>;

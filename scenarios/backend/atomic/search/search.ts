@@ -10,23 +10,23 @@ const SMALL_WEIGHT_MAX = 2;
 export function* searchSubject<T extends Trial>(
   kind: TrialKind<T>,
   subject: Subject<T['case']>,
-  check: TrialChecker,
+  checker: TrialChecker,
   progress: Progress<T>,
 ): Asking<Trial, void> {
   const { name, depth } = subject;
-  const search: Search<T> = { subject, check, progress, seen: new Set() };
+  const search: Search<T> = { subject, checker, progress, seen: new Set() };
   for (const given of subject.cases) {
     const listed = progress.left.has(given) ? yield* kind.trialsOf(given, search) : null;
     if (listed === null) continue;
-    const trials = check.leftOut.take('trials', name, listed, kind.cost);
+    const trials = checker.leftOut.take('trials', name, listed, kind.cost);
     let undecided = 0;
     for (const trial of trials) {
-      const checked = yield* kind.check?.(trial, search) ?? checkByVerdict(kind, trial, check);
+      const checked = yield* kind.check?.(trial, search) ?? checkByVerdict(kind, trial, checker);
       undecided += Number(checked === 'undecided');
       progress.hasVerdict ||= checked !== 'undecided';
       if (typeof checked === 'string') continue;
-      if (check.settings.exceptsFinding(kind.nameOf(checked.trial.case), checked.data)) {
-        check.leftOut.add({
+      if (checker.settings.exceptsFinding(kind.nameOf(checked.trial.case), checked.data)) {
+        checker.leftOut.add({
           subject: name,
           reason: `except accepts its finding in ${checked.data.join(', ')}`,
         });
@@ -34,15 +34,15 @@ export function* searchSubject<T extends Trial>(
       }
       progress.suspects.push(checked);
       // Each trial takes a world of its own here.
-      if (check.isRestoring || !checked.isHarmful || isSmall(checked)) continue;
-      return check.leftOut.add({
+      if (checker.isRestoring || !checked.isHarmful || isSmall(checked)) continue;
+      return checker.leftOut.add({
         subject: name,
         reason:
           'its result depends on the memory of a program, so its test ended at the first suspected race',
       });
     }
     if (undecided > 0 && depth === 'all')
-      check.leftOut.add({ subject: name, reason: 'some of its trials had no verdict' });
+      checker.leftOut.add({ subject: name, reason: 'some of its trials had no verdict' });
     if (kind.retries !== true || undecided === 0 || undecided < trials.length) progress.left.delete(given);
     if (depth !== 'all' && progress.hasVerdict) break;
   }
@@ -52,9 +52,9 @@ export function* searchSubject<T extends Trial>(
 export function* checkByVerdict<T extends Trial>(
   kind: TrialKind<T>,
   trial: T,
-  check: TrialChecker,
+  checker: TrialChecker,
 ): Asking<T, Checked<T>> {
-  const verdict = yield* kind.verdict(trial, yield trial, check);
+  const verdict = yield* kind.verdict(trial, yield trial, checker);
   if (verdict.state !== 'found') return verdict.state;
   const { state: _, described, ...harm } = verdict;
   return { ...harm, trial, data: described.violation.mistake.data };

@@ -17,14 +17,14 @@ export function checkRepro(
   plan: ScenarioPlan,
   task: TaskOf<'trial'>,
   first: SteeredRun,
-  check: TrialChecker,
+  checker: TrialChecker,
   crashes: CrashChecker,
 ): SeedResult {
   const { trial } = task;
-  const isSkipped = task.mustWork === undefined && isAccepted(kindOf(trial), trial.case, check.settings);
+  const isSkipped = task.mustWork === undefined && isAccepted(kindOf(trial), trial.case, checker.settings);
   const crashed = isSkipped ? null : crashes.resultOf(plan, task, first);
   if (crashed !== null) return crashed;
-  const result = checkOutcome(plan, task, first, check, crashes.run);
+  const result = checkOutcome(plan, task, first, checker, crashes.run);
   if (isSkipped || result.findings.length > 0) return result;
   // A fix may have moved the crash, or turned a race into one, as a unique index does.
   const [other] = crashes.confirmAll().flatMap((confirmed) => confirmed.result.findings);
@@ -41,7 +41,7 @@ function checkOutcome(
   plan: ScenarioPlan,
   task: TaskOf<'trial'>,
   first: SteeredRun,
-  check: TrialChecker,
+  checker: TrialChecker,
   run: RunSteered,
 ): SeedResult {
   const { trial } = task;
@@ -52,10 +52,10 @@ function checkOutcome(
       return withEditLines(result, task.walk, trial.case);
     // The code has changed, and a program now fails on restored data. It may do so only there.
     const alone = { ...task, hasReferences: false };
-    return checkOutcome(plan, alone, run(withTask(plan, alone)), check, run);
+    return checkOutcome(plan, alone, run(withTask(plan, alone)), checker, run);
   }
-  if (task.mustWork === undefined && isAccepted(kind, trial.case, check.settings)) return result;
-  const fresh = new FreshRuns(plan, task.walk, check, run);
+  if (task.mustWork === undefined && isAccepted(kind, trial.case, checker.settings)) return result;
+  const fresh = new FreshRuns(plan, task.walk, checker, run);
   let verdict = fresh.verdictOf(trial, first);
   const hasAim = kind.aimOf?.(trial.schedule) != null;
   const isStepGone = hasAim && resultOf(first)?.outcome.hit === null;
@@ -69,7 +69,7 @@ function checkOutcome(
   if (verdict.state === 'undecided')
     return { ...result, undecided: [{ property: ID, message: verdict.why }] };
   const settings =
-    task.mustWork === undefined ? check.settings : { ...check.settings, exceptsFinding: () => false };
+    task.mustWork === undefined ? checker.settings : { ...checker.settings, exceptsFinding: () => false };
   return verdict.state === 'passed' ? result : withFound(result, verdict, trial, settings, task.walk);
 }
 
@@ -101,7 +101,7 @@ function checkOtherSteps(trial: Trial, fresh: FreshRuns): Verdict {
     usesMemory: false,
   };
   const progress = progressOf(subject);
-  fresh.answer(searchSubject(kindOf(subject), subject, fresh.check, progress));
+  fresh.answer(searchSubject(kindOf(subject), subject, fresh.checker, progress));
   for (const suspect of progress.suspects) {
     const { verdict } = fresh.confirm(suspect.trial, true);
     if (verdict.state !== 'found') continue;

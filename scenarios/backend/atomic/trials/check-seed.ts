@@ -62,18 +62,18 @@ export class SeedChecker {
     plan: ScenarioPlan,
     task: TaskOf<'subjects'>,
     first: SteeredRun,
-    check: TrialChecker,
+    checker: TrialChecker,
     checking: Checking,
     crashes: CrashChecker,
   ) {
     this.#plan = plan;
     this.#task = task;
     this.#subjects = new Set(task.subjects);
-    check.leftOut.add(...(task.leftOut ?? []));
+    checker.leftOut.add(...(task.leftOut ?? []));
     this.#first = first;
     this.#crashes = crashes;
     this.#checking = { ...checking, run: crashes.run };
-    this.#fresh = new FreshRuns(plan, task.walk, check, crashes.run);
+    this.#fresh = new FreshRuns(plan, task.walk, checker, crashes.run);
   }
 
   check(): SeedResult {
@@ -94,12 +94,12 @@ export class SeedChecker {
   }
 
   #leaveOut(subject: string, reason: string): void {
-    this.#fresh.check.leftOut.add({ subject, reason });
+    this.#fresh.checker.leftOut.add({ subject, reason });
   }
 
   /** @returns the subjects that only fresh worlds can finish */
   #searchRestoredData(): readonly Subject[] {
-    const { leftOut } = this.#fresh.check;
+    const { leftOut } = this.#fresh.checker;
     const stuck: Subject[] = [];
     let left: readonly Subject[] = this.#task.subjects.filter(({ usesMemory }) => !usesMemory);
     let harness = this.#first.steered as TrialHarness<Searched>;
@@ -128,7 +128,7 @@ export class SeedChecker {
   #restOfWorld(harness: TrialHarness<Searched>, given: readonly Subject[]): readonly Subject[] {
     const { result: searched, succeeded, leftOut } = harness;
     for (const name of succeeded) this.#succeeded.add(name);
-    this.#fresh.check.leftOut.add(...leftOut.entries, ...guessedReadsIn(harness));
+    this.#fresh.checker.leftOut.add(...leftOut.entries, ...guessedReadsIn(harness));
     this.#trials += searched?.trials ?? 0;
     const subjects = [...new Set([...given, ...(searched?.progress.keys() ?? [])])];
     const progress = new Map(
@@ -150,7 +150,7 @@ export class SeedChecker {
     if (this.#worst.has(given.name)) return this.#leaveOut(given.name, HAS_VIOLATION);
     const subject = { ...given, usesMemory: true };
     const progress = progressOf(subject);
-    const { failed, check, trials } = this.#fresh;
+    const { failed, checker: check, trials } = this.#fresh;
     const failures = failed.length;
     const most = check.leftOut.most('freshRuns', cost);
     this.#fresh.answer(searchSubject(kindOf(subject), subject, check, progress), most);
@@ -189,7 +189,7 @@ export class SeedChecker {
   /** A subject reports its worst violation. Without one, it reports one warning. */
   #confirmAll(subject: Subject, suspects: readonly Suspect[], walks?: Searched['walks']): void {
     const { name } = subject;
-    const { leftOut } = this.#fresh.check;
+    const { leftOut } = this.#fresh.checker;
     const isWanted = (suspect: Suspect): boolean => {
       const worst = this.#worst.get(name)?.suspect;
       return (
@@ -219,12 +219,12 @@ export class SeedChecker {
 
   /** Most pairs may differ in the audit log. One warning says so, unless a rule asks for more. */
   #hasWarnedOf({ unread }: Suspect): boolean {
-    return unread !== undefined && this.#unread.has(unread) && !this.#fresh.check.settings.hasRules;
+    return unread !== undefined && this.#unread.has(unread) && !this.#fresh.checker.settings.hasRules;
   }
 
   #checkSuspect(suspect: Suspect, subject: Subject, shortWalk: readonly PlannedCall[] | undefined): void {
     const { name } = subject;
-    const { failed, check } = this.#fresh;
+    const { failed, checker: check } = this.#fresh;
     const failures = failed.length;
     this.#confirmed.add(keyOfTrial(suspect.trial));
     const {
@@ -267,7 +267,7 @@ export class SeedChecker {
     const { trial } = suspect;
     const usesMemory = subject.usesMemory || kindOf(trial).hasFreshReferences === true;
     if (shortWalk !== undefined && shortWalk.length <= trial.case.start.call) {
-      const short = new FreshRuns(this.#plan, shortWalk, this.#fresh.check, this.#checking.run);
+      const short = new FreshRuns(this.#plan, shortWalk, this.#fresh.checker, this.#checking.run);
       const confirmation = short.confirm(trial, usesMemory);
       const { verdict, result } = confirmation;
       this.#trials += short.trials;
@@ -300,7 +300,7 @@ export class SeedChecker {
     const once = (texts: readonly string[]): Counts => Object.fromEntries(texts.map((text) => [text, 1]));
     const ones = (isWanted: (subject: Subject) => boolean): Counts =>
       once(subjects.filter(isWanted).map(({ name }) => name));
-    const { leftOut } = this.#fresh.check;
+    const { leftOut } = this.#fresh.checker;
     const due = isWhole ? subjects.filter(({ depth }) => depth === 'all') : [];
     const entered = new Set(leftOut.entries.map(({ subject }) => subject));
     assert(

@@ -42,13 +42,13 @@ export class CrashChecker {
   readonly #restarted: readonly number[];
   readonly #suspects: { readonly plan: ScenarioPlan; readonly crash: Crash }[] = [];
 
-  constructor({ properties, mixed }: Scenario, check: TrialChecker, run: RunSteered) {
-    this.#checker = check;
+  constructor({ properties, mixed }: Scenario, checker: TrialChecker, run: RunSteered) {
+    this.#checker = checker;
     this.#run = run;
     this.#check = properties.find((property): property is CrashCheck => 'exceptsCrash' in property);
     this.#isOff = this.#check === undefined && properties.some(({ family }) => family === healthCheck.family);
     const restartsAll = (mixed?.mixes.length ?? 0) > 0;
-    this.#restarted = check.hosts.services.flatMap(({ hosts, isRestarted = restartsAll }) =>
+    this.#restarted = checker.hosts.services.flatMap(({ hosts, isRestarted = restartsAll }) =>
       isRestarted ? hosts : [],
     );
   }

@@ -21,16 +21,16 @@ export class FreshRuns {
   trials = 0;
   /** The runs in which a program has crashed or hung. */
   readonly failed: OwnRun[] = [];
-  readonly check: TrialChecker;
+  readonly checker: TrialChecker;
   readonly #plan: ScenarioPlan;
   readonly #walk: readonly PlannedCall[];
   readonly #run: RunSteered;
   readonly #known = new Map<string, Outcome | null>();
 
-  constructor(plan: ScenarioPlan, walk: readonly PlannedCall[], check: TrialChecker, run: RunSteered) {
+  constructor(plan: ScenarioPlan, walk: readonly PlannedCall[], checker: TrialChecker, run: RunSteered) {
     this.#plan = plan;
     this.#walk = walk;
-    this.check = check;
+    this.checker = checker;
     this.#run = run;
   }
 
@@ -49,7 +49,7 @@ export class FreshRuns {
   verdictOf(trial: Trial, run: SteeredRun): Verdict {
     const result = resultOf(run);
     if (result === undefined) return { state: 'undecided', why: 'the run ended before its trial' };
-    const verdict = result.verdict ?? this.answer(kindOf(trial).verdict(trial, result.outcome, this.check));
+    const verdict = result.verdict ?? this.answer(kindOf(trial).verdict(trial, result.outcome, this.checker));
     return verdict ?? { state: 'undecided', why: 'a run to compare it with ended before its trial' };
   }
 
@@ -89,7 +89,7 @@ export class FreshRuns {
 
   #taskOf(trial: Trial): TaskOf<'trial'> {
     const walk = this.#walk.filter(({ index }, i) => (index ?? i) <= trial.case.start.call);
-    return { type: 'trial', walk, roles: this.check.roles, trial, isTold: trial.needsStacks === true };
+    return { type: 'trial', walk, roles: this.checker.roles, trial, isTold: trial.needsStacks === true };
   }
 }
 

@@ -34,7 +34,7 @@ const CLOCKS_MAX = 100;
 const LATE_WORK_US = 65_000_000;
 
 /** @throws Obstacle */
-export function* tryFresh(bench: Bench, task: TaskOf<'trial'>, check: TrialChecker): Script {
+export function* tryFresh(bench: Bench, task: TaskOf<'trial'>, checker: TrialChecker): Script {
   const { harness } = bench;
   const { trial, walk } = task;
   const late = new LateWork(bench);
@@ -45,7 +45,7 @@ export function* tryFresh(bench: Bench, task: TaskOf<'trial'>, check: TrialCheck
   if (task.hasReferences !== true) return;
   const own = { ...trial, case: withOwnIds(trial.case, harness) };
   const references = new References(bench, first.saved, late);
-  const asking = kindOf(trial).verdict(own, outcome, check);
+  const asking = kindOf(trial).verdict(own, outcome, checker);
   let next = asking.next();
   while (next.done !== true) next = asking.next(yield* references.outcomeOf(next.value));
   // The references have met the memory that the trial has left. If that matters, the trial now differs, too.

@@ -39,7 +39,7 @@ const PREPARED_MAX = 8;
 const PATIENCE_EVENTS = 10_000;
 
 /** @throws Obstacle */
-export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, check: TrialChecker): Script {
+export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, checker: TrialChecker): Script {
   const { harness } = bench;
   const subjects = task.subjects.filter(({ usesMemory }) => !usesMemory).slice(0, task.head);
   const searched: Searched = {
@@ -61,7 +61,7 @@ export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, check: TrialC
   for (const [i, { subject, progress, cases }] of turns.entries()) {
     showProgress(`${i + 1} of ${turns.length}`);
     searched.current = subject;
-    const asking = searchSubject(kindOf(subject), { ...subject, cases }, check, progress);
+    const asking = searchSubject(kindOf(subject), { ...subject, cases }, checker, progress);
     for (let next = asking.next(); next.done !== true;)
       next = asking.next(yield* trials.outcomeOf(next.value));
     searched.current = undefined;
@@ -72,7 +72,7 @@ export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, check: TrialC
         shortWalk(task.walk, calls, suspect.trial.case, trials.outcomesFrom(suspect.trial.case)),
       );
     }
-    const further = progress.losses.splice(0).flatMap((loss) => subjectsAfter(loss, check, followed));
+    const further = progress.losses.splice(0).flatMap((loss) => subjectsAfter(loss, checker, followed));
     const added = new Map(further.map((next) => [next, progressOf(next)]));
     for (const [next, own] of added) searched.progress.set(next, own);
     turns.splice(i + 1, 0, ...turnsOf(added));
@@ -85,10 +85,10 @@ export function* searchAll(bench: Bench, task: TaskOf<'subjects'>, check: TrialC
 }
 
 /** Each kind may try the steps of a loser. @param followed the paths that losers have taken so far */
-function subjectsAfter(loss: Loss, check: TrialChecker, followed: Set<string>): readonly Subject[] {
-  const { settings } = check;
+function subjectsAfter(loss: Loss, checker: TrialChecker, followed: Set<string>): readonly Subject[] {
+  const { settings } = checker;
   return trialKinds.flatMap((kind) => {
-    const given = settings.skips(kind.id) ? null : (kind.caseAfter?.(loss, check) ?? null);
+    const given = settings.skips(kind.id) ? null : (kind.caseAfter?.(loss, checker) ?? null);
     if (given === null || isAccepted(kind, given, settings)) return [];
     const name = `${kind.nameOf(given)}, after a lost race`;
     const isFirst = isNew([name, ...namesOfSteps(loss.later)].join(), followed);

@@ -1,4 +1,7 @@
-/** A whole campaign of `atomicCalls()`, beside its requests on plain Node with real servers. */
+/**
+ * A benchmark: the CPU time that `atomicCalls()` needs to try all races of a sample backend, compared with
+ * the time that the same requests take on plain Node with real servers.
+ */
 import { randomUUID } from 'node:crypto';
 import { atomicCalls } from '../../../backend/atomic/atomic-calls.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';

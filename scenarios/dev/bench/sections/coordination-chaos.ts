@@ -21,30 +21,27 @@ const least = {
   'barrier-timed-out': 0.05,
   'values-merged': 1,
 } as const;
-/** Each of them reports a transition, so a reach is hit five times. */
+/** Each of them reports a transition, so a coverage goal is reached five times. */
 const REPLICAS = 5;
 
 export async function measure(measuring: Measuring): Promise<Measured> {
   const world = coordinationChaosLasting(sized(measuring, chaosMs));
   const passes = await repeated(measuring, name, () => runSeeds(world, chaosSeeds));
   const pass = passes[0]!;
-  const rates = Object.entries(least).map(([goals, min]) => ({
-    reach: goals,
+  const rates = Object.entries(least).map(([goal, min]) => ({
+    goal,
     min,
-    rate: perVirtualSecond(pass, (result) => result.reach[goals] ?? 0) / REPLICAS,
+    rate: perVirtualSecond(pass, (result) => result.reach[goal] ?? 0) / REPLICAS,
   }));
   return {
     figures: chaosFigures(passes),
-    notes: [
-      `a virtual second: ${rates.map(({ reach: goals, rate }) => `${rate.toFixed(2)} ${goals}`).join(', ')}`,
-    ],
+    notes: [`a virtual second: ${rates.map(({ goal, rate }) => `${rate.toFixed(2)} ${goal}`).join(', ')}`],
     violations: [
       ...violationsOf(world, passes),
       ...rates
         .filter(({ rate, min }) => measuring.work === 1 && rate < min)
         .map(
-          ({ reach: goals, rate, min }) =>
-            `at least ${min} ${goals} a virtual second; there were ${rate.toFixed(2)}`,
+          ({ goal, rate, min }) => `at least ${min} ${goal} a virtual second; there were ${rate.toFixed(2)}`,
         ),
     ],
   };

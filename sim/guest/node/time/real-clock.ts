@@ -1,4 +1,7 @@
-/** The thread's clock, wherever the language or Node reads it. During an event it is the program's. */
+/**
+ * Patches the functions with which JavaScript and Node read the time, such as `Date.now()`. While code of a
+ * simulated program runs, they return that program's virtual time, and otherwise the real time.
+ */
 import { inspect } from 'node:util';
 import { currentGuest } from '../../program/current.ts';
 import type { Guest } from '../../program/guest.ts';

@@ -54,7 +54,7 @@ export const otherUsers: TrialKind<UsersTrial> = {
   },
 
   /** Its suspect has two parties. */
-  *check(trial, { check }) {
+  *check(trial, { checker: check }) {
     const quick = { ...trial, isQuick: true };
     const forwards = yield { ...quick, schedule: pairs.ordered(0, 1) };
     const outcome = yield quick;
@@ -142,7 +142,7 @@ function factsOf({ parties, known, foreign }: UsersCase): UserFacts {
 function* compare(
   trial: UsersTrial,
   outcome: Outcome,
-  check: TrialChecker,
+  checker: TrialChecker,
 ): Asking<UsersTrial, Found | null> {
   const orders = [
     yield { ...trial, schedule: pairs.ordered(0, 1) },
@@ -164,7 +164,7 @@ function* compare(
   const foreign = foreignWriteIn(outcome, orders);
   if (foreign === null) return null;
   // A request may write the rows of others in one batch. Then the data is that of an order.
-  const facts = { ...pairs.plainFacts(check), requests: textsOf(trial.case.parties) };
+  const facts = { ...pairs.plainFacts(checker), requests: textsOf(trial.case.parties) };
   const race = yield* pairs.compareWithOrders<UsersTrial>(outcome, facts, function* (schedule, repeat) {
     return yield { ...trial, repeat, ...(schedule !== null && { schedule }) };
   });

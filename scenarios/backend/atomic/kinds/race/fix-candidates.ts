@@ -53,17 +53,17 @@ export function withFixes(
   { orders }: Race,
   together: Outcome,
   constants: readonly string[],
-  check: TrialChecker,
+  checker: TrialChecker,
 ): Described {
   const { violation } = described;
   const words = violation.trial?.requests.flatMap(({ text }) => text.split(/[^\w-]+/)) ?? [];
   const fixes = fixesFor({
     steps: causedSteps(together),
-    racing: racingSteps(together, orders, check.roles.queues),
+    racing: racingSteps(together, orders, checker.roles.queues),
     changes: { together: together.changes, orders: orders.map(({ changes }) => changes) },
     isConstant: (value) =>
       constants.includes(value) || (/^(true|false|t|f)$/.test(value) && !words.includes(value)),
-    fixesOf: (server) => definitionOf(serviceAt(check.hosts.services, server)?.kind ?? '')?.fixes,
+    fixesOf: (server) => definitionOf(serviceAt(checker.hosts.services, server)?.kind ?? '')?.fixes,
   });
   return { ...described, violation: { ...violation, fixes } };
 }

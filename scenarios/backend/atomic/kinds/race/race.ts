@@ -234,7 +234,7 @@ function* trialsOfPair(
   given: PairCase,
   search: Search<RaceTrial>,
 ): Asking<RaceTrial, readonly RaceTrial[] | null> {
-  const { subject, check: checker, seen } = search;
+  const { subject, checker, seen } = search;
   const plain = {
     kind: race.id,
     case: given,
@@ -266,7 +266,7 @@ function* trialsOfPair(
 /** A is held again at each step after its loss. The orders then follow the winner, so A must fit there. */
 function* trialsAfterLoss(
   given: PairCase,
-  { check: checker, progress }: Search<RaceTrial>,
+  { checker, progress }: Search<RaceTrial>,
 ): Asking<RaceTrial, readonly RaceTrial[]> {
   const plain = { kind: race.id, case: given, isOnOne: false, repeat: 0 };
   const lost = yield { ...plain, schedule: LOSES };
@@ -306,7 +306,7 @@ function overlapsOf(
   orders: readonly Outcome[],
   search: Search<RaceTrial>,
 ): readonly Overlap[] {
-  const { hosts, settings } = search.check;
+  const { hosts, settings } = search.checker;
   const { usesMemory, depth } = search.subject;
   const second = 1 - first;
   const held = cases.requestOf(given, first);
@@ -317,7 +317,7 @@ function overlapsOf(
       : causedSteps(order).filter(({ owner }) => owner === second),
   );
   const isAnywhere = usesMemory || settings.comparesBody(held) || (first === 0 && !given.expected.writes);
-  const holds = holdsOf(own, others, rolesOf(given, search.check), isAnywhere);
+  const holds = holdsOf(own, others, rolesOf(given, search.checker), isAnywhere);
   const hasTwo = hasTwoReplicas(given, hosts);
   const mayShareMemory = isAnywhere || (first === 0 && held.route === cases.requestOf(given, 1).route);
   const onData = holds.flatMap(({ hold, meetsData }) => (meetsData ? [{ hold, isOnOne: !hasTwo }] : []));
@@ -342,7 +342,7 @@ function overlapsOf(
 /** @param triesOneOrder most pairs commute, so the other order is seldom needed */
 function* check(
   trial: RaceTrial,
-  { subject, check: checker, progress }: Search<RaceTrial>,
+  { subject, checker, progress }: Search<RaceTrial>,
   triesOneOrder: boolean,
 ): Asking<Trial, Checked<RaceTrial>> {
   const wantsWarning = subject.depth === 'all' && progress.suspects.length === 0;

@@ -53,7 +53,7 @@ export const timers: TrialKind<TimerTrial> = {
 
   list: (survey, leftOut) => [...subjectsOfTimers(survey, leftOut), ...subjectsOfJobs(survey, leftOut)],
 
-  *trialsOf(given, { check, progress, seen }) {
+  *trialsOf(given, { checker: check, progress, seen }) {
     const { roles } = check;
     const side = tickSideOf(given);
     const plain = { kind: timers.id, case: given, isOnOne: false, repeat: 0 };
@@ -156,7 +156,7 @@ function workIn({ steps, changes }: Outcome, side: Side, roles: Roles): readonly
 /** Null: the login of the request has expired. */
 function* trialsOfCase(
   plain: Omit<TimerTrial, 'schedule'>,
-  check: TrialChecker,
+  checker: TrialChecker,
 ): Asking<TimerTrial, readonly TimerTrial[] | null> {
   const given = plain.case;
   const isTwice = requestsOf(given).length === 0;
@@ -167,7 +167,7 @@ function* trialsOfCase(
   const ofTick = stepsOfFirst(forwards, 0);
   const ofOther = isTwice ? ofTick : stepsOfFirst(backwards, 1);
   // Here the queue that a tick empties is data, too.
-  const roles = { ...check.roles, queues: [], read: areasIn([...ofTick, ...ofOther], 'reads') };
+  const roles = { ...checker.roles, queues: [], read: areasIn([...ofTick, ...ofOther], 'reads') };
   const swapped = {
     ...given,
     parties: [...given.parties.slice(0, 2).toReversed(), ...given.parties.slice(2)],
@@ -179,7 +179,7 @@ function* trialsOfCase(
     ? []
     : holdsOf(ofOther, ofTick, roles, false).filter(({ meetsData }) => meetsData);
   const serial: TimerTrial = { ...plain, schedule: pairs.ordered(0, 1) };
-  const isDoubled = isTwice && (yield* doubledIn(serial, forwards, check)).length > 0;
+  const isDoubled = isTwice && (yield* doubledIn(serial, forwards, checker)).length > 0;
   const held = (own: TimerCase, holds: readonly HeldRequest[]): readonly TimerTrial[] =>
     holds.map(({ hold }) => ({ ...plain, case: own, schedule: pairs.overlap(hold) }));
   // Each party gets its first holds before the other gets its later ones.
@@ -194,7 +194,7 @@ function* trialsOfCase(
 function* compare(
   trial: TimerTrial,
   outcome: Outcome,
-  check: TrialChecker,
+  checker: TrialChecker,
 ): Asking<TimerTrial, Race | 'unsure' | null> {
   const given = trial.case;
   const isTwice = requestsOf(given).length === 0;
@@ -204,14 +204,14 @@ function* compare(
   const ofTwo = (run: Outcome): Outcome => ({ ...run, responses: run.responses.slice(0, 2) });
   // A tick reads data, too.
   const read = [
-    ...check.roles.read,
-    ...areasIn(causedSteps(outcome), 'reads').filter((area) => !check.roles.queues.includes(area)),
+    ...checker.roles.read,
+    ...areasIn(causedSteps(outcome), 'reads').filter((area) => !checker.roles.queues.includes(area)),
   ];
   const facts = {
-    ...pairs.plainFacts(check),
-    roles: { ...check.roles, read },
+    ...pairs.plainFacts(checker),
+    roles: { ...checker.roles, read },
     requests: textsOf(requestsOf(given)),
-    onLeftOut: (leftOut: LeftOut) => check.leftOut.add(leftOut),
+    onLeftOut: (leftOut: LeftOut) => checker.leftOut.add(leftOut),
   };
   if (isTwice) {
     const orders = [
@@ -219,7 +219,7 @@ function* compare(
       yield { ...trial, schedule: pairs.ordered(1, 0) },
     ];
     const signed = fieldsOfReplicas(orders);
-    facts.isExcepted = (name) => signed.includes(name) || check.settings.exceptsData(name);
+    facts.isExcepted = (name) => signed.includes(name) || checker.settings.exceptsData(name);
   }
   const runs = [outcome];
   const found = yield* pairs.compareWithOrders<TimerTrial>(
@@ -235,7 +235,7 @@ function* compare(
   // A timer that is late still ticks after the request. But a job then overlaps it.
   const hasLateOrder = !isTwice && runs.some(isLate) && (found !== null || isJob(tick));
   const hasOtherJob =
-    found !== null && isJob(tick) && runs.some((run) => hasJobBehind(run, tick, check.roles));
+    found !== null && isJob(tick) && runs.some((run) => hasJobBehind(run, tick, checker.roles));
   return hasLateOrder || hasOtherJob ? 'unsure' : found;
 }
 
@@ -269,10 +269,10 @@ function* doubledIn(
 function* verdictOfOrder(
   trial: TimerTrial,
   outcome: Outcome,
-  check: TrialChecker,
+  checker: TrialChecker,
 ): Asking<TimerTrial, Verdict> {
   const given = trial.case;
-  const rows = requestsOf(given).length === 0 ? yield* doubledIn(trial, outcome, check) : [];
+  const rows = requestsOf(given).length === 0 ? yield* doubledIn(trial, outcome, checker) : [];
   if (rows.length === 0) return { state: 'passed' };
   const areas = rows.map(({ area }) => area);
   const [first, other] = [0, 1].map((side) =>
