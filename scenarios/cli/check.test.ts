@@ -155,7 +155,7 @@ describe('one history', () => {
           verdict: 'not-linearizable',
           format: 'jepsen-edn',
           model: { name: 'cas-register', from: 'guess', file: null },
-          operations: { total: 2, ok: 2 },
+          operations: { total: 2, ok: 2, failed: 0, unknown: 0, processes: 2, notJudged: 0 },
           violation: { operation: { process: 1, value: null }, history: [{ id: 0 }, { id: 1 }] },
         },
       ],

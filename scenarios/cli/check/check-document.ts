@@ -26,14 +26,14 @@ function entryOf(outcome: FileOutcome): object {
   }
   const { file, format, model, modelFrom, modelFile, counts, result, howFar, readMs, checkMs } = outcome;
   const { layout, streamed, cut, initial, warning, isUntested, faults } = outcome;
-  const { names: _, isKnown: _known, ...operations } = counts;
+  const { total, ok, failed, unknown, processes, notChecked } = counts;
   return {
     file,
     verdict,
     format,
     layout,
     model: { name: model, from: modelFrom, file: modelFile },
-    operations,
+    operations: { total, ok, failed, unknown, processes, notJudged: notChecked },
     ...(initial !== null && { initial: initial.value }),
     ...(streamed !== null && { streamed }),
     ...(cut !== null && { cut }),
