@@ -11,6 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { buildCommandLine } from './command-line-bundle.mjs';
 import { writeDeclarations } from './declarations.mjs';
 import { isFresh, markFresh, stampOfInputs } from './freshness.mjs';
+import { keepClassNames } from './class-names.mjs';
 import { keepUrl } from './import-meta.mjs';
 import { inOneFunction, withCodeInCommonJs } from './one-function.mjs';
 import { buildBrowser } from '../reports/page/build-browser.mjs';
@@ -87,11 +88,7 @@ const keepNames = {
     onLoad({ filter: /\.ts$/ }, async ({ path }) => {
       const source = relative(root, path).replaceAll('\\', '/');
       const url = `import.meta.url.replace(/\\/dist\\/(?!.*\\/dist\\/).*/, '/dist/${source.replace(/ts$/, 'js')}')`;
-      const setName = `static { Object.defineProperty(this, 'name', { value: '$1', configurable: true }); }`;
-      const text = readFileSync(path, 'utf8').replace(
-        /^(?:export )?(?:abstract )?class (\w+)[^{]*\{/gm,
-        `$& ${setName}`,
-      );
+      const text = await keepClassNames(readFileSync(path, 'utf8'));
       return { contents: await keepUrl(text, source, url), loader: 'ts' };
     });
   },

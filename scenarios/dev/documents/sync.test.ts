@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root, runNode } from '../../cli/installed-package.test-support.ts';
@@ -16,6 +17,12 @@ test('the files of init sync type-check', () => {
   project.write('tsconfig.json', JSON.stringify({ compilerOptions, include: ['stormglass'] }));
   const tsc = join(root, 'node_modules/typescript-native/bin/tsc');
   expect(runNode(project.folder, [tsc, '-p', '.'])).toEqual({ code: 0, out: '', err: '' });
+});
+
+test('the build leaves the class in the written engine as it is', () => {
+  expect(readFileSync(join(project.folder, 'stormglass/engine.ts'), 'utf8')).toContain(
+    'export class Engine {\n',
+  );
 });
 
 test('the engine loses an edit as the page shows, and passes with its fix, also with deletions', async () => {
