@@ -90,6 +90,8 @@ export const processAlive: Property = {
           });
         },
         stopped: (o, e) => {
+          // A user's protocol may have an observation of this name that means something else.
+          if (typeof o.code !== 'string' || typeof o.message !== 'string') return;
           const disks = [diskOf(e.node, ''), diskOf(e.node, String(e.group))];
           if (o.code === 'DISK_FAILED' && disks.some((disk) => refusedIn.get(disk) === e.boot)) return;
           if (o.code === 'IDENTITY_LOST' && disks.some((disk) => damaged.has(disk))) return;

@@ -66,6 +66,16 @@ test('a message that a host of the conflict heard late is shown', () => {
   expect(timeline).toContain('n2 heard from n0 late, after a newer message: "old"');
 });
 
+test('a crash of the sender of a message that the conflict heard is shown', () => {
+  const timeline = timelineOf((run) => {
+    decides(run, 1, 't1', 'commit');
+    run.step(0, { kind: 'crash', observed: [{ kind: 'crashed', power: true }] });
+    run.step(2, { message: run.send(run.step(0), 2, 'abort'), text: '0>2 #1 {"tx":"t1"}' });
+    return decides(run, 2, 't1', 'abort');
+  });
+  expect(timeline).toContain('n0 lost power');
+});
+
 test('without a shared value, the last observations are shown', () => {
   const timeline = timelineOf((run) => {
     for (let tx = 1; tx < 9; tx += 1) decides(run, 1, `t${tx}`, 'commit');

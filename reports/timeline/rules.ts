@@ -91,11 +91,14 @@ const election: Weigh = {
   transferStarted: (_, mine) => as('election', mine ? 46 : 36),
 };
 
+/** A user's protocol may emit a kind with the same name, and without these lists. */
 const host: Weigh = {
   crashed: (_, mine) => (mine ? as('host', 63) : null),
   // A host has nothing to recover at its first boot.
   recovered: (o, mine) =>
-    mine && o.term + o.base + o.terms.length > 0 ? as('host', o.repairing ? 72 : 59) : null,
+    mine && Array.isArray(o.terms) && o.term + o.base + o.terms.length > 0
+      ? as('host', o.repairing ? 72 : 59)
+      : null,
   started: (_, mine) => (mine ? as('host', 28) : null),
   paused: (_, mine) => (mine ? as('host', 62) : null),
   resumed: (_, mine) => (mine ? as('host', 61) : null),
@@ -106,7 +109,9 @@ const host: Weigh = {
   rejoined: (_, mine) => (mine ? as('host', 62) : null),
   // The step of the power cut says if only the content of files was lost.
   filesLost: ({ losses }, mine) =>
-    mine && losses.some(({ how }) => how !== 'shortened' && how !== 'reverted') ? as('host', 70) : null,
+    mine && Array.isArray(losses) && losses.some(({ how }) => how !== 'shortened' && how !== 'reverted')
+      ? as('host', 70)
+      : null,
   diskRefused: (_, mine) => (mine ? as('host', 71) : null),
   threw: () => as('host', 79),
 };

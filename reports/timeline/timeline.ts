@@ -61,9 +61,12 @@ export function buildTimeline(record: RunRecord, finding: Finding): Timeline {
     inVain.length === 0 || record.steps.host[step]! < record.servers;
   // The messages of the built-in Raft have short words of their own, so its timelines need no more room.
   const isOwn = finding.heardKinds !== undefined && record.log.step.length === 0;
+  const messages = heard(sources);
+  // No rule knows the roles in a user's protocol. A crash of whoever sent a message may explain that message.
+  const senders = isOwn ? [...conflict, ...messages].flatMap(({ step }) => senderOf(record, step) ?? []) : [];
   const found = [
-    ...[...observed(sources), ...sentInVain(sources)].filter(matters),
-    ...heard(sources),
+    ...[...observed(sources, new Set(senders)), ...sentInVain(sources)].filter(matters),
+    ...messages,
     ...followValue(sources, finding),
     ...(isOwn ? outOfOrder(sources) : []),
     ...since(sources),
@@ -195,8 +198,12 @@ function operationWords(
 /**
  * Applies the rules about observations. Every replica reports a transition when it applies the entry, and
  * only the first report counts.
+ * @param senders further hosts that count as those of the conflict do
  */
-function observed({ record, causes, past, conflict, subject }: TimelineSources): Candidate[] {
+function observed(
+  { record, causes, past, conflict, subject }: TimelineSources,
+  senders: ReadonlySet<number>,
+): Candidate[] {
   const { steps, observations } = record;
   const from = steps.at[conflict[0]!.step]!;
   const last = steps.host[conflict.at(-1)!.step]!;
@@ -207,7 +214,7 @@ function observed({ record, causes, past, conflict, subject }: TimelineSources):
   let granted: Candidate | null = null;
   for (const { step, observation } of observations) {
     if (past[step] !== 1) continue;
-    const mine = subject.hosts.has(steps.host[step]!);
+    const mine = subject.hosts.has(steps.host[step]!) || senders.has(steps.host[step]!);
     const weighed = weigh(observation, mine, subject);
     // The first boot of a host does not matter.
     if (weighed === null || (observation.kind === 'started' && causes.previous[step]! < 0)) continue;

@@ -283,25 +283,42 @@ const world = {
 
 const words: Words = { ...raft, ...locks, ...barriers, ...clients, ...programs, ...cardEvents, ...world };
 
+/** The kinds that have words here, without those that only the simulator emits. */
+export const kindsOfProcesses: readonly string[] = Object.keys(words).filter((kind) => !(kind in world));
+
 /**
  * Tells an observation, without its host's name; one of an unknown kind by its fields. Values are cut at 40
  * characters and hold no control characters.
  * @param run whose hosts the observation names
  */
 export function formatObservation(observation: Observation, run: RunHosts): string {
+  const known = knownWords(observation, run);
+  if (known !== null) return known;
   const { kind, ...fields } = observation;
-  const format = Object.hasOwn(words, kind)
-    ? (words[kind as KnownObservation['kind']] as (o: Observation, name: Name, run: RunHosts) => string)
-    : null;
-  if (format !== null) {
-    try {
-      return format(observation, (host) => hostName(host, run), run);
-    } catch {
-      // A process of one's own may give a known kind another shape: then its fields say what it is.
-    }
-  }
   const said = Object.entries(fields).map(([key, value]) => `${shortValue(key)} ${shortValue(value)}`);
   return `emitted the observation "${shortValue(kind)}"${said.length === 0 ? '' : `: ${said.join(', ')}`}`;
+}
+
+/** What JavaScript prints for a field that is missing, and for a sum with one. */
+const missingField = /undefined|NaN/;
+
+/**
+ * Null for a kind that we do not know. Users choose their kinds freely, so `{ kind: 'voted', tx: 7 }` may
+ * have the name of one of ours without its fields. That gives null too.
+ */
+function knownWords(observation: Observation, run: RunHosts): string | null {
+  if (!Object.hasOwn(words, observation.kind)) return null;
+  const format = words[observation.kind as keyof Words] as (
+    o: Observation,
+    name: Name,
+    run: RunHosts,
+  ) => string;
+  try {
+    const text = format(observation, (host) => hostName(host, run), run);
+    return missingField.test(text) && !missingField.test(JSON.stringify(observation)) ? null : text;
+  } catch {
+    return null;
+  }
 }
 
 /** `put k7 = 41`, `acquire l0 with token 5`: an operation of the package's clients, or anybody's as it is. */

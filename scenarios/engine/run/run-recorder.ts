@@ -168,7 +168,7 @@ export class RunRecorder {
       this.#observations.push({ step, group: number, observation });
       return;
     }
-    if (observation.kind === 'raftSent')
+    if (observation.kind === 'raftSent' && 'shows' in observation)
       return this.#hear(step, node, observation as ObservationOf<'raftSent'>);
     this.#log.observe(step, node, group, observation);
     this.#observations.push({ step, group, observation: { ...observation } as Observation });
