@@ -16,7 +16,7 @@ export interface NotesCheck {
   readonly sentence?: string;
   /** Called with each note. `all` has the notes of the run so far, this one last. */
   each?(note: Note, all: readonly Note[], fail: FailNotes): unknown;
-  /** Called when the system has settled. */
+  /** Called when the system has settled, unless the run has no notes. */
   end?(all: readonly Note[], fail: FailNotes): unknown;
   /** How long `end` may fail after the faults and the calls are over, in virtual ms (default 180,000). */
   readonly settleMs?: number;

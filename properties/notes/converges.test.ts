@@ -89,6 +89,9 @@ describe('without additions', () => {
     run.shows('a', { map: { k: 'e1' } }).shows('b', { map: { k: 'e12' } });
     expect(run.end()).toMatch(/^different-states: .*, at map.k: a has "e1", but b has "e12"/);
     expect(run.watchers.findings[0]!.stuck).toMatchObject({ replica: 0, edit: { id: 'e12', author: 1 } });
+    expect(run.watchers.findings[0]!.details![0]).toMatch(
+      /^a made e1 at .* and b made e12 at .* merged them/,
+    );
   });
 });
 

@@ -55,7 +55,7 @@ export function divergenceOf(
   }
   const wrong = additions ? states.find(({ value }) => !isListOfIds(value)) : undefined;
   if (wrong !== undefined)
-    return `With additions: true, state() must return an array or a Set of ids, but it returned ${shown(wrong.value)}.`;
+    return `With additions: true, state() must return an array or a Set of ids, but it returned ${shown(wrong.value)}. If your edits overwrite or delete, remove that option.`;
   return (additions ? lostOrDoubled(states, edits) : null) ?? difference(states, edits);
 }
 
@@ -117,15 +117,25 @@ function difference(states: readonly State[], edits: readonly Edit[]): Violation
   const shows = ({ json }: State, { id }: Edit): boolean => hasId(json, id, ids);
   const edit = edits.findLast((one) => shows(first, one) !== shows(other, one)) ?? edits.at(-1);
   const behind = edit === undefined ? [] : [first, other].filter((state) => !shows(state, edit));
+  const rivals = values.flatMap((value) => edits.find(({ id }) => id === value) ?? []);
   return {
     rule: isOfOrder ? 'different-order' : 'different-states',
     message,
     details: isOfOrder
       ? ['Only the order differs. If it means nothing, as for the keys of a map, let state() return a Set.']
-      : [],
+      : conflictLines(rivals),
     evidence: [first.note.evidence, other.note.evidence].sort((x, y) => x.at - y.at),
     ...(edit !== undefined && following(edit, behind.length > 0 ? behind : [first, other])),
   };
+}
+
+/** @param rivals the edits whose ids two replicas show at the same place */
+function conflictLines(rivals: readonly Edit[]): string[] {
+  if (rivals.length < 2) return [];
+  const made = rivals.map(({ id, note }) => `${authorOf(note)} made ${id} at ${seconds(note.evidence.at)}`);
+  return [
+    `${listed(made)}. Either one of these edits did not arrive, or the replicas merged them differently.`,
+  ];
 }
 
 /** Goes into objects, and into arrays of one length unless only their order differs. */

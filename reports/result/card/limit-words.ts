@@ -57,7 +57,7 @@ const remedies: { readonly [Cause in LimitCause]?: string } = {
   'server-clock': 'Let NTP slew the clocks of servers, and never step them.',
   'worker-clock': 'Let NTP slew the clocks of workers, and never step them.',
   signal: 'Stop the work when the signal aborts.',
-  'late-signal': 'So do not rely on this signal alone.',
+  'late-signal': 'So do not rely on this signal alone. If the lock promises more, state signalsInTime: true.',
   'never-freed': 'Give the lock a lease, or be ready to free it by hand.',
   'half-open': 'Switch on TCP keep-alive in the client, or give its requests a timeout.',
   'lost-call': 'Give the requests of the client a timeout.',

@@ -34,7 +34,7 @@ export async function openLastRun(out: string): Promise<CampaignTally> {
   if (!existsSync(path))
     throw new InputError(
       'NO_FINDINGS',
-      `there is no ${shownPath(path)}: no run was made, or the last one found nothing.`,
+      `there is no ${shownPath(path)}: no run was made, or the last one found no violation.`,
       ['try: npx stormglass run; if it had --out, give the same folder here'],
     );
   const { readResult } = await import('../../../reports/result/result.ts');
