@@ -40,12 +40,12 @@ export const commands = {
       names: several('scenarios to run (default: all of yours, or all built-in ones if you have none)'),
       ...under('What to try:', {
         seeds: text(
-          `number of seeds for each scenario (default: ${standardSeeds}; for a report card, as many as its scripts and samples need). "stormglass" without a command runs ${firstLookSeeds}`,
+          `number of seeds for each scenario (default: ${standardSeeds}; for a lock, as many as fill its report card). "stormglass" without a command runs ${firstLookSeeds}`,
         ),
         scenario: text('run the scenarios of this .js, .mjs or .ts file'),
         'time-limit': text('start no new seed after this much real time, such as 60s or 5m'),
         'until-covered': flag(
-          'for backends: run seeds until all race tests of atomicCalls() and all fault tests of production() have been attempted',
+          'for backends: run seeds until each race and each fault that Stormglass has planned to test has been attempted',
         ),
         changed: {
           type: 'string',
@@ -83,7 +83,7 @@ export const commands = {
         seed: text('run only this seed'),
         first: text('first seed, or "random" (default: 1)'),
         shard: text(
-          'run one part of the seeds, such as 2/4 on the second of four machines. In parallel jobs of GitLab, write "auto". In an indexed Job of Kubernetes with four completions, write "auto/4". Only the first shard checks whether known findings are gone',
+          'run one part of the seeds, such as 2/4 on the second of four machines. In parallel jobs of GitLab, write "auto". In an indexed Job of Kubernetes with four completions, write "auto/4"',
         ),
         workers,
         verify: text('share of the seeds to run twice more, to detect nondeterminism, such as 1/20'),
@@ -104,9 +104,7 @@ export const commands = {
       'other-seeds': text(
         'if a repro passes now, check that the bug is not just hidden: run its faults and operations with up to this many other seeds (default: 200; 0 skips this)',
       ),
-      'allow-known': flag(
-        'exit with 0 if "accept" has marked all findings of the replay as known. A replay may end before later findings of its seed',
-      ),
+      'allow-known': flag('exit with 0 if "accept" has marked all findings of the replay as known'),
       ignore: {
         ...ignore,
         describe: 'with the name of a scenario: ignore findings that contain this text, as "run" does',
@@ -125,7 +123,7 @@ export const commands = {
       until: text('stop after the event with this number, and print the last events before it'),
       focus: text('print only the events of these hosts, such as n0,n2'),
       dump: text(
-        "print the state of these hosts at the end, or at --until. HOST:PATTERN, such as 'cache:jobs:*', prints the matching keys or tables",
+        "print the state of these hosts at the end, or at --until. For a simulated database, HOST:PATTERN prints only the matching keys or tables, as in 'cache:jobs:*'",
       ),
       print: repeated(
         "print an expression each time that a program runs a line: 'shop.ts:14 id' prints id at line 14. It works in packages, too; may be repeated",
@@ -185,7 +183,7 @@ export const commands = {
     about: 'list your scenarios and the built-in ones, or describe one',
     options: {
       name: { type: 'string', describe: 'scenario to describe' },
-      all: flag('also list properties, faults, selectors, coverage goals and planted bugs'),
+      all: flag('also list what a scenario can use, such as the built-in properties and faults'),
       json: flag('print one JSON document'),
       scenario: text('list the scenarios of this file'),
     },
@@ -229,11 +227,12 @@ export const commands = {
   },
   bugs: {
     words: '[ids..]',
-    about: 'plant deliberate bugs in the built-in Raft, and measure how long it takes to catch each',
+    about:
+      'plant deliberate bugs in the built-in Raft, and measure how long it takes to catch each: in all built-in scenarios, and in those that suit the bug',
     options: {
       ids: several('bugs to plant (default: all; "list --all" prints their ids)'),
-      first: text('first seed of the search in the whole catalogue (default: 1)'),
-      'only-catalogue': flag('skip the search in the scenarios that were chosen for each bug'),
+      first: text('first seed of the search in all built-in scenarios (default: 1)'),
+      'only-catalogue': flag('skip the search in the scenarios that suit the bug'),
       json,
     },
   },
@@ -334,7 +333,7 @@ export const commands = {
       ),
       format: text('jepsen-edn, jepsen-log, porcupine or json-lines (default: detected)'),
       'max-states': text(
-        'give up as undecided after searching this many states (default: 4000000, and more for long histories and streams). The weaker consistency levels get a quarter of it',
+        'give up as undecided after searching this many states (default: 4000000, and more for long histories and streams)',
       ),
       initial: text('initial value of each register, counter or text, as JSON or as a plain word'),
       keyed: { type: 'boolean', describe: 'values are [key value] pairs (default: detected)' },
@@ -351,12 +350,12 @@ export const commands = {
   record: {
     group: 'backends',
     about:
-      'run the command after --, and save the HTTP requests that your server gets as a workload for recorded()',
+      'run the command after --, and save the HTTP requests that your server gets, so that simulated clients can repeat them',
     options: {
       from: text('import this HAR file from another tool, instead of running a command'),
       origin: text("your application's address, if the recording has several (default: detected)"),
       secret: repeated(
-        'environment variable that holds the secret of signed requests, as NAME or HEADER=NAME (default: detected)',
+        'for webhooks with a signature: the environment variable that holds the secret with which a replay signs them, as NAME or HEADER=NAME (default: detected)',
       ),
       out: text('file to write (default: journeys.har, in stormglass/ if that folder exists)'),
     },

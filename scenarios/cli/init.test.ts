@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { runExampleTests } from './example-tests.test-support.ts';
-import { installPackage, program, root, runCommand, runNode } from './installed-package.test-support.ts';
+import { installPackage, program, runCommand, runNode } from './installed-package.test-support.ts';
 import type { Ran } from './installed-package.test-support.ts';
 
 let folder = '';

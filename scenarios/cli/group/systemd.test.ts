@@ -1,4 +1,4 @@
-/** The unit in the manual, exactly as it stands there. */
+/** The unit of the recipe for systemd. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,10 +6,9 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { groupCommands } from './commands.ts';
 
-const unit = readFileSync(
-  new URL('../../../docs/recipes/systemd/stormglass.service', import.meta.url),
-  'utf8',
-);
+const recipe = new URL('../../../docs/recipes/systemd/', import.meta.url);
+const unit = readFileSync(new URL('stormglass.service', recipe), 'utf8');
+const page = readFileSync(new URL('README.md', recipe), 'utf8');
 const isInstalled = spawnSync('systemd-analyze', ['--version']).status === 0;
 
 /** @returns the exit code, and the complaints about this unit. A misspelt setting is only a warning. */
@@ -34,5 +33,6 @@ test('the unit uses flags that serve has, and variables that the page sets', () 
   const flags = [...unit.matchAll(/ --([a-z-]+)/g)].map(([, flag]) => flag);
   expect(flags).toContain('dir');
   expect(Object.keys(groupCommands.serve.options)).toEqual(expect.arrayContaining(flags));
-  for (const [, name] of unit.matchAll(/\$\{?(\w+)/g)) expect(page).toMatch(new RegExp(`^${name}=`, 'm'));
+  for (const [, name] of unit.matchAll(/\$\{?(\w+)/g))
+    expect(page).toMatch(new RegExp(`^echo '${name}=`, 'm'));
 });

@@ -104,7 +104,8 @@ test('the links that releases have written into files and results still lead som
 test('a recipe names the packages that its files import', () => {
   for (const manifest of files.filter((path) => /^docs\/recipes\/.*package\.json$/.test(path))) {
     const code = files.filter((path) => path.startsWith(`${posix.dirname(manifest)}/`)).map(read);
-    const imported = code.join('\n').match(/(?<=^import .* from ')(?!\.|node:|stormglass)[^']+/gm) ?? [];
+    const imported: string[] =
+      code.join('\n').match(/(?<=^import .* from ')(?!\.|node:|stormglass)[^']+/gm) ?? [];
     if (/ postgres\(/.test(code.join())) imported.push('@electric-sql/pglite');
     const { devDependencies = {} } = JSON.parse(read(manifest)) as { devDependencies?: object };
     expect(new Set(Object.keys(devDependencies)), manifest).toEqual(new Set(imported));

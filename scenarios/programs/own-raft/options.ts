@@ -64,7 +64,8 @@ export interface RaftOptions extends Pick<
   readonly message?: ReadMessage;
   /**
    * How much Stormglass can read in the messages: `'logs'` (the default), `'elections'` or `'nothing'`. With
-   * less than `'logs'`, a campaign can pass without the rules that need more.
+   * less than `'logs'`, messages that cannot be read do not fail a campaign. The summary always lists the
+   * rules that were not checked.
    */
   readonly messagesShow?: 'logs' | 'elections' | 'nothing';
   /** Faults in place of `raftFaults()`. */

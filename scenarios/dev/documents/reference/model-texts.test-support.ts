@@ -13,7 +13,7 @@ export const modelTexts: {
   },
   'versioned-register': {
     about:
-      'A register whose version starts at 0, and rises by 1 with each change. A response may leave out fields.',
+      'A register whose version starts at 0, and rises by 1 with each change. Its compare-and-set compares values. A response may leave out fields.',
     operations: [
       '`read` → `{ version, value }`',
       '`write` (`value`) → `{ version }`',
@@ -89,7 +89,7 @@ export const modelTexts: {
   },
   'leased-lock': {
     about:
-      'A lock that another client may take once the lease, which is in microseconds, has run out. Give each event a `timeUs`, because a lease may otherwise expire at any moment.',
+      'A lock that another client may take once the lease, which is in microseconds, has run out. Give each line of the history its time from one clock, as `timeUs`, because a lease may otherwise expire at any moment.',
     operations: [
       '`acquire` (`client`, `leaseUs`) → `true` or `false`',
       '`renew` (`client`, `leaseUs`) → `true` or `false`',

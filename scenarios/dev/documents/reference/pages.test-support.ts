@@ -34,13 +34,26 @@ const flagLines = (options: Command['options'], words = ''): string =>
       .map(([name, option]) => flagLine(name, option, words)),
   );
 
+/** Each client of a real group has these flags, and the page lists them once. */
+const connectionFlags = ['peers', 'cluster', 'ca', 'cert', 'key', 'insecure'];
+const ofStatus: Command['options'] = commands.status.options;
+
 function commandLine(): string {
-  const sections = Object.entries<Command>(commands).flatMap(([name, command]) => [
-    `## \`${name}\``,
-    `\`${['npx stormglass', name, command.words ?? ''].join(' ').trim()}\`: ${escaped(command.about)}.`,
-    flagLines(command.options, command.words),
-    command.exits ?? '',
-  ]);
+  const sections = Object.entries<Command>(commands).flatMap(([name, command]) => {
+    const options = Object.entries(command.options);
+    const connects =
+      name !== 'status' && connectionFlags.every((flag) => command.options[flag] === ofStatus[flag]);
+    const own = connects ? options.filter(([flag]) => !connectionFlags.includes(flag)) : options;
+    return [
+      `## \`${name}\``,
+      `\`${['npx stormglass', name, command.words ?? ''].join(' ').trim()}\`: ${escaped(command.about)}.` +
+        (connects
+          ? ' It connects with the same flags as [`status`](#status), from `--peers` to `--insecure`.'
+          : ''),
+      flagLines(Object.fromEntries(own), command.words),
+      command.exits ?? '',
+    ];
+  });
   return page('Commands', 'scenarios/cli/commands.ts', [
     '`npx stormglass COMMAND --help` prints the same texts. Write a time as `500ms`, `60s`, `5m` or `2h`. Unless a command lists its own exit codes, it has [those of `run`](../testbed/read-a-failure.md#verdicts). Every command also takes these flags:',
     flagLines(commonOptions),
