@@ -461,6 +461,7 @@ export default tseslint.config(
       'scenarios/dev/{golden,mutants,real-bugs}/main.ts',
       'scenarios/dev/real-bugs/programs/**',
       'scenarios/dev/programs/found/*/*',
+      'docs/recipes/**',
     ],
     rules: { 'no-console': 'off' },
   },

@@ -1,7 +1,7 @@
 /**
  * A plugin for TypeDoc that gives a heading the anchor that it has on GitHub. TypeDoc makes an anchor from a
- * heading's plain text and leaves out its code, so "What `healthy()` checks" would become `#what-checks`, and
- * the manual's links to `#what-healthy-checks` would break.
+ * heading's plain text and leaves out its code, so "`check` compared with Porcupine" would lose its first
+ * word, and links to it would break.
  */
 export function load(app) {
   const loader = (parser) => parser.core.ruler.push('heading-code', codeAsText);

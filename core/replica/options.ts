@@ -32,7 +32,9 @@ export interface MemberHosts {
 export interface ReplicaOptions {
   /** On real hosts it must encode commands as `createMachine()` does, because messages carry these bytes. */
   readonly machine?: (group: number) => Machine;
-  /** How to treat concurrent values. A machine from `machine` ignores it. */
+  /**
+   * How to treat concurrent values. It must be the same on all replicas. A machine from `machine` ignores it.
+   */
   readonly conflicts?: ConflictConfiguration;
   /**
    * The hosts that found a group whose members may change. Other servers stand by, and join when the group

@@ -25,7 +25,8 @@ export interface LostUpdatesOptions {
    */
   readonly except?: readonly string[];
   /**
-   * If both writes only store the current time, a lost update is a warning. In these data, it is a violation.
+   * Patterns as in `except`. A lost update is usually just a warning if both writes only store the current
+   * time. In the data that you list here, it is a violation.
    */
   readonly rule?: readonly string[];
 }

@@ -283,7 +283,7 @@ const world = {
 
 const words: Words = { ...raft, ...locks, ...barriers, ...clients, ...programs, ...cardEvents, ...world };
 
-/** The kinds that have words here, without those that only the simulator emits. */
+/** @forTests The kinds that have words here, without those that only the simulator emits. */
 export const kindsOfProcesses: readonly string[] = Object.keys(words).filter((kind) => !(kind in world));
 
 /**

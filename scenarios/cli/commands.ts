@@ -336,7 +336,11 @@ export const commands = {
         'give up as undecided after searching this many states (default: 4000000, and more for long histories and streams)',
       ),
       initial: text('initial value of each register, counter or text, as JSON or as a plain word'),
-      keyed: { type: 'boolean', describe: 'values are [key value] pairs (default: detected)' },
+      keyed: {
+        type: 'boolean',
+        describe:
+          'values are [key value] pairs (default: detected, which on standard input can take until the input ends)',
+      },
       'strict-cas': {
         type: 'boolean',
         describe:

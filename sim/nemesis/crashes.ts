@@ -148,7 +148,8 @@ export function aimedKind(fault: Fault, weight: number, moments: readonly Moment
  * @param options.aimedAtElection the share that hit a leader just after its election (default 0)
  * @param options.aimedAtChange the share that are power cuts during a membership change (default 0)
  * @param options.leader the share that hit the current leader (default 0)
- * @param options.downMax how many of these crashes are planned to overlap at most (default: no limit)
+ * @param options.downMax how many of these crashes may overlap. Other faults can take down more hosts
+ *   (default: no limit)
  * @param options.only the services or replicas that it may hit (default: all)
  */
 export function crashes(

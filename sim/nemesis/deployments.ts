@@ -51,8 +51,8 @@ export interface DeploymentOptions {
   /** How long before SIGTERM `balancer()` stops sending requests to a replica (default 500 ms). */
   readonly drainMs?: Span;
   /**
-   * The file to deploy: `run` of the service, or one of its `versions`. Default: each deployment brings the
-   * next of its `versions`, and the last one stays.
+   * The path of the file to deploy, as the service gives it in `run` or in `versions`. Default: each
+   * deployment brings the next of its `versions`, and the last one stays.
    */
   readonly to?: string;
 }

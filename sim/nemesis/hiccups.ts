@@ -36,7 +36,7 @@ export interface HiccupOptions {
   readonly everyMs?: Span;
   /** How long such a period lasts (default 1–2 s). */
   readonly lastMs?: Span;
-  /** How long the program stands still each time (default: 0.1 ms to 2 s, mostly below 100 ms). */
+  /** The length of each hiccup within such a period (default: 0.1 ms to 2 s, mostly below 100 ms). */
   readonly stillMs?: Span;
 }
 

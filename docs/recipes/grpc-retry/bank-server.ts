@@ -5,11 +5,11 @@ import { Bank, type Payment } from './bank-api.ts';
 const payments: Payment[] = [];
 const server = new grpc.Server();
 server.addService(Bank.service, {
-  pay({ request }: grpc.ServerUnaryCall<Payment, {}>, answer: grpc.sendUnaryData<{}>) {
+  pay({ request }: grpc.ServerUnaryCall<Payment, object>, answer: grpc.sendUnaryData<object>) {
     payments.push(request);
     setTimeout(() => answer(null, {}), 300); // Books it.
   },
-  list(stream: grpc.ServerWritableStream<{}, Payment>) {
+  list(stream: grpc.ServerWritableStream<object, Payment>) {
     for (const payment of payments) stream.write(payment);
     stream.end();
   },

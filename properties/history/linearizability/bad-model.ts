@@ -35,7 +35,7 @@ export function checkFunctions(model: AnyModel): void {
   throw new BadModel(
     model,
     `it has no function ${missing}`,
-    'docs/histories/check.md shows a model in ten lines.',
+    'docs/histories/check.md#a-model-of-your-own shows a model in ten lines.',
   );
 }
 

@@ -12,7 +12,9 @@ import type { Field, Route } from './play/recipe.ts';
 export interface DiscoveredOptions extends Pick<CallsOptions, 'thinkMs' | 'perSecond'> {
   /** Where the service listens: `http://api:3000`. Default: `api`, or else the first program. */
   readonly url?: string;
-  /** The routes to call, with those of the sign-up and the login. `*` stands for any text. Default: all. */
+  /**
+   * The routes to call. List those of the sign-up and the login, too. `*` stands for any text. Default: all.
+   */
   readonly only?: readonly string[];
   /** Routes not to call. */
   readonly except?: readonly string[];

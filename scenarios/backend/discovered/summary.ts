@@ -11,7 +11,7 @@ import type { Cause, Learnt, Refusal } from './outcomes.ts';
 const ERRORS_MAX = 4;
 const MESSAGE_MAX = 130;
 const UNWANTED_MAX = 8;
-const GUIDE = 'node_modules/stormglass/docs/backends/requests.md';
+const GUIDE = 'node_modules/stormglass/docs/backends/requests.md#routes-that-do-not-work';
 
 export function operationsOf(learnt: Learnt): Operations {
   const { working, refusals } = learnt;

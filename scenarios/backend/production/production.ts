@@ -44,8 +44,10 @@ export interface ProductionOptions {
 }
 
 /**
- * The faults that backends meet in production, for a system of `services()`: `faults: production()`. The
- * first `plan()` of the scenario makes a run without faults, so it must not be called inside a promise.
+ * The faults that backends meet in production, for a system of `services()`: `faults: production()`.
+ *
+ * If you call the scenario's `plan()` yourself, do not do that inside a promise: the first call makes a run
+ * without faults.
  * @throws BadFaultError if an option is wrong
  */
 export function production(options: ProductionOptions = {}): readonly Nemesis[] {

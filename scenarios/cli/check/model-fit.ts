@@ -69,7 +69,7 @@ export function refused(error: unknown, file: string, modelFile: string | null):
   }
   if (error instanceof BadModel) {
     return new InputError('BAD_MODEL', `${modelFile ?? shownName(file)}: ${error.message}`, [
-      'try: fix the model; docs/histories/check.md shows one in ten lines',
+      'try: fix the model; docs/histories/check.md#a-model-of-your-own shows one in ten lines',
     ]);
   }
   if (modelFile === null) return error;

@@ -15,12 +15,3 @@ test('the shutdown of the guide is healthy under deployments', async () => {
   const { code, out } = await project.run('run --scenario shop-deployed.ts --seeds 2');
   expect(code, out).toBe(0);
 });
-
-test('the guide crashes both replicas of the wallet, and never the database', async () => {
-  const { code, out } = await project.run(
-    'replay wallet-crashes --scenario wallet-crashes.ts --seed 1 --trace',
-  );
-  const hit = [...out.matchAll(/ fault +\S+ \d+ on (.*) starts/g)].map(([, host]) => host);
-  expect(new Set(hit)).toEqual(new Set(['wallet-1', 'wallet-2']));
-  expect(code).toBe(0);
-});

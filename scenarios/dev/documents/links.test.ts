@@ -83,7 +83,7 @@ test('the README links to the index, and the index to every page', () => {
   expect(unlisted).toEqual(['docs/README.md']);
 });
 
-test('the links that releases have written into files and results still lead somewhere', () => {
+test('the links that the last release has written into files and results still lead somewhere', () => {
   const released = [
     'guides/clients.md',
     'backends/discovered.md',
@@ -96,6 +96,7 @@ test('the links that releases have written into files and results still lead som
     'protocols/notes.md',
     'protocols/raft.md',
     'servers/http-stubs.md',
+    'servers/other-servers.md',
     'servers/other-servers.md#s3',
   ].map((link) => link.split('#'));
   expect(released.filter(([page, anchor]) => isBroken({ file: `docs/${page}`, anchor }))).toEqual([]);

@@ -24,7 +24,7 @@ test('check needs no options for the stale read of the page, and passes the righ
 // This test comes last, because its file replaces the configuration of the project.
 test('the configuration of the page on CI finds a scenario', async () => {
   const [, configuration] = /```js\n([^]*?)```/.exec(readPage('testbed/ci'))!;
-  project.write('stormglass.config.mjs', configuration!);
-  project.write('scenarios/bully.ts', project.files.get('bully.ts')!);
+  project.write('stormglass.config.js', configuration!);
+  project.write('stormglass/bully.scenario.ts', project.files.get('bully.ts')!);
   expect((await project.run('list')).out.trimStart()).toMatch(/^bully/);
 });

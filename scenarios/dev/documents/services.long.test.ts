@@ -80,7 +80,7 @@ test('the invoices fail as their page shows, and shrink writes the test that the
 
 test('a killed child process pays twice, and the job that checks first holds', async () => {
   await project.expectAsShown('run --scenario payouts-scenario.ts --seed 2', 1);
-  project.fix('payout-job.ts', /appendFileSync\(.*;/);
+  project.fix('payout-job.ts', /fs\.appendFileSync\(.*;/);
   await project.expectToHold('payouts-scenario.ts', 5);
 });
 

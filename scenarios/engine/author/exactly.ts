@@ -70,7 +70,9 @@ export interface ExactRun {
   readonly driftPpm?: { readonly [host: string]: number };
   /** The servers of each Raft group, if the system has several. Default: the seed chooses them. */
   readonly groups?: readonly { readonly id: number; readonly voters: readonly string[] }[];
-  /** Fields of the system's configuration. The seed chooses the others. */
+  /**
+   * Fixes fields of the object that your `System` draws as its configuration. The seed chooses the others.
+   */
   readonly configuration?: object;
 }
 

@@ -261,17 +261,18 @@ export interface ScenarioSpec {
    * reached, or the campaign does not pass. Default: 50.
    */
   readonly minSeeds?: number;
-  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- any configuration will do
   /** What runs on the servers: `replica()`, `services()`, or a protocol of your own. */
+  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- any configuration will do
   readonly process: System<any> | ((ports: Ports) => Process);
   /** What the clients do, such as `mix()`, `calls()` or `discovered()`. */
   readonly workload?: Workload<WorkloadContext & { readonly faultPhaseUs: number }>;
   /** The faults to inject, such as `[crashes(), partitions()]`. Default: none. */
   readonly faults?: readonly (Fault | Nemesis)[];
   /**
-   * How links behave without a fault. `delay` is `{ minUs, maxUs, tailPpm, tailMaxUs }`, and the rates
-   * `lossPpm`, `duplicationPpm` and `reorderPpm` are in parts per million. Each seed draws the rates that you
-   * leave out. With `{ lossPpm: 0 }`, only faults lose messages.
+   * How links behave without a fault. `delay` is `{ minUs, maxUs, tailPpm, tailMaxUs }`: a range, to which
+   * the share `tailPpm` of messages adds up to `tailMaxUs`. That share and the rates `lossPpm`,
+   * `duplicationPpm` and `reorderPpm` are in parts per million. Each seed draws the rates that you leave out.
+   * With `{ lossPpm: 0 }`, only faults lose messages.
    */
   readonly network?: Partial<NetworkPlan>;
   /** How long an fsync takes, in the form of `network.delay`. */

@@ -25,7 +25,10 @@ function failingAt(kind: string) {
       own.property('first-only', {
         scope: 'world',
         start: () => 0,
-        on: { [kind]: (_: number, { tx }: any, fail: any) => (tx === 2 ? fail('A second one came.') : 0) },
+        on: {
+          [kind]: (_: number, { tx }: { tx: number }, fail: (why: string) => never) =>
+            tx === 2 ? fail('A second one came.') : 0,
+        },
       }),
     ],
   });

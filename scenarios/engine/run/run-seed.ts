@@ -19,7 +19,7 @@ import type { Run } from './system-runtime.ts';
 import { whatLedTo, type LedTo } from './what-led-to.ts';
 
 /**
- * Runs one seed of a scenario and checks it.
+ * Runs one seed of a scenario and checks it. Secrets in the result are not masked.
  * @param seed 1 … 2^53−1; with `options.plan`, the seed of the random streams
  * @throws GuestError (`GUEST_IN_PROMISE`) if the system runs programs and the call is inside a promise: use
  *   `await inMacrotask(() => runSeed(…))`. CannotRun if a program needs what is not simulated

@@ -108,6 +108,6 @@ export function takeEnvWarning(): string | null {
   return (
     `programs got the real values of ${files.join(', ')}. Reports show \${NAME} for those that look secret, but ` +
     'not for values derived from them, and a set-up that got them is not cached. Give services() made-up values ' +
-    'and hideEnvFiles: true. See node_modules/stormglass/docs/backends/scenario-by-hand.md'
+    'and hideEnvFiles: true. See node_modules/stormglass/docs/backends/scenario-by-hand.md#keep-secrets-out-of-reports'
   );
 }

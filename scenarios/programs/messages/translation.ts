@@ -13,7 +13,7 @@ export interface ReplicaMessage {
   readonly json: any;
   /** Its raw bytes, without the framing of HTTP, WebSocket and gRPC. */
   readonly bytes: Uint8Array;
-  /** The path of its request or its WebSocket, or its channel in Redis. */
+  /** The path of its request or its WebSocket, or its channel in a broker. */
   readonly path: string;
   /** Whether it is the response to a request. */
   readonly isResponse: boolean;

@@ -29,8 +29,8 @@ export interface StubOptions {
   /** Delay of late responses in ms (default 5,000–60,000). */
   readonly lateMs?: Range;
   /**
-   * The POSTs that only read, such as `'POST /quotes/:id'`; `'*'` stands for all. Each other POST then counts
-   * as a write, which must not be doubled. A request of GraphQL says itself whether it writes.
+   * The POSTs that only read, such as `'POST /quotes/:id'`; `'*'` stands for all. Other POSTs count
+   * as writes. A request of GraphQL says itself whether it writes.
    */
   readonly reads?: readonly string[];
 }

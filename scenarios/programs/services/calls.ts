@@ -42,8 +42,8 @@ export interface CallsOptions {
   /** Relative frequency of functions (default 1 each): `{ pay: 5 }`. */
   readonly weights?: { readonly [name: string]: number };
   /**
-   * The functions that only read: `['read']`. In some seeds, one client calls only these. No refused write
-   * then sends it away from a deposed leader, so it can see stale reads.
+   * The functions that only read: `['read']`. In some seeds, one client calls only these. That helps to
+   * find stale reads, because a client that also writes would notice a deposed leader, and leave it.
    */
   readonly readers?: readonly string[];
 }

@@ -61,7 +61,7 @@ export interface Service {
   readonly ready?: boolean | string;
   /**
    * Clients can call the functions that its file exports, on its host: `calls({ 'queue.add': {} })`.
-   * Arguments and results are JSON. Clients wait until its module is loaded.
+   * Arguments and results are JSON.
    */
   readonly exports?: boolean;
 }

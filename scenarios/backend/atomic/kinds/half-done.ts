@@ -67,7 +67,7 @@ export const halfDone: TrialKind<SingleTrial> = {
     return parts.length < 2 ? null : { ...given, parties, usual: parts.flat() };
   },
 
-  *trialsOf(listedCase, { checker: check, progress, seen }) {
+  *trialsOf(listedCase, { checker, progress, seen }) {
     const plain = { kind: halfDone.id, case: listedCase, isOnOne: true, repeat: 0 };
     const breaksSerials =
       listedCase.loss === undefined && cases.breaksSerials(listedCase, yield { ...plain, schedule: WHOLE });
@@ -79,16 +79,16 @@ export const halfDone: TrialKind<SingleTrial> = {
     // The first number of a counter looks like any other 1, so a later state must tell the two apart.
     const isFirstNumber = risingIn(itemsOf(whole.changes, () => false)).some(({ to }) => to === 1);
     const path = [isFirstNumber, ...namesOfSteps(causedSteps(whole).filter(isWrite))].join();
-    const faults = cases.isNew(path, seen) ? faultsOf(whole, check.roles) : [];
+    const faults = cases.isNew(path, seen) ? faultsOf(whole, checker.roles) : [];
     return faults.map(({ fault, at }) => ({ ...trial, schedule: { type: 'fault', fault, at } }));
   },
 
-  *check(trial, { checker: check }) {
+  *check(trial, { checker }) {
     // A quick trial does not wait for a recovery.
     const checked = yield* checkByVerdict(
       halfDone,
       { ...trial, isQuick: trial.case.loss !== undefined },
-      check,
+      checker,
     );
     const { schedule } = trial;
     if (typeof checked === 'string' || schedule.type === 'whole') return checked;

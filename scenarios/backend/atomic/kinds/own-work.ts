@@ -81,21 +81,21 @@ export const ownWork: TrialKind<OwnTrial> = {
         : [];
     }),
 
-  *trialsOf(given, { checker: check, progress, seen }) {
+  *trialsOf(given, { checker, progress, seen }) {
     const plain = plainTrial(given);
-    const whole = withAllJobs(yield plain, check.roles);
+    const whole = withAllJobs(yield plain, checker.roles);
     if (!cases.isAsExpected(given, whole)) return null;
     progress.hasVerdict = true;
-    const delays = delaysIn(whole, check).filter((slow) => cases.isNew(JSON.stringify(slow), seen));
+    const delays = delaysIn(whole, checker).filter((slow) => cases.isNew(JSON.stringify(slow), seen));
     return delays.map((slow) => ({ ...plain, schedule: { slow } }));
   },
 
-  *check({ case: given, schedule: { slow } }, { checker: check }) {
+  *check({ case: given, schedule: { slow } }, { checker }) {
     const plain = plainTrial(given);
-    const found = slow && (yield* tryDelay(plain, slow, withAllJobs(yield plain, check.roles), check));
+    const found = slow && (yield* tryDelay(plain, slow, withAllJobs(yield plain, checker.roles), checker));
     return found == null
       ? 'passed'
-      : yield* checkByVerdict(ownWork, { ...found.trial, isQuick: false }, check);
+      : yield* checkByVerdict(ownWork, { ...found.trial, isQuick: false }, checker);
   },
 
   moves({ case: given, schedule, isQuick }) {

@@ -74,8 +74,8 @@ export const pools: TrialKind<PoolTrial> = {
     return [{ kind: pools.id, case: given, schedule: 'burst', isOnOne: true, repeat: 0 }];
   },
 
-  *check(trial, { checker: check }): Asking<PoolTrial, Checked<PoolTrial>> {
-    const { pool } = yield { ...trial, isQuick: check.isRestoring };
+  *check(trial, { checker }): Asking<PoolTrial, Checked<PoolTrial>> {
+    const { pool } = yield { ...trial, isQuick: checker.isRestoring };
     if (pool === undefined) return 'undecided';
     return pool.isStarved ? { trial, isHarmful: true, data: [] } : 'passed';
   },

@@ -49,24 +49,24 @@ export const staleReads: TrialKind<ReadTrial> = {
     survey.operations.flatMap((writer) => (isSafe(exampleOf(writer)) ? [] : listed(writer, survey, leftOut))),
 
   *trialsOf(given, search) {
-    const { checker: check, progress } = search;
+    const { checker, progress } = search;
     const plain = { kind: staleReads.id, case: given, isOnOne: true, repeat: 0 };
     const forwards = yield* flushed(
-      { ...plain, isQuick: check.isRestoring, schedule: { ...pairs.ordered(0, 1), waits: false } },
+      { ...plain, isQuick: checker.isRestoring, schedule: { ...pairs.ordered(0, 1), waits: false } },
       search,
     );
     progress.hasVerdict ||= hasSucceeded(forwards, 1) && !cases.isLoggedOut(forwards);
-    const placements = pairs.hasTwoReplicas(given, check.hosts) ? [true, false] : [true];
-    return holdsIn(forwards, given, check).flatMap((hold) =>
+    const placements = pairs.hasTwoReplicas(given, checker.hosts) ? [true, false] : [true];
+    return holdsIn(forwards, given, checker).flatMap((hold) =>
       placements.map((isOnOne) => ({ ...plain, isOnOne, schedule: { ...pairs.overlap(hold), waits: true } })),
     );
   },
 
   *check(trial, search) {
-    const { checker: check } = search;
+    const { checker } = search;
     for (const waits of [false, true]) {
-      const quick = { ...trial, isQuick: check.isRestoring, schedule: { ...trial.schedule, waits } };
-      const found = yield* compare(quick, yield* flushed(quick, search), check, (run) =>
+      const quick = { ...trial, isQuick: checker.isRestoring, schedule: { ...trial.schedule, waits } };
+      const found = yield* compare(quick, yield* flushed(quick, search), checker, (run) =>
         flushed(run, search),
       );
       if (found === null || found === 'unsure') return found === null ? 'passed' : 'undecided';

@@ -60,13 +60,13 @@ export const startUps: TrialKind<StartTrial> = {
     ]);
   },
 
-  *trialsOf(given, { checker: check, progress }) {
+  *trialsOf(given, { checker, progress }) {
     const plain = { kind: startUps.id, case: given, isOnOne: false, repeat: 0 };
     const serial = yield { ...plain, schedule: pairs.ordered(0, 1) };
     progress.hasVerdict = true;
     // Without a write, the program leaves that work to its set-up.
     const writes = serial.steps.some(({ owner, commits }) => owner === 0 && commits.length > 0);
-    return (writes ? [null, ...holdsIn(serial, check)] : []).map((hold) => ({
+    return (writes ? [null, ...holdsIn(serial, checker)] : []).map((hold) => ({
       ...plain,
       schedule: pairs.overlap(hold),
     }));

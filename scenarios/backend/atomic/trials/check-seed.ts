@@ -150,11 +150,11 @@ export class SeedChecker {
     if (this.#worst.has(given.name)) return this.#leaveOut(given.name, HAS_VIOLATION);
     const subject = { ...given, usesMemory: true };
     const progress = progressOf(subject);
-    const { failed, checker: check, trials } = this.#fresh;
+    const { failed, checker, trials } = this.#fresh;
     const failures = failed.length;
-    const most = check.leftOut.most('freshRuns', cost);
-    this.#fresh.answer(searchSubject(kindOf(subject), subject, check, progress), most);
-    if (this.#fresh.trials - trials >= most) check.leftOut.reached('freshRuns', subject.name, most);
+    const most = checker.leftOut.most('freshRuns', cost);
+    this.#fresh.answer(searchSubject(kindOf(subject), subject, checker, progress), most);
+    if (this.#fresh.trials - trials >= most) checker.leftOut.reached('freshRuns', subject.name, most);
     const hasFailed = failed.length > failures;
     this.#confirmAll(subject, progress.suspects);
     const isOver = hasFailed || this.#worst.has(subject.name);
@@ -224,7 +224,7 @@ export class SeedChecker {
 
   #checkSuspect(suspect: Suspect, subject: Subject, shortWalk: readonly PlannedCall[] | undefined): void {
     const { name } = subject;
-    const { failed, checker: check } = this.#fresh;
+    const { failed, checker } = this.#fresh;
     const failures = failed.length;
     this.#confirmed.add(keyOfTrial(suspect.trial));
     const {
@@ -239,7 +239,7 @@ export class SeedChecker {
     }
     if (verdict.state === 'undecided' || plain.undecided.length > 0) this.#undecided.add(name);
     if (verdict.state !== 'found' || plain.undecided.length > 0) return;
-    const result = withFound(plain, verdict, suspect.trial, check.settings, taskOf(plan).walk);
+    const result = withFound(plain, verdict, suspect.trial, checker.settings, taskOf(plan).walk);
     const [warning] = result.suspicions ?? [];
     const lines = keyOfMistake(verdict.described.violation.mistake);
     if (warning !== undefined && !this.#warnings.has(lines)) this.#warnings.set(lines, warning);
@@ -247,8 +247,8 @@ export class SeedChecker {
       this.#unread.add(suspect.unread);
       const reason =
         'it never worked. If it reads the data that a warning names, that warning may be a real bug';
-      for (const route of check.roles.unknownReaders?.slice(0, 1) ?? [])
-        check.leftOut.add({ subject: route, reason, isGuess: true });
+      for (const route of checker.roles.unknownReaders?.slice(0, 1) ?? [])
+        checker.leftOut.add({ subject: route, reason, isGuess: true });
     }
     const finding = result.findings[0]?.subject;
     if (verdict.isHarmful && finding !== undefined) {

@@ -49,7 +49,7 @@ describe('the program', () => {
     expect(leftOut['bad']).toContain('no queue');
   });
 
-  test('loads no addon that the manual does not list', async () => {
+  test('loads no addon that it does not know', async () => {
     const files = { 'odd/package.json': '{ "name": "odd" }', 'odd/odd.node': '' };
     const { app, result } = await found({ ...server("require('../odd/odd.node')"), ...files });
     expect([app.addons, result]).toEqual([[], expect.stringContaining('--addons odd')]);

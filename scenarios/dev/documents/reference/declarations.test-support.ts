@@ -48,7 +48,7 @@ function firstParagraph(parts: ts.SymbolDisplayPart[] | undefined): string {
 
 function isHidden(symbol: ts.Symbol): boolean {
   const tags = symbol.declarations!.flatMap((declaration) => ts.getJSDocTags(declaration));
-  return tags.some(({ tagName }) => tagName.text === 'deprecated' || tagName.text === 'internal');
+  return tags.some(({ tagName }) => ['deprecated', 'internal', 'hidden'].includes(tagName.text));
 }
 
 function kindOf({ flags }: ts.Symbol): Export['kind'] {

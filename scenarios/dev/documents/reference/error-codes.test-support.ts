@@ -63,8 +63,7 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
       '`init` cannot tell which package is your backend or which file starts it, or cannot find the Compose file.',
     BAD_FOLDER: 'The folder in `init --dir` is not a plain path inside the current folder.',
     FILES_EXIST: '`init` or `record` would overwrite a file of yours.',
-    RAFT_NOT_STARTED:
-      '`init raft` could not start each replica on a simulated host of its own. With several replicas, it still writes a scenario if there is none.',
+    RAFT_NOT_STARTED: '`init raft` could not start each replica on a simulated host of its own.',
     CANNOT_INSTALL:
       'In a clone of Stormglass, `npm run real-bugs` or `npm run bench` could not install the packages that it needs.',
   },
@@ -116,7 +115,8 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
     NOT_WRITABLE: 'The history cannot be written in the chosen format.',
     NOT_LINEARIZABLE: 'No order of the operations explains their responses.',
     UNDECIDED: 'The search reached its limit before it had an answer.',
-    TOO_FEW_ANSWERS: 'Fewer operations succeeded than the option `minAnswered` requires.',
+    TOO_FEW_ANSWERS:
+      'Fewer operations succeeded than the option `minAnswered` of `expectLinearizable()` requires, which is 1 by default.',
     TIMED_OUT:
       'A call took longer than `timeoutMs`. The operation is still recorded, so you can catch this error and continue.',
     CLIENT_BUSY: 'You started an operation on a client whose previous operation has not ended.',
@@ -178,7 +178,7 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
     UNKNOWN_MEMBER: 'You gave an id that is not a member. List the members to see their ids.',
     BAD_TARGET: 'Leadership can be transferred only to a voter.',
     MEMBERS_FIXED:
-      'In a simulation, membership changes need the replica option `founders`, which lists the initial members.',
+      'In a simulation, membership changes need `replica({ founders })`, which says how many servers are members at first.',
     'NO_VOTERS, MEMBER_TWICE, TOO_MANY_MEMBERS':
       'The change would leave no voter, list a replica twice, or exceed the limit on members.',
     MEMBER_WAS_REMOVED: 'A removed replica cannot return. Add a new one with an empty data directory.',
@@ -205,7 +205,8 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
       'The request exceeds a limit on sizes, keys or sessions.',
     QUOTA_EXCEEDED:
       'The write did not happen, because the group has reached its quota. Delete keys, or raise the quota.',
-    LIMIT_OUT_OF_RANGE: 'A value for `setLimits` is outside its allowed range.',
+    LIMIT_OUT_OF_RANGE:
+      'A new limit of the group, such as one from the command `limits`, is outside its allowed range.',
     SESSION_TTL_OUT_OF_RANGE:
       "A session's time to live is outside its allowed range. If you set the client's option `sessionTtlUs` to such a value, you get `BAD_CONFIGURATION` instead.",
     'BAD_COMMAND, BAD_NUMBER':

@@ -24,7 +24,9 @@ function flagLine(name: string, option: Options, words: string): string {
   const flag = isWord ? name : `--${option.default === true ? 'no-' : ''}${name}`;
   const value = !isWord && option.type === 'string' ? ' VALUE' : '';
   const shown = option.default === true ? `--${name}\`, \`${flag}` : flag + value;
-  return `\`${shown}\`: ${escaped(option.describe!)}`;
+  // A heading of `--help` such as "For built-in scenarios:" limits the flags below it.
+  const scope = option.group?.startsWith('For ') === true ? `for ${option.group.slice(4)} ` : '';
+  return `\`${shown}\`: ${scope}${escaped(option.describe!)}`;
 }
 
 const flagLines = (options: Command['options'], words = ''): string =>

@@ -54,7 +54,7 @@ export const otherUsers: TrialKind<UsersTrial> = {
   },
 
   /** Its suspect has two parties. */
-  *check(trial, { checker: check }) {
+  *check(trial, { checker }) {
     const quick = { ...trial, isQuick: true };
     const forwards = yield { ...quick, schedule: pairs.ordered(0, 1) };
     const outcome = yield quick;
@@ -66,7 +66,7 @@ export const otherUsers: TrialKind<UsersTrial> = {
       // A second order can only explain more, so it is seldom needed.
       if (leakIn(seen, usual, factsOf(pair)) === null && foreignWriteIn(seen, usual) === null) continue;
       const ofPair = { ...quick, case: pair };
-      if ((yield* compare(ofPair, yield ofPair, check)) !== null)
+      if ((yield* compare(ofPair, yield ofPair, checker)) !== null)
         return { trial: { ...trial, case: pair }, isHarmful: true, data: [] };
     }
     return 'passed';

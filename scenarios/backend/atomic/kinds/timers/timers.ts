@@ -53,8 +53,8 @@ export const timers: TrialKind<TimerTrial> = {
 
   list: (survey, leftOut) => [...subjectsOfTimers(survey, leftOut), ...subjectsOfJobs(survey, leftOut)],
 
-  *trialsOf(given, { checker: check, progress, seen }) {
-    const { roles } = check;
+  *trialsOf(given, { checker, progress, seen }) {
+    const { roles } = checker;
     const side = tickSideOf(given);
     const plain = { kind: timers.id, case: given, isOnOne: false, repeat: 0 };
     const alone = yield { ...plain, schedule: pairs.ordered(side) };
@@ -68,7 +68,7 @@ export const timers: TrialKind<TimerTrial> = {
       (mayGetWork && workIn(yield { ...plain, schedule: pairs.ordered(1, 0) }, side, roles).length > 0);
     // Two ticks do the same in each state in which one writes the same.
     const isWanted = hasWork && (hasRequest || cases.isNew(work.join(), seen));
-    const trials = isWanted ? yield* trialsOfCase(plain, check) : [];
+    const trials = isWanted ? yield* trialsOfCase(plain, checker) : [];
     if (trials === null) return null;
     // Older data is only needed until the tick has work that matters.
     const isEnough = work.some(
@@ -78,7 +78,8 @@ export const timers: TrialKind<TimerTrial> = {
       if (older !== given && older.start === given.start && older.parties[1] === given.parties[1])
         progress.left.delete(older);
     const isIdle = !isWanted && !progress.hasVerdict && progress.left.size === 1;
-    if (isIdle) check.leftOut.add({ subject: given.name, reason: 'the tick had no work, even after a year' });
+    if (isIdle)
+      checker.leftOut.add({ subject: given.name, reason: 'the tick had no work, even after a year' });
     // A tick with one step is atomic.
     progress.hasVerdict ||= isIdle || (isWanted && trials.length === 0);
     return trials;
