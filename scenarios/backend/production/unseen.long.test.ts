@@ -67,6 +67,6 @@ test('so is a replica that is restarted slowly, while the others serve', async (
 test('the timeline of a crash names the timer whose work it was', async () => {
   const { story: timeline } = await inMacrotask(() => runSeed(shop('dies-in-a-timer'), 2));
   expect(timeline!.map(({ text }) => text).join()).toMatch(
-    /nobody caught it. It was the work of an interval of 200 ms, set at shop.mjs:\d+/,
+    /nobody caught it. The rejected promise .* It was the work of an interval of 200 ms, set at shop.mjs:\d+/,
   );
 });
