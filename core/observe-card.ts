@@ -78,10 +78,12 @@ export type CardObservation =
   | { kind: 'cardStuck'; goal: 'all-permits' | 'minority'; waitedUs: number }
   | { kind: 'cardScriptBegan' }
   | { kind: 'cardScriptEnded' }
-  // The next two are notes, which no hash covers, because the repros of 0.8.0 have their events, too.
+  // The next three are notes, which no hash covers, because earlier repros have their events, too.
   /** A nested call has rejected after its work had begun. */
   | { kind: 'cardNestRejected'; call: number; error: string }
   /** A worker has read its wall clock, for the first time since that clock was last set. */
   | { kind: 'cardReadClock'; worker: number }
+  /** A worker has got data from this host. */
+  | { kind: 'cardHeard'; worker: number; from: number }
   | ({ kind: 'processHit'; worker: number; process: string } & ProcessHit)
   | { [Kind in StepKind]: { kind: Kind; worker: number } }[StepKind];

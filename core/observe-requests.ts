@@ -40,6 +40,8 @@ export interface RequestFacts {
   readonly action?: 'sets' | 'removes' | 'appends' | 'publishes' | 'subscribes' | 'script';
   /** The digest of the script that it runs, whether it has sent the text or that digest. @internal */
   readonly scriptHash?: string;
+  /** The commands that the text of its script names, if it has sent that text. @internal */
+  readonly scriptCalls?: readonly string[];
   /** The request replaces or removes a whole value without looking at it. */
   readonly isBlind?: boolean;
   /** The tables or collections that it names. The keys of a command come in the notes `dataUsed`. */

@@ -16,6 +16,8 @@ export interface Call extends Omit<ObservationOf<'cardAsked'>, 'kind'> {
   /** Set while its work waits for a nested call. */
   nestedUs: number | null;
   hasSettled: boolean;
+  /** Whether its process has ended while it was open. */
+  hasDied: boolean;
 }
 
 /** The time of a call inside the lock. */
@@ -24,6 +26,8 @@ export interface Hold {
   readonly enteredUs: number;
   /** By name: the earliest time at which its lease can have begun. */
   readonly grantsUs: ReadonlyMap<string, number>;
+  /** The servers that are known to have granted it the lock. */
+  grantedBy: readonly number[];
   readonly token: bigint | null;
   /** Infinity while it is inside. The death of its process ends a hold, too. */
   leftUs: number;
@@ -34,12 +38,17 @@ export interface Hold {
 }
 
 export function newCall({ kind: _, ...asked }: ObservationOf<'cardAsked'>, { at, node }: Envelope): Call {
-  const state = { refusal: null, hold: null, nestedUs: null, hasSettled: false };
+  const state = { refusal: null, hold: null, nestedUs: null, hasSettled: false, hasDied: false };
   return { ...asked, ...state, host: node, firstAskedUs: at, askedUs: at };
 }
 
 export function isInside({ leftUs }: Hold): boolean {
   return leftUs === Infinity;
+}
+
+/** Whether the call is inside, and does not wait for a nested one. */
+export function works({ hold, nestedUs }: Call): boolean {
+  return hold !== null && isInside(hold) && nestedUs === null;
 }
 
 /** `caller 2 (worker-2)` */

@@ -1,150 +1,26 @@
 import { describe, expect, test } from 'vitest';
-import type { Observation } from '../../core/observe.ts';
-import type { CardColumn } from '../data/card.ts';
-import type { Finding } from '../finding.ts';
 import { textsIn } from '../former-messages.ts';
-import { Watchers } from '../watchers.ts';
+import {
+  arrives,
+  asks,
+  barrier,
+  crashes,
+  fault,
+  holds,
+  noLease,
+  passes,
+  play,
+  renewing,
+  SERVER,
+  settles,
+  step,
+  told,
+  uses,
+  verdicts,
+  type Event,
+} from './card.test-support.ts';
 import { signatureOf } from './causes.ts';
-import { propertiesOfCard } from './properties.ts';
-import type { CardRow, CardRun } from './run-facts.ts';
 import type { FaultEffect, Terms } from './terms.ts';
-
-const SERVER = 0;
-const effects: FaultEffect[] = [
-  'delay',
-  'pause',
-  'cut',
-  'reset',
-  'lost-renewal',
-  'kill',
-  'power-cut',
-  'clock',
-];
-const plainLease: Terms = {
-  kind: 'lock',
-  ttlUs: 2_000_000,
-  unitUs: 2_000_000,
-  renews: false,
-  permits: 1,
-  hasSeveralNames: false,
-  retryMaxUs: null,
-  dependsOnClocks: true,
-  signalsInTime: false,
-  workerHosts: [1, 2, 3, 4],
-  serverHosts: [SERVER],
-  majoritySuffices: false,
-  seesWrites: true,
-  tracesWrites: true,
-  mayEndWithConnection: false,
-  isDurable: false,
-  failsOver: false,
-  expiresLateUs: 0,
-  effects: new Map(effects.map((effect) => [effect, effect])),
-};
-const renewing = { renews: true };
-const noLease = { ttlUs: Infinity };
-const columns: CardColumn[] = ['exclusion', 'fencing', 'early', 'generations', 'progress', 'errors'];
-
-/** At this second, this host observes this. Caller n runs on host n. */
-type Event = readonly [seconds: number, host: number, observation: Observation];
-
-interface Asked {
-  id?: number;
-  names?: string[];
-  mode?: string;
-  workMs?: number;
-  generation?: number;
-}
-
-function asks(at: number, caller: number, { id = caller, ...rest }: Asked = {}): Event[] {
-  const who = { call: id, caller, worker: caller - 1, process: `worker-${caller}` };
-  const usual = { names: ['orders'], mode: 'write', workMs: 500, generation: 0 };
-  return [[at, caller, { kind: 'cardAsked', ...who, ...usual, ...rest }]];
-}
-
-/** The caller asks, enters, and leaves if `to` is given. */
-function holds(
-  caller: number,
-  [asked, from, to]: [number, number, number?],
-  { token, signal = 'none', ...more }: Asked & { token?: number; signal?: string } = {},
-): Event[] {
-  const call = more.id ?? caller;
-  return [
-    ...asks(asked, caller, more),
-    [from, caller, { kind: 'cardEntered', call, token: token?.toString() ?? null, signal }],
-    ...(to === undefined ? [] : [[to, caller, { kind: 'cardLeft', call, threw: false }] as Event]),
-    ...(to === undefined ? [] : settles(to, caller, null, call)),
-  ];
-}
-
-function settles(at: number, caller: number, error: string | null, call = caller): Event[] {
-  return [[at, caller, { kind: 'cardSettled', call, error }]];
-}
-
-const told = (at: number, caller: number): Event[] => [[at, caller, { kind: 'cardTold', call: caller }]];
-const step = (at: number, caller: number): Event[] => [
-  [at, caller, { kind: 'stepToWait', worker: caller - 1 }],
-];
-const crashes = (at: number, caller: number): Event[] => [
-  [at, caller, { kind: 'cardCrashed', worker: caller - 1, process: 'worker', error: 'Error: x', place: '' }],
-];
-
-function fault(effect: FaultEffect, host: number, from: number, to: number): Event[] {
-  const named = { episode: from, fault: effect };
-  return [
-    [from, host, { kind: 'faultStarted', ...named, targets: [host] }],
-    [to, host, { kind: 'faultEnded', ...named }],
-  ];
-}
-
-function play(
-  terms: Partial<Terms>,
-  events: Event[][],
-  needs: CardRow['needs'] = 'long-work',
-  run: Partial<CardRun> = {},
-) {
-  const findings: Finding[] = [];
-  const programs = {
-    services: [],
-    episodes: [],
-    network: { lossPpm: 0, delay: { maxUs: 0 } },
-    working: [],
-    rotations: [],
-  };
-  const watchers = new Watchers(
-    propertiesOfCard({ ...plainLease, ...terms }, columns, { row: { id: 'row', needs }, ...run }),
-    {
-      servers: [0, 1, 2, 3, 4],
-      hosts: 5,
-      progressBoundUs: 0,
-      rhoPpm: 0,
-      maxStates: 0,
-      searchAnyway: false,
-      programs,
-      goesPast: (finding) => findings.push(finding) > 0,
-    },
-  );
-  const envelopeAt = (seconds: number, node: number) => ({
-    at: Math.round(seconds * 1e6),
-    node,
-    group: 0,
-    boot: 1,
-    seq: 0,
-  });
-  const all = events.flat().sort((a, b) => a[0] - b[0]);
-  for (const [seconds, node, observation] of all) watchers.observe(observation, envelopeAt(seconds, node));
-  watchers.end(envelopeAt(all.at(-1)![0], 0));
-  return { findings, watchers, counts: watchers.counters.taken()?.['card'] ?? {} };
-}
-
-/** `exclusion: overlap` for a mistake, `exclusion: limit pause` for a limit. */
-function verdicts(terms: Partial<Terms>, ...events: Event[][]): string[] {
-  return play(terms, events).findings.map(({ property, rule, limit }) =>
-    limit === undefined
-      ? `${property.slice('card-'.length)}: ${rule}`
-      : `${limit.column}: limit ${limit.cause}`,
-  );
-}
 
 const OVERLAP = ['exclusion: overlap'];
 const limit = (cause: string) => [`exclusion: limit ${cause}`];
@@ -178,11 +54,11 @@ describe('a plain lease', () => {
     );
   });
 
-  test('only a mistake within one process has the hint about perProcess', () => {
+  test('a mistake within one process says so, and advises no option that would hide it', () => {
     const both = [holds(1, [0, 0.1]), holds(1, [1, 1.1], { id: 2 })];
     const detailsOf = (...more: Event[][]) => play({}, [...both, ...more]).findings[0]!.details!.join();
-    expect(detailsOf()).toContain('perProcess');
-    expect(detailsOf(fault('kill', SERVER, 0.2, 0.3))).not.toContain('perProcess');
+    expect(detailsOf()).toMatch(/These callers are tasks of the same process\.$/);
+    expect(detailsOf(fault('kill', SERVER, 0.2, 0.3))).not.toContain('same process');
   });
 
   test('work that outlasts it is a limit, which only the rows without faults show', () => {
@@ -393,9 +269,9 @@ describe('progress', () => {
   ];
 
   test('a dead holder may block others for a while, but not for ever', () => {
-    expect(verdicts({}, ...afterDeath(20))).toEqual([]);
+    expect(verdicts({}, ...afterDeath(8))).toEqual([]);
     expect(verdicts({}, ...afterDeath(40))).toEqual(STALL);
-    expect(verdicts({ retryMaxUs: 15_000_000 }, ...afterDeath(40))).toEqual([]);
+    expect(verdicts({ retryMaxUs: 15_000_000 }, ...afterDeath(34))).toEqual([]);
     expect(verdicts(noLease, ...afterDeath(40))).toEqual(['progress: limit never-freed']);
   });
 
@@ -416,12 +292,6 @@ describe('progress', () => {
     const after = (cause: Event[]) => verdicts({ ...noLease, isDurable: true }, ...leftBehind, cause);
     expect(after(fault('power-cut', SERVER, 1, 1.1))).toEqual(['progress: limit half-open']);
     expect(after(fault('reset', 1, 1, 1.1))).toEqual(['progress: limit lost-call']);
-  });
-
-  test('only callers that have stopped trying get the hint about retryMaxMs', () => {
-    const detailsOf = (...events: Event[][]) => play({}, events).findings[0]!.details!.join();
-    expect(detailsOf(...afterDeath(40))).not.toContain('retryMaxMs');
-    expect(detailsOf(...afterDeath(1), step(40, 3))).toContain('No caller has tried since 1.000 s');
   });
 
   test('a lock that is not given back is found before its lease frees it', () => {
@@ -491,20 +361,6 @@ describe('crashes and rejections', () => {
 });
 
 describe('a barrier', () => {
-  const barrier = { kind: 'barrier', permits: 2, ttlUs: Infinity } as const;
-  const noted = (at: number, caller: number, name: string, generation: number): Event[] => {
-    const protocol = { name, barrier: 'start', generation, participant: `caller-${caller}`, parties: 2 };
-    return [[at, caller, { kind: 'recorded', name, fields: {}, number: 1, program: 1, protocol }]];
-  };
-  const arrives = (at: number, caller: number, generation = 0): Event[] => [
-    ...asks(at, caller, { names: ['start'], generation }),
-    ...noted(at, caller, 'barrier.arriving', generation),
-  ];
-  const passes = (at: number, caller: number, generation = 0): Event[] => [
-    ...noted(at, caller, 'barrier.released', generation),
-    ...settles(at, caller, null),
-  ];
-
   test('releases all once all have arrived, and nobody before', () => {
     const both = [arrives(0, 1), arrives(1, 2), passes(1.1, 2)];
     expect(verdicts(barrier, ...both, passes(1.2, 1), step(60, 1))).toEqual([]);
@@ -557,20 +413,6 @@ describe('a script', () => {
       lines: { 'releasing DEL orders': 'lock.js:44', 'inside PEXPIRE orders': 'lock.js:30' },
     });
   const paused = (at = 0.2) => [holds(1, [0, 0.1, 0.15]), fault('pause', 1, at, 2.3)];
-  const uses = (
-    at: number,
-    caller: number,
-    name: string,
-    before: string | null,
-    after: string | null,
-  ): Event[] => {
-    const request = `r${at}`;
-    const facts = { name, shape: `${name} orders` };
-    return [
-      [at, SERVER, { kind: 'requestTaken', request, cause: `call ${caller}`, from: caller, facts }],
-      [at, SERVER, { kind: 'dataUsed', request, key: 'orders', before, after }],
-    ];
-  };
   const overlap = [holds(2, [2.2, 2.25]), uses(2.21, 2, 'SET', null, 'two'), holds(3, [2.4, 2.5])];
 
   test('checks its columns only if its fault has met its step, and a rival has competed', () => {

@@ -5,6 +5,7 @@ import {
   cellKey,
   limitWords,
   rowKey,
+  ruleKey,
   safetyColumns,
   scriptKey,
   SCRIPTS_SECTION,
@@ -13,8 +14,9 @@ import {
 } from '../data/card.ts';
 import type { Violation } from '../finding.ts';
 import type { WatchContext } from '../property.ts';
+import type { Blocker } from './blockers.ts';
 import type { Hold } from './calls.ts';
-import type { CardRun } from './run-facts.ts';
+import type { CardRow, CardRun } from './run-facts.ts';
 
 /** Something that should not happen. It is a mistake unless it has an excuse, which makes it a limit. */
 export interface Verdict extends Violation {
@@ -22,10 +24,17 @@ export interface Verdict extends Violation {
   readonly excuse: LimitCause | null;
   /** The holders that overlap. */
   readonly holds?: readonly Hold[];
+  /** What keeps the callers of a stall out. */
+  readonly blocker?: Blocker | undefined;
 }
 
 /** Adds the cause to a mistake. */
-type Explain = (violation: Violation, holds: readonly Hold[]) => Violation;
+type Explain = (violation: Violation, traces: Pick<Verdict, 'holds' | 'blocker'>) => Violation;
+
+/** All samples have long work, so that faults meet renewals. Its own limit would hide those of the faults. */
+export function isOfOtherRow(cause: LimitCause | null, { needs }: CardRow): boolean {
+  return (cause === 'long-work' || cause === 'late-start') && needs === 'fault';
+}
 
 export class Cells {
   /** The contexts of the card's properties. */
@@ -49,7 +58,7 @@ export class Cells {
     if (run.aim !== undefined) this.#countOnce(SCRIPTS_SECTION, scriptKey(run.row.id, run.aim.name, 'runs'));
   }
 
-  mistake({ column, excuse: _, holds = [], ...violation }: Verdict): void {
+  mistake({ column, excuse: _, holds = [], blocker, ...violation }: Verdict): void {
     const rule = `${column} ${violation.rule}`;
     if (this.#broken.has(rule)) return;
     if (this.#isUnsafe && this.#run.sought !== cardProperties[column]) {
@@ -57,15 +66,16 @@ export class Cells {
       return;
     }
     this.#broken.add(rule);
-    this.#isUnsafe ||= safetyColumns.includes(column);
+    // A silent signal leaves the records as they should be.
+    this.#isUnsafe ||= safetyColumns.includes(column) && violation.rule !== 'silent-signal';
     this.#count(column, 'mistake');
-    this.reporters.get(column)?.fail(this.#explain(violation, holds));
+    this.#countOnce(CARD_SECTION, ruleKey(this.#run.row.id, column, violation.rule ?? ''));
+    this.reporters.get(column)?.fail(this.#explain(violation, { holds, blocker }));
   }
 
-  limit({ column, excuse: _, holds: __, ...violation }: Verdict, cause: LimitCause): void {
-    const { id: row, needs } = this.#run.row;
-    // All samples have long work, so that faults meet renewals. Its own limit would hide those of the faults.
-    if ((cause === 'long-work' || cause === 'late-start') && needs === 'fault') {
+  limit({ column, excuse: _, holds: __, blocker: ___, ...violation }: Verdict, cause: LimitCause): void {
+    const { id: row } = this.#run.row;
+    if (isOfOtherRow(cause, this.#run.row)) {
       if (this.#run.aim !== undefined) this.#inDoubt.add(column);
       return;
     }

@@ -5,6 +5,7 @@
 import { limitCauses, type LimitCause } from '../data/card.ts';
 import type { Call, Hold } from './calls.ts';
 import type { FirstWrites } from './first-writes.ts';
+import { feltByHolder } from './minority.ts';
 import type { Terms } from './terms.ts';
 import { hindranceOf, type Trouble, type Troubles } from './troubles.ts';
 
@@ -104,7 +105,7 @@ function firstOf(lapses: readonly Lapse[]): number {
 
 function lapsesOf(hold: Hold, name: string, run: Run): readonly Lapse[] {
   const grantUs = hold.grantsUs.get(name) ?? hold.call.askedUs;
-  const felt = run.troubles.feltSince(hold.call.worker, grantUs);
+  const felt = feltByHolder(hold, grantUs, run);
   const isExcused = felt.some(({ fromUs }) => fromUs <= hold.toldUs);
   // The timer of a signal cannot run while its process stands still.
   const isAwake = felt.every(

@@ -8,6 +8,7 @@ import { evidence, side } from '../finding.ts';
 import { callerName, citing, citingEntry, citingExit, type Hold } from './calls.ts';
 import type { Verdict } from './cells.ts';
 import { whyUncovered, type Run } from './cover.ts';
+import { feltByHolder } from './minority.ts';
 
 /** @param holds those of the worker whose calls have not returned */
 export function crashOf(
@@ -74,11 +75,11 @@ export function refusedNesting(hold: Hold, error: string | null, nowUs: number, 
 
 /** Why the library may think that the holder has lost the lock. Null: it has no reason to. */
 function mayHaveLost(hold: Hold, nowUs: number, run: Run): LimitCause | null {
-  const { worker, askedUs, names } = hold.call;
+  const { askedUs, names } = hold.call;
   const { renews, ttlUs } = run.terms;
   const lapse = whyUncovered([hold], names, nowUs, run);
   if (lapse === 'long-work' || lapse === 'late-start') return lapse;
-  if (lapse !== null || run.troubles.feltSince(worker, askedUs).length > 0) return 'rejects-after-work';
+  if (lapse !== null || feltByHolder(hold, askedUs, run).length > 0) return 'rejects-after-work';
   // A careful library gives up some time before its lease ends.
   return !renews && nowUs > Math.min(...hold.grantsUs.values()) + ttlUs / 2 ? 'late-start' : null;
 }

@@ -43,7 +43,7 @@ function described(holds: readonly Hold[], name: string, excuse: LimitCause | nu
   const allowed = permits === 1 ? '' : ` The lock has ${permits} permits.`;
   const isOneProcess = permits === 1 && others.every(({ call }) => call.worker === entering.call.worker);
   // A fault would explain the overlap as well, whichever processes the callers are in.
-  const mayBeByDesign = isOneProcess && excuse === null && run.troubles.all.length === 0;
+  const areTasksOfOne = isOneProcess && excuse === null && run.troubles.all.length === 0;
   const told = others.filter(({ toldUs }) => toldUs <= entering.enteredUs);
   return {
     column: 'exclusion',
@@ -55,9 +55,7 @@ function described(holds: readonly Hold[], name: string, excuse: LimitCause | nu
     observed: side(`${holds.length} at once`, 'The harness runs the work itself, so it sees who is inside.'),
     details: [
       ...holds.map((hold) => leaseOf(hold, name, entering.enteredUs, run)),
-      ...(mayBeByDesign
-        ? ['These callers share a process. If the lock belongs to a whole process, state perProcess: true.']
-        : []),
+      ...(areTasksOfOne ? ['These callers are tasks of the same process.'] : []),
     ],
     evidence: [
       ...holds.map(citingEntry),

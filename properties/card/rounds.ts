@@ -4,7 +4,7 @@ import { listed } from '../listed.ts';
 import { seconds } from '../words.ts';
 import { callerName, citing, citingWait, type Call } from './calls.ts';
 import type { Verdict } from './cells.ts';
-import { deadlineUs, excuseForWaiting, retryAdvice, type Waits } from './stalls.ts';
+import { deadlineUs, excuseForWaiting, sleepOf, type VerdictAt, type Waits } from './stalls.ts';
 
 /** The calls of one generation of one barrier. */
 export type Round = readonly Call[];
@@ -27,7 +27,7 @@ export function earlyRelease(violation: Violation, run: Waits): Verdict {
 export function stalledRound(round: Round, nowUs: number, run: Waits): Verdict | null {
   const waiting = dueIn(round, run);
   const isLate = waiting.length > 0 && nowUs > deadlineUs(round.at(-1)!.askedUs, waiting, run);
-  return isLate ? notReleased(round, waiting, nowUs, run) : null;
+  return isLate ? notReleased(round, waiting, nowUs, run)(nowUs) : null;
 }
 
 /** A timeout ends a lost wake-up long before the deadline. Without a fault, it has no other reason. */
@@ -38,26 +38,29 @@ export function timedOut(call: Call, round: Round, error: string, nowUs: number,
   const isUndisturbed = run.deaths === 0 && run.troubles.all.every(({ effect }) => effect === 'delay');
   const isLate = dueIn(round, run).includes(call) && nowUs > arrivedUs + sleepsUs + unitUs / 2;
   if (!isUndisturbed || !isLate) return null;
-  const verdict = notReleased(round, [call], nowUs, run);
+  const verdict = notReleased(round, [call], nowUs, run)(nowUs);
   return { ...verdict, message: `${verdict.message} Its call then rejected with ${error}` };
 }
 
-function notReleased(round: Round, waiting: readonly Call[], nowUs: number, run: Waits): Verdict {
+/** Notes the state of these waiting calls as it is now. */
+export function notReleased(round: Round, waiting: readonly Call[], nowUs: number, run: Waits): VerdictAt {
   const [first] = waiting as [Call];
   const arrivedUs = round.at(-1)!.askedUs;
   const names = listed(waiting.map(callerName));
-  return {
+  const excuse = excuseForWaiting(waiting, run);
+  const onSleep = sleepOf(waiting, arrivedUs, nowUs, run);
+  return (endUs) => ({
     column: 'progress',
     rule: 'not-released',
-    excuse: excuseForWaiting(waiting, run),
-    message: `All ${round.length} participants had arrived at the barrier "${first.names[0]}" by ${seconds(arrivedUs)}, but ${names} still waited at ${seconds(nowUs)}.`,
+    excuse,
+    message: `All ${round.length} participants had arrived at the barrier "${first.names[0]}" by ${seconds(arrivedUs)}, but ${names} still waited at ${seconds(endUs)}.`,
     about: { barrier: first.names[0]!, generation: first.generation },
     expected: side('all are released', 'All had arrived, and no fault was active.'),
-    observed: side(`${waiting.length} still waited`, `That was ${seconds(nowUs - arrivedUs)} later.`),
-    details: retryAdvice(waiting, arrivedUs, nowUs, run),
+    observed: side(`${waiting.length} still waited`, `That was ${seconds(endUs - arrivedUs)} later.`),
+    details: onSleep(endUs),
     evidence: [
       ...round.map((call) => citing(call, 'cardAsked', call.askedUs, 'arrived at the barrier')),
-      ...waiting.map((call) => citingWait(call, nowUs)),
+      ...waiting.map((call) => citingWait(call, endUs)),
     ],
-  };
+  });
 }

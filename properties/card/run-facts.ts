@@ -32,6 +32,8 @@ export interface AimedStep {
   readonly ends: readonly string[];
   /** `While it released the lock, caller 1 was paused between GET (lock.js:41) and DEL (lock.js:44)` */
   readonly sentence: string;
+  /** `a caller was paused between GET (lock.js:41) and DEL (lock.js:44)`. Plans of 0.9.0 lack it. */
+  readonly event?: string;
   readonly isPause: boolean;
   /** The line that a report points at. Empty: none is known. */
   readonly line: string;
@@ -45,6 +47,13 @@ export interface CardRun {
   readonly aim?: Aim | undefined;
   /** The lines of the library, by the keys of its steps. */
   readonly lines?: { readonly [step: string]: string } | undefined;
+  /** Their names by the same keys, with arguments where two steps share a name and a line. */
+  readonly names?: { readonly [step: string]: string } | undefined;
+  /**
+   * Whether waits and overlaps are timed, stalls are traced, and grants are counted. The plans of 0.9.0 are
+   * not, so that each of its repros still ends at its own finding.
+   */
+  readonly isTimed?: boolean | undefined;
   /** The property whose finding a repro is to show. */
   readonly sought?: string | undefined;
 }

@@ -1,14 +1,27 @@
-/** Decides whether callers have waited for longer than any correct lock or barrier makes them wait. */
+/**
+ * Describes a stall, in which callers wait although nobody works, and decides when a run gives up on one.
+ * `wait-bound.ts` decides whether a shorter wait is too long.
+ */
 import type { LimitCause } from '../data/card.ts';
-import { side } from '../finding.ts';
+import { side, type Evidence } from '../finding.ts';
 import { seconds } from '../words.ts';
-import { callerName, citing, citingEntry, citingExit, citingWait, isInside, type Call } from './calls.ts';
+import type { Blocker, Blockers } from './blockers.ts';
+import {
+  callerName,
+  citing,
+  citingEntry,
+  citingExit,
+  citingWait,
+  isInside,
+  works,
+  type Call,
+} from './calls.ts';
 import type { Verdict } from './cells.ts';
 import type { Run } from './cover.ts';
-import { hindranceOf, type Trouble } from './troubles.ts';
+import { calmFromUs, hindranceOf, RECONNECT_US, type Trouble } from './troubles.ts';
 
-/** Drivers of databases look for a server that is back every ten seconds or more often. */
-export const RECONNECT_US = 15_000_000;
+/** A record that is seen this long after the start of a wait has outlived its lease. */
+const OUTLIVED_LEASES = 1.5;
 /** A lock that was not given back stays taken for longer, and a first try never takes as long. */
 const PROMPT_LEASES = 0.6;
 /** If all callers have found the lock free, one gets in at once. A timeout may soon hide their deadlock. */
@@ -23,11 +36,16 @@ export interface Waits extends Run {
   readonly firstRefusalUs: number;
   /** By worker: when it last sent something, or used a file. */
   readonly stepsUs: ReadonlyMap<number, number>;
+  readonly blockers: Blockers;
 }
 
+/** The verdict on a wait, once its end is known. */
+export type VerdictAt = (endUs: number) => Verdict;
+
 /**
- * When calls that can go on from `fromUs` must have done so. Each worker that has died may have left a lease
- * or a place in a queue, and a lost response may have left a grant that nobody knows of.
+ * When a run gives up on calls that can go on from `fromUs`. It allows for every fault of the run, whomever
+ * it has hit. Each worker that has died may have left a lease or a place in a queue, and a lost response may
+ * have left a grant that nobody knows of.
  */
 export function deadlineUs(fromUs: number, calls: readonly Call[], run: Waits): number {
   const { unitUs, retryMaxUs, expiresLateUs } = run.terms;
@@ -41,17 +59,29 @@ export function deadlineUs(fromUs: number, calls: readonly Call[], run: Waits): 
 export function excuseForWaiting(calls: readonly Call[], run: Waits): LimitCause | null {
   const { troubles, terms, stepsUs } = run;
   const hindrances = troubles.all.filter((one) => hindranceOf(one) !== null);
-  const isSilent = ({ worker }: Call): boolean => (stepsUs.get(worker) ?? 0) < troubles.calmUs;
+  const isSilent = ({ worker }: Call): boolean =>
+    hindrances.some((one) => one.workers.includes(worker) && (stepsUs.get(worker) ?? 0) < calmFromUs(one));
   const hasGivenUp = (call: Call): boolean => call.refusal !== null && isSilent(call);
-  if (hindrances.length > 0 && terms.serverHosts.length > 0 && calls.every(hasGivenUp)) return 'no-reconnect';
+  if (terms.serverHosts.length > 0 && calls.length > 0 && calls.every(hasGivenUp)) return 'no-reconnect';
   // Another caller of the same worker may make it seem alive.
   const isLeftBehind = calls.length > 0 && calls.every((call) => wasOvertaken(call, hindrances, run));
   const hasLostPower = hindrances.some(({ effect }) => effect === 'power-cut');
   if (hasLostPower && (isLeftBehind || calls.some(isSilent))) return 'half-open';
   const mayBeOrphaned = run.deaths > 0 || hindrances.some(({ effect }) => effect !== 'pause');
   const hasNoLease = terms.kind !== 'barrier' && terms.ttlUs === Infinity;
-  if (!hasNoLease || !mayBeOrphaned) return troubles.anyLoss;
+  if (!hasNoLease || !mayBeOrphaned) return lossBehind(calls, run);
   return isLeftBehind ? 'lost-call' : 'never-freed';
+}
+
+/** Counters and queues never get over a loss of data. A clock only makes the records of its time expire. */
+function lossBehind(calls: readonly Call[], { troubles, terms }: Waits): LimitCause | null {
+  const lasts = (one: Trouble): boolean =>
+    one.effect !== 'clock' ||
+    terms.kind === 'barrier' ||
+    one.recoveredUs.size === 0 ||
+    calls.some(({ firstAskedUs }) => firstAskedUs <= one.toUs);
+  const causes = troubles.all.filter(lasts).map((one) => troubles.lossOf(one));
+  return causes.find((cause) => cause !== null) ?? null;
 }
 
 /** Whether a fault has hit this call, and another has since taken the whole lock and given it back. */
@@ -69,19 +99,15 @@ function wasOvertaken(
   return isAfterFaults && last.call.mode === 'write' && last.call.hasSettled;
 }
 
-export function stallOf(nowUs: number, run: Waits): Verdict | null {
+/** Null: the run goes on. */
+export function lastingStall(nowUs: number, run: Waits): Verdict | null {
   const calls = [...run.open];
   if (calls.length === 0 || calls.some(works)) return null;
   const fromUs = Math.max(run.changedUs, Math.min(...calls.map(waitsFromUs)));
-  if (nowUs > deadlineUs(fromUs, calls, run))
-    return { ...described(calls, fromUs, nowUs, run), rule: 'stall', excuse: excuseForWaiting(calls, run) };
-  return isTakenByNobody(calls, nowUs, run)
-    ? { ...described(calls, fromUs, nowUs, run), rule: 'taken-by-nobody', excuse: null }
-    : null;
-}
-
-function works({ hold, nestedUs }: Call): boolean {
-  return hold !== null && isInside(hold) && nestedUs === null;
+  if (nowUs > deadlineUs(fromUs, calls, run)) return stallOf(calls, fromUs, nowUs, run)(nowUs);
+  if (!isTakenByNobody(calls, nowUs, run)) return null;
+  const blocker = run.blockers.of(calls, fromUs, () => false);
+  return { ...stallOf(calls, fromUs, nowUs, run)(nowUs), rule: 'taken-by-nobody', excuse: null, blocker };
 }
 
 function waitsFromUs({ nestedUs, firstAskedUs }: Call): number {
@@ -113,49 +139,76 @@ function isTakenByNobody(calls: readonly Call[], nowUs: number, run: Waits): boo
   return isLate(Math.min(...freshUs), PROMPT_LEASES, Math.min(...freshUs) - Math.min(...startsUs));
 }
 
-function described(
-  calls: readonly Call[],
-  fromUs: number,
-  nowUs: number,
-  run: Waits,
-): Omit<Verdict, 'rule' | 'excuse'> {
+/** Notes the state of these waiting calls as it is now. */
+export function stallOf(calls: readonly Call[], fromUs: number, nowUs: number, run: Waits): VerdictAt {
+  const { kind, ttlUs, unitUs } = run.terms;
   const last = run.holds.at(-1);
   const [first] = calls as [Call];
-  const nobody = run.terms.kind === 'election' ? 'Nobody led' : 'Nobody worked in the lock';
+  const nobody = kind === 'election' ? 'Nobody led' : 'Nobody worked in the lock';
   const who = calls.length === 1 ? callerName(first) : `${calls.length} callers`;
-  return {
+  const isAway = (call: Call): boolean => run.open.has(call) && !run.troubles.isHealthy(call.worker, nowUs);
+  const blocker = run.blockers.of(calls, fromUs + OUTLIVED_LEASES * unitUs, isAway);
+  // Whatever else has happened, a lease must end the claim of a call that no longer works.
+  const excuse = blocker !== undefined && ttlUs !== Infinity ? null : excuseForWaiting(calls, run);
+  const states = calls.map(whatItWaitsFor);
+  const onSleep = sleepOf(calls, fromUs, nowUs, run);
+  const before = [
+    ...(last === undefined ? [] : [citingEntry(last), ...(last.call.hasSettled ? citingExit(last) : [])]),
+    ...citingBlocker(blocker, last?.call),
+    ...calls
+      .filter(({ firstAskedUs }) => firstAskedUs >= (last?.enteredUs ?? 0))
+      .map((call) => citing(call, 'cardAsked', call.firstAskedUs, `asked for ${namesOf(call)}`)),
+  ];
+  const lease = ttlUs === Infinity ? '' : ` The lease is ${seconds(ttlUs)}.`;
+  return (endUs) => ({
     column: 'progress',
-    message: `${nobody} from ${seconds(fromUs)} to ${seconds(nowUs)}, although ${who} waited.`,
-    expected: side('a caller gets in', 'Nobody was inside, and no fault was active.'),
-    observed: side(`none for ${seconds(nowUs - fromUs)}`, `Meanwhile, ${who} waited.`),
-    details: [...calls.map(whatItWaitsFor), ...retryAdvice(calls, fromUs, nowUs, run)],
-    evidence: [
-      ...(last === undefined ? [] : [citingEntry(last), ...(last.call.hasSettled ? citingExit(last) : [])]),
-      ...calls
-        .filter(({ firstAskedUs }) => firstAskedUs >= (last?.enteredUs ?? 0))
-        .map((call) => citing(call, 'cardAsked', call.firstAskedUs, `asked for ${namesOf(call)}`)),
-      ...calls.map((call) => citingWait(call, nowUs)),
-    ],
-  };
+    rule: 'stall',
+    excuse,
+    blocker,
+    message: `${nobody} from ${seconds(fromUs)} to ${seconds(endUs)}, although ${who} waited.${lease}`,
+    expected: side('a caller gets in', 'Nobody worked, and no fault explains so long a wait.'),
+    observed: side(`none for ${seconds(endUs - fromUs)}`, `Meanwhile, ${who} waited.`),
+    details: [...states, ...onSleep(endUs)],
+    evidence: [...before, ...calls.map((call) => citingWait(call, endUs))],
+  });
 }
 
-/** Empty if the callers have kept trying, or hang in a call that has not returned after its work. */
-export function retryAdvice(
+/** A timeline begins at the earliest evidence, so this makes it show the command that took the record. */
+function citingBlocker(blocker: Blocker | undefined, cited: Call | undefined): readonly Evidence[] {
+  const call = blocker?.first.call;
+  if (call === undefined || call === cited) return [];
+  return [citing(call, 'cardAsked', call.askedUs, `asked for ${namesOf(call)}`)];
+}
+
+/**
+ * Says whether the callers have been asleep. It names `retryMaxMs` only if the library seems to sleep so long
+ * each time, because otherwise that option would hide a lost wake-up.
+ * @returns the sentences for the end of the wait
+ */
+export function sleepOf(
   calls: readonly Call[],
   fromUs: number,
   nowUs: number,
   run: Waits,
-): readonly string[] {
+): (endUs: number) => readonly string[] {
   const { retryMaxUs } = run.terms;
   if (retryMaxUs !== null)
-    return [`The scenario states that the library tries again within ${seconds(retryMaxUs)}.`];
+    return () => [`The scenario states that the library tries again within ${seconds(retryMaxUs)}.`];
   const lastUs = Math.max(fromUs, ...calls.map(({ worker }) => run.stepsUs.get(worker) ?? 0));
-  const isAsleep = nowUs - lastUs >= (nowUs - fromUs) / 2 && calls.some(({ hold }) => hold === null);
-  return isAsleep
-    ? [
-        `No caller has tried since ${seconds(lastUs)}. If the library sleeps for this long between two attempts on purpose, state that time as retryMaxMs.`,
-      ]
-    : [];
+  if (nowUs - lastUs < (nowUs - fromUs) / 2 || calls.every(({ hold }) => hold !== null)) return () => [];
+  const slept = `The callers that waited sent nothing from ${seconds(lastUs)} to ${seconds(nowUs)}.`;
+  const wasWokenSooner = run.holds.some(
+    ({ call, enteredUs }, i) =>
+      call.firstAskedUs < (run.holds[i - 1]?.leftUs ?? 0) &&
+      enteredUs - call.firstAskedUs < (nowUs - lastUs) / 2,
+  );
+  const mayPoll = run.troubles.all.length === 0 && !wasWokenSooner;
+  return (endUs) =>
+    mayPoll && calls.some(({ hold }) => hold?.enteredUs === endUs)
+      ? [
+          `${slept} The next attempt succeeded. If the library always polls this slowly, state that time as retryMaxMs.`,
+        ]
+      : [slept];
 }
 
 function namesOf({ names }: Call): string {

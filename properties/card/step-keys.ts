@@ -10,6 +10,10 @@ export function stepKey(phase: CallPhase, label: string): string {
   return `${phase} ${label.replaceAll(/\b[abc]\b/g, '*')}`;
 }
 
+export function isOfRelease(step: string): boolean {
+  return step.startsWith(stepKey('releasing', ''));
+}
+
 /**
  * A renewal that is held up, or sent again, may arrive when the work has ended. It is still that step.
  * @param learnt the keys of the steps that runs without faults have made

@@ -28,7 +28,7 @@ export function stuckOf(
       excuse: excuseForWaiting(waiting, run),
       message: `A permit stayed taken: ${permits} callers asked ${span}, but never were all of them inside.`,
       expected: side(`${permits} at once`, 'So many got in at once in the same run without the fault.'),
-      observed: side('fewer', 'The fault was over, and nobody else was inside.'),
+      observed: side('fewer', 'Nobody else was working, and every older lease had run out.'),
       evidence,
     };
   const away = run.troubles.all.flatMap(({ isOfServer, hosts }) => (isOfServer ? hosts : []));

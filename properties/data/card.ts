@@ -31,6 +31,8 @@ export interface CardLayout {
   readonly kind: 'lock' | 'election' | 'barrier';
   /** The promise that the user has stated, such as `a lock with a lease of 2 s that it renews`. */
   readonly promise: string;
+  /** A sentence that says how long callers may wait. Results of 0.9.0 lack it, and have no times. */
+  readonly waitBound?: string | undefined;
   /** Set for a semaphore. */
   readonly permits?: number | undefined;
   /** A row with `scripts` has a scripted run for each of those. The runs of the others are random samples. */
@@ -61,6 +63,7 @@ export const limitWords = {
   'late-signal':
     'A holder could not reach a server, and its signal had not aborted when another got the lock.',
   'never-freed': 'A caller died or lost its connection, and a lock without a lease stayed taken.',
+  'holder-away': 'A caller was paused or cut off, and a lock without a lease stayed with it for that long.',
   'half-open':
     'A server lost power, and a client went on waiting on a connection that the server had forgotten.',
   'lost-call':
@@ -105,6 +108,10 @@ export interface CardCause {
    * The key of a step that may have done so. A sample belongs to the finding that names it, if there is one.
    */
   readonly suspect?: string;
+  /** The key of the step that has last written the record which keeps the callers of a stall out. */
+  readonly blocker?: string;
+  /** The cause for the card's verdict: `because the DEL (lock.js:44) deletes the lock of another caller`. */
+  readonly gist?: string;
   /** The two steps between which the fault of a script began. */
   readonly steps?: readonly string[];
   /**
@@ -117,8 +124,8 @@ export interface CardCause {
 }
 
 /** Whether the run has shown more of the cause than that something is wrong. */
-export function namesItsCause({ witness, harm }: CardCause): boolean {
-  return harm !== undefined || (witness !== 'sample' && witness !== 'calm-sample');
+export function namesItsCause({ witness, harm, blocker }: CardCause): boolean {
+  return (harm ?? blocker) !== undefined || (witness !== 'sample' && witness !== 'calm-sample');
 }
 
 /** The section of a result's counters that counts runs by cell. */
@@ -132,6 +139,11 @@ export function cellKey(
   outcome: 'checked' | 'mistake' | 'limit' | LimitCause,
 ): string {
   return `${row} ${column} ${outcome}`;
+}
+
+/** Counts the runs in which a cell had a mistake of this rule. */
+export function ruleKey(row: string, column: CardColumn, rule: string): string {
+  return `${row} ${column} rule ${rule}`;
 }
 
 export function rowKey(row: string): string {
@@ -155,4 +167,18 @@ export const TENTH_US = 100_000;
 
 export function longestKey(row: string, us: number): string {
   return JSON.stringify([row, Math.round(us / TENTH_US)]);
+}
+
+/**
+ * The sections that count the runs of a row by their longest time of each kind. In a `wait`, a healthy caller
+ * waited while nobody worked. In an `overlap`, too many were inside that had no signal of a loss.
+ */
+export const timeSections = { wait: 'card-waits', overlap: 'card-overlaps' } as const;
+export type CardTime = keyof typeof timeSections;
+
+/** The time is in milliseconds with two digits, rounded up, so that only no time at all is 0. */
+export function timeKey(row: string, us: number): string {
+  const ms = Math.ceil(us / 1_000);
+  const step = Number(`1e${Math.max(0, String(ms).length - 2)}`);
+  return JSON.stringify([row, Math.ceil(ms / step) * step]);
 }

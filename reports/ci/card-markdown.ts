@@ -23,7 +23,7 @@ export function cardMarkdown(tally: ScenarioTally): string[] {
 /** Blocks of Markdown. Empty unless the campaign has several cards. */
 export function comparisonMarkdown(scenarios: readonly ScenarioTally[]): string[] {
   const text = (cell: ComparedCell): string =>
-    `${cell.answer === 'none' ? '' : `${signs[cell.answer]} `}${linesOf(cell).join('; ')}`;
+    `${cell.answer === 'none' ? '' : `${signs[cell.answer]} `}${[...linesOf(cell), ...cell.times].join('; ')}`;
   return comparisonsOf(scenarios).flatMap(({ title, columns, groups, legend }) => [
     `### ${title}`,
     table(columns.map(codeName), groups, text),
@@ -51,9 +51,10 @@ function table<Cell>(
   ].join('\n');
 }
 
-function cellText({ answer, word, runs, marks }: ShownCell): string {
+function cellText({ answer, word, runs, details, marks }: ShownCell): string {
+  if (answer === 'none') return word;
   const said = answer === 'mistake' ? `**${signs[answer]} ${word}**` : `${signs[answer]} ${word}`;
-  return `${said}${runs === '' ? '' : `, ${runs}`}${marks.length === 0 ? '' : ` ${inParentheses(marks)}`}`;
+  return `${[said, ...details, runs].filter((one) => one !== '').join(', ')}${marks.length === 0 ? '' : ` ${inParentheses(marks)}`}`;
 }
 
 /** The message of a mistake and the name of a script quote the user's library, so they are shown as code. */

@@ -216,6 +216,7 @@ const cause = z.enum(limitCauses);
 const card = z.strictObject({
   kind: z.enum(['lock', 'election', 'barrier']),
   promise: z.string(),
+  waitBound: z.string().optional(),
   permits: count.optional(),
   rows: z
     .array(

@@ -8,9 +8,10 @@ import {
   type ShownCell,
 } from '../result/card/shown-card.ts';
 import type { ScenarioTally } from '../result/tally.ts';
+import { wrap } from '../words/figures.ts';
 import type { Style } from '../words/style.ts';
 import { oneLine } from '../words/visible-text.ts';
-import { paragraph, width } from './short/width.ts';
+import { paragraph, wholeParagraph, width } from './short/width.ts';
 
 const NOTE_LINES_MAX = 12;
 const NAME_MAX = 30;
@@ -26,16 +27,23 @@ export function formatCard(tally: ScenarioTally, style: Style): string[] {
   const card = shownCard(tally);
   if (card === null || tally.seeds === 0) return [];
   const { title, opening, columns, groups, notes, legend } = card;
-  const printed = mapCells(groups, (cell) => ({ answer: cell.answer, lines: [textOf(cell)] }));
+  const rows = groups.flatMap((group) => group.rows);
+  // A column that no run can check, such as fencing without tokens, gives its room to the others.
+  const isBlank = (column: number): boolean =>
+    rows.every(({ cells }) => cells[column]?.word === 'not checked' && cells[column].runs === '');
+  const printed = mapCells(groups, (cell, column) => ({
+    answer: cell.answer,
+    lines: [textOf(isBlank(column) ? { ...cell, word: '-' } : cell), ...cell.details],
+  }));
   return [
     ...paragraph('', title, 2).map(style.strong),
     '',
-    ...paragraph('  ', opening, 8),
+    ...wholeParagraph('  ', opening),
     '',
     ...formatTable(columns, printed, style),
     '',
     ...notes.flatMap(formatNote),
-    ...paragraph('  ', legend, 7).map(style.faint),
+    ...wholeParagraph('  ', legend).map(style.faint),
     '',
   ];
 }
@@ -46,7 +54,7 @@ export function formatComparisons(scenarios: readonly ScenarioTally[], style: St
     style.strong(comparison.title),
     '',
     ...partsOf(comparison).flatMap(({ columns, groups }) => [...formatTable(columns, groups, style), '']),
-    ...paragraph('  ', comparison.legend, 3 + 2 * comparison.columns.length).map(style.faint),
+    ...wholeParagraph('  ', comparison.legend).map(style.faint),
     '',
   ]);
 }
@@ -57,7 +65,10 @@ interface Table {
 }
 
 function partsOf({ columns, groups }: Comparison): readonly Table[] {
-  const printed = mapCells(groups, (cell) => ({ answer: cell.answer, lines: linesOf(cell, 'MISTAKE') }));
+  const printed = mapCells(groups, (cell) => ({
+    answer: cell.answer,
+    lines: [...linesOf(cell, 'MISTAKE'), ...cell.times],
+  }));
   const partOf = (from: number, to: number): Table => ({
     columns: columns.slice(from, to).map((name) => oneLine(name, NAME_MAX)),
     groups: printed.map(({ heading, rows }) => ({
@@ -78,7 +89,7 @@ function partsOf({ columns, groups }: Comparison): readonly Table[] {
 
 function mapCells<Cell>(
   groups: readonly RowGroup<Cell>[],
-  print: (cell: Cell) => Printed,
+  print: (cell: Cell, column: number) => Printed,
 ): readonly RowGroup<Printed>[] {
   return groups.map(({ heading, rows }) => ({
     heading,
@@ -92,7 +103,9 @@ function widthsOf(columns: readonly string[], groups: readonly RowGroup<Printed>
   const widest = (texts: readonly string[]): number => Math.max(...texts.map(({ length }) => length));
   return [
     widest(rows.map(({ title }) => title)),
-    ...columns.map((column, i) => widest([column, ...rows.flatMap(({ cells }) => cells[i]?.lines ?? [])])),
+    ...columns.map((column, i) =>
+      widest([...column.split(' '), ...rows.flatMap(({ cells }) => cells[i]?.lines ?? [])]),
+    ),
   ];
 }
 
@@ -112,8 +125,12 @@ function formatTable(
         ...cells.map(({ answer, lines }, i) => brushOf(answer, style)(padded(lines[at] ?? '', i + 1))),
       ]),
     );
+  const heads = columns.map((column, i): Printed => ({
+    answer: 'none',
+    lines: wrap(column, widths[i + 1] ?? 0),
+  }));
   return [
-    line(['', ...columns].map(padded)),
+    ...rowLines({ title: '', cells: heads }),
     ...groups.flatMap(({ heading, rows }) => [
       ...(heading === '' ? [] : [style.faint(`${heading}:`)]),
       ...rows.flatMap(rowLines),

@@ -26,6 +26,7 @@ export const cardEvents: CardWords = {
   cardScriptEnded: () => 'ended its script',
   cardNestRejected: (o) => `saw the nested call ${ending(o.error)}`,
   cardReadClock: () => 'read its wall clock',
+  cardHeard: () => 'got data from a server',
   processHit({ how, process, us }) {
     if (how === 'freeze' || how === 'prolong') return `had ${process} paused`;
     if (how === 'slow') return `had slower files for ${preciseDuration(us)}`;

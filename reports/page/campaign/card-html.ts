@@ -26,7 +26,9 @@ export function cardHtml(
 /** @param number tells the comparisons of one page apart */
 export function comparisonHtml({ title, columns, groups, legend }: Comparison, number: number): Html {
   const comparedHtml = (cell: ComparedCell): Html =>
-    html`<td class="${classOf(cell.answer)}">${linesOf(cell).map((line) => html`<p>${line}</p>`)}</td>`;
+    html`<td class="${classOf(cell.answer)}">
+      ${linesOf(cell).map((line) => html`<p>${line}</p>`)}<span>${cell.times.join(', ')}</span>
+    </td>`;
   return html`<section class="report-card comparison" aria-labelledby="comparison-${number}">
     <h2 id="comparison-${number}">${title}</h2>
     <div role="region" aria-label="Cells of comparison ${number + 1}" tabindex="0">
@@ -69,9 +71,11 @@ function classOf(answer: ComparedCell['answer']): string {
   return `is-${answer.replace(' ', '-')}`;
 }
 
-function cellHtml({ answer, word, runs, marks }: ShownCell, idOf: (mark: string) => string): Html {
+function cellHtml({ answer, word, runs, details, marks }: ShownCell, idOf: (mark: string) => string): Html {
+  if (answer === 'none') return html`<td><span>${word}</span></td>`;
+  const said = details.length === 0 ? word : `${word}: ${details.join(', ')}`;
   const links = marks.map((mark) => html`<a href="#${idOf(mark)}" aria-label="note ${mark}">${mark}</a>`);
-  return html`<td class="${classOf(answer)}"><b>${word}</b> <span>${runs}</span> ${links}</td>`;
+  return html`<td class="${classOf(answer)}"><b>${said}</b> <span>${runs}</span> ${links}</td>`;
 }
 
 function noteHtml({ mark, answer, text, replays }: CardNote, id: string): Html {

@@ -1,5 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { scriptKey, type CardLayout, type ScriptCount, type Witness } from '../../../properties/data/card.ts';
+import {
+  ruleKey,
+  scriptKey,
+  timeKey,
+  type CardLayout,
+  type ScriptCount,
+  type Witness,
+} from '../../../properties/data/card.ts';
 import { cardMarkdown, comparisonMarkdown } from '../../ci/card-markdown.ts';
 import { cardHtml } from '../../page/campaign/card-html.ts';
 import { formatCard, formatComparisons } from '../../terminal/card-table.ts';
@@ -34,7 +41,13 @@ function kindOf(
   fingerprints: string[],
   matches = fingerprints,
 ): ViolationKind {
-  const finding = { property: 'card-progress', id, message: 'It said <b>|`.', card: { witness } };
+  const finding = {
+    property: 'card-progress',
+    rule: 'stall',
+    id,
+    message: 'It said <b>|`.',
+    card: { witness },
+  };
   return {
     property: 'card-progress',
     seeds: [seed],
@@ -48,6 +61,7 @@ const violation = (seed: number, id: string, row: string) => ({
   id,
   row,
   property: 'card-progress',
+  rule: 'stall',
   message: '',
   repro: `out/mine-${seed}.json`,
 });
@@ -104,19 +118,19 @@ test('each cell says what was tried, and each that has not passed leads to a not
   expect(formatCard(tally, style(false)).join('\n')).toMatchInlineSnapshot(`
     "Report card of "mine": a lock without a lease
 
-      There can be two holders at once when a server loses its data. Callers can be left waiting because
-      of the mistake [a]. The adapter passes no fencing token, so nothing protects the work: it must be
-      safe to run twice at once.
+      One mistake was found. Callers wait while nobody works [a]. As a limit of its design, there can be
+      two holders at once when a server loses its data. The adapter passes no fencing token, so nothing
+      protects the work: it must be safe to run twice at once.
 
-                               exclusion         fencing          progress
+                               exclusion         fencing  progress
     Scripts, one for each step:
-      long pauses, up to 60 s  passed 1/3 [c,d]  not checked [e]  MISTAKE 1/3 [a,c,d]
-      worker killed            not tried [c]     not checked [e]  not tried [c]
+      long pauses, up to 60 s  passed 1/3 [c,d]  - [e]    MISTAKE 1/3 [a,c,d]
+      worker killed            not tried [c]     - [e]    not tried [c]
     Random samples:
-      no faults                passed 5          not checked [e]  MISTAKE 2/5 [a]
-      server restarts          limit 3/5 [b]     not checked [e]  not checked 4 [f]
+      no faults                passed 5          - [e]    MISTAKE 2/5 [a]
+      server restarts          limit 3/5 [b]     - [e]    not checked 4 [f]
     Out of reach:
-      other races              not checked [g]   not checked [g]  not checked [g]
+      other races              not checked [g]   - [g]    not checked [g]
 
       [a] It said <b>|\`.
           long pauses: npx stormglass replay out/mine-3.json
@@ -142,7 +156,7 @@ test('each cell says what was tried, and each that has not passed leads to a not
 
 test('a card without an overlap opens with what it has tried', () => {
   expect(shownCard(passing)!.opening).toBe(
-    'No run has had two holders at once: that check passed at 1 of 1 step, with pauses up to 60 s. No run has left callers waiting.',
+    'No mistake was found. No run has had two holders at once: that check passed at 1 of 1 step, with pauses up to 60 s.',
   );
   expect(cellsLeft(passing)).toBe(0);
 });
@@ -165,7 +179,7 @@ test('several cards get one table, which is split if the terminal is too narrow 
 
                        mine                other
       mistakes found   1                   0
-      fencing tokens   no                  no
+      fencing tokens   none                none
     Scripts, one for each step:
       long pauses      MISTAKE: waiting    passed
       worker killed    not checked         does not apply
@@ -180,6 +194,97 @@ test('several cards get one table, which is split if the terminal is too narrow 
   expect(comparisonMarkdown([tally, passing]).join('\n')).toContain(
     '| long pauses | ✗ mistake: waiting | ✓ passed |',
   );
+});
+
+describe('a card with times', () => {
+  const columns = (['exclusion', 'fencing', 'errors'] as const).map((id) => ({ id }));
+  const timed = {
+    ...card,
+    waitBound: 'A wait fails after 4 s.',
+    rows: card.rows.slice(2),
+    columns,
+    blind: [],
+  };
+  function tallyOf(
+    name: string,
+    counts: readonly string[],
+    more: Partial<ScenarioTally> = {},
+  ): ScenarioTally {
+    const checked = ['calm', 'restarts'].flatMap((row) => [
+      `${row} runs`,
+      ...columns.map(({ id }) => `${row} ${id} checked`),
+    ]);
+    const overlap = ['restarts exclusion limit', 'restarts exclusion pause'];
+    const counters = {
+      card: Object.fromEntries([...checked, ...overlap, ...counts].map((key) => [key, 5])),
+      'card-waits': {
+        [timeKey('calm', 1)]: 5,
+        [timeKey('restarts', 8_010_000)]: 1,
+        [timeKey('restarts', 0)]: 4,
+      },
+      'card-overlaps': { [timeKey('calm', 0)]: 5, [timeKey('restarts', 700_000)]: 5 },
+    };
+    return { ...empty, about: { ...empty.about, name, card: timed }, seeds: 10, counters, ...more };
+  }
+  const fenced = tallyOf('fenced', [
+    'refused writes',
+    'restarts errors limit',
+    'restarts errors rejects-after-work',
+  ]);
+  const broken = tallyOf('broken', [
+    'refused writes',
+    'calm fencing mistake',
+    'restarts errors mistake',
+    ruleKey('restarts', 'errors', 'crash'),
+  ]);
+
+  test('prints them in each row, and its verdict has the longest wait, although no check has failed', () => {
+    expect(formatCard(fenced, style(false)).slice(2, 13).join('\n')).toMatchInlineSnapshot(`
+      "  No mistake was found. As a limit of its design, there can be two holders at once when a holder is
+        paused. A healthy caller waited for up to 8.1 s while nobody worked, in the row "server restarts".
+        A resource that checks the fencing tokens refuses the older of the two.
+
+                         exclusion      fencing   crashes,       longest  longest
+                                                  rejections     wait     overlap
+        no faults        passed 5       passed 5  passed 5       1 ms     none
+        server restarts  limit 5/5 [a]  passed 5  limit 5/5 [b]  8.1 s    700 ms
+                         fenced                   rejection
+
+        [a] There were two holders at once. A holder was paused until its lease could run out, and worked"
+    `);
+    expect(cardMarkdown(fenced).join('\n')).toContain('△ limit, rejection, 5 of 5 (b) | 8.1 s | 700 ms |');
+  });
+
+  test('tells harmless overlaps, working tokens and honest rejections from the others', () => {
+    const all = [fenced, broken, tallyOf('plain', [])];
+    expect(formatComparisons(all, style(false)).slice(2, 14).join('\n')).toMatchInlineSnapshot(`
+      "                   fenced                 broken                   plain
+        mistakes found   0                      0                        0
+        fencing tokens   work                   broken                   none
+        longest wait     8.1 s                  8.1 s                    8.1 s
+        longest overlap  700 ms                 700 ms                   700 ms
+        no faults        passed                 MISTAKE: falling tokens  passed
+                         wait 1 ms              wait 1 ms                wait 1 ms
+        server restarts  limit: fenced overlap  MISTAKE: crash           limit: two holders
+                         limit: rejection       limit: two holders       wait 8.1 s
+                         wait 8.1 s             wait 8.1 s               overlap 700 ms
+                         overlap 700 ms         overlap 700 ms
+      "
+    `);
+    expect(shownCard(broken)!.opening).toMatch(
+      /The fencing tokens are broken, so they do not protect the work\.$/,
+    );
+  });
+});
+
+test('two kinds that are one finding in the list are one mistake in the verdict and in the notes', () => {
+  const kinds = [kindOf(3, 'x', 'pause', ['any'], []), kindOf(1, 'y', 'calm-sample', [], ['any'])];
+  const violations = [violation(1, 'y', 'calm'), violation(3, 'x', 'pauses')];
+  const { opening, notes } = shownCard({ ...tally, kinds, violations })!;
+  expect(opening).toMatch(/^One mistake was found\. Callers wait while nobody works \[a\]\. As/);
+  expect(notes.filter(({ answer }) => answer === 'mistake').map(({ replays }) => replays.length)).toEqual([
+    2,
+  ]);
 });
 
 test('shards add up to the lowest seed of each limit', () => {

@@ -8,12 +8,15 @@ import {
   LONGEST_SECTION,
   REFUSED_WRITES,
   rowKey,
+  ruleKey,
   scriptKey,
   SCRIPTS_SECTION,
   TENTH_US,
+  timeSections,
   type CardColumn,
   type CardLayout,
   type CardLimit,
+  type CardTime,
   type LimitCause,
   type ScriptCount,
   type ScriptOutcome,
@@ -117,12 +120,24 @@ export function hasTokens(counters: Counters | undefined): boolean {
   return counters?.[CARD_SECTION]?.[REFUSED_WRITES] !== undefined;
 }
 
+/** Whether a run has had a mistake of this rule in the cell. Results of 0.9.0 do not tell. */
+export function hasBroken({ row, column }: CardCell, rule: string, counters: Counters | undefined): boolean {
+  return counters?.[CARD_SECTION]?.[ruleKey(row, column, rule)] !== undefined;
+}
+
 /** The longest pause or work that this row has had. Undefined: it is of another kind, or has not run. */
 export function longestUsIn(row: string, counters: Counters | undefined): number | undefined {
-  const all = Object.keys(counters?.[LONGEST_SECTION] ?? {}).map(
-    (key) => JSON.parse(key) as [string, number],
-  );
-  return max(all, ([id, tenths]) => (id === row ? tenths * TENTH_US : undefined));
+  return greatestIn(counters?.[LONGEST_SECTION], row, TENTH_US);
+}
+
+/** The longest wait or overlap of this row. Undefined: no run has timed it. */
+export function timeUsIn(time: CardTime, row: string, counters: Counters | undefined): number | undefined {
+  return greatestIn(counters?.[timeSections[time]], row, 1_000);
+}
+
+function greatestIn(section: Counters[string] | undefined, row: string, unitUs: number): number | undefined {
+  const all = Object.keys(section ?? {}).map((key) => JSON.parse(key) as [string, number]);
+  return max(all, ([id, units]) => (id === row ? units * unitUs : undefined));
 }
 
 /** The number of cells that lack runs or scripts. */

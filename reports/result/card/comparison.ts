@@ -1,10 +1,12 @@
 /** The cards of a campaign side by side, so that people can choose a library. */
 import { groups } from 'd3-array';
-import type { CardLayout } from '../../../properties/data/card.ts';
+import type { CardTime } from '../../../properties/data/card.ts';
+import { findingsOf } from '../findings.ts';
 import type { ScenarioTally } from '../tally.ts';
-import { cellsLeft, cellsOfCard, hasTokens, NO_SUCH_STEP, type CardCell } from './cells.ts';
-import { failureOf } from './limit-words.ts';
+import { cellsLeft, cellsOfCard, hasTokens, NO_SUCH_STEP, timeUsIn, type CardCell } from './cells.ts';
+import { failuresOf, FENCED_LEGEND, tokensOf, type CardResults } from './failures.ts';
 import { groupsOf, type RowGroup } from './shown-card.ts';
+import { longestOfCard, timesLegend, timesOf, timeTitles, timeWords } from './times.ts';
 
 /** All columns of one row of a card. */
 export interface ComparedCell {
@@ -14,6 +16,8 @@ export interface ComparedCell {
   readonly failures: readonly { readonly answer: 'mistake' | 'limit'; readonly what: string }[];
   /** The cell shows this if it has no failure. */
   readonly text: string;
+  /** `wait 2.1 s`, `overlap 100 ms`. A time of zero is left out. */
+  readonly times: readonly string[];
 }
 
 export interface Comparison {
@@ -24,10 +28,8 @@ export interface Comparison {
   readonly legend: string;
 }
 
-interface Compared {
+interface Compared extends CardResults {
   readonly tally: ScenarioTally;
-  readonly card: CardLayout;
-  readonly cells: readonly CardCell[];
 }
 
 const legend =
@@ -37,7 +39,9 @@ const legend =
 export function comparisonsOf(scenarios: readonly ScenarioTally[]): readonly Comparison[] {
   const cards = scenarios.flatMap((tally): Compared[] => {
     const { card } = tally.about;
-    return card === undefined || tally.seeds === 0 ? [] : [{ tally, card, cells: cellsOfCard(tally) }];
+    return card === undefined || tally.seeds === 0
+      ? []
+      : [{ tally, card, cells: cellsOfCard(tally), counters: tally.counters }];
   });
   return groups(cards, ({ card }) => card.kind === 'barrier')
     .filter(([, alike]) => alike.length > 1)
@@ -55,11 +59,15 @@ function compare(all: readonly Compared[], areBarriers: boolean): Comparison {
     wordsOf: (one: Compared) => string,
   ): RowGroup<ComparedCell>['rows'][number] => ({
     title,
-    cells: all.map((one) => ({ answer: 'none', failures: [], text: wordsOf(one) })),
+    cells: all.map((one) => ({ answer: 'none', failures: [], text: wordsOf(one), times: [] })),
   });
+  const timed = all.find(({ card }) => timesOf(card).length > 0)?.card;
+  const longest = (time: CardTime): ReturnType<typeof fact> =>
+    fact(timeTitles[time], ({ card, counters }) => timeWords(longestOfCard(time, card, counters)?.us));
   const facts = [
     fact('mistakes found', ({ tally }) => mistakesOf(tally)),
     ...(areBarriers ? [] : [fact('fencing tokens', tokensOf)]),
+    ...(timed === undefined ? [] : timesOf(timed).map(longest)),
   ];
   return {
     title: `The ${all.length} report cards side by side`,
@@ -68,28 +76,28 @@ function compare(all: readonly Compared[], areBarriers: boolean): Comparison {
       { heading: '', rows: facts },
       ...groupsOf(distinct, ({ id, title }) => ({ title, cells: all.map((one) => cellOf(id, one)) })),
     ],
-    legend: [legend, ...all.map(({ tally, card }) => `"${tally.about.name}" is ${card.promise}.`)].join(' '),
+    legend: [
+      legend,
+      ...all.map(({ tally, card }) => `"${tally.about.name}" is ${card.promise}.`),
+      ...(timed === undefined ? [] : [timesLegend(timed)]),
+      ...(all.some(({ counters }) => hasTokens(counters)) ? [FENCED_LEGEND] : []),
+    ].join(' '),
   };
 }
 
-function tokensOf({ tally, card }: Compared): string {
-  if (card.columns.some(({ id, unchecked }) => id === 'fencing' && unchecked !== undefined))
-    return 'not checked';
-  return hasTokens(tally.counters) ? 'yes' : 'no';
-}
-
 function mistakesOf(tally: ScenarioTally): string {
-  const count = tally.kinds.length + (tally.known?.length ?? 0);
+  const count = findingsOf({ scenarios: [tally] }).length;
   return cellsLeft(tally) > 0 && count === 0 ? '0 so far' : String(count);
 }
 
-function cellOf(row: string, { card, cells }: Compared): ComparedCell {
+function cellOf(row: string, compared: Compared): ComparedCell {
+  const { card, cells, counters } = compared;
   const own = cells.filter((cell) => cell.row === row);
   if (own.length === 0 || own.some(({ why }) => why === NO_SUCH_STEP))
-    return { answer: 'none', failures: [], text: 'does not apply' };
+    return { answer: 'none', failures: [], text: 'does not apply', times: [] };
   const failures = (['mistake', 'limit'] as const).flatMap((answer) => {
     const failed = own.filter((cell) => cell.answer === answer);
-    return [...new Set(failed.map(({ column }) => failureOf(column, card)))].map((what) => ({
+    return [...new Set(failed.flatMap((cell) => failuresOf(cell, compared)))].map((what) => ({
       answer,
       what,
     }));
@@ -99,10 +107,14 @@ function cellOf(row: string, { card, cells }: Compared): ComparedCell {
     runs === 0 && ['fencing', 'generations'].includes(column);
   const hasPassed = own.every((cell) => cell.answer === 'passed' || isAbsent(cell));
   const answer = failures[0]?.answer ?? (hasPassed ? 'passed' : 'not checked');
-  return { answer, failures, text: answer };
+  const times = timesOf(card).flatMap((time) => {
+    const us = timeUsIn(time, row, counters) ?? 0;
+    return us === 0 ? [] : `${time} ${timeWords(us)}`;
+  });
+  return { answer, failures, text: answer, times };
 }
 
-/** `limit: two holders` */
+/** `limit: two holders`. The times are not among them. */
 export function linesOf({ failures, text }: ComparedCell, mistake = 'mistake'): readonly string[] {
   if (failures.length === 0) return [text];
   return failures.map(({ answer, what }) => `${answer === 'mistake' ? mistake : answer}: ${what}`);

@@ -5,25 +5,12 @@ import {
   type CardLayout,
   type LimitCause,
 } from '../../../properties/data/card.ts';
+import { tooMany } from './failures.ts';
 
 /** The words for a limit depend on these facts about the library. */
 export interface Library extends Pick<CardLayout, 'kind' | 'permits'> {
   /** `unchecked`: the tokens of such a lock have no single order. */
   readonly tokens: 'passed' | 'absent' | 'unchecked';
-}
-
-/** The harm that a failure of this column means: `two holders`. */
-export function failureOf(column: CardColumn, { kind, permits }: Pick<Library, 'kind' | 'permits'>): string {
-  const tooMany =
-    kind === 'election' ? 'two leaders' : permits === undefined ? 'two holders' : 'too many holders';
-  return {
-    exclusion: tooMany,
-    fencing: 'falling tokens',
-    early: 'early release',
-    generations: 'early release',
-    progress: 'waiting',
-    errors: 'errors',
-  }[column];
 }
 
 /** Each goes on from `when`. */
@@ -40,6 +27,7 @@ export const conditions: { readonly [Cause in LimitCause]: string } = {
   'server-clock': "a server's clock jumps",
   'worker-clock': "a worker's clock jumps",
   'never-freed': 'a caller dies or loses its connection',
+  'holder-away': 'a caller that has the lock is paused or cut off',
   'half-open': 'a server loses power',
   'lost-call': 'a fault hits a waiting call',
   'no-reconnect': 'a connection breaks',
@@ -59,6 +47,7 @@ const remedies: { readonly [Cause in LimitCause]?: string } = {
   signal: 'Stop the work when the signal aborts.',
   'late-signal': 'So do not rely on this signal alone. If the lock promises more, state signalsInTime: true.',
   'never-freed': 'Give the lock a lease, or be ready to free it by hand.',
+  'holder-away': 'Give the lock a lease, or let the server end a session that is silent.',
   'half-open': 'Switch on TCP keep-alive in the client, or give its requests a timeout.',
   'lost-call': 'Give the requests of the client a timeout.',
   'no-reconnect': 'Use a client that reconnects, or end the process so that it is restarted.',
@@ -69,7 +58,7 @@ const remedies: { readonly [Cause in LimitCause]?: string } = {
 
 export function limitText(column: CardColumn, cause: LimitCause, library: Library): string {
   const meanings: { readonly [Column in CardColumn]: string } = {
-    exclusion: `There were ${failureOf('exclusion', library)} at once.`,
+    exclusion: `There were ${tooMany(library)} at once.`,
     fencing: 'A later holder got a token that was not higher.',
     early: 'A participant was released early.',
     generations: 'A participant was released early.',

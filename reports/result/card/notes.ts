@@ -3,9 +3,10 @@
  */
 import { groups } from 'd3-array';
 import { cardProperties, limitCauses, type CardLayout } from '../../../properties/data/card.ts';
-import { kindOfViolation } from '../../../properties/finding.ts';
+import { kindOfViolation, type Finding } from '../../../properties/finding.ts';
 import { reproCommand } from '../../words/commands.ts';
 import { exact } from '../../words/figures.ts';
+import { newFindingsOf } from '../findings.ts';
 import type { ListedViolation, ScenarioTally } from '../tally.ts';
 import { SCRIPTS_LEFT, type CardCell } from './cells.ts';
 import { limitText, type Library } from './limit-words.ts';
@@ -14,6 +15,8 @@ import { limitText, type Library } from './limit-words.ts';
 export interface NoteDraft {
   readonly answer: Exclude<CardCell['answer'], 'passed'>;
   readonly text: string;
+  /** Set for a mistake that is not known or ignored. */
+  readonly finding?: Finding;
   /** For each row of its cells, a command that replays a run of that row. */
   readonly replays: readonly { readonly row: string; readonly command: string }[];
   readonly cells: readonly CardCell[];
@@ -53,9 +56,9 @@ function mistakes(all: readonly CardCell[], tally: ScenarioTally, card: CardLayo
   const failed = all.filter(({ answer }) => answer === 'mistake');
   const isIn = (one: ListedViolation, { row, column }: CardCell): boolean =>
     one.property === cardProperties[column] && rowOf(one, card) === row;
-  const found = tally.kinds.flatMap(({ told }): NoteDraft[] => {
+  const found = newFindingsOf({ scenarios: [tally] }).flatMap(({ kind: { told }, kinds }): NoteDraft[] => {
     const own = tally.violations
-      .filter((one) => kindOfViolation(one) === kindOfViolation(told.finding))
+      .filter((one) => kinds.some((kind) => kindOfViolation(one) === kindOfViolation(kind.told.finding)))
       .sort((a, b) => Number(b.seed === told.seed) - Number(a.seed === told.seed) || a.seed - b.seed);
     const cells = failed.filter((cell) => own.some((one) => isIn(one, cell)));
     const replays = cells.flatMap((cell) =>
@@ -66,7 +69,7 @@ function mistakes(all: readonly CardCell[], tally: ScenarioTally, card: CardLayo
       isCalm && told.finding.card?.steps !== undefined ? ' This mistake also shows without any fault.' : '';
     return cells.length === 0
       ? []
-      : [{ answer: 'mistake', text: told.finding.message + also, replays, cells }];
+      : [{ answer: 'mistake', text: told.finding.message + also, finding: told.finding, replays, cells }];
   });
   const rest = failed.filter((cell) => !found.some(({ cells }) => cells.includes(cell)));
   const known = {

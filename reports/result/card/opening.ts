@@ -1,21 +1,23 @@
 /**
- * The verdict with which a card opens: when too many can be inside, when callers wait, and what protects
- * against that. It says only what the cells show.
+ * The verdict with which a card opens: its mistakes, its limits, its longest times, and what protects the
+ * work. It says only what the cells show.
  */
 import { safetyColumns, type CardColumn, type LimitCause } from '../../../properties/data/card.ts';
+import type { Finding } from '../../../properties/finding.ts';
 import { counted, exact, preciseDuration } from '../../words/figures.ts';
 import type { CardCell } from './cells.ts';
-import { conditions, failureOf, type Library } from './limit-words.ts';
+import { tooMany } from './failures.ts';
+import { conditions, type Library } from './limit-words.ts';
+import type { LongestTime } from './times.ts';
 
 export interface Results {
   readonly cells: readonly CardCell[];
   readonly library: Library;
-  /** The marks of the notes on mistakes in these columns. */
-  readonly marksOf: (columns: readonly CardColumn[]) => readonly string[];
-  /** Writes marks as the table does: `[a,b]`. */
-  readonly cite: (marks: readonly string[]) => string;
+  /** The notes on mistakes. `cited`: its mark as the table writes it. Known mistakes have no `finding`. */
+  readonly mistakes: readonly { readonly cited: string; readonly finding?: Finding | undefined }[];
   /** The first cell in the row of scripted pauses, and the longest of these pauses. */
   readonly pauses: { readonly cell: CardCell; readonly longestUs: number | undefined } | undefined;
+  readonly wait: LongestTime | undefined;
   /** Whether scripts or samples are left. */
   readonly isPartial: boolean;
 }
@@ -26,42 +28,74 @@ const OF_ONE_CALLER: readonly LimitCause[] = ['half-open', 'lost-call', 'no-reco
 export function openingOf(results: Results): string {
   if (results.cells.every(({ runs }) => runs === 0))
     return 'No run has checked anything, so this card has no verdict.';
-  return [onSafety(results), onWaiting(results), onProtection(results)].filter((one) => one !== '').join(' ');
+  const sentences = [onMistakes, onSafety, onWaiting, onLongestWait, onProtection].map((on) => on(results));
+  return sentences.filter((one) => one !== '').join(' ');
+}
+
+function onMistakes({ mistakes, library, isPartial }: Results): string {
+  if (mistakes.length === 0) return isPartial ? 'No mistake was found so far.' : 'No mistake was found.';
+  const found = mistakes.flatMap(({ cited, finding }) =>
+    finding === undefined
+      ? []
+      : `${[harmOf(finding, library), finding.card?.gist ?? []].flat().join(', ')} ${cited}.`,
+  );
+  const known = mistakes.find(({ finding }) => finding === undefined);
+  const count = found.length === 1 ? 'One mistake was found' : `${exact(found.length)} mistakes were found`;
+  return [
+    found.length === 0 ? 'No new mistake was found.' : `${count}.`,
+    ...found,
+    ...(known === undefined ? [] : [`A known or an ignored mistake is still there ${known.cited}.`]),
+  ].join(' ');
+}
+
+/** The start of a sentence. */
+function harmOf({ property, rule = '' }: Finding, library: Library): string {
+  const isElection = library.kind === 'election';
+  const stall = `Callers wait while nobody ${isElection ? 'leads' : 'works'}`;
+  const byRule: { readonly [rule: string]: string } = {
+    overlap: `There are ${tooMany(library)} at once`,
+    'silent-signal': `The signal of a ${isElection ? 'deposed leader' : 'holder that has lost the lock'} stays silent`,
+    'token-out-of-order': 'The fencing tokens do not rise',
+    stall,
+    'taken-by-nobody': stall,
+    'permit-lost': 'A permit stays taken',
+    'needs-all-servers': 'Callers wait while a minority of the servers is away',
+    'not-released': 'Participants keep waiting when all have arrived',
+    crash: 'An uncaught error ends a worker',
+    'rejects-after-work': 'A call rejects although its work has succeeded',
+    'nested-call-rejects': 'A nested call rejects although its work has succeeded',
+    'not-reentrant': 'A holder is refused its own lock',
+  };
+  return (
+    byRule[rule] ?? (library.kind === 'barrier' ? 'A participant is released early' : `${property} fails`)
+  );
 }
 
 function causesIn({ cells }: Results, columns: readonly CardColumn[]): readonly LimitCause[] {
   return cells.flatMap(({ column, causes }) => (columns.includes(column) ? causes : []));
 }
 
-/** `because of the mistake [a], and when a holder is paused`. Empty: neither has occurred. */
-function reasons(
-  results: Results,
-  columns: readonly CardColumn[],
-  causes = causesIn(results, columns),
-): string {
-  const marks = results.marksOf(columns);
+/** `when a holder is paused or a server loses its data` */
+function when(causes: readonly LimitCause[]): string {
   const either = new Intl.ListFormat('en', { type: 'disjunction' });
-  const when = either.format(new Set(causes.map((cause) => conditions[cause])));
-  return [
-    ...(marks.length === 0
-      ? []
-      : [`because of the mistake${marks.length === 1 ? '' : 's'} ${results.cite(marks)}`]),
-    ...(causes.length === 0 ? [] : [`when ${when}`]),
-  ].join(', and ');
+  return `when ${either.format(new Set(causes.map((cause) => conditions[cause])))}`;
 }
 
-function noRun({ isPartial }: Results): string {
-  return isPartial ? 'So far, no run has' : 'No run has';
+function hasMistakeIn({ cells }: Results, columns: readonly CardColumn[]): boolean {
+  return cells.some(({ column, answer }) => answer === 'mistake' && columns.includes(column));
 }
 
 function onSafety(results: Results): string {
-  const { library, pauses } = results;
-  const why = reasons(results, safetyColumns);
+  const { library, pauses, isPartial } = results;
+  const causes = causesIn(results, safetyColumns);
   const isBarrier = library.kind === 'barrier';
-  const tooMany = `${failureOf('exclusion', library)} at once`;
-  if (why !== '')
-    return isBarrier ? `A participant can be released early ${why}.` : `There can be ${tooMany} ${why}.`;
-  const none = `${noRun(results)} ${isBarrier ? 'released a participant early' : `had ${tooMany}`}`;
+  const failure = isBarrier
+    ? 'a participant can be released early'
+    : `there can be ${tooMany(library)} at once`;
+  if (causes.length > 0) return `As a limit of its design, ${failure} ${when(causes)}.`;
+  if (hasMistakeIn(results, safetyColumns)) return '';
+  const noRun = isPartial ? 'So far, no run has' : 'No run has';
+  const none = `${noRun} ${isBarrier ? 'released a participant early' : `had ${tooMany(library)} at once`}`;
   if (pauses?.longestUs === undefined) return `${none}.`;
   const { runs, of } = pauses.cell;
   return `${none}: that check passed at ${exact(runs)} of ${counted(of, 'step')}, with pauses up to ${lengthWords(pauses.longestUs)}.`;
@@ -69,43 +103,36 @@ function onSafety(results: Results): string {
 
 function onWaiting(results: Results): string {
   const causes = causesIn(results, ['progress']);
-  const isOfOne = (cause: LimitCause): boolean => OF_ONE_CALLER.includes(cause);
-  const ofAll = reasons(
-    results,
-    ['progress'],
-    causes.filter((cause) => !isOfOne(cause)),
-  );
-  const ofOne = reasons(results, [], causes.filter(isOfOne));
-  const errors = reasons(results, ['errors'], []);
-  const clauses = [
-    ...(ofAll === ''
-      ? []
-      : [
-          `${results.marksOf(['progress']).length > 0 ? 'callers' : 'everybody'} can be left waiting ${ofAll}`,
-        ]),
-    ...(ofOne === '' ? [] : [`a single caller can be left waiting ${ofOne}`]),
-    ...(ofAll + ofOne === '' ? [`${noRun(results).toLowerCase()} left callers waiting`] : []),
-    ...(errors === '' ? [] : [`a worker can crash or a call can reject ${errors}`]),
-  ].join('; ');
-  return `${clauses.charAt(0).toUpperCase()}${clauses.slice(1)}.`;
+  const ofOne = causes.filter((cause) => OF_ONE_CALLER.includes(cause));
+  const ofAll = causes.filter((cause) => !ofOne.includes(cause));
+  return [
+    ...(ofAll.length === 0 ? [] : [`Everybody can be left waiting ${when(ofAll)}.`]),
+    ...(ofOne.length === 0 ? [] : [`A single caller can be left waiting ${when(ofOne)}.`]),
+  ].join(' ');
+}
+
+function onLongestWait({ wait, library: { kind } }: Results): string {
+  if (wait === undefined || wait.us === 0) return '';
+  const during = {
+    lock: 'while nobody worked',
+    election: 'while nobody led',
+    barrier: 'after the last arrival',
+  }[kind];
+  return `A healthy caller waited for up to ${preciseDuration(wait.us)} ${during}, in the row "${wait.row}".`;
 }
 
 function onProtection(results: Results): string {
-  const { library, marksOf, cells } = results;
-  const falls = reasons(results, ['fencing']);
-  if (causesIn(results, ['exclusion']).length === 0) {
-    if (falls !== '') return `The fencing tokens can fall ${falls}.`;
-    if (marksOf([...safetyColumns, 'progress', 'errors']).length > 0)
-      return 'Only a fix of the library prevents a mistake.';
-    return cells.some(({ causes }) => causes.length > 0)
-      ? 'The notes say what protects against each limit.'
-      : '';
-  }
-  if (library.tokens === 'unchecked')
+  const { tokens } = results.library;
+  const causes = causesIn(results, ['fencing']);
+  const hasOverlaps = causesIn(results, ['exclusion']).length > 0;
+  if (!hasOverlaps) return causes.length === 0 ? '' : `The fencing tokens can fall ${when(causes)}.`;
+  if (tokens === 'unchecked')
     return 'No fencing token was checked, so the work must be safe to run more often at once than the lock allows.';
-  if (library.tokens === 'absent')
+  if (tokens === 'absent')
     return 'The adapter passes no fencing token, so nothing protects the work: it must be safe to run twice at once.';
-  return `A resource that checks the fencing tokens refuses the older of the two${falls === '' ? '' : `, but the tokens can fall ${falls}`}.`;
+  if (hasMistakeIn(results, ['fencing']))
+    return 'The fencing tokens are broken, so they do not protect the work.';
+  return `A resource that checks the fencing tokens refuses the older of the two${causes.length === 0 ? '' : `, but the tokens can fall ${when(causes)}`}.`;
 }
 
 /** `2.1 s`, `60 s` */

@@ -7,25 +7,38 @@ import {
 } from '../../../properties/data/card.ts';
 import { counted, exact } from '../../words/figures.ts';
 import type { ScenarioTally } from '../tally.ts';
-import { cellsLeft, cellsOfCard, hasTokens, longestUsIn, SCRIPTS_LEFT, type CardCell } from './cells.ts';
+import {
+  cellsLeft,
+  cellsOfCard,
+  hasTokens,
+  longestUsIn,
+  SCRIPTS_LEFT,
+  timeUsIn,
+  type CardCell,
+} from './cells.ts';
+import { detailsOf, FENCED_LEGEND } from './failures.ts';
 import type { Library } from './limit-words.ts';
 import { notesOf, type NoteDraft } from './notes.ts';
 import { lengthWords, openingOf } from './opening.ts';
+import { longestOfCard, timesLegend, timesOf, timeTitles, timeWords } from './times.ts';
 
 export interface ShownCell {
-  readonly answer: CardCell['answer'];
-  /** The answer, except in a row of scripts of which only some have run: `passed`, or `not tried`. */
+  /** `none`: the cell has a time. */
+  readonly answer: CardCell['answer'] | 'none';
+  /** The time or the answer. In a row of scripts of which only some have run, `passed` or `not tried`. */
   readonly word: string;
   /** `6`, `2 of 6`, or `at 7 of 7 steps`. Empty if it has no run. */
   readonly runs: string;
   /** The same for narrow columns: `6`, or `2/6`. */
   readonly shortRuns: string;
+  /** Says more of a failure: `fenced`, `crash`. */
+  readonly details: readonly string[];
   /** The marks of the notes that explain it. */
   readonly marks: readonly string[];
 }
 
 /** Explains the cells that have its mark. */
-export interface CardNote extends Omit<NoteDraft, 'cells'> {
+export interface CardNote extends Omit<NoteDraft, 'cells' | 'finding'> {
   readonly mark: string;
 }
 
@@ -37,7 +50,7 @@ export interface RowGroup<Cell> {
 
 export interface ShownCard {
   readonly title: string;
-  /** The verdict, in two or three sentences. */
+  /** The verdict. */
   readonly opening: string;
   readonly columns: readonly string[];
   readonly groups: readonly RowGroup<ShownCell>[];
@@ -59,9 +72,11 @@ const columnTitles: { readonly [Column in CardColumn]: string } = {
 
 const headings = {
   steps: 'Scripts, one for each step',
-  outages: 'Scripts, two for each server',
+  outages: 'Scripts for faults of servers',
   samples: 'Random samples',
 };
+
+const BARE = { runs: '', shortRuns: '', details: [], marks: [] };
 
 export function inBrackets(marks: readonly string[]): string {
   return `[${marks.join(',')}]`;
@@ -81,24 +96,28 @@ export function shownCard(tally: ScenarioTally, cite = inBrackets): ShownCard | 
     cells: [],
   }));
   const notes = [...drafts, ...blind].map((draft, i) => ({ ...draft, mark: markAt(i) }));
-  const marksOf = (isOwn: (cell: CardCell) => boolean, among = notes): readonly string[] =>
-    among.filter((note) => note.cells.some(isOwn)).map(({ mark }) => mark);
+  const { counters } = tally;
+  const times = timesOf(card);
+  const timeCells = (row: string): readonly ShownCell[] =>
+    times.map((time) => ({ ...BARE, answer: 'none', word: timeWords(timeUsIn(time, row, counters)) }));
+  const shownCell = (cell: CardCell, row: Row): ShownCell => ({
+    answer: cell.answer,
+    ...wordsOf(cell, row),
+    details: detailsOf(cell, { card, cells, counters }),
+    marks: notes.filter((note) => note.cells.includes(cell)).map(({ mark }) => mark),
+  });
   const shownRow = (row: Row): RowGroup<ShownCell>['rows'][number] => {
-    const longestUs = longestUsIn(row.id, tally.counters);
+    const longestUs = longestUsIn(row.id, counters);
+    const checks = cells.filter((cell) => cell.row === row.id).map((cell) => shownCell(cell, row));
     return {
       title: longestUs === undefined ? row.title : `${row.title}, up to ${lengthWords(longestUs)}`,
-      cells: cells
-        .filter((cell) => cell.row === row.id)
-        .map((cell) => ({
-          answer: cell.answer,
-          ...wordsOf(cell, row),
-          marks: marksOf((one) => one === cell),
-        })),
+      cells: [...checks, ...timeCells(row.id)],
     };
   };
   const blindRows = card.blind.map(({ title }, i) => {
-    const words = { word: 'not checked', runs: '', shortRuns: '', marks: [markAt(drafts.length + i)] };
-    return { title, cells: card.columns.map((): ShownCell => ({ answer: 'not checked', ...words })) };
+    const marks = [markAt(drafts.length + i)];
+    const cell: ShownCell = { ...BARE, answer: 'not checked', word: 'not checked', marks };
+    return { title, cells: [...card.columns.map(() => cell), ...timeCells('')] };
   });
   const mistakes = notes.filter(({ answer }) => answer === 'mistake');
   const pauses = card.rows[0]?.scripts === 'steps' ? cells[0] : undefined;
@@ -107,19 +126,19 @@ export function shownCard(tally: ScenarioTally, cite = inBrackets): ShownCard | 
     opening: openingOf({
       cells,
       library,
-      cite,
-      marksOf: (columns) => marksOf(({ column }) => columns.includes(column), mistakes),
-      pauses: pauses && { cell: pauses, longestUs: longestUsIn(pauses.row, tally.counters) },
+      mistakes: mistakes.map(({ mark, finding }) => ({ cited: cite([mark]), finding })),
+      pauses: pauses && { cell: pauses, longestUs: longestUsIn(pauses.row, counters) },
+      wait: longestOfCard('wait', card, counters),
       isPartial: cellsLeft(tally) > 0,
     }),
-    columns: card.columns.map(({ id }) => columnTitles[id]),
+    columns: [...card.columns.map(({ id }) => columnTitles[id]), ...times.map((time) => timeTitles[time])],
     groups: [
       ...groupsOf(card.rows, shownRow),
       ...(blindRows.length === 0
         ? []
         : [{ heading: pauses === undefined ? '' : 'Out of reach', rows: blindRows }]),
     ],
-    notes: notes.map(({ cells: _, ...note }) => note),
+    notes: notes.map(({ cells: _, finding: __, ...note }) => note),
     legend: legendOf(tally, card, cells),
   };
 }
@@ -156,7 +175,7 @@ function wordsOf(cell: CardCell, { scripts }: Row): Pick<ShownCell, 'word' | 'ru
     return { word: answer, runs: exact(runs), shortRuns: exact(runs) };
   const long = {
     steps: `at ${exact(runs)} of ${counted(of, 'step')}`,
-    outages: `in ${exact(runs)} of ${counted(of, 'outage')}`,
+    outages: `in ${exact(runs)} of ${counted(of, 'script')}`,
     samples: `${exact(runs)} of ${exact(of)}`,
   };
   return {
@@ -166,11 +185,8 @@ function wordsOf(cell: CardCell, { scripts }: Row): Pick<ShownCell, 'word' | 'ru
   };
 }
 
-function legendOf(
-  { counters }: ScenarioTally,
-  { kind, rows }: CardLayout,
-  cells: readonly CardCell[],
-): string {
+function legendOf({ counters }: ScenarioTally, card: CardLayout, cells: readonly CardCell[]): string {
+  const { kind, rows, waitBound } = card;
   const hasLongWork = cells.some(({ answer, causes }) => answer === 'limit' && causes.includes('long-work'));
   const refused = counters?.[CARD_SECTION]?.[REFUSED_WRITES] ?? 0;
   const numbers = rows.some(({ scripts }) => scripts !== undefined)
@@ -178,6 +194,8 @@ function legendOf(
     : 'The numbers count runs.';
   return [
     `Each row is a kind of fault, and each column is a check. ${numbers} A mistake breaks a promise that the scenario states for this ${kind}. A limit is a failure that these promises allow, so it fails no run.`,
+    ...(waitBound === undefined ? [] : [timesLegend(card), waitBound]),
+    ...(hasTokens(counters) ? [FENCED_LEGEND] : []),
     ...(hasLongWork
       ? [
           'Work that outlasts the lease also occurs in other samples, but is counted only in the row "long work".',

@@ -9,16 +9,17 @@ import { digestOf } from './fingerprints.ts';
 import type { SourceFiles } from './source-files.ts';
 import { stableName } from './stable-name.ts';
 
+/** The second id is the one of 0.9.0, which did not trace a stall to its command. */
 export function namesOfCardMistake(
   scenario: string,
   { property, rule = '' }: Finding,
   cause: CardCause,
-  id: string,
+  [id, untracedId]: readonly [string, string],
   sources: SourceFiles,
 ): Pick<Identity, 'fingerprints' | 'matches'> {
   const named = (...parts: readonly string[]): string =>
     digestOf([scenario, property, rule, 'card', ...parts]);
-  const { witness, harm, suspect, steps, isLate, adapter } = cause;
+  const { witness, harm, suspect, blocker, steps, isLate, adapter } = cause;
   // Up to 0.8.0, all mistakes of a rule were one finding, which also covered the other rules of its column.
   const former = [
     digestOf([scenario, property, rule, '', '']),
@@ -30,16 +31,19 @@ export function namesOfCardMistake(
   }
   // A sample with faults cannot tell its cause, so it matches any finding in which no command did harm.
   // The rules of progress differ in degree: once all permits have stayed taken, everybody waits.
-  const ofSamples = digestOf([
-    scenario,
-    property,
-    property === cardProperties.progress ? '' : rule,
-    'card',
-    'any',
-  ]);
+  const ofAnyRule = (...parts: readonly string[]): string =>
+    digestOf([scenario, property, property === cardProperties.progress ? '' : rule, 'card', ...parts]);
+  const ofSamples = ofAnyRule('any');
   // Only a pause leaves all else as it is. So only its mistake can also be that of a sample without faults.
   const ofCalmSamples = named('calm', String(isLate));
   const own = [id, ...(steps ?? []).map((step) => named('step', step))];
+  if (blocker !== undefined) {
+    const traced = [...own, ofAnyRule('blocker', blocker)];
+    return {
+      fingerprints: [...traced, ofSamples, ofCalmSamples],
+      matches: [...traced, untracedId, ...former],
+    };
+  }
   const suspected = suspect === undefined ? [] : [named('harm', suspect)];
   const asSample = { sample: [ofSamples, ...suspected], 'calm-sample': [ofCalmSamples, ...suspected] };
   const isOfTiming = witness !== 'sample' && witness !== 'other-fault';

@@ -59,7 +59,14 @@ function namesOf(run: Run, sources: SourceFiles): Names {
   const { property, rule = '', data = '', id = idOf(run.scenario, finding, sources) } = finding;
   const mistake = mistakeOf(run);
   if (finding.raftRule !== undefined) return namesInRaft(run, id, sources);
-  if (finding.card !== undefined) return namesOfCardMistake(run.scenario, finding, finding.card, id, sources);
+  if (finding.card !== undefined) {
+    const untracedId = idOf(
+      run.scenario,
+      { ...finding, topic: finding.card.steps?.join(', ') ?? '' },
+      sources,
+    );
+    return namesOfCardMistake(run.scenario, finding, finding.card, [id, untracedId], sources);
+  }
   // Without an id, one kind has all violations of a rule. The line of one must not excuse the others.
   if (finding.id === undefined && finding.mistake === undefined) return { fingerprints: [id], matches: [id] };
   const formerIds = isHang(finding) ? [coarseIdOf(run.scenario, finding, sources)] : [];

@@ -62,11 +62,13 @@ export class CardPlans {
       'round' in entry
         ? this.#ofSample({ ...entry, round: entry.round + pass * CARD_RUNS_MIN }, seed)
         : this.#ofScript(this.#inPass(entry, pass), seed);
-    const lines = Object.assign({}, ...this.#learnt(0).map((one) => one.lines)) as CardConfiguration['lines'];
+    const ofAllScenes = (field: 'lines' | 'names'): LearntScene['lines'] =>
+      Object.fromEntries(this.#learnt(0).flatMap((one) => Object.entries(one[field])));
+    const steps = { lines: ofAllScenes('lines'), names: ofAllScenes('names') };
     const listed = scripts.map(({ row, script }) => [scriptKey(row, script.aim.name, 'runs'), 0] as const);
     return {
       ...plan,
-      configuration: { ...(plan.configuration as CardConfiguration), lines },
+      configuration: { ...(plan.configuration as CardConfiguration), ...steps },
       counters: { [SCRIPTS_SECTION]: Object.fromEntries(listed) },
     };
   }
@@ -100,7 +102,7 @@ export class CardPlans {
       workload: loadOf(stated, setting, row, round),
       drawEpisodes: ({ random }) => row.draw(random, round),
     }).plan(seed);
-    const configuration: CardConfiguration = { row: row.id };
+    const configuration: CardConfiguration = { row: row.id, isTimed: true };
     return { ...withoutIdleWorkers(plan, setting.workerHosts), configuration };
   }
 
@@ -118,7 +120,7 @@ export class CardPlans {
       workload: { draw: () => ({ mode: 'closed', operations: [operation] }) },
       drawEpisodes: () => episodesOf(listed, setting),
     }).plan(listed.seed ?? seed);
-    const configuration: CardConfiguration = { row, script };
+    const configuration: CardConfiguration = { row, script, isTimed: true };
     return { ...plan, configuration };
   }
 }

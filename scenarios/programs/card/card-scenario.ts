@@ -142,9 +142,9 @@ function checkMajority({ kind, majoritySuffices, serverHosts: { length } }: Sett
 
 /** A plan of 0.8.0 has only its row, which may be one that has scripts today. It is checked as a sample. */
 function runOf({ configuration, seeks }: ScenarioPlan, rows: readonly SampleRow[]): CardRun {
-  const { row: id = 'no-faults', script, lines } = (configuration ?? {}) as Partial<CardConfiguration>;
+  const { row: id = 'no-faults', script, ...given } = (configuration ?? {}) as Partial<CardConfiguration>;
   const needs = rows.find((row) => row.id === id)?.needs ?? 'fault';
-  return { row: { id, needs }, aim: script?.aim, lines, sought: seeks?.property };
+  return { row: { id, needs }, aim: script?.aim, ...given, sought: seeks?.property };
 }
 
 /** The faults of these runs leave the lock with nobody, and let commands arrive late. */

@@ -1,7 +1,8 @@
 /** Works out the terms and the shape of a card from what its user has stated. */
 import { resolve } from 'node:path';
+import { FREE_AFTER_LEASES, SLOW_POLL_US } from '../../../properties/card/wait-bound.ts';
 import type { CardColumn, CardLayout } from '../../../properties/data/card.ts';
-import { duration } from '../../../reports/words/figures.ts';
+import { duration, preciseDuration } from '../../../reports/words/figures.ts';
 import type { ServiceFacts } from '../../../sim/faults.ts';
 import { definitionOf, kindOf, type LockFacts } from '../../../sim/servers/index.ts';
 import type { System } from '../../engine/author/scenario.ts';
@@ -75,11 +76,22 @@ export function layoutOf(stated: Stated, setting: Setting, rows: readonly Sample
   return {
     kind: stated.kind,
     promise: promiseOf(stated, setting),
+    waitBound: waitBoundOf(setting),
     ...(stated.kind === 'lock' && setting.permits > 1 && { permits: setting.permits }),
     rows: [...scriptedRowsOf(setting), ...rows.map(({ id, title }) => ({ id, title }))],
     columns: columnsOf(stated, setting),
     blind: setting.serverHosts.length === 0 ? [synchronous] : [],
   };
+}
+
+function waitBoundOf({ ttlUs, unitUs, retryMaxUs, expiresLateUs }: Setting): string {
+  const free = preciseDuration(FREE_AFTER_LEASES * unitUs + expiresLateUs);
+  const basis = ttlUs === Infinity ? ' Without a lease, that is the bound for a lease of 2 s.' : '';
+  const sleep =
+    retryMaxUs === null
+      ? `If the callers sleep, it may last ${duration(SLOW_POLL_US)}, or as long as a backoff that doubles needs.`
+      : `It may last ${preciseDuration(2 * retryMaxUs)} longer because of retryMaxMs.`;
+  return `A wait fails progress after ${free}, unless a fault explains it.${basis} ${sleep}`;
 }
 
 function columnsOf({ kind, reusable }: Stated, { permits, hasSeveralNames }: Setting): CardLayout['columns'] {

@@ -20,6 +20,9 @@ export interface Task {
   steps: number;
   /** Set while its work would end at a step. */
   onStep?: (() => void) | undefined;
+  /** The signal that its work has got, and a function that hears when it aborts. */
+  signal?: AbortSignal | undefined;
+  onTold?: () => void;
   /** Set while it waits at a barrier. */
   abandon?: () => void;
   /**
@@ -154,7 +157,11 @@ export class Worker {
     const { names = [], workMs = 0, nests, throws = false } = call;
     const { signal, token } = this.#heldOf(given);
     const holder = `caller ${call.caller}`;
-    const told = (): void => this.emit({ kind: 'cardTold', call: id });
+    const told = (): void => {
+      this.emit({ kind: 'cardTold', call: id });
+      task.onTold?.();
+    };
+    task.signal = signal;
     task.phase = 'inside';
     this.beganUs = this.guest.ports.clock.monotonicUs();
     for (const name of names) this.#note('lock.acquired', name, { holder, token: token ?? undefined });

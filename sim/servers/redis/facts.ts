@@ -67,6 +67,11 @@ export function describeCommand({ words, isWrite }: ParsedCommand): DescribedReq
   return { text, facts };
 }
 
+function ofScript(script: string): Traits {
+  const scriptCalls = script.toUpperCase().match(/(?<=CALL\(\s*['"])\w+/g) ?? [];
+  return { scriptHash: createHash('sha1').update(script, 'latin1').digest('hex'), scriptCalls };
+}
+
 function traitsByArguments(name: string, [, ...args]: readonly string[]): Traits | undefined {
   const has = (option: string, from: number): boolean =>
     args.slice(from).some((word) => word.toUpperCase() === option);
@@ -74,8 +79,7 @@ function traitsByArguments(name: string, [, ...args]: readonly string[]): Traits
   if (name === 'SET') return { isBlind: !has('NX', 2) };
   const [script = ''] = args;
   if (name.startsWith('EVALSHA')) return { scriptHash: script.toLowerCase() };
-  if (name.startsWith('EVAL'))
-    return { scriptHash: createHash('sha1').update(script, 'latin1').digest('hex') };
+  if (name.startsWith('EVAL')) return ofScript(script);
   if (name.startsWith('XREAD')) return has('BLOCK', 0) ? { blocks: true, bindsConnection: true } : undefined;
   return bySubcommand.get(`${name} ${args[0]?.toUpperCase()}`);
 }

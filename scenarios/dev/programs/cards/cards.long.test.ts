@@ -16,9 +16,12 @@ async function cardOf(adapter: string, options: string, kind = 'lock', first = 1
   );
   const { out } = await project.run(`run --scenario card.mjs --first ${first} --no-shrink --json`);
   const { findings, scenarios } = JSON.parse(out.slice(out.indexOf('{\n'), out.lastIndexOf('\n}') + 2));
+  const { counters } = scenarios[0];
   const cells: { row: string; column: string; answer: string; causes: string[] }[] = scenarios[0].card.cells;
   return {
     messages: findings.map(({ message }: { message: string }) => message) as string[],
+    longestMs: (section: string) =>
+      Math.max(...Object.keys(counters[section]).map((key) => JSON.parse(key)[1])),
     causes: cells.flatMap(({ causes }) => causes),
     answerAt: (row: string, column: string) =>
       cells.find((one) => one.row === row && one.column === column)!.answer,
@@ -65,7 +68,9 @@ test('an advisory lock is neither called an orphan, nor told to sync its writes'
     'servers: { db: postgres() }, ttlMs: Infinity',
   );
   expect(messages).toEqual([]);
-  expect(new Set(causes)).toEqual(new Set(['half-open', 'connection-lock', 'broken-connection']));
+  expect(new Set(causes)).toEqual(
+    new Set(['half-open', 'connection-lock', 'broken-connection', 'holder-away']),
+  );
 });
 
 test.each([
@@ -75,6 +80,66 @@ test.each([
   const { answerAt } = await cardOf('minority-down-passes', onThree + promise);
   expect(answerAt('minority-away', 'progress')).toBe(answer);
 });
+
+test('a frozen caller that keeps its transaction open fails progress under pauses and partitions', async () => {
+  const servers = "servers: { db: postgres({ schema: './leases.sql' }) }, ttlMs: 2_000";
+  const { messages, answerAt } = await cardOf('frozen-caller-blocks-all', servers);
+  expect(messages).toEqual([
+    expect.stringMatching(/paused between INSERT .* and COMMIT .* stayed open .* The lease is 2/),
+  ]);
+  expect(['long-pauses', 'partitions'].map((row) => answerAt(row, 'progress'))).toEqual([
+    'mistake',
+    'mistake',
+  ]);
+});
+
+test('a renewal that waits for all three servers gives two holders when one is away', async () => {
+  const durable = "{ ...redis({ appendonly: true, appendfsync: 'always' }), replicas: 3 }";
+  const options = `servers: { redis: ${durable} }, ttlMs: 2_000, renews: true, majoritySuffices: true`;
+  const { messages, answerAt } = await cardOf('minority-while-holding', options);
+  expect(messages).toEqual([expect.stringMatching(/redis-\d was cut off\. At .* entered the lock/)]);
+  expect(['minority-away', 'server-away'].map((row) => answerAt(row, 'exclusion'))).toEqual([
+    'mistake',
+    'mistake',
+  ]);
+});
+
+test('a leader that is never told has a mistake, and one that is told has a short overlap', async () => {
+  const cardIf = (tells: boolean) => {
+    project.write(
+      'own.mjs',
+      `import { election } from './signal-never-fires.mjs';\nexport const lead = election(${tells});`,
+    );
+    return cardOf('own', onRedis, 'election');
+  };
+  expect((await cardIf(false)).messages).toEqual([expect.stringContaining('Its signal was still silent')]);
+  const { messages, longestMs } = await cardIf(true);
+  expect(messages).toEqual([]);
+  expect(longestMs('card-overlaps')).toBeGreaterThan(500);
+  expect(longestMs('card-overlaps')).toBeLessThan(2_000);
+});
+
+test('a renewal that outlives its call is one mistake, which no row excuses', async () => {
+  const { messages, answerAt } = await cardOf('stall-names-no-holder', `${onRedis}, renews: true`);
+  expect(messages).toEqual([
+    expect.stringMatching(/had returned, but its EVAL \(.*:15\) took the key "orders" again/),
+  ]);
+  expect(['server-restarts', 'server-clock'].map((row) => answerAt(row, 'progress'))).toEqual([
+    'mistake',
+    'mistake',
+  ]);
+});
+
+test.each([1, 1_000])(
+  'a lock that polls every five seconds has no mistake from seed %i on',
+  async (first) => {
+    project.write(
+      'own.mjs',
+      `import { renewingLock } from './on-redis.mjs';\nexport const withLock = renewingLock('none', 5_000);`,
+    );
+    expect((await cardOf('own', `${onRedis}, renews: true`, 'lock', first)).messages).toEqual([]);
+  },
+);
 
 const libraries = {
   renewingLock: `${onRedis}, renews: true, perProcess: true`,
@@ -106,6 +171,7 @@ test.each([
   ['renewingLock', 'watch-alone', /lost its connection before its MULTI .* arrived/],
   ['semaphore', 'count-apart', /paused between EVAL .* and EVAL .* The lock has 2 permits/],
   ['semaphore', 'permit-without-lease', /killed between ZADD .* A permit stayed taken/],
+  ['semaphore', 'long-permit', /A permit stayed taken/],
   ['readWriteLock', 'last-reader-clears', /as a reader against a reader, .* between ZCARD .* and DEL/],
   ['readWriteLock', 'any-reader-leaves', /beside another reader/],
   ['barrier', 'counts-twice', /lost the response to RPUSH/],

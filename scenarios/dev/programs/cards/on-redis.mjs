@@ -16,28 +16,30 @@ async function takeByWatching(name, owner) {
   return (await redis.multi().set(name, owner, 'PX', 2_000).exec()) !== null;
 }
 
-export const renewingLock = (bug) => async (name, work) => {
-  const owner = randomUUID();
-  if (bug === 'expiry-apart') {
-    while (!(await redis.set(name, owner, 'NX'))) await sleep(100);
-    await redis.pexpire(name, 2_000);
-  } else if (bug === 'watch-alone') while (!(await takeByWatching(name, owner))) await sleep(100);
-  else while (!(await redis.set(name, owner, 'PX', 2_000, 'NX'))) await sleep(100);
-  let renewals = 0;
-  const renew = async () => {
-    renewals += 1;
-    if (bug === 'few-renewals' && renewals > 12) return;
-    if (bug !== 'renewal-apart') await redis.eval(ifOwn("'PEXPIRE', KEYS[1], 2000"), 1, name, owner);
-    else if ((await redis.get(name)) === owner) await redis.set(name, owner, 'PX', 2_000);
+export const renewingLock =
+  (bug, pollMs = 100) =>
+  async (name, work) => {
+    const owner = randomUUID();
+    if (bug === 'expiry-apart') {
+      while (!(await redis.set(name, owner, 'NX'))) await sleep(100);
+      await redis.pexpire(name, 2_000);
+    } else if (bug === 'watch-alone') while (!(await takeByWatching(name, owner))) await sleep(100);
+    else while (!(await redis.set(name, owner, 'PX', 2_000, 'NX'))) await sleep(pollMs);
+    let renewals = 0;
+    const renew = async () => {
+      renewals += 1;
+      if (bug === 'few-renewals' && renewals > 12) return;
+      if (bug !== 'renewal-apart') await redis.eval(ifOwn("'PEXPIRE', KEYS[1], 2000"), 1, name, owner);
+      else if ((await redis.get(name)) === owner) await redis.set(name, owner, 'PX', 2_000);
+    };
+    const timer = setInterval(() => renew().catch(() => {}), 600);
+    try {
+      await work();
+    } finally {
+      clearInterval(timer);
+      await redis.eval(ifOwn("'DEL', KEYS[1]"), 1, name, owner);
+    }
   };
-  const timer = setInterval(() => renew().catch(() => {}), 600);
-  try {
-    await work();
-  } finally {
-    clearInterval(timer);
-    await redis.eval(ifOwn("'DEL', KEYS[1]"), 1, name, owner);
-  }
-};
 
 /** It has two permits. */
 export const semaphore = (bug) => async (name, work) => {
@@ -49,6 +51,7 @@ export const semaphore = (bug) => async (name, work) => {
     return count < 2 && redis.eval(`${NOW} ${ADD}`, 1, name, owner);
   };
   while (!(await take())) await sleep(100);
+  if (bug === 'long-permit') await redis.zincrby(name, 10_000, owner);
   if (bug === 'permit-without-lease') await redis.zadd(name, '+inf', owner);
   await work().finally(() => redis.zrem(name, owner));
 };

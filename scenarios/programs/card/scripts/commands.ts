@@ -6,6 +6,7 @@ import type { OfSubprocess } from '../../../../core/text/subprocess.ts';
 import { fileLabel, requestLabel, type CallPhase } from '../../../../properties/card/step-keys.ts';
 import { madeAt } from '../../../../properties/map-entries.ts';
 import { factsOfRequest } from '../../../../properties/requests/facts.ts';
+import { distinctNames } from './distinct-names.ts';
 
 type Envelope = OfSubprocess & { readonly atUs: number; readonly host: number };
 export type Noted<Kind extends KnownObservation['kind'] = KnownObservation['kind']> = Extract<
@@ -22,8 +23,10 @@ export interface Command extends OfSubprocess {
   readonly phase: CallPhase;
   /** The same for the same command, whatever its values are: `SET orders`. */
   readonly label: string;
-  /** For people: `SET`. */
+  /** For people: `SET`, or `EVAL with DEL` if its line sends other scripts, too. */
   readonly name: string;
+  /** Its arguments. For a script, they begin with the commands that it calls. */
+  readonly words: readonly string[];
   /** The line of the library. Empty: it is not known. */
   readonly line: string;
   /** It cannot affect the lock: a driver has sent it for itself, or it was bound to fail. */
@@ -37,7 +40,9 @@ export function commandsIn(notes: readonly Noted[]): readonly Command[] {
   const phaseAt = phasesIn(notes);
   const requests = notes.filter((note) => note.kind === 'requestTaken');
   const files = notes.filter((note) => note.kind === 'fileCalled');
-  return [...ofRequests(requests, notes, phaseAt), ...ofFiles(files, phaseAt)];
+  const all = [...ofRequests(requests, notes, phaseAt), ...ofFiles(files, phaseAt)];
+  const names = distinctNames(all);
+  return all.map((one, i) => ({ ...one, name: names[i] ?? one.name }));
 }
 
 type PhaseAt = (note: { readonly cause: string; readonly atUs: number }) => CallPhase;
@@ -61,7 +66,7 @@ function ofFiles(calls: readonly Noted<'fileCalled'>[], phaseAt: PhaseAt): reado
     const line = within || place || (latest.get(subprocess) ?? '');
     latest.set(subprocess, line);
     const named = { label: fileLabel(call, path), name: call, line, isRoutine: false, isScript: false };
-    return { ...named, atUs, from: host, to: host, subprocess, phase: phaseAt(note) };
+    return { ...named, words: wordsIn(path), atUs, from: host, to: host, subprocess, phase: phaseAt(note) };
   });
 }
 
@@ -85,13 +90,24 @@ function ofRequests(
     return { note, label: requestLabel(factsOfRequest(note)), place, stack };
   });
   const lineOf = lineFinder(askers);
+  const callsOfScripts = new Map(
+    requests
+      .map(factsOfRequest)
+      .flatMap(({ scriptHash, scriptCalls }) => (scriptCalls ? [[scriptHash, scriptCalls] as const] : [])),
+  );
   return askers.map((asker) => {
     const { note, label } = asker;
     const { name, routine, scriptHash } = factsOfRequest(note);
     const isRoutine = routine !== undefined || boundToFail.has(note.request);
     const named = { label, name, line: lineOf(asker), isRoutine, isScript: scriptHash !== undefined };
-    return { ...named, atUs: note.atUs, from: note.from, to: note.host, phase: phaseAt(note) };
+    const given = wordsIn(note.text.replace('(script)', '')).filter((word) => word !== name);
+    const words = [...(callsOfScripts.get(scriptHash) ?? []), ...given];
+    return { ...named, words, atUs: note.atUs, from: note.from, to: note.host, phase: phaseAt(note) };
   });
+}
+
+function wordsIn(text: string): readonly string[] {
+  return text.match(/\w[\w.-]*/g) ?? [];
 }
 
 interface Asker extends Pick<Origin, 'place'> {

@@ -15,6 +15,7 @@ import type { Script } from './script.ts';
 import { leases, type Part, type Playing, type Stage, type Wait } from './stage.ts';
 
 interface Surroundings {
+  readonly isTimed: boolean;
   readonly stated: Stated;
   readonly setting: Setting;
   readonly ports: Ports;
@@ -44,6 +45,7 @@ export function directorOf(script: Script, surroundings: Surroundings): ClientPr
 
 class Director implements Stage {
   readonly script: Script;
+  readonly isTimed: boolean;
   readonly stated: Stated;
   readonly setting: Setting;
   readonly parts: DirectedCall[] = [];
@@ -64,6 +66,7 @@ class Director implements Stage {
 
   constructor(script: Script, surroundings: Surroundings) {
     this.script = script;
+    this.isTimed = surroundings.isTimed;
     this.stated = surroundings.stated;
     this.setting = surroundings.setting;
     this.#around = surroundings;
@@ -115,6 +118,8 @@ class Director implements Stage {
       if (worker === VICTIM) this.#offer({ what: 'works' });
       this.#wake();
     });
+    // A further event would change the hash of an earlier release's repro.
+    if (this.isTimed) part.task.onTold = () => this.#wake();
     return part;
   }
 
@@ -215,6 +220,10 @@ class DirectedCall implements Part {
 
   get isInside(): boolean {
     return this.hasEntered && !this.#isToldToLeave && !this.isOver;
+  }
+
+  get awaitsSignal(): boolean {
+    return this.isInside && this.task?.signal?.aborted === false;
   }
 
   get isOver(): boolean {

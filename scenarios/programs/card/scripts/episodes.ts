@@ -17,7 +17,7 @@ export function episodesOf(planned: Planned, setting: Setting): readonly Draft[]
     fault: faultOf(how, planned, setting).id,
     when: { match: { on: 'observation', kind }, nth, afterUs: 0, delayUs: 0 },
     durationUs: durationUsOf(scene, how, setting),
-    ...((waitsForRivals(how) || servers !== undefined) && { until: 'cardResumed' }),
+    ...((waitsForRivals(how) || scene.name === 'outage') && { until: 'cardResumed' }),
     target: servers === undefined ? matched : hosts(...servers),
     args: {},
   });
@@ -36,6 +36,7 @@ export function faultsEndUs({ script: { scene, fault, aim } }: Planned, setting:
 function faultOf(fault: ScriptFault, { isRenewal }: Planned, { serverHosts, renews }: Setting): Fault {
   if (serverHosts.length === 0) return fault === 'kill' ? processFaults.kill : processFaults.freeze;
   const lost = renews && isRenewal === true ? hostFaults.lostRenewal : hostFaults.lostResponse;
-  const { longPause: pause, kill, held, lostRequest: dropped, cutOff: cut } = hostFaults;
-  return { pause, overtaken: pause, kill, lost, held, dropped, cut }[fault];
+  const { longPause: pause, kill, held, lostRequest: dropped, cutOff: cut, powerCut } = hostFaults;
+  const ofServers = { 'server-cut': cut, 'server-kill': kill, restart: kill, 'power-cut': powerCut };
+  return { pause, overtaken: pause, kill, lost, held, dropped, cut, ...ofServers }[fault];
 }

@@ -3,7 +3,7 @@ import { rollup } from 'd3-array';
 import type { VictimPhase } from '../../../../core/observe-card.ts';
 import { stepKey } from '../../../../properties/card/step-keys.ts';
 import type { CardLayout } from '../../../../properties/data/card.ts';
-import type { Scene, ScriptFault } from './script.ts';
+import type { Scene, ServerFault, WorkerFault } from './script.ts';
 import type { Step } from './steps.ts';
 
 /**
@@ -42,6 +42,8 @@ export function gapsOf(steps: readonly Step[], scene: Scene, kind: CardLayout['k
     const ends = (isAlone ? [step] : [before, after]).map((one) => [
       one?.label,
       one?.isScript === true ? '' : one?.line,
+      // The same script may do different things, as its arguments say.
+      one?.name.replace(/^\S+/, ''),
     ]);
     const key = JSON.stringify([scene.victim, scene.rivals, where, ends]);
     return [{ key, moment, step, before: step.kind === 'is-due' ? earlier : before, after }];
@@ -55,7 +57,7 @@ export function gapsOf(steps: readonly Step[], scene: Scene, kind: CardLayout['k
   ].filter((gap) => gap !== undefined);
 }
 
-export function canHit(fault: ScriptFault, { step, before }: Gap): boolean {
+export function canHit(fault: WorkerFault, { step, before }: Gap): boolean {
   // Only a caller that has looked at the lock, and does not hold it yet, goes by what it has seen.
   if (fault === 'overtaken') return isAsking(step) && before !== null;
   return (fault !== 'held' && fault !== 'dropped') || step.kind === 'sends';
@@ -132,7 +134,7 @@ function whenOf({ step, before, after }: Gap): string {
     : `between ${stepWords(before)} and ${stepWords(after)}`;
 }
 
-function faultWords(fault: ScriptFault, gap: Gap): string {
+function faultWords(fault: WorkerFault, gap: Gap): string {
   const { step } = gap;
   if (fault === 'held') return `had its ${stepWords(step).replace(/^a /, '')} held up on the way`;
   if (fault === 'dropped')
@@ -150,11 +152,13 @@ export interface GapWords {
   readonly name: string;
   /** `While releasing the lock, caller 1 was paused between GET (lock.js:41) and DEL (lock.js:44)` */
   readonly sentence: string;
+  /** `a caller was paused between GET (lock.js:41) and DEL (lock.js:44)` */
+  readonly event: string;
 }
 
 export function gapWords(
   gap: Gap,
-  fault: ScriptFault,
+  fault: WorkerFault,
   { scene, caller }: { readonly scene: Scene; readonly caller: number },
   kind: CardLayout['kind'],
   hasReaders: boolean,
@@ -163,5 +167,30 @@ export function gapWords(
   return {
     name: `${doing}, ${whenOf(gap)}`,
     sentence: `While ${doing}, caller ${caller} ${faultWords(fault, gap)}`,
+    event: `a caller ${faultWords(fault, gap)}`,
+  };
+}
+
+const serverWords: { readonly [Fault in ServerFault]: string } = {
+  'server-cut': 'cut off',
+  'server-kill': 'killed',
+  restart: 'restarted',
+  'power-cut': 'restarted by a power cut',
+};
+
+/** @param servers their names */
+export function serverGapWords(
+  gap: Gap,
+  fault: ServerFault,
+  { scene, caller }: { readonly scene: Scene; readonly caller: number },
+  kind: CardLayout['kind'],
+  servers: readonly string[],
+): GapWords {
+  const doing = `${doingOf(gap, scene, kind, false)}, ${whenOf(gap)}`;
+  const hit = `${servers.join(' and ')} ${servers.length === 1 ? 'was' : 'were'} ${serverWords[fault]}`;
+  return {
+    name: `${servers.join(' and ')} ${serverWords[fault]} while ${doing}`,
+    sentence: `While caller ${caller} was ${doing}, ${hit}`,
+    event: `${hit} while a caller was ${doing}`,
   };
 }

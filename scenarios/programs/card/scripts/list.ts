@@ -2,10 +2,11 @@
 import { stepKey } from '../../../../properties/card/step-keys.ts';
 import type { Stated } from '../options.ts';
 import type { Setting } from '../setting.ts';
-import { canHit, endsOf, gapsOf, lineOf, gapWords, type Gap } from './gaps.ts';
+import { canHit, endsOf, gapsOf, lineOf, gapWords, serverGapWords, type Gap, type GapWords } from './gaps.ts';
 import type { LearntScene } from './learn-scenes.ts';
-import { MAJORITY_FROM, outageRow, rowsByFault, scriptFaultsOf } from './rows.ts';
-import type { Scene, Script, ScriptFault } from './script.ts';
+import { rowsByFault, scriptFaultsOf } from './rows.ts';
+import type { Scene, Script, ScriptFault, WorkerFault } from './script.ts';
+import { outagesOf, serverHitsAt } from './server-scripts.ts';
 
 export interface ListedScript {
   /** It is the same in every pass. */
@@ -35,25 +36,43 @@ export function scriptsOf(
   // A mistake that needs no fault may show in any script, whose step is then not to blame.
   const calm = learnt.flatMap(({ scene, mistakes }) => (scene.name === 'orphan' ? [] : mistakes));
   const failing = learnt.filter(({ mistakes }) => mistakes.length > 0).map((one) => withoutFault(one, calm));
-  const ofFault = (fault: ScriptFault): readonly ListedScript[] =>
+  const { kind, readers = false } = stated;
+  const ofFault = (fault: WorkerFault): readonly ListedScript[] =>
     withDistinctNames(
       gaps
         .filter(({ one, gap }) => canHit(fault, gap) && isTriedIn(one.scene, fault))
-        .map(({ one, gap }) => atGap(gap, fault, one, [...new Set([...calm, ...one.mistakes])], stated)),
+        .map(({ one, gap }) => ({
+          ...atGap(gap, fault, one, calm, gapWords(gap, fault, one, kind, readers)),
+          row: rowsByFault[fault].id,
+        })),
     );
+  const ofHolder = gaps.filter(({ one: { scene } }) => isOfLoneWriter(scene));
+  const ofServers = ofHolder.flatMap(({ one, gap }) =>
+    serverHitsAt(gap, setting).map(({ fault, servers, row }): ListedScript => {
+      const names = servers.map((host) => hostNames[host] ?? '');
+      const listed = atGap(gap, fault, one, calm, serverGapWords(gap, fault, one, kind, names));
+      return { ...listed, key: `${names.join()} ${listed.key}`, row, servers };
+    }),
+  );
   const [pauses = [], ...others] = scriptFaultsOf(setting).map(ofFault);
   return [
     ...pauses,
     ...failing,
     ...others.flat(),
-    ...(working.length > 0 ? outages(setting, hostNames) : []),
+    ...(working.length > 0 ? outagesOf(setting, hostNames) : []),
+    ...withDistinctNames(ofServers),
   ];
+}
+
+/** This scene has each step of a holder: it takes the lock, works, renews, and releases. */
+function isOfLoneWriter({ name, victim, rivals }: Scene): boolean {
+  return name === 'alone' && victim === 'write' && rivals === 'write';
 }
 
 /**
  * Rivals that write already show the damage that a fault leaves. Readers add only races, which need pauses.
  */
-function isTriedIn({ name, rivals }: Scene, fault: ScriptFault): boolean {
+function isTriedIn({ name, rivals }: Scene, fault: WorkerFault): boolean {
   return rivals === 'write' || name === 'company' || fault === 'pause';
 }
 
@@ -70,6 +89,7 @@ function withoutFault(
     atUs: doomedUs,
     ends: [stepKey('inside', 'works')],
     sentence,
+    event: 'a holder was killed in its work',
     isPause: false,
     line: '',
     calmMistakes,
@@ -78,34 +98,33 @@ function withoutFault(
   return { key, row: rowsByFault.kill.id, seed, script: { scene, aim: { name, fills, step } } };
 }
 
+/** @param calm the signatures of the mistakes that other scenes have shown without a fault */
 function atGap(
   gap: Gap,
   fault: ScriptFault,
-  learnt: LearntScene,
-  calmMistakes: readonly string[],
-  { kind, readers = false }: Stated,
-): ListedScript {
-  const { scene, seed, fills } = learnt;
-  const { name, sentence } = gapWords(gap, fault, learnt, kind, readers);
+  { scene, seed, fills, mistakes }: LearntScene,
+  calm: readonly string[],
+  { name, sentence, event }: GapWords,
+): Omit<ListedScript, 'row'> {
   const { atUs, phase, kind: stepKind } = gap.step;
   const step = {
     atUs,
     ends: endsOf(gap),
     sentence,
+    event,
     isPause: fault === 'pause',
     line: lineOf(gap),
-    calmMistakes,
+    calmMistakes: [...new Set([...calm, ...mistakes])],
   };
   return {
     key: `${fault} ${gap.key}`,
-    row: rowsByFault[fault].id,
     seed,
     isRenewal: phase === 'keeps' && stepKind === 'sends',
     script: { scene, fault, moment: gap.moment, aim: { name, fills, step } },
   };
 }
 
-/** One line may send two scripts of Lua, which read the same. */
+/** Two scripts of Lua on one line may differ in nothing that a name shows. */
 function withDistinctNames(scripts: readonly ListedScript[]): readonly ListedScript[] {
   return scripts.map((one, index) => {
     const { name } = one.script.aim;
@@ -116,29 +135,4 @@ function withDistinctNames(scripts: readonly ListedScript[]): readonly ListedScr
 
 export function renamed(listed: ListedScript, name: string): ListedScript {
   return { ...listed, script: { ...listed.script, aim: { ...listed.script.aim, name } } };
-}
-
-/**
- * Each server is away once in silence, and once refusing connections, with as many others as a minority has.
- */
-function outages(
-  { serverHosts, failoverUs }: Setting,
-  hostNames: readonly string[],
-): readonly ListedScript[] {
-  if (serverHosts.length < MAJORITY_FROM) return [];
-  // A master, its replicas and the servers that watch them form no single quorum.
-  const size = failoverUs > 0 ? 1 : (serverHosts.length - 1) >> 1;
-  const scene = { name: 'outage', victim: 'write', rivals: 'write' } as const;
-  return (['cut', 'kill'] as const).flatMap((fault) =>
-    serverHosts.map((_, first): ListedScript => {
-      const servers = [...serverHosts, ...serverHosts].slice(first, first + size);
-      const name = `${servers.map((host) => hostNames[host]).join(' and ')} ${fault === 'cut' ? 'cut off' : 'killed'}`;
-      return {
-        key: name,
-        row: outageRow.id,
-        servers,
-        script: { scene, fault, moment: 0, aim: { name, fills: false } },
-      };
-    }),
-  );
 }

@@ -4,15 +4,18 @@
  * victim has broken now lets in one holder too many. Times are in leases.
  */
 import { VICTIM } from '../../../../properties/card/run-facts.ts';
-import { askAsRival, BRIEF, callOf, fill, hasBegunWork, lockNamesOf, visit, visitAsRival } from './rivals.ts';
 import {
-  isLasting,
-  QUEUE_LEASES,
-  recoversWithinUs,
-  rivalsWithinUs,
-  waitsForRivals,
-  type Mode,
-} from './script.ts';
+  askAsRival,
+  BRIEF,
+  callOf,
+  fill,
+  fillAfterFault,
+  hasBegunWork,
+  lockNamesOf,
+  visit,
+  visitAsRival,
+} from './rivals.ts';
+import { isLasting, isOfServer, QUEUE_LEASES, recoversWithinUs, type Mode } from './script.ts';
 import {
   allOver,
   HEAD_START_US,
@@ -30,6 +33,8 @@ const TIMES = {
   work: { lasting: 0.93, plain: BRIEF },
   /** Its work after the fault has begun. If it has stopped its renewals, the lease ends meanwhile. */
   workAfterFault: { lasting: 1.6, plain: 0.6 },
+  /** A fault of a server may stop only the next renewal, or the one after that. */
+  workAfterOutage: { lasting: 2.5, plain: 0.6 },
   queue: QUEUE_LEASES,
   /** After the fault: the latest time at which one more caller asks, and how long the rivals stay. */
   oneMore: { lasting: 0.55, plain: 0.3 },
@@ -41,6 +46,16 @@ const AFTERWARDS = 1.1;
 const STALE = 1.3;
 /** No round number, or callers that poll would do so in step, and race without any fault. */
 const APART = 0.113;
+
+/** A deposed holder works on for so long after TCP has caught up, and its client has connected again. */
+const SIGNAL = { leases: 1.3, reconnectUs: 2_500_000 };
+
+interface Contest {
+  areRivalsInside: boolean;
+  areRivalsNeeded: boolean;
+  /** Whether the victim has lost the lock, and waits for its signal. */
+  isVictimDeposed: boolean;
+}
 
 function timeOf(stage: Stage, name: keyof typeof TIMES): number {
   return leases(stage, TIMES[name][isLasting(stage.setting) ? 'lasting' : 'plain']);
@@ -56,9 +71,9 @@ function leaveUsOf(stage: Stage, holders: readonly Part[], name: keyof typeof TI
 export function* playLock(stage: Stage): Playing {
   const { name } = stage.script.scene;
   if (name === 'outage') return yield* outage(stage);
-  const rivals = { areInside: false, areNeeded: true };
-  const haveEnded = stage.beside(compete(stage, rivals));
-  const victim = (workUs: number): Playing => beVictim(stage, workUs, () => rivals.areInside);
+  const contest = { areRivalsInside: false, areRivalsNeeded: true, isVictimDeposed: false };
+  const haveEnded = stage.beside(compete(stage, contest));
+  const victim = (workUs: number): Playing => beVictim(stage, workUs, contest);
   if (name === 'queue') yield* queue(stage, victim(leases(stage, BRIEF)));
   else if (name === 'company') yield* company(stage, victim(leases(stage, BRIEF)));
   else {
@@ -68,23 +83,42 @@ export function* playLock(stage: Stage): Playing {
   }
   yield { forUs: leases(stage, name === 'alone' ? AFTERWARDS : APART) };
   stage.watched = null;
-  rivals.areNeeded = false;
+  contest.areRivalsNeeded = false;
   yield { until: haveEnded };
   yield allOver(stage.parts);
   yield* lastCalls(stage);
 }
 
-function* beVictim(stage: Stage, workUs: number, areRivalsInside: () => boolean): Playing {
+function* beVictim(stage: Stage, workUs: number, contest: Contest): Playing {
   const call = callOf(stage.script.scene.victim, lockNamesOf(stage));
   const victim = stage.ask(VICTIM, { ...call, ...(stage.stated.reentrant === true && { nests: true }) });
   yield hasBegunWork(victim);
   yield { until: () => isHit(stage), forUs: workUs };
   if (isHit(stage)) {
-    yield { until: () => areRivalsInside() || victim.isOver, forUs: timeOf(stage, 'workAfterFault') };
+    yield { until: () => contest.areRivalsInside || victim.isOver, forUs: workAfterFaultUs(stage) };
+    yield* awaitSignal(stage, victim, contest);
     yield { forUs: leases(stage, BRIEF) };
   }
   victim.leave();
   yield allOver([victim]);
+}
+
+function workAfterFaultUs(stage: Stage): number {
+  const { script, setting } = stage;
+  if (!isOfServer(script.fault)) return timeOf(stage, 'workAfterFault');
+  return timeOf(stage, 'workAfterOutage') + (isLasting(setting) ? setting.failoverUs : 0);
+}
+
+/** If the rivals have taken its place, the victim works on until it is told, or should long have been. */
+function* awaitSignal(stage: Stage, victim: Part, contest: Contest): Playing {
+  const { scene } = stage.script;
+  const mayShare = scene.victim === 'read' && scene.rivals === 'read';
+  const inside = stage.parts.filter(({ isInside }) => isInside);
+  if (!stage.isTimed || mayShare || inside.length <= stage.setting.permits || !victim.awaitsSignal) return;
+  contest.isVictimDeposed = true;
+  const caughtUpUs = stage.nowUs - stage.hitUs + SIGNAL.reconnectUs;
+  yield { until: () => !victim.awaitsSignal, forUs: caughtUpUs + leases(stage, SIGNAL.leases) };
+  contest.isVictimDeposed = false;
 }
 
 function* queue(stage: Stage, victim: Playing): Playing {
@@ -130,18 +164,17 @@ function* killHolder(stage: Stage): Playing {
 }
 
 /** Waits for the fault, and then lets the rivals in. */
-function* compete(stage: Stage, state: { areInside: boolean; readonly areNeeded: boolean }): Playing {
-  yield { until: () => isHit(stage) || !state.areNeeded };
+function* compete(stage: Stage, contest: Contest): Playing {
+  yield { until: () => isHit(stage) || !contest.areRivalsNeeded };
   if (!isHit(stage)) return;
   const { scene, fault } = stage.script;
   const victim = stage.parts.findLast(({ worker }) => worker === VICTIM);
   yield { forUs: HEAD_START_US };
   if (fault === 'overtaken') yield* visitAsRival(stage, scene.rivals);
-  const untilUs = stage.hitUs + rivalsWithinUs(scene, stage.setting);
-  const holders = (yield* fill(stage, scene.rivals, untilUs, waitsForRivals(fault))) ?? [];
+  const holders = (yield* fillAfterFault(stage)) ?? [];
   const [first] = holders;
   if (first === undefined) return;
-  state.areInside = true;
+  contest.areRivalsInside = true;
   stage.cue(first.worker, 'cardResumed');
   const leaveUs = leaveUsOf(stage, holders, 'rivals');
   // The next caller may try only once in this time, so it waits until the victim has done its worst.
@@ -149,6 +182,10 @@ function* compete(stage: Stage, state: { areInside: boolean; readonly areNeeded:
   yield { forUs: leases(stage, BRIEF) };
   const haveEnded = lockNamesOf(stage).map((name) => stage.beside(visitAsRival(stage, 'write', [name])));
   yield untilTime(stage, leaveUs);
+  if (contest.isVictimDeposed && isLasting(stage.setting)) {
+    yield { until: () => !contest.isVictimDeposed };
+    yield { forUs: timeOf(stage, 'oneMore') };
+  }
   for (const holder of holders) holder.leave();
   yield { until: () => haveEnded.every((hasEnded) => hasEnded()) };
 }

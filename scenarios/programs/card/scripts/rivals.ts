@@ -1,8 +1,9 @@
 /** The callers that compete with the victim of a lock. Times are in leases. */
 import { least } from 'd3-array';
 import { VICTIM } from '../../../../properties/card/run-facts.ts';
+import { FREE_AFTER_LEASES } from '../../../../properties/card/wait-bound.ts';
 import type { CardCall } from '../load.ts';
-import { isLasting, type Mode } from './script.ts';
+import { isLasting, rivalsWithinUs, waitsForRivals, type Mode, type ScriptFault } from './script.ts';
 import { allOver, leases, untilTime, type Part, type Playing, type Stage, type Wait } from './stage.ts';
 
 export const BRIEF = 0.05;
@@ -81,6 +82,30 @@ export function* fill(
     // A release that goes on in the background must not meet the next call of its own worker.
     yield { forUs: leases(stage, idles && !isFull ? IDLE : BRIEF) };
   }
+}
+
+/** The victim can renew nothing during these. */
+const SILENCING: readonly (ScriptFault | undefined)[] = ['pause', 'kill', 'cut'];
+
+/**
+ * As `fill`, once the fault of the script has begun. While the other permits of a semaphore work, no caller
+ * waits for long, so only this shows that the permit of a silent victim outlasts its lease.
+ */
+export function* fillAfterFault(stage: Stage): Playing<readonly Part[] | null> {
+  const { script, setting, hitUs } = stage;
+  const { scene, fault, aim } = script;
+  const idles = waitsForRivals(fault);
+  const mustExpire = stage.isTimed && aim.fills && setting.ttlUs !== Infinity && SILENCING.includes(fault);
+  if (setting.permits === 1 || !mustExpire)
+    return yield* fill(stage, scene.rivals, hitUs + rivalsWithinUs(scene, setting), idles);
+  const soon = yield* fill(stage, scene.rivals, hitUs + leases(stage, FREE_AFTER_LEASES), idles);
+  if (soon !== null) return soon;
+  // After a rest, nobody sleeps in a queue, so the first attempt of each caller must succeed.
+  yield { until: () => stage.parts.every(({ worker, isOver }) => isOver || worker === VICTIM) };
+  yield { forUs: leases(stage, IDLE) + setting.expiresLateUs };
+  const late = yield* fill(stage, scene.rivals, stage.nowUs + leases(stage, PATIENCE));
+  if (late === null) stage.emit({ kind: 'cardStuck', goal: 'all-permits', waitedUs: stage.nowUs - hitUs });
+  return late;
 }
 
 /** One after the other, because callers that ask at once may make each other try again. */

@@ -1,11 +1,11 @@
 /** The rows of a card whose runs are scripts. */
 import type { CardLayout } from '../../../../properties/data/card.ts';
 import type { Setting } from '../setting.ts';
-import type { ScriptFault } from './script.ts';
+import type { WorkerFault } from './script.ts';
 
 type Row = CardLayout['rows'][number];
 
-export const rowsByFault: { readonly [Fault in ScriptFault]: Row } = {
+export const rowsByFault: { readonly [Fault in WorkerFault]: Row } = {
   pause: { id: 'long-pauses', title: 'long pauses', scripts: 'steps' },
   kill: { id: 'worker-killed', title: 'worker killed', scripts: 'steps' },
   lost: { id: 'lost-responses', title: 'lost responses', scripts: 'steps' },
@@ -17,13 +17,20 @@ export const rowsByFault: { readonly [Fault in ScriptFault]: Row } = {
 
 export const outageRow: Row = { id: 'minority-away', title: 'minority of servers away', scripts: 'outages' };
 
+export const restartRow: Row = { id: 'restart-at-step', title: 'restart of a server', scripts: 'outages' };
+export const failoverRow: Row = {
+  id: 'failover-at-step',
+  title: 'failover of the master',
+  scripts: 'outages',
+};
+
 /** Two servers have no minority. */
 export const MAJORITY_FROM = 3;
 
 /** Pauses come first, because they show the most. */
-export function scriptFaultsOf({ kind, serverHosts }: Setting): readonly ScriptFault[] {
-  const ofLocks: readonly ScriptFault[] = kind === 'barrier' ? [] : ['overtaken'];
-  const ofNetwork: readonly ScriptFault[] =
+export function scriptFaultsOf({ kind, serverHosts }: Setting): readonly WorkerFault[] {
+  const ofLocks: readonly WorkerFault[] = kind === 'barrier' ? [] : ['overtaken'];
+  const ofNetwork: readonly WorkerFault[] =
     serverHosts.length === 0 ? [] : ['lost', 'dropped', 'held', 'cut'];
   return ['pause', ...ofLocks, 'kill', ...ofNetwork];
 }
@@ -34,5 +41,12 @@ export function scriptedRowsOf(setting: Setting): readonly Row[] {
   const ofSteps = scriptFaultsOf(setting).map((fault) =>
     fault === 'kill' && setting.kind === 'barrier' ? afterKill : rowsByFault[fault],
   );
-  return setting.serverHosts.length < MAJORITY_FROM ? ofSteps : [...ofSteps, outageRow];
+  const { kind, serverHosts, failoverUs } = setting;
+  const hasHolder = kind !== 'barrier' && serverHosts.length > 0;
+  return [
+    ...ofSteps,
+    ...(serverHosts.length >= MAJORITY_FROM ? [outageRow] : []),
+    ...(hasHolder ? [restartRow] : []),
+    ...(hasHolder && failoverUs > 0 ? [failoverRow] : []),
+  ];
 }

@@ -1,6 +1,7 @@
 /** A script: one scene of callers, and one fault at one moment of its victim. A repro stores it. */
 import type { Aim, CardRun } from '../../../../properties/card/run-facts.ts';
-import { RECONNECT_US } from '../../../../properties/card/stalls.ts';
+import { RECONNECT_US } from '../../../../properties/card/troubles.ts';
+import { SLOW_POLL_US } from '../../../../properties/card/wait-bound.ts';
 import { LOST_US } from '../draws.ts';
 import { LONGEST_US, type Setting } from '../setting.ts';
 
@@ -29,7 +30,8 @@ export interface Scene {
   readonly rivals: Mode;
 }
 
-export type ScriptFault =
+/** These hit the victim. In the scene `outage`, `cut` and `kill` hit servers. */
+export type WorkerFault =
   | 'pause'
   | 'kill'
   /** The request arrives, but the connections break before its response does. */
@@ -42,6 +44,16 @@ export type ScriptFault =
   /** A pause during which the lock changes hands twice, so it may look again as the victim has seen it. */
   | 'overtaken';
 
+/** The first two last until the rivals are in place. After the other two, the server starts again at once. */
+export const serverFaults = ['server-cut', 'server-kill', 'restart', 'power-cut'] as const;
+export type ServerFault = (typeof serverFaults)[number];
+
+export type ScriptFault = WorkerFault | ServerFault;
+
+export function isOfServer(fault: ScriptFault | undefined): fault is ServerFault {
+  return serverFaults.some((one) => one === fault);
+}
+
 export interface Script {
   readonly scene: Scene;
   /** Undefined: the scene runs without a fault, as it does when its steps are learnt. */
@@ -52,7 +64,7 @@ export interface Script {
 }
 
 /** The `configuration` of a card's plan. It names the row, because shrinking may give a plan another seed. */
-export interface CardConfiguration extends Pick<CardRun, 'lines'> {
+export interface CardConfiguration extends Pick<CardRun, 'lines' | 'names' | 'isTimed'> {
   readonly row: string;
   readonly script?: Script;
 }
@@ -77,6 +89,13 @@ export function rivalsWithinUs({ name }: Scene, setting: Setting): number {
   return Math.round(leases * unitUs) + 2 * (retryMaxUs ?? 0) + expiresLateUs;
 }
 
+/** A fault that keeps the rivals out lasts this long, so that their wait can outlast its bound. */
+function blockedForUs(scene: Scene, setting: Setting): number {
+  const { ttlUs, failoverUs } = setting;
+  const rivalsUs = rivalsWithinUs(scene, setting);
+  return ttlUs === Infinity ? rivalsUs : rivalsUs + Math.max(rivalsUs, SLOW_POLL_US) + failoverUs;
+}
+
 /** By then, a library has got over a fault. It is no shorter than the deadline of a stall. */
 export function recoversWithinUs({ unitUs, retryMaxUs, expiresLateUs, failoverUs }: Setting): number {
   return 2 * (3 * unitUs + expiresLateUs + (retryMaxUs ?? 0)) + RECONNECT_US + failoverUs;
@@ -84,7 +103,7 @@ export function recoversWithinUs({ unitUs, retryMaxUs, expiresLateUs, failoverUs
 
 /** Whether the fault lasts until the rivals are in place. The others end by themselves. */
 export function waitsForRivals(fault: ScriptFault | undefined): boolean {
-  return fault !== undefined && fault !== 'kill' && fault !== 'lost';
+  return fault !== undefined && !['kill', 'lost', 'restart', 'power-cut'].includes(fault);
 }
 
 /** The longest time for which the fault lasts. */
@@ -92,8 +111,8 @@ export function durationUsOf(scene: Scene, fault: ScriptFault, setting: Setting)
   const { kind, unitUs } = setting;
   if (scene.name === 'outage') return recoversWithinUs(setting) + unitUs;
   if (fault === 'lost') return LOST_US;
-  if (fault === 'kill') return Math.round(unitUs / 20);
-  if (kind !== 'barrier') return rivalsWithinUs(scene, setting);
+  if (!waitsForRivals(fault)) return Math.round(unitUs / 20);
+  if (kind !== 'barrier') return blockedForUs(scene, setting);
   // In the middle, the last participant comes only after the fault. A barrier may time out if that is late.
   return Math.round((scene.name === 'middle' ? 0.6 : 2.2) * unitUs);
 }

@@ -15,12 +15,21 @@ describe('the steps in a record', () => {
     lines.map((line) => ({ line, owner: line.includes('/') ? line.split('/')[0] : '', start: line }));
   const sends = (at: number, bytes = 10) =>
     [at, VICTIM, { kind: 'cardMoment', phase: 'takes', what: 'sends', to: SERVER, bytes }] as const;
-  const taken = (at: number, name: string, stack: object[], more = {}) => {
+  const taken = (at: number, name: string, stack: object[], more = {}, text = `${name} orders`) => {
     const facts = { kind: 'command', name, shape: `${name} orders`, ...more };
     return [
       at,
       SERVER,
-      { kind: 'requestTaken', request: `r${at}`, cause: 'call 1', from: VICTIM, place: '', facts, stack },
+      {
+        kind: 'requestTaken',
+        request: `r${at}`,
+        cause: 'call 1',
+        from: VICTIM,
+        place: '',
+        text,
+        facts,
+        stack,
+      },
     ] as const;
   };
   const read = (...events: (readonly [number, number, object])[]) =>
@@ -54,6 +63,27 @@ describe('the steps in a record', () => {
     expect(byText!.label).toBe(byDigest!.label);
   });
 
+  test('are told apart by their arguments if they share a name and a line', () => {
+    const namesOf = (...sent: (readonly [facts: object, text: string])[]) =>
+      read(
+        ...sent.flatMap(([facts, text], i) => [
+          sends(i * 1_000),
+          taken(i * 1_000 + 500, 'EVAL', frames('lock.js:5'), facts, `EVAL (script) 1 ${text}`),
+        ]),
+      ).map(({ name }) => name);
+    const take = { scriptHash: 'a', scriptCalls: ['GET', 'SET'] };
+    const release = { scriptHash: 'b', scriptCalls: ['GET', 'DEL'] };
+    expect(namesOf([take, 'orders call-1'], [release, 'orders call-1'])).toEqual([
+      'EVAL with SET',
+      'EVAL with DEL',
+    ]);
+    expect(namesOf([take, 'orders renew'], [take, 'orders free'])).toEqual([
+      'EVAL with renew',
+      'EVAL with free',
+    ]);
+    expect(namesOf([take, 'orders call-1'], [take, 'orders call-2'])).toEqual(['EVAL', 'EVAL']);
+  });
+
   test("leave out a driver's heartbeat, but not the messages of an unknown protocol", () => {
     expect(
       read(sends(0), sends(100_000), taken(100_500, 'GET', [])).map(({ isRoutine }) => isRoutine),
@@ -77,17 +107,18 @@ describe('the list of scripts', () => {
     fills: true,
     mistakes: [],
     lines: {},
+    names: {},
     steps,
     ...more,
   });
   const turn = ['keeps work', 'releases GET', 'releases DEL'];
   const alone = scene('alone', stepsOf('takes SET', ...turn));
   const queue = scene('queue', stepsOf('waits SET', 'waits SET', 'waits SET', 'takes-over SET', ...turn));
-  const scripts = (learnt: LearntScene[], serverHosts = [0]) =>
+  const scripts = (learnt: LearntScene[], serverHosts = [0], failoverUs = 0) =>
     scriptsOf(
       learnt,
       { kind: 'lock' } as Stated,
-      { kind: 'lock', serverHosts, failoverUs: 0 } as unknown as Setting,
+      { kind: 'lock', serverHosts, failoverUs, masterHost: 1 } as unknown as Setting,
       ['a', 'b', 'c'],
     );
   const namesIn = (row: string, all = scripts([alone, queue])) =>
@@ -115,10 +146,22 @@ describe('the list of scripts', () => {
     ]);
   });
 
-  test('takes each server away', () => {
-    expect(namesIn('minority-away', scripts([alone], [0, 1, 2])).join()).toBe(
-      'a cut off,b cut off,c cut off,a killed,b killed,c killed',
-    );
+  test('takes each server away while the lock is free, and at each step of a holder', () => {
+    const names = namesIn('minority-away', scripts([alone, queue], [0, 1, 2]));
+    expect(names.slice(0, 6).join()).toBe('a cut off,b cut off,c cut off,a killed,b killed,c killed');
+    expect(names).toContain('c cut off while holding the lock, in its work, before GET');
+    expect(names).toHaveLength(6 + 6 * alone.steps.length);
+  });
+
+  test('restarts a server at each step of a holder, and replaces the master if another can take over', () => {
+    expect(namesIn('restart-at-step').slice(0, 2)).toEqual([
+      'a restarted while taking the free lock, between SET and its work',
+      'a restarted by a power cut while taking the free lock, between SET and its work',
+    ]);
+    const failovers = namesIn('failover-at-step', scripts([alone], [0, 1, 2], 6_000_000));
+    expect(failovers).toHaveLength(2 * alone.steps.length);
+    expect(failovers).toContain('b killed while releasing the lock, between GET and DEL');
+    expect(namesIn('failover-at-step')).toEqual([]);
   });
 
   test('is gone through once by any stretch of seeds, with the pauses right after the first sample', () => {

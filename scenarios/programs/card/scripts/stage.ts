@@ -25,6 +25,8 @@ export interface Part {
   readonly hasEntered: boolean;
   /** Whether it has entered, and was not yet told to leave. */
   readonly isInside: boolean;
+  /** Whether it is inside, and has a signal that has not aborted. */
+  readonly awaitsSignal: boolean;
   /** Its call has returned after the work, has failed at a barrier, or has died with its worker. */
   readonly isOver: boolean;
   readonly hasFailed: boolean;
@@ -34,6 +36,8 @@ export interface Part {
 
 export interface Stage {
   readonly script: Script;
+  /** False for a repro of 0.9.0, whose scene must not wait for a signal or for a lost permit. */
+  readonly isTimed: boolean;
   readonly stated: Stated;
   readonly setting: Setting;
   readonly nowUs: number;

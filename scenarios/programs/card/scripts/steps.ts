@@ -17,6 +17,8 @@ export interface Step extends Named {
   readonly kind: Moment['what'];
   readonly phase: VictimPhase;
   readonly atUs: number;
+  /** The host to which it sends. */
+  readonly to?: number | undefined;
 }
 
 export interface Steps {
@@ -24,6 +26,8 @@ export interface Steps {
   readonly steps: readonly Step[];
   /** The lines of the commands of all workers, by their `stepKey`. */
   readonly lines: { readonly [step: string]: string };
+  /** Their names, by the same keys. */
+  readonly names: { readonly [step: string]: string };
 }
 
 type MomentOf<What extends Moment['what']> = Extract<Noted<'cardMoment'>, { what: What }>;
@@ -57,6 +61,7 @@ export function stepsIn({ observations, steps }: RunRecord): Steps {
       kind: moment.what,
       phase: moment.phase,
       atUs: moment.atUs,
+      to: moment.what === 'sends' ? moment.to : undefined,
       label,
       name,
       line,
@@ -65,10 +70,10 @@ export function stepsIn({ observations, steps }: RunRecord): Steps {
       isUnread,
     };
   };
-  const lines = scene.commands
-    .filter(({ line }) => line !== '')
-    .map(({ phase, label, line }) => [stepKey(phase, label), line] as const);
-  return { steps: scene.moments.map(stepOf), lines: Object.fromEntries(lines) };
+  const placed = scene.commands.filter(({ line }) => line !== '');
+  const byStep = (field: 'line' | 'name'): Steps['lines'] =>
+    Object.fromEntries(placed.map((one) => [stepKey(one.phase, one.label), one[field]]));
+  return { steps: scene.moments.map(stepOf), lines: byStep('line'), names: byStep('name') };
 }
 
 /** Each list is in the order of time. */

@@ -1,0 +1,15 @@
+/** Measures the longest time for which a condition has held for one of several things without a break. */
+export class Stopwatch<Thing> {
+  /** The things for which the condition holds, each with the time since when it has. */
+  readonly running = new Map<Thing, number>();
+  longestUs = 0;
+
+  /** From now on, the condition holds for these things, and for no others. */
+  set(things: readonly Thing[], nowUs: number): void {
+    for (const [thing, sinceUs] of this.running) {
+      this.longestUs = Math.max(this.longestUs, nowUs - sinceUs);
+      if (!things.includes(thing)) this.running.delete(thing);
+    }
+    for (const thing of things) if (!this.running.has(thing)) this.running.set(thing, nowUs);
+  }
+}
