@@ -8,11 +8,11 @@ import type { Terms } from './terms.ts';
 
 const sentences: { readonly [Column in CardColumn]: string } = {
   exclusion:
-    'No more callers work at once than the lock allows. An overlap counts only if, with a correct lock, every holder would still have held it.',
+    'No more callers work at once than the lock allows. An overlap counts only if, with a correct lock, every holder would still have held it. A holder that has lost the lock gets its signal within a lease of reaching its server.',
   fencing: 'Fencing tokens rise in the order of the grants.',
   early: 'A barrier releases nobody before all participants have arrived.',
   generations: 'A barrier that is used again waits for all participants in each round.',
-  progress: 'Callers do not wait for long while nothing blocks them.',
+  progress: 'A healthy caller does not wait for long while nobody works, unless a fault explains that wait.',
   errors:
     'No worker crashes, and no call rejects after its work has begun, unless the holder may have lost the lock.',
 };

@@ -45,7 +45,7 @@ import myLock from './lock.scenario.js';
 
 // Each seed tries one script or sample of the card. If these seeds are too few for all, the test says so.
 test('my lock has no mistake', async () => {
-  await expectHolds(myLock, { seeds: 80 });
+  await expectHolds(myLock, { seeds: 100 });
 }, 180_000);
 `;
 

@@ -11,7 +11,7 @@ test('the example has the card that its page shows, and no mistake with its fix'
   await project.expectAsShown('run', 1);
   project.mend();
   // The test that init writes has this many seeds.
-  expect((await project.run('run --seeds 80')).out).toMatch(/^No mistake: 80 runs/m);
+  expect((await project.run('run --seeds 100')).out).toMatch(/^No mistake: 100 runs/m);
 });
 
 test('the resource refuses the old tokens of the fenced lock', async () => {

@@ -18,15 +18,15 @@ export interface CardOptions
    */
   readonly servers?: { readonly [host: string]: string | Service };
   /**
-   * The longest time that the library sleeps between two attempts to take the lock. State it if the card
-   * reports a mistake of progress while the library merely sleeps.
+   * The longest time that the library sleeps between two attempts to take the lock. Without it, the library
+   * may poll every eight seconds, or double its sleep after each attempt.
    */
   readonly retryMaxMs?: number;
   /** Set it to false if the library must stay correct when a worker's wall clock jumps. Default: true. */
   readonly dependsOnClocks?: boolean;
   /** States that the servers lose no data in a restart. Default: true only if their options prove that. */
   readonly durable?: boolean;
-  /** States that the library works while a minority of three or more servers is away. Default: false. */
+  /** States that the library works while a minority of three or more servers is away, also if it is away while the lock is held. Default: false. */
   readonly majoritySuffices?: boolean;
   /** How long the servers need before the first call. Default: 0. */
   readonly startMs?: number;

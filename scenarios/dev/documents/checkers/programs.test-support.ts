@@ -9,7 +9,7 @@ export const cards: Section = {
     {
       id: 'card-exclusion',
       promise:
-        'No more callers work at once than the lock allows, and an election has one leader at a time. An overlap is not a mistake if a correct lock of the stated kind could also have allowed it.',
+        'No more callers work at once than the lock allows, and an election has one leader at a time. An overlap is not a mistake if a correct lock of the stated kind could also have allowed it. If the adapter passes a signal, it aborts once a holder that has lost the lock has run and reached its server for a lease.',
       history: [
         'Worker A gets a lock with a lease of 2 seconds, and begins its work.',
         'After 100 ms without any fault, worker B gets the same lock and begins its work, too.',
@@ -48,7 +48,7 @@ export const cards: Section = {
     {
       id: 'card-progress',
       promise:
-        'Callers do not wait for long while nobody holds the lock and no fault is active. Likewise, a semaphore loses no permit, and a barrier releases its participants once all of them have arrived. With `majoritySuffices: true`, callers also get through while a minority of the servers is away.',
+        'A healthy caller does not [wait for long](../protocols/lock.md#waiting) while nobody works, unless a fault of that caller, of the holder or of their server explains it. Likewise, a semaphore loses no permit, and a barrier releases its participants once all of them have arrived. With `majoritySuffices: true`, callers also get through while a minority of the servers is away.',
       history: [
         'Worker A holds the lock, and worker B waits for it.',
         'A finishes its work and releases the lock, but the library does not wake B.',
