@@ -32,6 +32,7 @@ const rewordedPhrases: readonly Rewording[] = [
   ['Only the first round was checked.', 'Only the first round was judged.'],
   ['Operations whose outcome is unknown took', 'Operations of unknown result took'],
   ['This is a limit of this kind of lock, not a mistake.', 'This is a limit, and no mistake.'],
+  [') and the following ', ') and '],
 ];
 
 /**

@@ -69,7 +69,7 @@ export function citingEntry({ call, enteredUs, token }: Hold): Evidence {
 }
 
 export function citingWait({ call, caller, host }: Call, at: number): Evidence {
-  return { at, node: host, text: `still waited (caller ${caller})`, operation: call };
+  return { at, node: host, text: `had waited until now (caller ${caller})`, operation: call };
 }
 
 /** Empty while the holder is inside. */

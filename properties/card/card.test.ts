@@ -446,6 +446,12 @@ describe('a script', () => {
     expect(finding!.place).toBe('lock.js:41');
   });
 
+  test("only suspects a caller that clears a set, if an earlier command may have taken the holder's part", () => {
+    const takesPart = [uses(2.27, 1, 'ZPOPMAX', 'two, old', 'old'), uses(2.45, 3, 'EVAL', 'old', null)];
+    const [finding] = run({}, [...paused(), ...overlap, ...takesPart]).findings;
+    expect(finding!.card).toMatchObject({ suspect: 'releasing ZPOPMAX orders' });
+  });
+
   test('only suspects a release that has removed the record of a call before it entered', () => {
     const [finding] = run({}, [
       holds(1, [0, 0.1, 0.2]),

@@ -5,17 +5,17 @@ import { reworded } from '../former-messages.ts';
 import { seconds } from '../words.ts';
 import type { Blocker } from './blockers.ts';
 import type { Hold } from './calls.ts';
+import type { Traces } from './cells.ts';
 import type { Harm } from './harms.ts';
 import type { Command } from './record-uses.ts';
 import type { AimedStep, CardRun } from './run-facts.ts';
 import type { Terms } from './terms.ts';
 
-export interface Circumstances {
+export interface Circumstances extends Traces {
   readonly run: CardRun;
   /** Undefined unless the fault of a script has begun at its step. */
   readonly step: AimedStep | undefined;
   readonly harm: Harm | undefined;
-  readonly blocker: Blocker | undefined;
   readonly isLate: boolean;
   /** Whether the run has had no fault so far. */
   readonly isCalm: boolean;
@@ -50,8 +50,8 @@ export function withCause(violation: Violation, circumstances: Circumstances): V
   const needsNoFault = circumstances.step?.calmMistakes.includes(
     signatureOf(violation.rule, harm?.command.step),
   );
-  const told = needsNoFault === true ? undefined : circumstances.step;
-  const step = OF_NO_STEP.includes(violation.rule ?? '') ? undefined : told;
+  const isOfStep = needsNoFault !== true && !OF_NO_STEP.includes(violation.rule ?? '');
+  const step = isOfStep ? circumstances.step : undefined;
   const witness = witnessOf(step, run.aim !== undefined, isCalm);
   const gist = gistOf(harm, blocker, step, circumstances);
   const card: CardCause = {
@@ -67,8 +67,8 @@ export function withCause(violation: Violation, circumstances: Circumstances): V
     adapter,
   };
   const opening = [
-    ...(told === undefined ? [] : [`${told.sentence}.`]),
-    ...(harm === undefined ? [] : [harmSentence(harm, run, told !== undefined)]),
+    ...(step === undefined ? [] : [`${step.sentence}.`]),
+    ...(harm === undefined ? [] : [harmSentence(harm, run, step !== undefined)]),
   ];
   const traced = blocker === undefined ? [] : [blockerSentence(blocker, run)];
   const untraced = [...opening, violation.message].join(' ');
@@ -87,13 +87,14 @@ function gistOf(
   harm: Harm | undefined,
   blocker: Blocker | undefined,
   step: AimedStep | undefined,
-  { run, isCalm }: Circumstances,
+  { run, isCalm, haveOverslept }: Circumstances,
 ): string | undefined {
   if (harm !== undefined) {
     const does = harm.how === 'deleted' ? 'deletes' : 'overwrites';
     return `because the ${commandWords(harm.command, run)} ${does} the lock of another caller`;
   }
   if (blocker === undefined) {
+    if (haveOverslept === true) return 'because they sleep for long between two attempts';
     if (step?.event !== undefined) return `after ${step.event}`;
     return isCalm ? 'without any fault' : undefined;
   }

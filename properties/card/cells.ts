@@ -22,14 +22,21 @@ import type { CardRow, CardRun } from './run-facts.ts';
 export interface Verdict extends Violation {
   readonly column: CardColumn;
   readonly excuse: LimitCause | null;
+  readonly traces?: Traces;
+}
+
+/** What a run shows of the cause of a mistake. */
+export interface Traces {
   /** The holders that overlap. */
   readonly holds?: readonly Hold[];
   /** What keeps the callers of a stall out. */
   readonly blocker?: Blocker | undefined;
+  /** Whether the callers of a stall have woken by themselves, and have then got in at once. */
+  readonly haveOverslept?: boolean;
 }
 
 /** Adds the cause to a mistake. */
-type Explain = (violation: Violation, traces: Pick<Verdict, 'holds' | 'blocker'>) => Violation;
+type Explain = (violation: Violation, traces: Traces) => Violation;
 
 /** All samples have long work, so that faults meet renewals. Its own limit would hide those of the faults. */
 export function isOfOtherRow(cause: LimitCause | null, { needs }: CardRow): boolean {
@@ -58,7 +65,7 @@ export class Cells {
     if (run.aim !== undefined) this.#countOnce(SCRIPTS_SECTION, scriptKey(run.row.id, run.aim.name, 'runs'));
   }
 
-  mistake({ column, excuse: _, holds = [], blocker, ...violation }: Verdict): void {
+  mistake({ column, excuse: _, traces = {}, ...violation }: Verdict): void {
     const rule = `${column} ${violation.rule}`;
     if (this.#broken.has(rule)) return;
     if (this.#isUnsafe && this.#run.sought !== cardProperties[column]) {
@@ -70,10 +77,10 @@ export class Cells {
     this.#isUnsafe ||= safetyColumns.includes(column) && violation.rule !== 'silent-signal';
     this.#count(column, 'mistake');
     this.#countOnce(CARD_SECTION, ruleKey(this.#run.row.id, column, violation.rule ?? ''));
-    this.reporters.get(column)?.fail(this.#explain(violation, { holds, blocker }));
+    this.reporters.get(column)?.fail(this.#explain(violation, traces));
   }
 
-  limit({ column, excuse: _, holds: __, blocker: ___, ...violation }: Verdict, cause: LimitCause): void {
+  limit({ column, excuse: _, traces: __, ...violation }: Verdict, cause: LimitCause): void {
     const { id: row } = this.#run.row;
     if (isOfOtherRow(cause, this.#run.row)) {
       if (this.#run.aim !== undefined) this.#inDoubt.add(column);

@@ -18,7 +18,7 @@ export function overlapsOf(entering: Hold, run: Run): readonly Verdict[] {
     const covered = inside.filter((one) => isOwed(one) || coveredUntilUs(one, name, run) > nowUs);
     const holds = [...(covered.length >= permits ? covered : inside), entering];
     const doubtful = holds.filter((one) => !isOwed(one));
-    return [{ ...described(holds, name, excuseFor(doubtful, name, nowUs, run), run), holds }];
+    return [{ ...described(holds, name, excuseFor(doubtful, name, nowUs, run), run), traces: { holds } }];
   });
 }
 

@@ -50,7 +50,9 @@ export class Harms implements RecordListener {
     const how = change === 'overwrote' ? change : 'deleted';
     for (const writer of writers.filter((one) => one !== call)) {
       const needsIt = writer.hold === null ? writers.length === 1 : isInside(writer.hold);
-      const isSure = change !== 'takes' && (writer.hold !== null || phase === 'asking');
+      // A caller that clears a stale value does no harm if an earlier command has taken the writer's part.
+      const mayBeGone = phase === 'asking' && this.#all.some(({ of }) => of === writer);
+      const isSure = change !== 'takes' && !mayBeGone && (writer.hold !== null || phase === 'asking');
       if (needsIt && !isUsual(how, command, writer, this.#terms))
         this.#all.push({ how, command, of: writer, isSure });
     }

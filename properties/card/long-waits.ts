@@ -85,6 +85,6 @@ export class LongWaits {
     if (standing === 'holder-away') return (endUs) => ({ ...verdictAt(endUs), excuse: standing });
     if (standing !== 'minority-away') return verdictAt;
     const excuse = run.terms.majoritySuffices ? excuseForWaiting(waiting, run) : standing;
-    return (endUs) => ({ ...verdictAt(endUs), rule: 'needs-all-servers', excuse, blocker: undefined });
+    return (endUs) => ({ ...verdictAt(endUs), rule: 'needs-all-servers', excuse, traces: {} });
   }
 }

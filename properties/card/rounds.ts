@@ -4,7 +4,8 @@ import { listed } from '../listed.ts';
 import { seconds } from '../words.ts';
 import { callerName, citing, citingWait, type Call } from './calls.ts';
 import type { Verdict } from './cells.ts';
-import { deadlineUs, excuseForWaiting, sleepOf, type VerdictAt, type Waits } from './stalls.ts';
+import { sleepOf, sleepWords } from './sleep.ts';
+import { deadlineUs, excuseForWaiting, type VerdictAt, type Waits } from './stalls.ts';
 
 /** The calls of one generation of one barrier. */
 export type Round = readonly Call[];
@@ -48,7 +49,7 @@ export function notReleased(round: Round, waiting: readonly Call[], nowUs: numbe
   const arrivedUs = round.at(-1)!.askedUs;
   const names = listed(waiting.map(callerName));
   const excuse = excuseForWaiting(waiting, run);
-  const onSleep = sleepOf(waiting, arrivedUs, nowUs, run);
+  const sleep = sleepOf(waiting, arrivedUs, nowUs, run);
   return (endUs) => ({
     column: 'progress',
     rule: 'not-released',
@@ -57,7 +58,7 @@ export function notReleased(round: Round, waiting: readonly Call[], nowUs: numbe
     about: { barrier: first.names[0]!, generation: first.generation },
     expected: side('all are released', 'All had arrived, and no fault was active.'),
     observed: side(`${waiting.length} still waited`, `That was ${seconds(endUs - arrivedUs)} later.`),
-    details: onSleep(endUs),
+    details: sleepWords(sleep, endUs, run),
     evidence: [
       ...round.map((call) => citing(call, 'cardAsked', call.askedUs, 'arrived at the barrier')),
       ...waiting.map((call) => citingWait(call, endUs)),

@@ -68,10 +68,12 @@ export class Signals {
   }
 }
 
-/** Once the others have left, a renewal may take the free lock again, and then has no loss to tell. */
 function goesOnSilently({ holds, suspects }: Overlap, { terms }: Run): boolean {
+  // Once the others have left, a renewal may take the free lock again, and then has no loss to tell.
   const mayTakeAgain = terms.renews || terms.ttlUs === Infinity;
-  const areSilent = suspects.every(({ hasSignal, toldUs }) => hasSignal && toldUs === Infinity);
+  // If the library has another mistake, the holder that has lost the lock need not be a suspect.
+  const areSilent =
+    suspects.every(({ hasSignal }) => hasSignal) && holds.every(({ toldUs }) => toldUs === Infinity);
   return areSilent && (mayTakeAgain ? holds : suspects).every(isInside);
 }
 

@@ -18,6 +18,7 @@ import {
 } from './calls.ts';
 import type { Verdict } from './cells.ts';
 import type { Run } from './cover.ts';
+import { hasOverslept, haveEntered, sleepOf, sleepWords } from './sleep.ts';
 import { calmFromUs, hindranceOf, RECONNECT_US, type Trouble } from './troubles.ts';
 
 /** A record that is seen this long after the start of a wait has outlived its lease. */
@@ -55,8 +56,11 @@ export function deadlineUs(fromUs: number, calls: readonly Call[], run: Waits): 
   return freeUs + (retryMaxUs === null ? waitedUs : 2 * retryMaxUs) + RECONNECT_US;
 }
 
-/** Null: nothing excuses that these calls still wait. */
-export function excuseForWaiting(calls: readonly Call[], run: Waits): LimitCause | null {
+/**
+ * Null: nothing excuses that these calls still wait.
+ * @param ends whether one of them gets in after all
+ */
+export function excuseForWaiting(calls: readonly Call[], run: Waits, ends = false): LimitCause | null {
   const { troubles, terms, stepsUs } = run;
   const hindrances = troubles.all.filter((one) => hindranceOf(one) !== null);
   const isSilent = ({ worker }: Call): boolean =>
@@ -69,14 +73,17 @@ export function excuseForWaiting(calls: readonly Call[], run: Waits): LimitCause
   if (hasLostPower && (isLeftBehind || calls.some(isSilent))) return 'half-open';
   const mayBeOrphaned = run.deaths > 0 || hindrances.some(({ effect }) => effect !== 'pause');
   const hasNoLease = terms.kind !== 'barrier' && terms.ttlUs === Infinity;
-  if (!hasNoLease || !mayBeOrphaned) return lossBehind(calls, run);
+  if (!hasNoLease || !mayBeOrphaned) return lossBehind(calls, run, ends);
   return isLeftBehind ? 'lost-call' : 'never-freed';
 }
 
-/** Counters and queues never get over a loss of data. A clock only makes the records of its time expire. */
-function lossBehind(calls: readonly Call[], { troubles, terms }: Waits): LimitCause | null {
+/**
+ * A loss explains no wait of later calls once the lock has been seen to work again. But a counter or a queue
+ * that has lost data may seem to work for a while, and then stop for good.
+ */
+function lossBehind(calls: readonly Call[], { troubles, terms }: Waits, ends: boolean): LimitCause | null {
   const lasts = (one: Trouble): boolean =>
-    one.effect !== 'clock' ||
+    (one.effect !== 'clock' && !ends) ||
     terms.kind === 'barrier' ||
     one.recoveredUs.size === 0 ||
     calls.some(({ firstAskedUs }) => firstAskedUs <= one.toUs);
@@ -107,7 +114,12 @@ export function lastingStall(nowUs: number, run: Waits): Verdict | null {
   if (nowUs > deadlineUs(fromUs, calls, run)) return stallOf(calls, fromUs, nowUs, run)(nowUs);
   if (!isTakenByNobody(calls, nowUs, run)) return null;
   const blocker = run.blockers.of(calls, fromUs, () => false);
-  return { ...stallOf(calls, fromUs, nowUs, run)(nowUs), rule: 'taken-by-nobody', excuse: null, blocker };
+  return {
+    ...stallOf(calls, fromUs, nowUs, run)(nowUs),
+    rule: 'taken-by-nobody',
+    excuse: null,
+    traces: { blocker },
+  };
 }
 
 function waitsFromUs({ nestedUs, firstAskedUs }: Call): number {
@@ -149,9 +161,11 @@ export function stallOf(calls: readonly Call[], fromUs: number, nowUs: number, r
   const isAway = (call: Call): boolean => run.open.has(call) && !run.troubles.isHealthy(call.worker, nowUs);
   const blocker = run.blockers.of(calls, fromUs + OUTLIVED_LEASES * unitUs, isAway);
   // Whatever else has happened, a lease must end the claim of a call that no longer works.
-  const excuse = blocker !== undefined && ttlUs !== Infinity ? null : excuseForWaiting(calls, run);
+  const excuseIf = (ends: boolean): LimitCause | null =>
+    blocker !== undefined && ttlUs !== Infinity ? null : excuseForWaiting(calls, run, ends);
+  const excuses = { ifEnds: excuseIf(true), ifLasts: excuseIf(false) };
   const states = calls.map(whatItWaitsFor);
-  const onSleep = sleepOf(calls, fromUs, nowUs, run);
+  const sleep = sleepOf(calls, fromUs, nowUs, run);
   const before = [
     ...(last === undefined ? [] : [citingEntry(last), ...(last.call.hasSettled ? citingExit(last) : [])]),
     ...citingBlocker(blocker, last?.call),
@@ -163,12 +177,12 @@ export function stallOf(calls: readonly Call[], fromUs: number, nowUs: number, r
   return (endUs) => ({
     column: 'progress',
     rule: 'stall',
-    excuse,
-    blocker,
+    excuse: haveEntered(calls, endUs) ? excuses.ifEnds : excuses.ifLasts,
+    traces: { blocker, haveOverslept: hasOverslept(sleep, endUs, run) },
     message: `${nobody} from ${seconds(fromUs)} to ${seconds(endUs)}, although ${who} waited.${lease}`,
     expected: side('a caller gets in', 'Nobody worked, and no fault explains so long a wait.'),
     observed: side(`none for ${seconds(endUs - fromUs)}`, `Meanwhile, ${who} waited.`),
-    details: [...states, ...onSleep(endUs)],
+    details: [...states, ...sleepWords(sleep, endUs, run)],
     evidence: [...before, ...calls.map((call) => citingWait(call, endUs))],
   });
 }
@@ -178,37 +192,6 @@ function citingBlocker(blocker: Blocker | undefined, cited: Call | undefined): r
   const call = blocker?.first.call;
   if (call === undefined || call === cited) return [];
   return [citing(call, 'cardAsked', call.askedUs, `asked for ${namesOf(call)}`)];
-}
-
-/**
- * Says whether the callers have been asleep. It names `retryMaxMs` only if the library seems to sleep so long
- * each time, because otherwise that option would hide a lost wake-up.
- * @returns the sentences for the end of the wait
- */
-export function sleepOf(
-  calls: readonly Call[],
-  fromUs: number,
-  nowUs: number,
-  run: Waits,
-): (endUs: number) => readonly string[] {
-  const { retryMaxUs } = run.terms;
-  if (retryMaxUs !== null)
-    return () => [`The scenario states that the library tries again within ${seconds(retryMaxUs)}.`];
-  const lastUs = Math.max(fromUs, ...calls.map(({ worker }) => run.stepsUs.get(worker) ?? 0));
-  if (nowUs - lastUs < (nowUs - fromUs) / 2 || calls.every(({ hold }) => hold !== null)) return () => [];
-  const slept = `The callers that waited sent nothing from ${seconds(lastUs)} to ${seconds(nowUs)}.`;
-  const wasWokenSooner = run.holds.some(
-    ({ call, enteredUs }, i) =>
-      call.firstAskedUs < (run.holds[i - 1]?.leftUs ?? 0) &&
-      enteredUs - call.firstAskedUs < (nowUs - lastUs) / 2,
-  );
-  const mayPoll = run.troubles.all.length === 0 && !wasWokenSooner;
-  return (endUs) =>
-    mayPoll && calls.some(({ hold }) => hold?.enteredUs === endUs)
-      ? [
-          `${slept} The next attempt succeeded. If the library always polls this slowly, state that time as retryMaxMs.`,
-        ]
-      : [slept];
 }
 
 function namesOf({ names }: Call): string {

@@ -79,6 +79,17 @@ describe('the bound of a wait', () => {
     expect(verdicts({ ttlUs: 500_000, unitUs: 500_000 }, ...waitsUntil(8))).toEqual([]);
   });
 
+  test('counts a slow poll from the last attempt, which may have been refused rightly', () => {
+    expect(verdicts({}, ...waitsUntil(9), polls(2, 0.15, 2))).toEqual([]);
+    expect(verdicts({}, ...waitsUntil(11), polls(2, 0.15, 2))).toEqual(STALL);
+  });
+
+  test('a loss of data excuses no wait that ends, once the lock has worked again', () => {
+    const later = [fault('kill', SERVER, 0.1, 0.2), holds(1, [1, 1.1, 1.2]), heard(1.05, 1), heard(1.16, 2)];
+    expect(verdicts({}, ...later, holds(2, [1.15, 12, 12.1]))).toEqual(STALL);
+    expect(verdicts({}, ...later, asks(1.15, 2), step(60, 3))).toEqual(['progress: limit server-forgot']);
+  });
+
   test('allows for a backoff that doubles, and for retryMaxMs', () => {
     const afterLongWork = (at: number) => [holds(1, [0, 0.1, 10]), holds(2, [0.15, at, at + 0.1])];
     expect(verdicts(renewing, ...afterLongWork(27))).toEqual([]);
@@ -144,7 +155,9 @@ describe('the bound of a wait', () => {
     const detailsOf = (...events: Event[][]) => play({}, events).findings[0]!.details!.join();
     expect(detailsOf(...waitsUntil(10))).toContain('state that time as retryMaxMs');
     const wokenOnce = [holds(1, [0, 0.1, 0.2]), holds(3, [0.12, 0.21, 0.3]), holds(2, [0.15, 10, 10.1])];
-    expect(detailsOf(...wokenOnce)).toMatch(/sent nothing from 0\.300 s to 10\.000 s\.$/);
+    expect(detailsOf(...wokenOnce)).toMatch(
+      /sent nothing from 0\.300 s to 10\.000 s\. Then one of them got in at once\.$/,
+    );
     expect(detailsOf(holds(1, [0, 0.1, 0.2]), asks(0.15, 2), step(40, 3))).not.toContain('retryMaxMs');
   });
 });
@@ -218,6 +231,7 @@ describe('a signal', () => {
     expect(verdicts(renewing, ...deposed(5.5))).toEqual(SILENT);
     expect(verdicts(renewing, ...deposed(5))).toEqual(SILENT.slice(0, 1));
     expect(verdicts(renewing, ...deposed(10), told(5, 1))).toEqual(SILENT.slice(0, 1));
+    expect(verdicts(renewing, ...deposed(10), told(4, 2))).toEqual(SILENT.slice(0, 1));
     expect(verdicts(renewing, ...deposed(10, 'none'))).toEqual(SILENT.slice(0, 1));
   });
 

@@ -25,6 +25,8 @@ export interface Wait {
 export interface WaitRun extends Run {
   readonly open: ReadonlySet<Call>;
   readonly attempts: Attempts;
+  /** By worker: when it last sent something, or used a file. */
+  readonly stepsUs: ReadonlyMap<number, number>;
   /** Whether a call has got in, or through the barrier, in this run. */
   readonly hasWorked: boolean;
 }
@@ -83,13 +85,15 @@ function hasOutlasted({ queue }: Wait, fromUs: number, nowUs: number, run: WaitR
   if (nowUs <= freeUs + tryUs(run.terms)) return false;
   if (retryMaxUs !== null) return nowUs > freeUs + 2 * retryMaxUs + tryUs(run.terms);
   // Sleep explains nothing if the callers have tried, and were refused.
-  const retried = queue
-    .filter(({ worker }) => run.troubles.isHealthy(worker, nowUs))
-    .map((call) => run.attempts.retriedSince(call, freeUs));
+  const healthy = queue.filter(({ worker }) => run.troubles.isHealthy(worker, nowUs));
+  const retried = healthy.map((call) => run.attempts.retriedSince(call, freeUs));
   // Callers that split the votes of several servers may all fail for a while.
   if (serverHosts.length <= 1 && retried.every((one) => one === 'all')) return true;
-  if (nowUs <= fromUs + SLOW_POLL_US + tryUs(run.terms)) return false;
+  // The last attempt before a sleep may have been refused rightly.
+  const sleepers = healthy.filter((_, i) => retried[i] === 'none');
+  const sleptFromUs = sleepers.map(({ worker }) => Math.min(freeUs, run.stepsUs.get(worker) ?? 0));
+  if (nowUs <= Math.max(fromUs, ...sleptFromUs) + SLOW_POLL_US + tryUs(run.terms)) return false;
   // A backoff that doubles sleeps at most as long as it has waited so far.
   const waitedUs = freeUs - Math.min(...queue.map(({ firstAskedUs }) => firstAskedUs));
-  return !retried.includes('none') || nowUs > freeUs + waitedUs + tryUs(run.terms);
+  return sleepers.length === 0 || nowUs > freeUs + waitedUs + tryUs(run.terms);
 }

@@ -47,8 +47,11 @@ export function namesOfCardMistake(
   const suspected = suspect === undefined ? [] : [named('harm', suspect)];
   const asSample = { sample: [ofSamples, ...suspected], 'calm-sample': [ofCalmSamples, ...suspected] };
   const isOfTiming = witness !== 'sample' && witness !== 'other-fault';
+  // A stall that is traced to one of these steps has the same cause, even if this run could not trace it.
+  const mayBlock =
+    property === cardProperties.progress ? (steps ?? []).map((step) => ofAnyRule('blocker', step)) : [];
   return {
-    fingerprints: [...own, ofSamples, ...(isOfTiming ? [ofCalmSamples] : [])],
+    fingerprints: [...own, ...mayBlock, ofSamples, ...(isOfTiming ? [ofCalmSamples] : [])],
     matches: [
       ...own,
       ...(witness === 'sample' || witness === 'calm-sample' ? asSample[witness] : []),

@@ -165,12 +165,12 @@ test.each(Object.keys(libraries) as (keyof typeof libraries)[])(
 );
 
 test.each([
-  ['renewingLock', 'expiry-apart', /killed between SET .* and PEXPIRE .* Nobody worked/],
+  ['renewingLock', 'expiry-apart', /paused between SET .* and PEXPIRE .* still had the key .* Nobody worked/],
   ['renewingLock', 'renewal-apart', /^While holding the lock, .* paused between GET .* and SET .* overwrote/],
   ['renewingLock', 'few-renewals', /^At 9\.\d+ s, caller \d/],
   ['renewingLock', 'watch-alone', /lost its connection before its MULTI .* arrived/],
   ['semaphore', 'count-apart', /paused between EVAL .* and EVAL .* The lock has 2 permits/],
-  ['semaphore', 'permit-without-lease', /killed between ZADD .* A permit stayed taken/],
+  ['semaphore', 'permit-without-lease', /paused between ZADD .* A permit stayed taken/],
   ['semaphore', 'long-permit', /A permit stayed taken/],
   ['readWriteLock', 'last-reader-clears', /as a reader against a reader, .* between ZCARD .* and DEL/],
   ['readWriteLock', 'any-reader-leaves', /beside another reader/],

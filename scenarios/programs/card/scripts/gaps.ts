@@ -129,9 +129,9 @@ function whenOf({ step, before, after }: Gap): string {
   if (step.kind === 'works')
     return after === null ? 'in its work' : `in its work, before ${stepWords(after)}`;
   if (before === null) return `before ${stepWords(step)}`;
-  return after === null
-    ? `after ${stepWords(before)}`
-    : `between ${stepWords(before)} and ${stepWords(after)}`;
+  if (after === null) return `after ${stepWords(before)}`;
+  const isRepeated = stepWords(before) === stepWords(after) && after.line !== '' && after.isUnread !== true;
+  return `between ${stepWords(before)} and ${isRepeated ? 'the following ' : ''}${stepWords(after)}`;
 }
 
 function faultWords(fault: WorkerFault, gap: Gap): string {

@@ -5,7 +5,14 @@ import type { Setting } from '../setting.ts';
 import { canHit, endsOf, gapsOf, lineOf, gapWords, serverGapWords, type Gap, type GapWords } from './gaps.ts';
 import type { LearntScene } from './learn-scenes.ts';
 import { rowsByFault, scriptFaultsOf } from './rows.ts';
-import type { Scene, Script, ScriptFault, WorkerFault } from './script.ts';
+import {
+  isOfServer,
+  waitsForRivals,
+  type Scene,
+  type Script,
+  type ScriptFault,
+  type WorkerFault,
+} from './script.ts';
 import { outagesOf, serverHitsAt } from './server-scripts.ts';
 
 export interface ListedScript {
@@ -109,7 +116,8 @@ function atGap(
   const { atUs, phase, kind: stepKind } = gap.step;
   const step = {
     atUs,
-    ends: endsOf(gap),
+    // A library that needs all its servers fails in the same way, at whichever step one goes away.
+    ends: isOfServer(fault) && waitsForRivals(fault) ? [...endsOf(gap), 'servers away'] : endsOf(gap),
     sentence,
     event,
     isPause: fault === 'pause',
