@@ -1,4 +1,4 @@
-/** Tells callers that are refused again and again from callers that sleep, by the commands that they repeat. */
+/** Tells callers that are refused again and again from those that sleep, by the commands they repeat. */
 import { madeAt } from '../map-entries.ts';
 import type { Call } from './calls.ts';
 import type { Command, RecordListener } from './record-uses.ts';

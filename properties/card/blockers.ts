@@ -42,7 +42,7 @@ export class Blockers implements RecordListener {
       const isOwn = known?.first.call === command.call && change !== 'creates';
       const first = isOwn ? known.first : command;
       if (!isOfRelease(command.step)) this.#claims.add(command.label);
-      // A late renewal is known by its step, or in a run that has learnt no steps, by coming after the return.
+      // A late renewal is known by its step, or in a run without learnt steps, by coming after the return.
       const isClaim =
         !isOfRelease(command.step) || (command.call.hasSettled && this.#claims.has(command.label));
       this.#written.set(id, { record: { kind, name }, first, last: command, seenUs: command.atUs, isClaim });

@@ -1,4 +1,4 @@
-/** Decides whether the servers that are away are a minority, which a lock on several servers can do without. */
+/** Decides whether the absent servers are a minority, which a lock on several servers can do without. */
 import { group } from 'd3-array';
 import { madeAt } from '../map-entries.ts';
 import type { Handlers } from '../property.ts';

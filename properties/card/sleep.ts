@@ -15,7 +15,7 @@ interface Stepping extends Run {
   readonly stepsUs: ReadonlyMap<number, number>;
 }
 
-/** Null: they have kept trying for most of the wait, or hang in a call that has not returned after its work. */
+/** Null: they have kept trying for most of the wait, or hang in a call that goes on after its work. */
 export function sleepOf(calls: readonly Call[], fromUs: number, nowUs: number, run: Stepping): Sleep | null {
   const lastUs = Math.max(fromUs, ...calls.map(({ worker }) => run.stepsUs.get(worker) ?? 0));
   const areAsleep = nowUs - lastUs >= (nowUs - fromUs) / 2 && calls.some(({ hold }) => hold === null);
@@ -32,7 +32,7 @@ export function hasOverslept(sleep: Sleep | null, endUs: number, { troubles }: R
   return troubles.all.every(({ toUs }) => toUs <= (sleep.fromUs + sleep.toUs) / 2 || toUs > endUs);
 }
 
-/** It names `retryMaxMs` only if the library always sleeps so long. Otherwise that would hide a lost wake-up. */
+/** It names `retryMaxMs` only if the library always sleeps so long. Else it could hide a lost wake-up. */
 export function sleepWords(sleep: Sleep | null, endUs: number, run: Run): readonly string[] {
   const { retryMaxUs } = run.terms;
   if (retryMaxUs !== null)

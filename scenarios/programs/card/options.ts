@@ -26,7 +26,10 @@ export interface CardOptions
   readonly dependsOnClocks?: boolean;
   /** States that the servers lose no data in a restart. Default: true only if their options prove that. */
   readonly durable?: boolean;
-  /** States that the library works while a minority of three or more servers is away, also if it is away while the lock is held. Default: false. */
+  /**
+   * States that the library works while a minority of three or more servers is away, also if it is away while
+   * the lock is held. Default: false.
+   */
   readonly majoritySuffices?: boolean;
   /** How long the servers need before the first call. Default: 0. */
   readonly startMs?: number;
