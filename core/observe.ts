@@ -395,6 +395,10 @@ export type WorldObservation =
   | { kind: 'faultEnded'; episode: number; fault: string }
   /** A phase of healing began: `quorum` with the healed hosts and their clients, then `all`. */
   | { kind: 'healed'; phase: 'quorum' | 'all'; hosts: readonly number[] }
+  /** All faults have ended and the load has stopped, so that the replicas of a sync engine can settle. */
+  | { kind: 'pauseBegan' }
+  /** The replicas agree, so the faults and the load go on. */
+  | { kind: 'pauseEnded' }
   /**
    * A process threw, or one instant had more than 100,000 events. `how`: it failed in another way, which the
    * world noticed as an error; `reason`: that error without its name. Both are absent if the process itself

@@ -98,7 +98,9 @@ export type DetailRole = 'wrong' | 'proof' | 'legend' | 'context' | 'field';
 export interface StuckEdit {
   /** The host of a replica that is wrong. */
   readonly replica: number;
-  /** Missing if the replica never opened. */
+  /** The hosts of all replicas, if their states differ in another way than by a lost or a doubled edit. */
+  readonly differing?: readonly number[];
+  /** Missing if the replica never opened, or if the difference names no edit. */
   readonly edit?: { readonly id: string; readonly author: number; readonly at: number };
 }
 

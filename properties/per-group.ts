@@ -41,6 +41,8 @@ const ofTheWorld: { readonly [K in WorldObservation['kind']]: '' | 'file' | 'fol
   faultStarted: '',
   faultEnded: '',
   healed: '',
+  pauseBegan: '',
+  pauseEnded: '',
   threw: '',
 };
 

@@ -233,6 +233,8 @@ export interface Property {
    * this time.
    */
   readonly settleMs?: number;
+  /** Some seeds of its scenario stop the faults and the load a few times, for it to check. @internal */
+  readonly checksInPauses?: boolean;
   /** A scenario leaves it out if it has another property with this id. @internal */
   readonly isDefault?: boolean;
   /**

@@ -56,7 +56,14 @@ export * from './programs/servers/sentinel.ts';
 export * from './programs/servers/smtp.ts';
 export * from './programs/servers/stub.ts';
 export { services } from './programs/services/services.ts';
-export type { Environment, Service, ServicesOptions, SetupJob } from './programs/services/services.ts';
+export type {
+  Client,
+  Environment,
+  Service,
+  ServicesOptions,
+  ServicesOptionsWithClient,
+  SetupJob,
+} from './programs/services/services.ts';
 export { openApi } from './backend/open-api/open-api.ts';
 export type { OpenApiOptions } from './backend/open-api/open-api.ts';
 export { discovered } from './backend/discovered/discovered.ts';

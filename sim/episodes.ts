@@ -75,6 +75,8 @@ export class Episodes {
   sendsCountFromUs = Infinity;
   fsyncsCountFromUs = Infinity;
   observationsCountFromUs = Infinity;
+  /** While it is set, an episode that is due comes to nothing. */
+  isPaused = false;
 
   private readonly plan: WorldPlan;
   private readonly streams: Streams;
@@ -248,7 +250,7 @@ export class Episodes {
     if (kind === FAULT_PINNED && running.state !== 'waiting') return false;
     if (running.state !== 'waiting' && running.state !== 'set-off') return false;
     running.hosts = running.pinned?.hosts ?? allowedHosts(running.episode.target, this.resolve(running));
-    if (!this.mayStrike(running)) running.hosts = [];
+    if (this.isPaused || !this.mayStrike(running)) running.hosts = [];
     if (running.hosts.length === 0) {
       running.state = 'over';
       this.cameToNothing(running, nowUs);
@@ -306,6 +308,12 @@ export class Episodes {
     if (control === null || fault.tick === undefined) return;
     fault.tick(control, running.hosts, running.episode, n);
     this.scheduleTick(running, n + 1, nowUs);
+  }
+
+  /** Ends the active episodes. No other starts while `isPaused` stays set. */
+  pause(): void {
+    this.isPaused = true;
+    for (const { state, place } of this.all) if (state === 'active') this.end(place);
   }
 
   /**

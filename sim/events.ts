@@ -23,6 +23,9 @@ export const HEAL_ALL = 11;
 export const STEERED = 12;
 /** A script looks at the world. This is no event. */
 export const LOOK = 13;
+/** The faults and the load stop, so that the system can settle, and they go on again. */
+export const PAUSE_BEGIN = 14;
+export const PAUSE_END = 15;
 
 export const kindNames: readonly string[] = [
   'none',
@@ -35,6 +38,10 @@ export const kindNames: readonly string[] = [
   'fault-end',
   'fault-tick',
   'fault',
+  'heal',
+  'heal',
+  'none',
+  'none',
   'heal',
   'heal',
 ];

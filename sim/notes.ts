@@ -21,6 +21,11 @@ export interface Hook {
   sometimes(text: unknown, isReached: boolean, caller: (...args: never[]) => void): void;
   /** Older releases lack it. */
   protocol?(name: string, given: readonly unknown[], caller: (...args: never[]) => void): void;
+  /**
+   * How often this host has sent data. Undefined in a plan of 0.9.0 or earlier, whose replicas must look at
+   * their states as seldom as they did then.
+   */
+  sentBySync?(): number | undefined;
 }
 
 /**
@@ -192,11 +197,9 @@ export interface SyncReplica<Call extends { readonly id: string } = { readonly i
   state(): unknown;
 }
 
-/**
- * `state()` may be costly, so the pauses between looks at an unchanged state grow from the first to the
- * second.
- */
-const [LOOK_MS, LOOK_MAX_MS] = [1_000, 8_000];
+/** `state()` may be costly, so the times between looks at an unchanged state grow from `first` to `most`. */
+const LOOK_MS = { first: 200, firstInOldPlans: 1_000, most: 8_000 };
+const REOPEN_MS = 1_000;
 
 /* eslint-disable no-restricted-syntax, no-restricted-globals -- this runs within a program, on its timers */
 
@@ -213,29 +216,39 @@ export function syncReplica<Call extends { readonly id: string }>(
   let isOpen = false;
   let last: string | undefined;
   // The names of these notes, and the longest pause, are those of properties/data/sync-notes.ts.
+  const isOldPlan = hook?.sentBySync?.() === undefined;
+  const firstMs = isOldPlan ? LOOK_MS.firstInOldPlans : LOOK_MS.first;
+  const traffic = (): object | undefined => (isOldPlan ? undefined : { sent: hook?.sentBySync?.() });
+  let nextLook: ReturnType<typeof setTimeout> | undefined;
+  let looks = 0;
   const look = async (): Promise<void> => {
+    const own = (looks += 1);
     try {
       const { json, exact } = textsOf(await replica.state());
-      if (exact === last) record('sync.unchanged');
-      else record('sync.state', { json, ...(exact !== json && { exact }) });
+      // An edit has begun a newer look, which may have ended already.
+      if (own !== looks) return;
+      if (exact === last) record('sync.unchanged', traffic());
+      else record('sync.state', { json, ...(exact !== json && { exact }), ...traffic() });
       last = exact;
     } catch (error) {
       last = undefined;
       record('sync.state', { error });
     }
   };
-  const keepLooking = async (lastPauseMs = 0): Promise<void> => {
+  const keepLooking = async (lastWaitMs = 0): Promise<void> => {
     const before = last;
     await look();
-    const pauseMs = last === before ? Math.min(LOOK_MAX_MS, LOOK_MS + lastPauseMs) : LOOK_MS;
-    setTimeout(() => void keepLooking(pauseMs), pauseMs);
+    const longerMs = isOldPlan ? firstMs + lastWaitMs : Math.max(firstMs, 2 * lastWaitMs);
+    const waitMs = last === before ? Math.min(LOOK_MS.most, longerMs) : firstMs;
+    clearTimeout(nextLook);
+    nextLook = setTimeout(() => void keepLooking(waitMs), waitMs);
   };
   const open = async (): Promise<void> => {
     try {
       await replica.open();
     } catch (error) {
       record('sync.not-opened', { error });
-      return void setTimeout(() => void open(), LOOK_MS);
+      return void setTimeout(() => void open(), REOPEN_MS);
     }
     isOpen = true;
     record('sync.opened');
@@ -246,9 +259,11 @@ export function syncReplica<Call extends { readonly id: string }>(
   return async (call) => {
     // An edit that waited for the replica could come after the faults, and heal what they have broken.
     if (!isOpen) return;
-    record('sync.edits', { id: call.id });
+    record('sync.edits', { id: call.id, ...traffic() });
     await replica.edit(call.id, call);
     record('sync.edited', { id: call.id });
+    // The next edit may overwrite this one, long before the next look would be due.
+    if (!isOldPlan) void keepLooking();
   };
 }
 

@@ -120,6 +120,17 @@ export class Supervisor {
   }
 }
 
+/** What the programs and the load may know of the faults. */
+interface Conditions {
+  /** Whether the plan compares the replicas of a sync engine. Those of 0.9.0 and earlier do not say so. */
+  readonly hasPauses: boolean;
+  isPaused(): boolean;
+  /** Whether the host has no link to any server. */
+  isCutOff(host: number): boolean;
+}
+
+const calm: Conditions = { hasPauses: false, isPaused: () => false, isCutOff: () => false };
+
 /** The supervisors of a world. */
 export class Fleet {
   readonly #all: readonly Supervisor[];
@@ -129,7 +140,10 @@ export class Fleet {
   /** As in `World`. */
   readonly storeOf: (host: number) => Store | null;
 
-  constructor(hosts: number, nowUs = () => 0, storeOf: Fleet['storeOf'] = () => null) {
+  readonly conditions: Conditions;
+
+  constructor(hosts: number, nowUs = () => 0, storeOf: Fleet['storeOf'] = () => null, conditions = calm) {
+    this.conditions = conditions;
     this.storeOf = storeOf;
     this.nowUs = nowUs;
     this.#all = Array.from({ length: hosts }, () => new Supervisor(this));
@@ -143,7 +157,9 @@ export class Fleet {
     return this.#all.some(({ phase }) => phase !== 'serving');
   }
 
+  /** Whether clients must begin no call now. */
   get isQuiet(): boolean {
+    if (this.conditions.isPaused()) return true;
     return this.#all.some((one) => one.phase === 'stopping' && one.deployment.isQuiet);
   }
 }

@@ -1,4 +1,7 @@
-/** The notes that `syncReplica()` makes (`sim/notes.ts`). `converges()` and its timeline read them. */
+/**
+ * The notes that `syncReplica()` makes (`sim/notes.ts`). `converges()` and its timeline read them. Those of
+ * edits and states also have `sent`: how often their host has sent data. In plans of 0.9.0, they lack it.
+ */
 export const syncNotes = {
   /** A process has begun to open its replica. */
   started: 'sync.started',
@@ -17,7 +20,21 @@ export const syncNotes = {
   unchanged: 'sync.unchanged',
 } as const;
 
-/** The longest pause between two looks at a state. */
+/** The section of a result's counters that `converges()` writes, and its keys. */
+export const SYNC_SECTION = 'sync';
+export const syncCounts = {
+  /** The runs in which a replica has shown an edit of another, and the other runs that had edits. */
+  synchronised: 'synchronised runs',
+  isolated: 'isolated runs',
+  /** How often the replicas of those other runs have sent data after their first edits. */
+  sentInIsolation: 'sent in isolated runs',
+  /** The finished edits that no replica has after a crash of their author. */
+  vanished: 'vanished edits',
+  /** Only with `durable`: the finished edits whose author has crashed afterwards. */
+  outliving: 'edits before a crash',
+} as const;
+
+/** The longest time between two looks at a state. */
 export const LOOK_MAX_MS = 8_000;
 
 /**

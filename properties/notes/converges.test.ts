@@ -39,6 +39,16 @@ class SyncRun {
     return this;
   }
 
+  hears(kind: string): this {
+    this.watchers.observe({ kind }, this.#later(0));
+    return this;
+  }
+
+  /** The counters of a run that has ended. */
+  get counts() {
+    return this.watchers.counters.taken()?.['sync'];
+  }
+
   waitsAfter(seconds: number, events = 1): boolean {
     this.#now = { at: this.#now.at + seconds * 1e6, seq: this.#now.seq + events };
     return this.watchers.waits(this.#later(0), 0);
@@ -93,6 +103,18 @@ describe('without additions', () => {
       /^a made e1 at .* and b made e12 at .* merged them/,
     );
   });
+
+  test('an edit in the path is followed to the replica that differs from the others', () => {
+    const run = edited({}).opens('c').edits('a', 'e2');
+    run.shows('ac', { e1: 'right', e2: 'right' }).shows('b', { e1: 'wrong', e2: 'right' }).end();
+    expect(run.watchers.findings[0]!.stuck).toMatchObject({ replica: 1, edit: { id: 'e1' } });
+  });
+
+  test('no edit is followed if the difference names none', () => {
+    const run = edited({}).shows('a', { count: 1, last: 'e1' }).shows('b', { count: 2, last: 'e0' });
+    run.end();
+    expect(run.watchers.findings[0]!.stuck).toEqual({ replica: 1, differing: [0, 1] });
+  });
 });
 
 describe('a replica that does not work', () => {
@@ -109,13 +131,84 @@ describe('a replica that does not work', () => {
   });
 });
 
-test('a state that is old, or never changes, proves nothing', () => {
+test('a state that is old proves nothing', () => {
   const hanging = edited().shows('a', ['e1']);
   hanging.waitsAfter(60);
   expect(hanging.note('a', 'unchanged').end()).toBe('? A call of state() on b never returned.');
-  const constant = new SyncRun({});
-  for (let id = 0; id < 20; id += 1) constant.edits('a', `e${id}`);
-  expect(constant.end()).toMatch(/^\? state\(\) returned the same before and after 20 edits/);
+});
+
+describe('a run counts only if an edit has reached another replica', () => {
+  const outcomeOf = (run: SyncRun) => [
+    run.end(),
+    ...Object.keys(run.counts ?? {}).filter((key) => key.endsWith('runs') && !key.startsWith('sent')),
+  ];
+  const [SYNCHRONISED, ISOLATED] = [
+    ['passes', 'synchronised runs'],
+    ['passes', 'isolated runs'],
+  ];
+
+  test('which an id shows, even if a later edit removes it', () => {
+    expect(outcomeOf(edited({}).shows('ab', ['e1']).shows('ab', []))).toEqual(SYNCHRONISED);
+    expect(outcomeOf(edited({}).shows('a', ['e1']).shows('a', []))).toEqual(ISOLATED);
+    expect(outcomeOf(edited({}))).toEqual(ISOLATED);
+  });
+
+  test('or without ids, a new state on which all agree, and which one has reached without editing', () => {
+    expect(outcomeOf(edited({}).shows('ab', 1).edits('a', 'e2').shows('ab', 2))).toEqual(SYNCHRONISED);
+    expect(outcomeOf(edited({}).edits('b', 'e2').shows('ab', 1))).toEqual(ISOLATED);
+    expect(outcomeOf(edited({}).shows('a', 1).shows('a', []))).toEqual(ISOLATED);
+  });
+
+  test('which a document that arrives late from the server is not', () => {
+    expect(outcomeOf(edited({}).shows('ab', { title: 'Untitled' }))).toEqual(ISOLATED);
+  });
+
+  test('and if a pause stops the load after one edit that does not arrive, that is no violation', () => {
+    const run = new SyncRun().note('a', 'edits', { id: 'e1', sent: 0 }).note('a', 'edited', { id: 'e1' });
+    expect(outcomeOf(run.shows('a', ['e1']).hears('pauseBegan'))).toEqual(ISOLATED);
+  });
+
+  test('and if none of many has, their difference is no violation', () => {
+    const run = new SyncRun();
+    const ids = Array.from({ length: 10 }, (_, n) => `e${n}`);
+    for (const id of ids) run.note('a', 'edits', { id, sent: 3 }).note('a', 'edited', { id });
+    run.note('a', 'state', { json: JSON.stringify(ids), sent: 5 });
+    expect(outcomeOf(run)).toEqual(ISOLATED);
+  });
+});
+
+describe('an edit that goes with its crashed author', () => {
+  const crashed = (options: ConvergesOptions) =>
+    new SyncRun(options).edits('b', 'e0').shows('ab', ['e0']).edits('a', 'e1').opens('a').shows('a', ['e0']);
+
+  test('is counted', () => {
+    const run = crashed({ additions: true });
+    expect([run.end(), run.counts]).toEqual(['passes', { 'synchronised runs': 1, 'vanished edits': 1 }]);
+  });
+
+  test('is what tries durable, so a run without a crash counts none', () => {
+    const run = edited({ additions: true, durable: true }).shows('ab', ['e1']);
+    expect([run.end(), run.counts]).toMatchObject(['passes', { 'edits before a crash': 0 }]);
+  });
+
+  test('is a violation if the engine is durable, unless the edit had not ended', () => {
+    const durable = { additions: true, durable: true };
+    expect(crashed(durable).end()).toMatch(/^lost-in-crash: The edit e1, which a made .* before a restart/);
+    expect(new SyncRun(durable).note('a', 'edits', { id: 'e1' }).opens('a').end()).toBe('passes');
+    expect(() => converges({ durable: true })).toThrow('durable: true needs additions: true');
+  });
+});
+
+test('a pause allows settleMs, and no more', () => {
+  const run = edited({ settleMs: 10_000 }).shows('a', ['e1']).hears('pauseBegan');
+  const looksAfter = (seconds: number) => {
+    run.waitsAfter(seconds);
+    return run.note('a', 'unchanged').note('b', 'unchanged').watchers.findings[0]?.message;
+  };
+  expect([looksAfter(9), looksAfter(8)]).toEqual([undefined, undefined]);
+  expect(looksAfter(2)).toMatch(
+    /^The replicas differ although the faults and the edits had stopped at 0\.\d+ s/,
+  );
 });
 
 describe('the run goes on', () => {

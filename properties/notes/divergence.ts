@@ -34,14 +34,22 @@ interface State {
   readonly value: unknown;
 }
 
+export interface Comparison {
+  readonly additions: boolean;
+  readonly durable: boolean;
+  /** `at the end of the run` */
+  readonly when: string;
+}
+
 const VALUE_MAX = 80;
 
 /** @returns null if they have converged, or a sentence if that cannot be told */
 export function divergenceOf(
   replicas: readonly Replica[],
   edits: readonly Edit[],
-  additions: boolean,
+  comparison: Comparison,
 ): Violation | string | null {
+  const { additions } = comparison;
   const closed = replicas.find(({ isOpen }) => isOpen !== true);
   // If no replica opens, the user's function is the likelier reason.
   if (closed !== undefined)
@@ -58,7 +66,15 @@ export function divergenceOf(
   const wrong = additions ? states.find(({ value }) => !isListOfIds(value)) : undefined;
   if (wrong !== undefined)
     return `With additions: true, state() must return an array or a Set of ids, but it returned ${shown(wrong.value)}. If your edits overwrite or delete, remove that option.`;
-  return (additions ? lostOrDoubled(states, edits) : null) ?? difference(states, edits);
+  return (
+    (additions ? lostOrDoubled(states, edits, comparison) : null) ?? difference(states, edits, comparison)
+  );
+}
+
+/** The finished edits that a converged state of additions lacks. Their authors have crashed. */
+export function vanishedFrom(state: Note | undefined, edits: readonly Edit[]): readonly Edit[] {
+  const ids = new Set((JSON.parse(String(state?.fields['json'] ?? '[]')) as unknown[]).map(String));
+  return edits.filter(({ id, isDone }) => isDone && !ids.has(id));
 }
 
 function neverOpened(replica: Replica): Violation {
@@ -81,20 +97,31 @@ function isListOfIds(value: unknown): boolean {
   return Array.isArray(value) && value.every((id) => typeof id === 'string' || typeof id === 'number');
 }
 
-function lostOrDoubled(states: readonly State[], edits: readonly Edit[]): Violation | null {
+function lostOrDoubled(
+  states: readonly State[],
+  edits: readonly Edit[],
+  { durable, when }: Comparison,
+): Violation | null {
   const lists = new Map(states.map((state) => [state, (state.value as unknown[]).map(String)]));
   for (const edit of edits) {
     const countIn = (state: State): number => lists.get(state)?.filter((id) => id === edit.id).length ?? 0;
     const holders = states.filter((state) => countIn(state) > 0);
     const lacking = states.filter((state) => countIn(state) === 0);
-    const isOwed = edit.isDone && states.some(({ note }) => note.process === edit.note.process);
+    const hasLivingAuthor = states.some(({ note }) => note.process === edit.note.process);
+    const isOwed = edit.isDone && (durable || hasLivingAuthor);
     if (lacking.length > 0 && (isOwed || holders.length > 0)) {
       const has =
         holders.length === 0
           ? 'No replica has it.'
           : `${namesOf(holders)} ${holders.length === 1 ? 'has' : 'have'} it.`;
-      const message = `${editWords(edit, states)} is missing on ${namesOf(lacking)} at the end of the run. ${has}`;
-      return { rule: 'lost-edit', message, ...following(edit, lacking) };
+      const message = `${editWords(edit, states)} is missing on ${namesOf(lacking)} ${when}. ${has}`;
+      if (hasLivingAuthor || holders.length > 0)
+        return { rule: 'lost-edit', message, ...following(edit, lacking) };
+      const author = states.filter(({ note }) => authorOf(note) === authorOf(edit.note));
+      const details = [
+        'The scenario states durable: true, so an edit must survive a crash once edit() has resolved.',
+      ];
+      return { rule: 'lost-in-crash', message, details, ...following(edit, author) };
     }
     const doubling = states.filter((state) => countIn(state) > 1);
     if (doubling.length > 0) {
@@ -105,7 +132,11 @@ function lostOrDoubled(states: readonly State[], edits: readonly Edit[]): Violat
   return null;
 }
 
-function difference(states: readonly State[], edits: readonly Edit[]): Violation | null {
+function difference(
+  states: readonly State[],
+  edits: readonly Edit[],
+  { when }: Comparison,
+): Violation | null {
   const [first] = states;
   const other = states.find(({ exact }) => exact !== first?.exact);
   if (first === undefined || other === undefined) return null;
@@ -113,14 +144,15 @@ function difference(states: readonly State[], edits: readonly Edit[]): Violation
   const { path, values } = firstDifference(JSON.parse(first[form]), JSON.parse(other[form]), '');
   const [a, b] = values;
   const sides = [first, other].map((state, at) => `${namesOf([state])} has ${shown(values[at])}`);
-  const message = `The replicas differ at the end of the run${path === '' ? '' : `, at ${path}`}: ${sides.join(', but ')}.`;
+  const message = `The replicas differ ${when}${path === '' ? '' : `, at ${path}`}: ${sides.join(', but ')}.`;
   const isOfOrder = Array.isArray(a) && Array.isArray(b) && sortedTexts(a) === sortedTexts(b);
-  // The newest edit that only one of the two shows tells most about the difference.
-  const ids = edits.map(({ id }) => id);
-  const shows = ({ json }: State, { id }: Edit): boolean => hasId(json, id, ids);
-  const edit = edits.findLast((one) => shows(first, one) !== shows(other, one)) ?? edits.at(-1);
-  const behind = edit === undefined ? [] : [first, other].filter((state) => !shows(state, edit));
   const rivals = values.flatMap((value) => edits.find(({ id }) => id === value) ?? []);
+  // The replica that differs is the one with which fewer others agree.
+  const alike = (one: State): number => states.filter(({ exact }) => exact === one.exact).length;
+  const odd = alike(first) < alike(other) ? first : other;
+  const named = editAt(path, values, edits);
+  const wrong = named?.lackingSide === undefined ? odd : ([first, other][named.lackingSide] ?? odd);
+  const { stuck, ...followed } = named === undefined ? {} : following(named.edit, [wrong]);
   return {
     rule: isOfOrder ? 'different-order' : 'different-states',
     message,
@@ -128,8 +160,32 @@ function difference(states: readonly State[], edits: readonly Edit[]): Violation
       ? ['Only the order differs. If it means nothing, as for the keys of a map, let state() return a Set.']
       : conflictLines(rivals),
     evidence: [first.note.evidence, other.note.evidence].sort((x, y) => x.at - y.at),
-    ...(edit !== undefined && following(edit, behind.length > 0 ? behind : [first, other])),
+    ...followed,
+    stuck: { replica: hostOf(wrong), ...stuck, differing: states.map(hostOf) },
   };
+}
+
+/**
+ * The edit that the first difference names: the newest whose id only one of the two values shows, or else
+ * the newest whose id is in the path.
+ */
+function editAt(
+  path: string,
+  values: readonly unknown[],
+  edits: readonly Edit[],
+): { readonly edit: Edit; readonly lackingSide?: number } | undefined {
+  const ids = edits.map(({ id }) => id);
+  const texts = values.map((value) => JSON.stringify(value) ?? '');
+  const shownBy = ({ id }: Edit): readonly boolean[] => texts.map((text) => hasId(text, id, ids));
+  const oneSided = edits.findLast((edit) => new Set(shownBy(edit)).size === 2);
+  if (oneSided !== undefined) return { edit: oneSided, lackingSide: shownBy(oneSided).indexOf(false) };
+  const edit = edits.findLast(({ id }) => hasId(path, id, ids));
+  const lackingSide = values.indexOf(undefined);
+  return edit && { edit, ...(lackingSide >= 0 && { lackingSide }) };
+}
+
+function hostOf({ note }: State): number {
+  return note.evidence.node;
 }
 
 /** @param rivals the edits whose ids two replicas show at the same place */
@@ -165,7 +221,7 @@ function following(
   wrong: readonly State[],
 ): Pick<Violation, 'evidence' | 'stuck' | 'about'> {
   const { node: author, at } = note.evidence;
-  const hosts = wrong.map((state) => state.note.evidence.node);
+  const hosts = wrong.map(hostOf);
   const replica = hosts.find((host) => host !== author) ?? author;
   return { about: { edit: id }, evidence: [note.evidence], stuck: { replica, edit: { id, author, at } } };
 }

@@ -72,7 +72,13 @@ const worldPlan = z.looseObject({
       args: z.record(z.string(), z.union([z.number(), z.array(z.number())])),
     }),
   ),
-  phases: z.looseObject({ weatherUs: count, quorumUs: count, allUs: count, quorum: z.array(count) }),
+  phases: z.looseObject({
+    weatherUs: count,
+    quorumUs: count,
+    allUs: count,
+    quorum: z.array(count),
+    pausesUs: z.array(count).optional(),
+  }),
   schedule: z
     .looseObject({
       events: count,

@@ -1,4 +1,5 @@
 /** The verdict of a campaign. */
+import { hasNeverSynchronised } from './sync-counts.ts';
 import type { exitCodes } from './exit-codes.ts';
 import { isSkipped } from './selection.ts';
 import { coverageMissed, type CampaignTally, type ScenarioTally } from './tally.ts';
@@ -22,6 +23,11 @@ export function lacksRuns(tally: ScenarioTally, { complete }: CampaignTally): bo
   return tally.seeds === 0 && (!needsNone || tally.changed?.isStale === true);
 }
 
+/** A known violation of a sync engine has ended its run before that could count as synchronised. */
+export function isNeverSynchronised(tally: ScenarioTally): boolean {
+  return hasNeverSynchronised(tally) && tally.violations.length === 0 && (tally.known ?? []).length === 0;
+}
+
 /**
  * Nondeterminism outweighs a violation: what cannot be replayed proves nothing. A campaign that ran nothing
  * of a scenario is undecided, never held.
@@ -33,6 +39,7 @@ export function verdictOf(campaign: CampaignTally): Verdict {
   if (campaign.scenarios.some((s) => s.kinds.length > 0)) return 'violated';
   if (campaign.scenarios.some((s) => s.undecided.length > 0)) return 'undecided';
   if (campaign.scenarios.some((s) => lacksRuns(s, campaign))) return 'undecided';
+  if (campaign.scenarios.some(isNeverSynchronised)) return 'undecided';
   if (campaign.scenarios.some(coverageMissed)) return 'coverage-not-met';
   return 'held';
 }

@@ -1,6 +1,8 @@
 /** The lines of the summary for what runs have counted. A section without an entry here is only stored. */
+import { SYNC_SECTION } from '../../properties/data/sync-notes.ts';
 import type { Counters, Counts } from '../result/counters.ts';
 import { newestOf } from '../result/refusals.ts';
+import { syncSentences } from '../result/sync-counts.ts';
 import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
 import { hanging, label } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
@@ -54,6 +56,7 @@ const formats: { readonly [section: string]: Format } = {
   'raft-undecoded': undecodedLines,
   notes: noteLines,
   sometimes: sometimesLines,
+  [SYNC_SECTION]: (_, tally) => syncSentences(tally).map((text) => ['sync', text]),
   judged: nothingToCheckLines,
   excused: excusedLines,
   unchecked: uncheckedLines,

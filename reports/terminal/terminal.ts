@@ -320,6 +320,7 @@ export function verdictSentence(campaign: CampaignTally): string {
     }
     case 'undecided':
       if (runs === 0) return `Undecided: nothing was run.${cut}`;
+      if (open + idle === 0) return `Undecided: no replica ever showed an edit of another one; ${did}${cut}`;
       return open === 0
         ? `Undecided: nothing was violated, but ${counted(idle, 'scenario')} did not run; ${did}${cut}`
         : `Undecided: nothing was violated, but ${counted(open, 'check')} could not reach a verdict; ${did}${cut}`;

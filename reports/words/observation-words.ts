@@ -290,6 +290,8 @@ const world = {
   roundBegan: (o, name) => ['took the step at which a round began', ...roundWords(o, name, '')].join('; '),
   faultStarted: (o) => `saw ${shortValue(o.fault)} begin`,
   faultEnded: (o) => `saw ${shortValue(o.fault)} end`,
+  pauseBegan: () => 'saw the faults and the load stop',
+  pauseEnded: () => 'saw the faults and the load go on',
   healed: (o) => `saw ${o.phase === 'all' ? 'everything' : 'a quorum'} healed`,
   threw: (o) =>
     o.how === 'not-synchronous'

@@ -7,6 +7,8 @@ import { cellsLeft } from '../../reports/result/card/cells.ts';
 import { unquoted } from '../../sim/nemesis/option-numbers.ts';
 import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
 import { addSeed, coverageMissed, emptyTally, missedIn } from '../../reports/result/tally.ts';
+import { syncSentences } from '../../reports/result/sync-counts.ts';
+import { isNeverSynchronised } from '../../reports/result/verdict.ts';
 import { warningLines } from '../../reports/terminal/counter-lines.ts';
 import { formatWarnings } from '../../reports/terminal/warnings.ts';
 import { formatUnchecked, notesToAdd } from '../../reports/terminal/unchecked-lines.ts';
@@ -104,7 +106,11 @@ async function runSeeds(given: Scenario, options: ExpectHoldsOptions): Promise<v
     ...(await cardWarning(scenario, tally)),
   ];
   if (warnings.length > 0) process.stderr.write(`${warnings.join('\n')}\n`);
-  const failure = coverageMissed(tally) ? formatCoverage(tally) : null;
+  const failure = isNeverSynchronised(tally)
+    ? `${scenario.name}: ${syncSentences(tally).join(' ')}`
+    : coverageMissed(tally)
+      ? formatCoverage(tally)
+      : null;
   handing?.report(campaign(), { failure, hash: null, page: null, pageProblem: null });
   if (failure !== null) throw new Error(failure);
 }

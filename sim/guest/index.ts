@@ -8,6 +8,7 @@ export type { CallbackTimer } from './kernel/callback-timer.ts';
 export { abandonEvent, withPrograms } from './kernel/run-scope.ts';
 export { undoLatePatches } from './monkey-patches/monkey-patches.ts';
 export { startProcess } from './node/child-process/bare-process.ts';
+export { asBrowserTab } from './environment/browser-tab.ts';
 export { timingOf } from './program/timing.ts';
 export { isLocal, plainAddress } from './network/addresses.ts';
 export { machineCodec } from './network/codec.ts';

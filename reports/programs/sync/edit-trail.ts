@@ -7,6 +7,8 @@ import { connectionsOf, firstAt, type Connection } from '../../../properties/req
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { notedIn } from '../log/noted.ts';
 
+export type FollowedEdit = Required<Pick<StuckEdit, 'replica' | 'edit'>>;
+
 /** A record keeps so much of each message (`sim/wire/format.ts`). */
 const TEXT_BYTES_MAX = 2_000;
 
@@ -45,7 +47,7 @@ export interface EditTrail {
   readonly shownUs: number | null;
 }
 
-export function trailOf(record: RunRecord, { replica, edit }: Required<StuckEdit>): EditTrail {
+export function trailOf(record: RunRecord, { replica, edit }: FollowedEdit): EditTrail {
   const { steps } = record;
   const notes = notedIn(record, 'recorded');
   const ids = notes.flatMap(({ name, fields }) =>
@@ -73,7 +75,7 @@ export function trailOf(record: RunRecord, { replica, edit }: Required<StuckEdit
   };
 }
 
-function fieldOf(fields: object, name: string): unknown {
+export function fieldOf(fields: object, name: string): unknown {
   return (fields as { readonly [name: string]: unknown })[name];
 }
 

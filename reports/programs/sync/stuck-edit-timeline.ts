@@ -1,6 +1,7 @@
 /**
  * Chooses the steps for a finding of `converges()`: the edit, the messages that show its id, the faults, the
- * connections of its author and of the replica that is wrong, and how far the edit has got.
+ * connections of its author and of the replica that is wrong, and how far the edit has got. A short run also
+ * shows its other edits.
  */
 import type { Finding } from '../../../properties/finding.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
@@ -11,6 +12,7 @@ import { foldRepeats } from '../fold.ts';
 import { joinToFaults } from '../join.ts';
 import { inOrderOfRun, type Line } from '../log/line.ts';
 import type { Row } from '../rows.ts';
+import { editRows, stateRows } from './edits-and-states.ts';
 import { trailOf, type Message } from './edit-trail.ts';
 import { trailWords } from './trail-words.ts';
 
@@ -24,9 +26,11 @@ export function stuckEditRows(
   finding: Finding,
   decides?: string | null,
 ): readonly Row[] {
-  const { replica = 0, edit } = finding.stuck ?? {};
+  const { replica = 0, edit, differing } = finding.stuck ?? {};
   const cited = log.filter(({ isEvidence }) => isEvidence === true);
   const atUs = edit?.at ?? cited[0]?.at ?? 0;
+  const edits = editRows(record, edit?.id);
+  const states = differing === undefined ? [] : stateRows(record, finding, differing);
   const trail = edit && trailOf(record, { replica, edit });
   // A message is lost when its connection ends, which may be long after the edit.
   const losses = (trail?.carriers ?? []).flatMap(({ readUs, connection, observed }) => {
@@ -65,12 +69,21 @@ export function stuckEditRows(
           (fault?.kills === true && (host ?? 0) < record.servers) || files !== undefined,
       )
       .slice(-MOST.crashes),
+    // An edit may be lost at the next restart of its author, however late that comes.
+    ...rows
+      .filter(({ fault, host, at }) => fault?.kills === true && host === edit?.author && at >= atUs)
+      .slice(0, 1),
     // The last one says whether the replica was connected in the end.
     ...connections.filter(({ host, peer }) => host === replica || peer === replica).slice(-1),
     ...nearest(errorsIn(log.filter(({ at }) => at >= troubledUs)), MOST.errors),
   ]);
-  if (edit === undefined || trail === undefined)
-    return [...[...chosen].sort(inOrderOfRun), endLine(finding, replica, 'had still not opened its replica')];
+  // If the replica has shown the edit, it has arrived, and the list of all edits says more than its way.
+  const isBadMerge = states.length > 0 && trail?.shownUs !== null;
+  if (edit === undefined || trail === undefined || isBadMerge) {
+    const end =
+      differing === undefined ? [endLine(finding, replica, 'had still not opened its replica')] : states;
+    return [...[...chosen, ...edits].sort(inOrderOfRun), ...end];
+  }
   const carriers = [
     ...new Set([
       ...trail.carriers.slice(0, 1),
@@ -79,12 +92,11 @@ export function stuckEditRows(
     ]),
   ].slice(0, MOST.carriers);
   return [
-    ...[
-      ...chosen,
-      ...cited.map((line) => ({ ...line, text: `made the edit ${edit.id}` })),
-      ...carriers.map((message) => carrierLine(record, message, edit.id)),
-    ].sort(inOrderOfRun),
+    ...[...chosen, ...edits, ...carriers.map((message) => carrierLine(record, message, edit.id))].sort(
+      inOrderOfRun,
+    ),
     endLine(finding, replica, trailWords(record, { replica, edit }, trail)),
+    ...states,
   ];
 }
 

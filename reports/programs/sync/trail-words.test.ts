@@ -41,3 +41,9 @@ test.each<[Partial<EditTrail>, string]>([
   const stuck = { replica, edit: { id: 'e1', author, at: 1e6 } };
   expect(trailWords(record, stuck, { ...quiet, startedUs: 0, shownUs: null, ...trail })).toContain(words);
 });
+
+test('an edit that only its author has had is lost at the restart of that author', () => {
+  const stuck = { replica: author, edit: { id: 'e1', author, at: 1e6 } };
+  const trail = { ...quiet, carriers: [message(author, server, null)], startedUs: 3e6, shownUs: null };
+  expect(trailWords(record, stuck, trail)).toContain('lost at the restart of author at 3.000 s');
+});

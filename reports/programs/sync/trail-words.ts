@@ -2,16 +2,15 @@
  * Says how far an edit has got: never sent, lost on the way, or arrived and ignored. An encoding may hide the
  * id, so a sentence claims only what the messages show, and counts the bytes of the others.
  */
-import type { StuckEdit } from '../../../properties/finding.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { counted, exact, instant } from '../../words/figures.ts';
-import type { EditTrail, Message } from './edit-trail.ts';
+import type { EditTrail, FollowedEdit, Message } from './edit-trail.ts';
 
 const listed = new Intl.ListFormat('en-GB');
 
 /** The rest of a sentence that begins with the name of the replica, and further sentences. */
-export function trailWords(record: RunRecord, stuck: Required<StuckEdit>, trail: EditTrail): string {
+export function trailWords(record: RunRecord, stuck: FollowedEdit, trail: EditTrail): string {
   const { replica, edit } = stuck;
   const { carriers, fromAuthor, toReplica, startedUs, shownUs } = trail;
   const name = (host: number): string => hostName(host, record);
@@ -27,6 +26,8 @@ export function trailWords(record: RunRecord, stuck: Required<StuckEdit>, trail:
   if (shownUs !== null)
     return `had first shown ${edit.id} in its state by ${instant(shownUs)}. It read ${counted(read.length, 'message')} with that id`;
   const lacks = `did not show ${edit.id}.`;
+  if (replica === edit.author && startedUs > edit.at && !carriers.some(isRead) && !trail.hasSpread)
+    return `${lacks} The edit was lost at the restart of ${author} at ${instant(startedUs)}. No other replica had shown it, and the new process did not bring it back`;
   if (read[0] !== undefined)
     return `${lacks} A message with its id arrived at ${instant(read[0].readUs ?? 0)}, and was ignored`;
   if (offered[0] !== undefined)

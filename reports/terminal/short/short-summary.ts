@@ -6,6 +6,7 @@ import { newFindingsOf } from '../../result/findings.ts';
 import { hasNoWorkingCall } from '../../result/idle-baseline.ts';
 import { leftToTry } from '../../result/left-to-try.ts';
 import { campaignHash, idleIn, missedIn, type CampaignTally } from '../../result/tally.ts';
+import { syncSentences } from '../../result/sync-counts.ts';
 import { verdictOf } from '../../result/verdict.ts';
 import { countedTests } from '../../words/experiment-words.ts';
 import { counted, duration, exact } from '../../words/figures.ts';
@@ -110,6 +111,10 @@ function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
     ...line('tried', testsSentence(campaign)),
     ...line('calls', callsSentence(campaign)),
     ...(verdictOf(campaign) === 'violated' ? [] : formatRaftRules(campaign)),
+    ...campaign.scenarios.flatMap((tally) => {
+      const whose = campaign.scenarios.length === 1 ? '' : `${tally.about.name}: `;
+      return syncSentences(tally).flatMap((text) => line('sync', whose + text));
+    }),
     ...line('skipped', leftOutSentence(campaign.scenarios)),
     // Scripts look for "hash", one space and the digits.
     `  events  hash ${campaignHash(campaign)} (the same seeds reproduce it)`,

@@ -21,7 +21,7 @@ import type { CoverageGoal } from './coverage-goal.ts';
 import { isOwnProtocol } from './own-protocol.ts';
 import { traitsOf } from './runtime-of.ts';
 import type { Range, Scenario, ScenarioSpec, System } from './scenario.ts';
-import { settlingPlan } from './settle-plan.ts';
+import { settlingPlan, withPauses } from './settle-plan.ts';
 import { withVariation } from './vary.ts';
 
 const SERVERS_MAX = 64;
@@ -320,7 +320,7 @@ export function scenario(spec: ScenarioSpec): Scenario {
     rhoPpm,
     plan(seed) {
       const drawn = inUtc(() => drawPlan(source, seed));
-      return settlingPlan(drawn, properties);
+      return withPauses(settlingPlan(drawn, properties));
     },
   };
   return spec.vary === true

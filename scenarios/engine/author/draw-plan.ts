@@ -15,6 +15,7 @@
  * | `plan/faults/i` | the episodes of item i of the scenario's faults |
  * | `plan/atlas` | the servers whose durable data may be damaged |
  * | `plan/phases` | the quorum that is healed first, and how the other hosts are cut off from it |
+ * | `plan/pauses` | when the faults and the load stop, in a scenario with `converges()` (`settle-plan.ts`) |
  */
 import type { Group } from '../../../core/groups/host.ts';
 import type { Fault, Nemesis } from '../../../sim/faults.ts';
@@ -33,7 +34,7 @@ import type { ClientPlan, Range, ScenarioPlan, System, Workload } from './scenar
 import { drawRange } from './workload.ts';
 
 /** Increase this whenever a seed draws another plan than before. scenarios/dev/golden/plans.txt guards it. */
-export const seedEpoch = 11;
+export const seedEpoch = 12;
 
 /** The checked and complete fields of a scenario from which a plan is drawn. */
 export interface PlanSource {

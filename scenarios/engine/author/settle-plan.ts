@@ -1,5 +1,6 @@
 /** Gives the properties of a scenario time to wait until the system has settled. */
 import type { Property } from '../../../properties/property.ts';
+import { streamOf } from '../../../sim/random.ts';
 import { withWorld } from './plan-parts.ts';
 import type { ScenarioPlan } from './scenario.ts';
 
@@ -7,6 +8,8 @@ import type { ScenarioPlan } from './scenario.ts';
 export const OPEN_CALLS_US = 30_000_000;
 /** Time for the `atEnd` functions, besides what they ask for. */
 export const AT_END_US = 60_000_000;
+/** The least and the greatest number of pauses in a run that has some. */
+const PAUSES = [2, 6] as const;
 
 /** The same plan, unless a property has `settleMs`. The run ends early, so a long limit costs nothing. */
 export function settlingPlan(plan: ScenarioPlan, properties: readonly Partial<Property>[]): ScenarioPlan {
@@ -16,9 +19,25 @@ export function settlingPlan(plan: ScenarioPlan, properties: readonly Partial<Pr
   const settlesAfterUs = plan.atEnd === undefined ? phases.allUs : 0;
   const allUs = times.reduce((sum, us) => sum + us, phases.allUs + OPEN_CALLS_US + AT_END_US);
   const implied = properties.filter(({ isImplied }) => isImplied === true).flatMap(({ id }) => id ?? []);
+  const pauses = properties.some(({ checksInPauses }) => checksInPauses === true) && { pausesUs: [] };
   return withWorld(plan, {
-    phases: { ...phases, allUs, settlesAfterUs, ...(implied.length > 0 && { implied }) },
+    phases: { ...phases, allUs, settlesAfterUs, ...pauses, ...(implied.length > 0 && { implied }) },
   });
+}
+
+/**
+ * Draws the pauses of a plan that may have some. A later edit can hide a bad merge, which a pause shows. But
+ * other bugs need a long stretch of faults, so every second seed has none.
+ */
+export function withPauses(plan: ScenarioPlan): ScenarioPlan {
+  const { seed, phases } = plan.world;
+  if (phases.pausesUs === undefined) return plan;
+  const random = streamOf(seed, 'plan/pauses');
+  const length = random.below(2) === 0 ? 0 : random.between(...PAUSES);
+  const pausesUs = Array.from({ length }, () =>
+    random.between(Math.ceil(phases.weatherUs / 10), phases.weatherUs),
+  );
+  return withWorld(plan, { phases: { ...phases, pausesUs: pausesUs.sort((a, b) => a - b) } });
 }
 
 /** Gives a written run the calls that a drawn one has after the healing, and time for them. */

@@ -9,7 +9,16 @@ import type { SentMessage } from '../../../sim/world.ts';
 import { TraceLines } from './trace-lines.ts';
 
 /** The event of each of these observations has a line that says the same. */
-const shownByEvent = new Set(['started', 'fsynced', 'folderSynced', 'faultStarted', 'faultEnded', 'healed']);
+const shownByEvent = new Set([
+  'started',
+  'fsynced',
+  'folderSynced',
+  'faultStarted',
+  'faultEnded',
+  'healed',
+  'pauseBegan',
+  'pauseEnded',
+]);
 
 export class ProtocolTrace extends TraceLines {
   readonly #codec: Codec;

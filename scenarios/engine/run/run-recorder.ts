@@ -38,7 +38,7 @@ const textsKept = 65_536;
 /** Number of lost messages whose text is kept. */
 const lostTextsKept = 4_096;
 /** Observations about the whole run, which belong to no host. */
-const worldWide = new Set(['faultStarted', 'faultEnded', 'healed']);
+const worldWide = new Set(['faultStarted', 'faultEnded', 'healed', 'pauseBegan', 'pauseEnded']);
 /** Kinds of events that are not a step of the host with their number. */
 const ofNobody = new Set(['fault', 'fault-end', 'fault-tick', 'heal']);
 

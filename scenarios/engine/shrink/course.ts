@@ -1,5 +1,6 @@
 /**
- * Notes when the faults of a run struck, when leaders were elected, and when messages broke rules of Raft.
+ * Notes when the faults of a run struck, when it paused, when leaders were elected, and when messages broke
+ * rules of Raft.
  */
 import type { Breach } from '../../../core/observe-messages.ts';
 import type { Envelope } from '../../../core/observe.ts';
@@ -11,10 +12,17 @@ export class Course {
   readonly strikes: { readonly episode: number; readonly atUs: number }[] = [];
   readonly elections: { readonly leader: number; readonly atUs: number }[] = [];
   readonly breaches: { readonly rule: Breach['rule']; readonly atUs: number }[] = [];
+  readonly pauses: { readonly atUs: number; hasEnded: boolean }[] = [];
   /** When the first call of a client succeeded. 0: none did. */
   servedUs = 0;
   readonly on = {
     recorded: (note, envelope) => this.#noted(note, envelope),
+    pauseBegan: (_, { at }) => {
+      this.pauses.push({ atUs: at, hasEnded: false });
+    },
+    pauseEnded: () => {
+      for (const pause of this.pauses) pause.hasEnded = true;
+    },
     raftSent: (sent, envelope) => {
       this.#noted(sent, envelope);
       if (sent.breach !== null) this.breaches.push({ rule: sent.breach.rule, atUs: envelope.at });

@@ -36,6 +36,7 @@ import * as smaller from './smaller-plans.ts';
 import * as staged from './stages.ts';
 import { isShown, tryRun, type Passed, type Shown } from './try-run.ts';
 import { hasWay, searchWays } from './way-search.ts';
+import { withoutPauses } from './without-pauses.ts';
 import { workOf } from './work.ts';
 
 /**
@@ -57,6 +58,8 @@ const fewOperations = [1, 2, 4, 8, 16, 32];
 const largeOperations = [1, 2];
 /** Runs with few operations are short, so many random numbers can be tried. */
 const patienceWithFew = 3;
+/** Most violations of a sync engine do need a fault, so few other random numbers are tried without any. */
+const patienceWithoutFaults = 0.03;
 /** So many crashes of the timeline are tried alone. */
 const killsMax = 2;
 /** Idle times are cut down to one of these, in microseconds. */
@@ -143,6 +146,7 @@ class Shrinking {
 
   run(): Shrunk {
     if (this.#hasWay) return this.#shrinkWay();
+    this.#simplifySync();
     const hasStages = this.#plan.stages !== undefined;
     // A run of programs is slow, so it gets large cuts first. A run of Raft skips those steps.
     const { isSlow } = traitsOf(this.#scenario.system);
@@ -201,6 +205,16 @@ class Shrinking {
     this.#pinFaults(true);
     this.#repeat(0, trimFailuresMax);
     return this.#shrunk;
+  }
+
+  /** Two replicas may merge concurrent edits differently without any fault, so that is tried first. */
+  #simplifySync(): void {
+    const { run, course, finding } = this.#best;
+    if (course.pauses.length > 0) this.#try({ ...run, plan: withoutPauses(this.#best), resolutions: [] });
+    if (finding.stuck === undefined || faultsOf(this.#plan).length === 0) return;
+    this.#step(patienceWithoutFaults, failuresMax, () => {
+      this.#keeps(smaller.withFaults(this.#plan, []), 1);
+    });
   }
 
   /**

@@ -4,6 +4,7 @@ import { besideOf } from '../../../reports/programs/beside.ts';
 import type { Line } from '../../../reports/programs/log/line.ts';
 import { programTimeline } from '../../../reports/programs/program-timeline.ts';
 import { counted, exact } from '../../../reports/words/figures.ts';
+import { faultsOf } from '../../engine/author/plan-parts.ts';
 import { traitsOf } from '../../engine/author/runtime-of.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import type { Pinned } from '../../engine/replay/repro-fit.ts';
@@ -36,7 +37,7 @@ interface Known {
   isComplete: boolean;
 }
 
-/** Null if the system runs no programs, the load has stages, or the run does not show the violation. */
+/** Null if the run does not show the violation, or is of a kind that experiments cannot explain. */
 export function explainRun(
   scenario: Scenario,
   run: Pinned,
@@ -55,10 +56,12 @@ export function explainRun(
   if (runner === null) return null;
   try {
     onRun();
+    // Edits that merge badly are always concurrent. That one message overtook another explains nothing.
+    if (runner.finding.stuck?.differing !== undefined && faultsOf(run.plan).length === 0) return null;
     const forWaits = Math.ceil(runner.runsLeft * waitsShare);
     // The replicas of a sync engine always wait for a timer or a message.
     const waiting =
-      runner.finding.stuck?.edit === undefined
+      runner.finding.stuck === undefined || runner.finding.rule === 'never-opened'
         ? findWaits(scenario, run, runner.finding, { runsMax: forWaits, onProgress })
         : { runs: 0, waits: [], steps: [], isComplete: true };
     runner.spend(waiting.runs);

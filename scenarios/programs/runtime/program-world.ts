@@ -13,6 +13,7 @@ import { worldSpecOf, type Observe, type Simulation } from '../../engine/run/mak
 import type { Run } from '../../engine/run/system-runtime.ts';
 import { AfterwardsDriver } from '../load/afterwards.ts';
 import { LoadStages } from '../load/load-stages.ts';
+import { Pauses } from '../load/pauses.ts';
 import { installationOf } from './around-plan.ts';
 import { propertyFor } from './plan-reader.ts';
 import { listenToRaft } from './raft-messages.ts';
@@ -31,6 +32,7 @@ export function makeProgramWorld(run: Run, observe: Observe): Simulation {
     options.onSteered?.(steered);
   }
   const stages = plan.stages === undefined ? null : new LoadStages(plan.stages, plan, world);
+  const pauses = plan.world.phases.pausesUs === undefined ? null : new Pauses(world);
   const clients = new ProgramClients(run, world, stages, steered);
   const { afterwards } = clients;
   const mayGoOn = plan.ignore !== undefined || plan.seeks !== undefined || options.goesOn === true;
@@ -44,6 +46,7 @@ export function makeProgramWorld(run: Run, observe: Observe): Simulation {
     clients,
     (observation, envelope, kind) => {
       hear(observation, envelope);
+      pauses?.observe(observation, envelope);
       observe(observation, envelope, kind);
     },
     mayGoOn ? new Revival(world) : null,

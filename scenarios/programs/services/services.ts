@@ -17,7 +17,7 @@ import { inPhase } from '../../engine/run/phases.ts';
 import { noteGivenSecrets } from './given-secrets.ts';
 import { serviceWords } from '../../engine/secrets/parts.ts';
 import { callerFolder } from './caller-folder.ts';
-import { clientsOf } from './client-hosts.ts';
+import { clientsOf, type Client } from './client-hosts.ts';
 import { hostsOf, knowing } from './hosts.ts';
 import { nodeOption } from './node-option.ts';
 import type { Service, SetupJob } from './service.ts';
@@ -25,6 +25,7 @@ import { checkService, refuse } from './service.ts';
 import { setUpOf } from './set-up-order.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
 
+export type { Client } from './client-hosts.ts';
 export type { Environment, Service, SetupJob } from './service.ts';
 import { notedSelectorNames, NotedSelectors } from './noted-selectors.ts';
 
@@ -64,6 +65,12 @@ export interface ServicesOptions {
   readonly sharedLocalhost?: boolean;
 }
 
+/** The same options, if the clients have settings: `client: { run: './client.ts', browser: true }`. */
+export interface ServicesOptionsWithClient extends Omit<ServicesOptions, 'client'> {
+  /** The module whose exported functions the clients call, and its settings. */
+  readonly client?: string | Client;
+}
+
 /**
  * A system of ordinary Node programs and built-in servers, by their host names.
  * @param given by name: the file of a program, or the program with its settings
@@ -71,7 +78,7 @@ export interface ServicesOptions {
  */
 export function services(
   given: { readonly [name: string]: string | Service },
-  options: ServicesOptions = {},
+  options: ServicesOptionsWithClient = {},
 ): System {
   checkNames('options of services()', options, {
     client: true,
@@ -105,6 +112,8 @@ export function services(
     setUp?.ensure();
     earlier?.ensure();
   };
+  const clients = clientsOf(options, all, hosts, from);
+  const { addons: clientAddons = [] } = typeof options.client === 'object' ? options.client : {};
   const system: System = {
     name: 'services',
     runtime: programRuntime({
@@ -113,7 +122,9 @@ export function services(
       warningsBefore: () => setUp?.warnings ?? [],
     }),
     runsPrograms: true,
-    addons: [...new Set([...all.flatMap(({ addons = [] }) => addons), ...(setUp?.addons ?? [])])],
+    addons: [
+      ...new Set([...all.flatMap(({ addons = [] }) => addons), ...clientAddons, ...(setUp?.addons ?? [])]),
+    ],
     servers: programs.length,
     hostNames: programs.map((program) => program.name),
     services: all.map(({ name, run, addresses = [], versions = [], graceMs, restartMs }) => {
@@ -146,7 +157,7 @@ export function services(
       const data = (isBeforeSetUp ? earlier : setUp)?.dataOf(program.name);
       return new Kernel(ports, knowing(ports, { ...program, setUp: data }));
     },
-    ...clientsOf(options, all, hosts, from),
+    ...clients,
   };
   return withSettings(system, () => {
     prepare();

@@ -88,7 +88,7 @@ function addonNotFound(guest: Guest, text: string, stack: string): CannotRun {
   const names = framesIn(stack).flatMap((frame) => packageNameIn(frame) ?? []);
   const name = names.find((one) => !isLoader.test(one)) ?? names[0]!;
   const { addons = [] } = guest.program;
-  const next = addons.includes(name) ? adviceForBrokenAddon(name) : adviceForAddon(name, addons);
+  const next = addons.includes(name) ? adviceForBrokenAddon(name) : adviceForAddon(name, guest.program);
   const refusal = [...guest.machine.setbacks.refusals.values()].find((one) => one.next === next);
   const what = `${name} could not load its native addon (${text.trim().split('\n')[0]!})`;
   return refusal ?? placed(guest, new CannotRun('UNSUPPORTED', what, next), stack);

@@ -25,6 +25,10 @@ export class OwnSockets {
   get datagramPorts(): readonly number[] {
     return [...this.#datagramPorts];
   }
+  /** How often any program of the machine has sent data over TCP in this boot. */
+  get sentData(): number {
+    return this.#networkStack.endpoints.sentData;
+  }
   freePort(): number {
     return this.#networkStack.endpoints.freePort();
   }

@@ -44,7 +44,7 @@ export function prepareAddons(guest: Guest): void {
     if (allowed === undefined) {
       const [name] = names;
       if (name !== undefined) guest.machine.setbacks.addons.add(name);
-      throw Object.assign(refusalOf(name, path, callers, addons), DLOPEN_FAILED);
+      throw Object.assign(refusalOf(name, path, callers, guest.program), DLOPEN_FAILED);
     }
     Object.assign(module, { exports: addonsOf(guest).load(allowed, file) });
   };
@@ -54,14 +54,14 @@ function refusalOf(
   name: string | undefined,
   path: string,
   callers: readonly string[],
-  allowed: readonly string[],
+  program: Guest['program'],
 ): Error {
   if (name === undefined)
     return unsupported(
       `the native addon ${path}`,
       'Replace the file with the option modules of its service.',
     );
-  const error = unsupported(`the native addon of ${name}`, adviceForAddon(name, allowed));
+  const error = unsupported(`the native addon of ${name}`, adviceForAddon(name, program));
   if (isOptional(name, callers)) noteHarmless(error.message);
   return error;
 }

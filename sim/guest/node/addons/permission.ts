@@ -2,6 +2,7 @@
 import { dirname } from 'node:path';
 import type { Manifest } from '../../checkout/packages.ts';
 import { packageOf } from '../../checkout/packages.ts';
+import type { Program } from '../../program/program.ts';
 
 interface Described extends Manifest {
   readonly os?: unknown;
@@ -40,13 +41,20 @@ function manifestOf(file: string): Described {
   return isTop ? found.manifest : manifestOf(found.folder);
 }
 
-/** @param allowed what the service allows already; a name there may be misspelt */
-export function adviceForAddon(name: string, allowed: readonly string[] = []): string {
+/** The names in its `addons` are listed, because one of them may be misspelt. */
+export function adviceForAddon(
+  name: string,
+  { addons = [], isClient }: Pick<Program, 'addons' | 'isClient'>,
+): string {
   const key = /^\w+$/.test(name) ? name : `'${name}'`;
+  const [place, subject] =
+    isClient === true
+      ? ['the option client: { run, … } of services()', 'The client']
+      : ['its service', 'Its service'];
   const allow =
-    allowed.length === 0
-      ? `Allow it in its service with addons: ['${name}']`
-      : `Its service allows only ${allowed.map((one) => `'${one}'`).join(', ')}. Add '${name}' to its addons`;
+    addons.length === 0
+      ? `Allow it in ${place} with addons: ['${name}']`
+      : `${subject} allows only ${addons.map((one) => `'${one}'`).join(', ')}. Add '${name}' to its addons`;
   return `${allow}, or replace it with modules: { ${key}: './stand-in.js' }.`;
 }
 

@@ -2,7 +2,10 @@
 import { unsupported } from '../../errors/errors.ts';
 import type { SeenNode } from '../../program/seen-node.ts';
 
-export function navigatorGlobals({ major }: SeenNode): object {
+export function navigatorGlobals({ major }: SeenNode): {
+  readonly Navigator: object;
+  readonly navigator: object;
+} {
   class Navigator {
     get hardwareConcurrency(): number {
       return 1;
