@@ -1,23 +1,29 @@
 /**
- * `init sync` writes a sync engine that forgets an edit as soon as it has sent it, and a scenario for it.
+ * `init sync` writes a sync engine that forgets an edit as soon as it has sent it, and two scenarios for it.
  * docs/protocols/sync.md follows it to the fix.
  */
 import type { Example } from './init-templates.ts';
 
 const replica = `\
-// Each client of the scenario runs this file. To test your engine, replace these three functions.
-// Each may be async. Stormglass calls state() every few seconds, and compares the results.
+// Each client of the scenarios runs this file. To test your engine, replace these three functions.
+// Each may be async. Stormglass calls state() after each edit and between them, and compares the results.
 import { syncReplica } from 'stormglass/notes';
 import { Engine } from './engine.js';
 
 let engine: Engine;
 
-export const edit = syncReplica({
+export const edit = syncReplica<{ id: string; kind: string; at: number }>({
   // In the simulation, the server has the name that the scenario gives it.
   open: () => void (engine = new Engine('server', 1234)),
+  // The scenario draws the kind and the place of each edit, so that a report can show them.
   // Put the id into the data, so that a report can follow the edit.
-  edit: (id) => engine.change({ id, key: id, value: 'added' }),
-  state: () => new Set(engine.data().keys()),
+  edit(id, { kind, at }) {
+    if (kind === 'add') engine.change({ id, key: id, value: id });
+    if (kind === 'set') engine.change({ id, key: \`key\${at}\`, value: id });
+    if (kind === 'delete') engine.change({ id, key: \`key\${at}\`, value: null });
+  },
+  // sync.scenario.ts looks for the id of each edit, so it sets ONLY_IDS. merges.scenario.ts compares all data.
+  state: () => (process.env.ONLY_IDS ? new Set(engine.data().values()) : engine.data()),
 });
 `;
 
@@ -117,9 +123,20 @@ export default sg.scenario({
   name: 'sync',
   clients: 3,
   durationMs: 60_000,
-  process: sg.services({ server: './server.ts' }, { client: './replica.ts', node: ${node} }),
+  // If your engine expects a browser, write browser: true. Each client is then a tab with window and
+  // navigator.onLine, and with a localStorage and an IndexedDB that survive its crash.
+  process: sg.services(
+    { server: './server.ts' },
+    { client: { run: './replica.ts', env: { ONLY_IDS: '1' }, browser: false }, node: ${node} },
+  ),
   workload: sg.calls(
-    { edit: ({ calls, client, clients }) => ({ id: \`op\${1000 + calls * clients + client}\` }) },
+    {
+      edit: ({ calls, client, clients, random }) => ({
+        id: \`op\${1000 + calls * clients + client}\`,
+        kind: 'add',
+        at: random.below(4),
+      }),
+    },
     { thinkMs: [300, 6_000] },
   ),
   faults: [
@@ -141,18 +158,56 @@ export default sg.scenario({
     // A power cut leaves such connections, too.
     // sg.silentConnections(),
   ],
-  // Remove additions if your edits delete or overwrite. The states are then only compared with each other.
-  properties: [sg.converges({ additions: true })],
+  // Each edit only adds its id here, so none may be lost or doubled. Remove additions if yours overwrite.
+  // If your engine saves an edit before edit() resolves, write durable: true. It must then survive a crash.
+  properties: [sg.converges({ additions: true, durable: false })],
+});
+`;
+
+const merges = (node: number): string => `\
+// Short runs with quick, concurrent edits of a few places. In a long run, later edits hide a bad merge.
+import * as sg from 'stormglass';
+
+// List all kinds of edits that your replica can make, such as 'move', 'undo' and 'redo'.
+const kinds = ['add', 'set', 'delete'];
+
+export default sg.scenario({
+  name: 'merges',
+  clients: 3,
+  durationMs: 5_000,
+  // If your engine expects a browser, write browser: true.
+  process: sg.services(
+    { server: './server.ts' },
+    { client: { run: './replica.ts', browser: false }, node: ${node} },
+  ),
+  workload: sg.calls(
+    {
+      edit: ({ calls, client, clients, random }) => ({
+        id: \`op\${1000 + calls * clients + client}\`,
+        kind: kinds[random.below(kinds.length)],
+        at: random.below(4),
+      }),
+    },
+    { thinkMs: [50, 600] },
+  ),
+  // Edits are concurrent if they are made before the others arrive.
+  faults: [sg.slowLinks({ everyMs: [200, 1_500], lastMs: [500, 3_000], delayUs: [50_000, 400_000] })],
+  properties: [sg.converges()],
 });
 `;
 
 const test = `\
 import { expectHolds } from 'stormglass';
 import { test } from 'vitest';
+import merges from './merges.scenario.js';
 import sync from './sync.scenario.js';
 
 test('the replicas converge', async () => {
   await expectHolds(sync, { seeds: 20 });
+}, 180_000);
+
+test('concurrent edits merge alike', async () => {
+  await expectHolds(merges, { seeds: 100 });
 }, 180_000);
 `;
 
@@ -163,7 +218,12 @@ export const sync = (node: number): Example => ({
     { path: 'engine.ts', about: 'a sync engine with one bug', text: engine },
     { path: 'server.ts', about: 'its server', text: server },
     { path: 'sync.scenario.ts', about: 'a scenario: clients, faults, the check', text: scenario(node) },
-    { path: 'sync.test.ts', about: 'runs that scenario as a Vitest test', text: test },
+    {
+      path: 'merges.scenario.ts',
+      about: 'a second one: short runs with concurrent edits',
+      text: merges(node),
+    },
+    { path: 'sync.test.ts', about: 'runs both scenarios as Vitest tests', text: test },
   ],
   packages: [],
   scenario: 'sync.scenario.ts',

@@ -6,6 +6,5 @@ const project = syncProject();
 test('the default faults do not accuse the mended engine, also with deletions and overwritten keys', async () => {
   project.mend();
   await project.expectToHold('stormglass/sync.scenario.ts', 50);
-  project.alsoDelete();
-  await project.expectToHold('stormglass/sync.scenario.ts', 50);
+  await project.expectToHold('stormglass/merges.scenario.ts', 50);
 });

@@ -19,14 +19,5 @@ export function syncProject() {
   return {
     ...project,
     mend: () => project.fix('stormglass/engine.ts', /this\.#socket\.write.*/),
-    alsoDelete() {
-      const change = 'key: `k${Math.floor(Math.random() * 4)}`, value: Math.random() < 0.3 ? null : id }),';
-      project.change(
-        'stormglass/replica.ts',
-        /key: id,[^]*keys\(\)\)/,
-        `${change} state: () => engine.data()`,
-      );
-      project.change('stormglass/sync.scenario.ts', '{ additions: true }', '');
-    },
   };
 }

@@ -25,10 +25,9 @@ test('the build leaves the class in the written engine as it is', () => {
   );
 });
 
-test('the engine loses an edit as the page shows, and passes with its fix, also with deletions', async () => {
-  await project.expectAsShown('run --seeds 1', 1);
+test('the engine loses an edit as the page shows, and passes with its fix, also with concurrent edits', async () => {
+  await project.expectAsShown('run sync --seeds 1', 1);
   project.mend();
   await project.expectToHold('stormglass/sync.scenario.ts', 3);
-  project.alsoDelete();
-  await project.expectToHold('stormglass/sync.scenario.ts', 3);
+  await project.expectToHold('stormglass/merges.scenario.ts', 3);
 });

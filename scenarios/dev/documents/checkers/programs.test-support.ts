@@ -100,7 +100,7 @@ export const notes: Section = {
     {
       id: 'converges',
       promise:
-        'The replicas of [a sync engine](docs/protocols/sync.md) have equal states after the faults and the edits are over. With `additions: true`, they also have each edit exactly once.',
+        'The replicas of [a sync engine](docs/protocols/sync.md) have equal states once the faults and the edits have stopped. With `additions: true`, they also have each edit exactly once, and with `durable: true` even after a crash of its author.',
       history: [
         'A client sends an edit, and a reset of its connection loses it.',
         'The client reconnects, but does not send the edit again.',

@@ -69,6 +69,7 @@ export const withOptions = {
   'Services and their requests': [
     'services',
     'Service',
+    'Client',
     'calls',
     'CallContext',
     'discovered',
@@ -110,7 +111,8 @@ function options(): string {
     const fields = fieldsOf(name);
     const own = fields.filter((field) => !describedWith.has(field.declaration));
     for (const field of own) describedWith.set(field.declaration, name);
-    const isArgument = exportNamed(name).kind === 'function' || /Options$|Service|RaftReplica/.test(name);
+    const isArgument =
+      exportNamed(name).kind === 'function' || /Options$|Service|^Client$|RaftReplica/.test(name);
     const lines = own.map((field) =>
       field.isRequired && isArgument ? `\`${field.name}\` (required): ${field.comment}` : fieldLine(field),
     );
