@@ -178,7 +178,7 @@ const orders = {
     ['names', 'trace'],
     ['notes'],
     ['load', 'waits'],
-    ['node'],
+    ['node', 'go'],
     ['environment'],
     ['blame'],
     ['kernel'],

@@ -5,7 +5,16 @@
  */
 import { build } from 'esbuild';
 import { createHash } from 'node:crypto';
-import { chmodSync, existsSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { buildCommandLine } from './command-line-bundle.mjs';
@@ -75,6 +84,9 @@ const devSingle = [
   'core/host/data-folder',
   'core/host/lock-file',
 ];
+
+/** The Go files that each build of a user's Go program adds. */
+const goOverlay = 'scenarios/programs/go/_overlay';
 
 /** Programs load this entry in production, so it must load nothing else. */
 const notes = 'sim/notes';
@@ -250,6 +262,7 @@ removeOld(
 );
 removeEmptyMaps(Object.keys(made[0].metafile.outputs));
 ignoreDevFiles({ ...made[0].metafile.outputs, ...made[1].metafile.outputs }, [...shared, ...single, notes]);
+cpSync(join(root, goOverlay), join(root, 'dist', goOverlay), { recursive: true });
 // Older versions of Node cannot `require` an ES module.
 await bundle([notes], { format: 'cjs', outExtension: { '.js': '.cjs' }, sourcemap: false });
 await buildCommandLine(root, bundle, plugins);

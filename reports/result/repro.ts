@@ -234,7 +234,7 @@ export const repro = z.looseObject({
   /** Digest of the environment variables that the scenario's files name. 0.9.0 and earlier lack it. */
   environment: hex.optional(),
   /** As `FileDigests`. */
-  files: z.looseObject({ packages: z.string(), programs: z.string() }).optional(),
+  files: z.looseObject({ packages: z.string(), programs: z.string(), go: z.string().optional() }).optional(),
   violation,
   /** How long one event may take, if the run was given more than the standard limit. */
   eventLimitMs: z.int().positive().optional(),

@@ -42,6 +42,8 @@ export interface FileDigests {
   readonly packages: string;
   /** The other files. */
   readonly programs: string;
+  /** The Go that has built the run's Go programs: `go1.26.3`. */
+  readonly go?: string | undefined;
 }
 
 type Built = Pick<RunFacts, 'parts'>;
@@ -114,6 +116,8 @@ function changedInput(then: RunFacts, now: RunFacts): string | null {
 
 function changedFile({ files: then }: RunFacts, { files: now }: RunFacts): string | null {
   if (then === undefined || now === undefined) return null;
+  if (then.go !== undefined && now.go !== undefined && then.go !== now.go)
+    return `Go, which was ${then.go} and is ${now.go},`;
   if (hasOtherText(then.programs, now.programs)) return 'A file of your programs';
   return hasOtherText(then.packages, now.packages) ? 'A file of a package' : null;
 }

@@ -6,9 +6,12 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
 import { hanging } from '../../reports/words/figures.ts';
 import { oneLine } from '../../reports/words/visible-text.ts';
+import { CannotRun } from '../../sim/cannot-run.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { packageUrl } from '../engine/input/source-place.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
+import { buildOf } from '../programs/go/build.ts';
+import { findGoProgram, goTargetOf } from '../programs/go/target.ts';
 import { clusterOfCompose, noEntryFile } from '../programs/init-raft/compose-cluster.ts';
 import { notRun, type RaftTry, type SeenRaft } from '../programs/init-raft/contract.ts';
 import { hasLeader, isServed } from '../programs/init-raft/conclusions.ts';
@@ -68,6 +71,7 @@ export async function initRaft(dir: string, choices: RaftChoices, outlet: Outlet
   const isOurs = existsSync(path) && isUnchanged(readFileSync(path, 'utf8'));
   if (isTaken(path) && !isOurs) throw filesExist('raft …', [path]);
 
+  buildGoPrograms(project, cluster, outlet);
   const limits =
     choices.addons === undefined
       ? 'They get no real network, and change no real file.'
@@ -106,6 +110,25 @@ export async function initRaft(dir: string, choices: RaftChoices, outlet: Outlet
     ),
   );
   return isServed(measured) || hasLeader(measured) ? exitCodes.held : exitCodes.undecided;
+}
+
+/** A build may take minutes, and so must not count towards the time of a trial run. @throws InputError */
+function buildGoPrograms({ root }: Project, { replicas }: Cluster, outlet: Outlet): void {
+  for (const { run, goBuild } of replicas) {
+    const entry = findGoProgram(root, run);
+    if (entry === null) continue;
+    try {
+      buildOf(goTargetOf(entry, goBuild), (version) =>
+        outlet.say([
+          `Building the Go program ${run} with ${version}. The first build takes a minute or more.`,
+        ]),
+      );
+    } catch (error) {
+      throw error instanceof CannotRun
+        ? new InputError(error.code, error.message, [`try: ${error.next}`])
+        : error;
+    }
+  }
 }
 
 /** @throws InputError */

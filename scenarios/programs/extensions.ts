@@ -18,6 +18,8 @@ declare module '../engine/author/scenario.ts' {
      * The user's files that the set-up has read, such as migrations. Empty before the first run. @internal
      */
     readonly filesOfSetUp?: () => readonly string[];
+    /** The real folders of its Go packages outside the standard library. It may build them. @internal */
+    readonly goFolders?: () => readonly string[];
     /**
      * Options of `raftScenario()`, and the names of its replicas. Other systems lack this field. @internal
      */

@@ -9,6 +9,8 @@ export { abandonEvent, withPrograms } from './kernel/run-scope.ts';
 export { undoLatePatches } from './monkey-patches/monkey-patches.ts';
 export { startProcess } from './node/child-process/bare-process.ts';
 export { asBrowserTab } from './environment/browser-tab.ts';
+export { runGo } from './go/run-go.ts';
+export type { GoBinary } from './go/binary.ts';
 export { timingOf } from './program/timing.ts';
 export { isLocal, plainAddress } from './network/addresses.ts';
 export { machineCodec } from './network/codec.ts';

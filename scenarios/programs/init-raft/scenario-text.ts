@@ -29,7 +29,7 @@ export function scenarioText(measured: Measured, folder: string): string {
     services,
     interpolateFrom,
   } = options;
-  const pathOf: PathOf = (file) => posix.relative(folder, file).replace(/^(?!\.\.\/)/, './');
+  const pathOf: PathOf = (file) => posix.relative(folder, file).replace(/^(?!\.\.(\/|$))/, './');
   const hosts = (name: string, all: Measured['options']['services']): string[] => [
     `${name}: {`,
     ...Object.entries(all).map(([host, one]) =>
@@ -74,12 +74,13 @@ export function scenarioText(measured: Measured, folder: string): string {
 }
 
 function programText(program: RaftReplica, pathOf: PathOf): string {
-  const { run, args = [], env = {}, envFiles = [], addons = [], modules = {}, port } = program;
+  const { run, goBuild = [], args = [], env = {}, envFiles = [], addons = [], modules = {}, port } = program;
   const named = (name: string, values: { readonly [name: string]: string }): string[] =>
     Object.keys(values).length === 0 ? [] : fields([[name, values]]);
   const moved = (name: string): string => (name.startsWith('.') ? pathOf(name) : name);
   return object([
     `run: ${quote(pathOf(run))}`,
+    ...listed('goBuild', goBuild),
     ...listed('args', args),
     ...named('env', env),
     ...listed('envFiles', envFiles.map(pathOf)),

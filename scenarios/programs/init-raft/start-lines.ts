@@ -6,9 +6,13 @@ import { manifestOrNone } from '../project/manifest.ts';
 import type { Project } from '../project/project.ts';
 import { StepFinder, type Step } from '../project/steps.ts';
 import type { BuiltInServer } from './contract.ts';
+import { withGoRuns } from './go-run.ts';
 
 /** Paths are relative to the project. */
-export interface Start extends Pick<RaftReplica, 'run' | 'aliases' | 'addresses' | 'addons' | 'modules'> {
+export interface Start extends Pick<
+  RaftReplica,
+  'run' | 'goBuild' | 'aliases' | 'addresses' | 'addons' | 'modules'
+> {
   readonly host: string;
   /** The file that the line names, if `run` is its source. */
   readonly built?: string | undefined;
@@ -39,6 +43,9 @@ export const UNKNOWN_FILE = 'YOUR-START-FILE.js';
 export const nodeExample =
   "try: npx stormglass init raft --node 'PORT=7101 node server.js' --node 'PORT=7102 node server.js' …";
 
+const goExample =
+  "try: npx stormglass init raft --node 'go run ./cmd/kv --id 1' --node 'go run ./cmd/kv --id 2' …";
+
 export function hostName(at: number): string {
   return `raft-${at + 1}`;
 }
@@ -46,19 +53,21 @@ export function hostName(at: number): string {
 /** A single line may start several programs, as `node a.js & node b.js` does. @throws InputError */
 export function clusterOfLines(project: Project, lines: readonly string[]): Cluster {
   const finder = new StepFinder(project, manifestOrNone(project), new Map());
+  const isInGo = project.files.some((file) => file.endsWith('.go'));
   const steps = lines.flatMap((line) => {
-    const own = programsIn(finder, line);
+    const own = withGoRuns(project, finder.stepsOf(line)).filter(({ file }) => file !== undefined);
     if (own.length === 0)
       throw new InputError(
         'NO_ENTRY_FILE',
-        `--node ${JSON.stringify(line)} starts no file of this project with Node.`,
-        [nodeExample],
+        `--node ${JSON.stringify(line)} starts no file of this project with ${isInGo ? 'go run or ' : ''}Node.`,
+        [isInGo ? goExample : nodeExample],
       );
     return lines.length === 1 ? own : own.slice(-1);
   });
   const replicas = steps.map((step, at) => {
     const envFiles = [...step.loaded.values()].includes(null) ? ['.env'] : [];
-    return { host: hostName(at), ...startOf(project, step, merged(step.loaded, step.env), envFiles) };
+    const start = startOf(project, step, merged(step.loaded, step.env), envFiles);
+    return { host: hostName(at), ...start, ...(step.goBuild && { goBuild: step.goBuild }) };
   });
   return { replicas, programs: [], servers: {}, leftOut: [] };
 }

@@ -9,7 +9,7 @@ import type { Service, ServicesOptions } from '../services/services.ts';
 /** One replica of a Raft: a program that runs on a host of its own. */
 export interface RaftReplica extends Pick<
   Service,
-  'run' | 'args' | 'aliases' | 'addresses' | 'modules' | 'addons' | 'commands'
+  'run' | 'goBuild' | 'args' | 'aliases' | 'addresses' | 'modules' | 'addons' | 'commands'
 > {
   /** Its environment variables. */
   readonly env?: { readonly [name: string]: string };
@@ -192,6 +192,7 @@ function checkReplica(name: string, replica: RaftReplica, needsPort: boolean): v
     );
   checkNames(`replica "${name}"`, replica, {
     run: true,
+    goBuild: true,
     args: true,
     aliases: true,
     addresses: true,

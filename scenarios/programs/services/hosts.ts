@@ -3,31 +3,40 @@ import type { Ports } from '../../../core/ports.ts';
 import type { Program } from '../../../sim/guest/index.ts';
 import { isBuiltInProgram } from '../../../sim/guest/index.ts';
 import { attachServer, definitionOf, kindOf } from '../../../sim/servers/index.ts';
+import type { GoTarget } from '../go/target.ts';
 import { serveExports } from './exports.ts';
 import { fixedAddressesOf } from './fixed-addresses.ts';
+import { goServiceOf } from './go-service.ts';
 import type { Service } from './service.ts';
 import { checkZone, EXAMPLE, filesOf, HOSTS_MAX, refuse } from './service.ts';
 
 export type NamedService = Service & { readonly name: string };
 
 /** The settings that all programs of a system share, also its clients and jobs. */
-type CommonSettings = Pick<Program, 'node' | 'hideEnvFiles' | 'sharedLocalhost' | 'fixedAddresses'>;
+type CommonSettings = Pick<
+  Program,
+  'node' | 'hideEnvFiles' | 'sharedLocalhost' | 'fixedAddresses' | 'hasGoPeers'
+>;
 
 export interface Hosts {
   readonly common: CommonSettings;
   /** The program of each host. */
   readonly programs: readonly Program[];
   readonly names: Program['names'];
+  /** The Go programs among them. */
+  readonly goTargets: readonly GoTarget[];
 }
 
 /** @throws ScenarioError if the services do not fit together */
 export function hostsOf(all: readonly NamedService[], from: string, settings: CommonSettings): Hosts {
-  const common = { ...settings, ...fixedAddressesOf(all) };
+  const inGo = all.map((service) => goServiceOf(service, from));
+  const goTargets = inGo.flatMap((one) => one?.target ?? []);
+  const common = { ...settings, ...fixedAddressesOf(all), ...(goTargets.length > 0 && { hasGoPeers: true }) };
   const names = new Map<string, readonly number[]>();
   const programs: Program[] = [];
-  for (const service of all) {
+  for (const [at, service] of all.entries()) {
     const { name, replicas = 1, env = {}, restartMs = null, exports = false } = service;
-    const files = filesOf(name, service, from);
+    const files = inGo[at]?.files ?? filesOf(name, service, from);
     const prepare = isBuiltInProgram(files.entry) ? attachServer : exports ? serveExports : undefined;
     const stopping = { isPid1: service.pid1, stopSignal: service.stopSignal as Program['stopSignal'] };
     const hosts: number[] = [];
@@ -40,6 +49,7 @@ export function hostsOf(all: readonly NamedService[], from: string, settings: Co
       const environment = typeof env === 'function' ? env(replica) : env;
       checkZone(own, environment);
       programs.push({
+        prepare,
         ...files,
         ...common,
         ...stopping,
@@ -48,7 +58,6 @@ export function hostsOf(all: readonly NamedService[], from: string, settings: Co
         argv: [...files.argv, ...(service.replicaArgs?.(replica) ?? [])],
         env: environment,
         restartMs,
-        prepare,
       });
     }
     names.set(name, hosts);
@@ -63,7 +72,7 @@ export function hostsOf(all: readonly NamedService[], from: string, settings: Co
   if (programs.length > HOSTS_MAX) {
     refuse(`it has ${programs.length} hosts; the limit is ${HOSTS_MAX}`, 'Run fewer replicas.');
   }
-  return { common, programs, names };
+  return { common, programs, names, goTargets };
 }
 
 /** @throws ScenarioError if an alias is the name of another service or host */

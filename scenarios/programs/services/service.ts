@@ -11,8 +11,16 @@ import { addonsOf, standInsOf } from './module-options.ts';
 
 /** A program and its settings. */
 export interface Service {
-  /** File to run, relative to the file that calls `services()`. */
+  /**
+   * File to run, relative to the file that calls `services()`. For a Go program, this is the folder of its
+   * package `main`, or a file of it.
+   */
   readonly run: string;
+  /**
+   * For a Go program: further arguments of `go build`, which runs in its folder. These are flags, and more
+   * files if `run` is a file: `['-tags=test', 'raft.go']`.
+   */
+  readonly goBuild?: readonly string[];
   /** Number of hosts that run it (default 1): `shop-1`, `shop-2` … The name `shop` stands for all of them. */
   readonly replicas?: number;
   /** Further names by which programs find its hosts: `['db_1']`. Several services may share one. */
@@ -107,6 +115,7 @@ export function checkService(name: string, given: string | Service): Service {
   const service = typeof given === 'string' ? { run: given } : given;
   const names = {
     run: true,
+    goBuild: true,
     replicas: true,
     aliases: true,
     addresses: true,

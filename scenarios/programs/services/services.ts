@@ -11,6 +11,7 @@ import { ownWork } from '../../../sim/heartbeat.ts';
 import { definitionOf, hasFixedAddress, kindOf, protocols } from '../../../sim/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import type { System } from '../../engine/author/scenario.ts';
+import { buildOf, type GoBuild } from '../go/build.ts';
 import { withSettings } from '../schedule/run-inputs.ts';
 import { programRuntime } from '../runtime/runtime.ts';
 import { inPhase } from '../../engine/run/phases.ts';
@@ -107,8 +108,10 @@ export function services(
   const serverJob = setUp?.serverJobOf(replicated);
   const earlier =
     serverJob === undefined ? null : setUpOf(options.setup?.slice(0, serverJob.index), hosts, from);
+  const goBuilds = (): GoBuild[] => hosts.goTargets.map((target) => buildOf(target));
   const prepare = (): void => {
     prepareServers(kinds);
+    goBuilds();
     setUp?.ensure();
     earlier?.ensure();
   };
@@ -147,6 +150,9 @@ export function services(
       };
     }),
     folders: [...new Set(programs.map(({ entry }) => projectOf(entry).real))],
+    ...(hosts.goTargets.length > 0 && {
+      goFolders: () => [...new Set(goBuilds().flatMap(({ folders }) => folders))],
+    }),
     filesOfSetUp: () => setUp?.files ?? [],
     selectors: () => new NotedSelectors(),
     selectorNames: notedSelectorNames,
@@ -166,6 +172,7 @@ export function services(
       { ...options, from, setup: programs.map(({ name }) => setUp?.dataOf(name)?.id) },
       all.map((service) => ({ ...service, env: null, replicaArgs: null })),
       programs.map((program) => ({ ...program, names: null, prepare: null })),
+      ...goBuilds().map(({ file }) => file),
     ];
   });
 }

@@ -103,7 +103,7 @@ export class LifeCycle implements Life {
     this.#drop();
   }
 
-  exit(code: number, signal?: string): void {
+  exit(code: number, signal?: string, goFrames?: string): void {
     const state = this.#state;
     if (state.name === 'failing') return;
     flushOutput(this.#guest);
@@ -113,6 +113,7 @@ export class LifeCycle implements Life {
     const served = port === undefined ? '' : ` while it ${LISTENED_ON_PORT} ${port}`;
     const error = Object.assign(new Error(`exit code ${code}${served}`), { name: 'process.exit' });
     if (state.name === 'exiting') error.stack = state.call.stack!;
+    if (goFrames !== undefined) Object.assign(error, { name: 'os.Exit', stack: goFrames });
     this.end({ code, failure: this.#owner.failureOf(error, 'exit'), isClean, signal });
   }
 

@@ -8,13 +8,21 @@ import { isOwnCode } from '../checkout/own-code.ts';
 
 const used = new Set<string>();
 const entries = new Map<string, string>();
+/** The Go programs of the run, as entries of the list, with the Go that has built each. */
+const goBinaries = new Map<string, string>();
 
 /** @param file a real path */
 export function noteFile(file: string): void {
   used.add(file);
 }
 
+/** @param name is the same on each machine. @param version `go1.26.3` */
+export function noteGoBinary(name: string, digest: string, version: string): void {
+  goBinaries.set(`${digestOf(name)}:${digestOf(digest)}`, version);
+}
+
 export function forgetFiles(): void {
+  goBinaries.clear();
   used.clear();
 }
 
@@ -23,13 +31,22 @@ export function usedFiles(): readonly string[] {
 }
 
 /** As `FileDigests`. An env file may differ between machines. */
-export function digestsOfFiles(): { readonly packages: string; readonly programs: string } {
+export function digestsOfFiles(): {
+  readonly packages: string;
+  readonly programs: string;
+  readonly go?: string;
+} {
   const files = [...used].filter((file) => !isOwnCode(file) && !isEnvFile(file));
   const isOfPackage = (file: string): boolean => file.includes('/node_modules/');
-  const listOf = (some: readonly string[]): string => some.map(entryOf).sort().join(' ');
+  const listOf = (some: readonly string[], more: readonly string[] = []): string =>
+    [...some.map(entryOf), ...more].sort().join(' ');
   return {
     packages: listOf(files.filter(isOfPackage)),
-    programs: listOf(files.filter((file) => !isOfPackage(file))),
+    programs: listOf(
+      files.filter((file) => !isOfPackage(file)),
+      [...goBinaries.keys()],
+    ),
+    ...(goBinaries.size > 0 && { go: [...new Set(goBinaries.values())].sort().join(', ') }),
   };
 }
 

@@ -16,8 +16,11 @@ export interface ProgramEnd {
 }
 
 export interface Life {
-  /** The program calls `process.exit`, or gets a signal that ends it. */
-  exit(code: number, signal?: string): void;
+  /**
+   * The program calls `process.exit`, or gets a signal that ends it.
+   * @param goFrames for a Go program, which calls `os.Exit`: the lines of its stack
+   */
+  exit(code: number, signal?: string, goFrames?: string): void;
   /** An error that nothing has handled ends the program. Its listeners of `exit` still run. */
   fail(error: unknown, kind?: Uncaught, code?: number): void;
   /** Ends it at once: nothing of it runs any more, and its sockets close. */

@@ -9,6 +9,7 @@ import type { Broker } from '../../wire/broker.ts';
 import { Payloads, withoutExchange, type Payload } from '../../wire/payloads.ts';
 import { outside } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
+import { perBoot } from '../program/per-boot.ts';
 import { latestReturns } from './call-stacks.ts';
 import { currentWriter, type Writer } from './origins.ts';
 import { hasLines, stacksOf } from './tracing.ts';
@@ -175,9 +176,18 @@ function wantsLines(guest: Guest): boolean {
   return hasLines(guest) && stacksOf(guest) !== 'none';
 }
 
+const givenLinesOf = perBoot((): { lines?: readonly string[] } => ({}));
+
+/** For a program whose stack JavaScript cannot see. @param lines the innermost first */
+export function nextWriteIsAt(guest: Guest, lines: readonly string[]): void {
+  givenLinesOf(guest).lines = lines;
+}
+
 /** A handler that returns its reply has left the stack, so the latest `return` statements follow. */
 function linesOf(guest: Guest, earlier?: Writer | null): readonly string[] {
   if (!wantsLines(guest)) return [];
+  const { lines: given } = givenLinesOf(guest);
+  if (given !== undefined) return given;
   const { stack = [], sender, place } = earlier ?? currentWriter(guest);
   const own = stack.flatMap(({ owner, line }) => (owner === '' ? line : []));
   return [...new Set([...own, sender, place, ...latestReturns(guest)])].filter((line) => line !== '');

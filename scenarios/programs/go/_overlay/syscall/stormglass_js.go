@@ -1,0 +1,131 @@
+// Added to the package syscall: the calls of Linux that stores such as bbolt need. Go itself serves files.
+
+package syscall
+
+import (
+	"runtime"
+	"unsafe"
+)
+
+//go:wasmimport stormglass refuse
+func hostRefuse(what string)
+
+//go:wasmimport stormglass print
+//go:noescape
+func hostPrint(fd int32, text unsafe.Pointer, length int32)
+
+//go:wasmimport stormglass mapFile
+func hostMapFile(memory unsafe.Pointer, length int32, fd int32, offset float64)
+
+//go:wasmimport stormglass unmapFile
+func hostUnmapFile(memory unsafe.Pointer)
+
+// StormglassRefuse tells Stormglass that the program needs something that is not simulated.
+func StormglassRefuse(what string) Errno {
+	runtime.StormglassStack(true)
+	hostRefuse(what)
+	return ENOSYS
+}
+
+func hostWriteOutput(fd int, text []byte) (int, error) {
+	hostPrint(int32(fd), unsafe.Pointer(unsafe.SliceData(text)), int32(len(text)))
+	return len(text), nil
+}
+
+// hostCall serves a system call by its number on linux/amd64.
+func hostCall(number, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, errno Errno) {
+	switch number {
+	case SYS_FSYNC, SYS_FDATASYNC:
+		errno, _ = Fsync(int(a1)).(Errno)
+	case SYS_FTRUNCATE:
+		errno, _ = Ftruncate(int(a1), int64(a2)).(Errno)
+	case SYS_MMAP:
+		r1, errno = hostMap(int(a5), int64(a6), a2, int(a3), int(a4))
+	case SYS_MUNMAP:
+		hostUnmap(a1)
+	case SYS_FALLOCATE:
+		// Some file systems lack it, so programs know another way.
+		errno = EOPNOTSUPP
+	case SYS_IOCTL:
+		errno = ENOTTY
+	case SYS_FLOCK, SYS_FCNTL:
+		// A host runs one process, so no other one can hold a lock on a file.
+	case SYS_MADVISE, SYS_FADVISE64, SYS_SYNC_FILE_RANGE, SYS_MLOCK, SYS_MUNLOCK, SYS_SETSOCKOPT:
+		// These change only the speed.
+	default:
+		errno = StormglassRefuse("a system call")
+	}
+	return r1, 0, errno
+}
+
+// A store may map gigabytes ahead of its data, and WebAssembly has only four. Nothing reads beyond the end of
+// a file, so a longer mapping needs memory only for its beginning.
+const hostMappedMax = 64 << 20
+
+type hostMapping struct {
+	memory unsafe.Pointer
+	size   uintptr
+}
+
+var hostMappings = map[uintptr]hostMapping{}
+
+// hostMap copies a file into memory. Stormglass then repeats each write to that file in the copy.
+func hostMap(fd int, offset int64, length uintptr, protection, flags int) (uintptr, Errno) {
+	isFile := flags&MAP_ANON == 0
+	if isFile && protection&PROT_WRITE != 0 {
+		return 0, StormglassRefuse("writing to a mapped file")
+	}
+	if isFile {
+		length = min(length, hostMappedMax)
+	}
+	memory := runtime.StormglassAllocate(length)
+	if memory == nil {
+		return 0, StormglassRefuse("more than 4 GB of memory")
+	}
+	hostMappings[uintptr(memory)] = hostMapping{memory, length}
+	if isFile {
+		hostMapFile(memory, int32(length), int32(fd), float64(offset))
+	}
+	return uintptr(memory), 0
+}
+
+func hostUnmap(address uintptr) {
+	if mapping, isMapped := hostMappings[address]; isMapped {
+		delete(hostMappings, address)
+		hostUnmapFile(mapping.memory)
+		runtime.StormglassFree(mapping.memory, mapping.size)
+	}
+}
+
+func Mmap(fd int, offset int64, length int, protection int, flags int) ([]byte, error) {
+	address, errno := hostMap(fd, offset, uintptr(length), protection, flags)
+	if errno != 0 {
+		return nil, errno
+	}
+	return unsafe.Slice((*byte)(hostMappings[address].memory), length), nil
+}
+
+func Munmap(mapped []byte) error {
+	hostUnmap(uintptr(unsafe.Pointer(unsafe.SliceData(mapped))))
+	return nil
+}
+
+// The package golang.org/x/sys/unix calls this function by its name.
+//
+//go:linkname prlimit
+func prlimit(_ int, _ int, _ *Rlimit, old *Rlimit) error {
+	if old != nil {
+		*old = Rlimit{Cur: 1 << 20, Max: 1 << 20}
+	}
+	return nil
+}
+
+func Getrlimit(resource int, limit *Rlimit) error { return prlimit(0, resource, nil, limit) }
+func Setrlimit(int, *Rlimit) error                { return nil }
+func Fdatasync(fd int) error                      { return Fsync(fd) }
+func Fallocate(int, uint32, int64, int64) error   { return EOPNOTSUPP }
+func Flock(int, int) error                        { return nil }
+func FcntlFlock(uintptr, int, *Flock_t) error     { return nil }
+func Madvise([]byte, int) error                   { return nil }
+func Mlock([]byte) error                          { return nil }
+func Munlock([]byte) error                        { return nil }

@@ -1,0 +1,47 @@
+/** Reads the command `go run` in a start line. It runs nothing. */
+import { posix } from 'node:path';
+import { findGoProgram } from '../go/target.ts';
+import type { Project } from '../project/project.ts';
+import { leadingOptions } from '../project/shell.ts';
+import type { Step } from '../project/steps.ts';
+
+export type StartStep = Step & { readonly goBuild?: readonly string[] | undefined };
+
+const WITH_VALUE = /^--?(C|p|tags|mod|modfile|ldflags|gcflags|asmflags|compiler|exec|toolexec|pgo|overlay)$/;
+/** WebAssembly has no detector of races, and the others are about running or printing. */
+const LEFT_OUT = /^--?(C|race|msan|asan|exec|v|x|n|a|work)$/;
+
+/** Each step `go run` gets its package, or its first file, as `file`. */
+export function withGoRuns(project: Project, steps: readonly Step[]): StartStep[] {
+  let folder = '.';
+  return steps.map((step) => {
+    if (step.tool === 'cd') folder = posix.join(folder, step.args[0] ?? '');
+    return step.tool === 'go' ? { ...step, ...goRunIn(project, folder, step.args) } : step;
+  });
+}
+
+/** Null unless the words run a package of this project. */
+function goRunIn(project: Project, from: string, words: readonly string[]): Partial<StartStep> | null {
+  const before = leadingOptions(words, WITH_VALUE);
+  if (before.rest[0] !== 'run') return null;
+  const { options: own, rest } = leadingOptions(before.rest.slice(1), WITH_VALUE);
+  const options = [...before.options, ...own];
+  const folder = posix.join(from, options.find(([name]) => name === '-C')?.[1] ?? '');
+  const flags = options
+    .filter(([name]) => !LEFT_OUT.test(name))
+    .map(([name, value]) => (value === '' ? name : `${name}=${value}`));
+  const end = rest.findIndex((word) => !word.endsWith('.go'));
+  const named = rest.slice(0, end < 0 ? rest.length : Math.max(1, end));
+  const [first, ...others] = named.map((word) => pathOf(project, folder, word));
+  if (first === undefined || findGoProgram(project.root, first) === null) return null;
+  const goBuild = [...flags, ...others.map((file) => posix.basename(file))];
+  return { file: first, args: rest.slice(named.length), goBuild: goBuild.length === 0 ? undefined : goBuild };
+}
+
+/** A package may also be named by its import path, or as `*.go`. */
+function pathOf(project: Project, folder: string, word: string): string {
+  const module = /^module\s+"?([^\s"]+)/m.exec(project.peek(posix.join(folder, 'go.mod')))?.[1];
+  const isImportPath = module !== undefined && `${word}/`.startsWith(`${module}/`);
+  const path = isImportPath ? word.slice(module.length) : word.replace(/\*\.go$/, '');
+  return posix.join(folder, path).replace(/(?<=.)\/$/, '');
+}

@@ -1,0 +1,43 @@
+/** A service whose program is written in Go. */
+import { inspect } from 'node:util';
+import { runGo, type Program } from '../../../sim/guest/index.ts';
+import { buildOf } from '../go/build.ts';
+import { findGoProgram, goTargetOf, type GoTarget } from '../go/target.ts';
+import { findFile, refuse, type Service } from './service.ts';
+
+export interface GoService {
+  readonly target: GoTarget;
+  readonly files: Pick<Program, 'entry' | 'entryModule' | 'argv' | 'prepare'>;
+}
+
+const FOR_NODE = ['versions', 'commands', 'modules', 'addons', 'exports'] as const;
+/** The binary takes the place of all modules. */
+const NO_MODULE = { file: '/app/main.cjs', text: '' };
+
+/**
+ * Null if its program is for Node.
+ * @throws ScenarioError if it has an option for the other language
+ */
+export function goServiceOf(service: Service & { readonly name: string }, from: string): GoService | null {
+  const { name, run, goBuild, args = [] } = service;
+  const isForNode = !run.endsWith('.go') && findFile(from, run) !== null;
+  const entry = isForNode ? null : findGoProgram(from, run);
+  if (isForNode && goBuild !== undefined)
+    refuse(`"${name}" has goBuild, but ${run} is no Go program`, 'Remove it.');
+  if (entry === null) return null;
+  const misplaced = FOR_NODE.find(
+    (option) => Object.keys(service[option] ?? []).length > 0 || service[option] === true,
+  );
+  if (misplaced !== undefined)
+    refuse(`"${name}" is a Go program, and ${misplaced} works only for Node`, `Remove ${misplaced}.`);
+  if (goBuild !== undefined && !(Array.isArray(goBuild) && goBuild.every((one) => typeof one === 'string')))
+    refuse(
+      `goBuild of "${name}" must be a list of texts; got ${inspect(goBuild)}`,
+      "Write goBuild: ['-tags=test'].",
+    );
+  const target = goTargetOf(entry, goBuild);
+  return {
+    target,
+    files: { entry, entryModule: NO_MODULE, argv: args, prepare: (guest) => runGo(guest, buildOf(target)) },
+  };
+}
