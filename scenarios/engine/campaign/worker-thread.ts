@@ -5,7 +5,7 @@
 import { Worker } from 'node:worker_threads';
 import { freeLocksOf } from '../../../sim/platform/once.ts';
 import { joinThreads } from '../../../sim/platform/shared-map.ts';
-import { whereBusy } from '../run/where-busy.ts';
+import { goLoopIn, whereBusy } from '../run/where-busy.ts';
 import { masked } from '../secrets/mask.ts';
 import { masking } from './masking.ts';
 import { Watchdog, WorkerTime } from './watchdog.ts';
@@ -215,6 +215,8 @@ class WorkerThread implements RunWorker {
     const frames = await whereBusy(this.#thread);
     // The worker answered meanwhile.
     if (this.#settle !== asked) return;
+    const problem = goLoopIn(frames);
+    if (problem !== null) this.#take()?.resolve({ type: 'refused', problem });
     this.#lost('silent', 'it showed no sign of life', frames);
     void this.#thread.terminate();
   }

@@ -7,6 +7,7 @@ import { isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Worker } from 'node:worker_threads';
 import { slashed } from '../../../sim/platform/real-paths.ts';
+import type { InputProblem } from '../input/input-error.ts';
 
 /** Longest wall time to wait for the next answer, in ms. */
 const patienceMs = 10_000;
@@ -86,10 +87,13 @@ function framesOf(session: Session, threadId: number): Promise<readonly string[]
       // However busy the machine is, there is progress.
       limit.refresh();
       if (method !== 'Debugger.paused') return;
-      const frames = (reported?.callFrames ?? []).flatMap((frame) => {
-        const file = files.get(frame.location.scriptId) ?? null;
-        return file === null ? [] : [textOf(frame, file)];
-      });
+      const all = reported?.callFrames ?? [];
+      const frames =
+        goFramesIn(all) ??
+        all.flatMap((frame) => {
+          const file = files.get(frame.location.scriptId) ?? null;
+          return file === null ? [] : [textOf(frame, file)];
+        });
       looks += 1;
       if (frames.length === 0 && looks < looksMax) {
         send('Debugger.stepInto');
@@ -99,6 +103,34 @@ function framesOf(session: Session, threadId: number): Promise<readonly string[]
     });
     session.post('NodeWorker.enable', { waitForDebuggerOnStart: false });
   });
+}
+
+const IN_GO = 'in the Go function ';
+
+/** Null unless a Go program runs. WebAssembly has the names of its functions, but no lines. */
+function goFramesIn(all: readonly CallFrame[]): readonly string[] | null {
+  const names = all.map(({ functionName }) => functionName.replace(/^\$/, ''));
+  const entry = names.indexOf('wasm_pc_f_loop');
+  if (entry < 0) return null;
+  const name = names
+    .slice(0, entry)
+    .find((one) => one.includes('.') && !/^(runtime|internal|sync)[._]/.test(one));
+  return [`${IN_GO}${name ?? names[0]}`];
+}
+
+/**
+ * Null unless these frames of `whereBusy` are in a Go program. Go would preempt such a loop on a real machine,
+ * so it need not be a mistake.
+ */
+export function goLoopIn([frame]: readonly string[]): InputProblem | null {
+  if (frame?.startsWith(IN_GO) !== true) return null;
+  return {
+    code: 'UNSUPPORTED',
+    message: `A goroutine loops without waiting, ${frame}. In the simulation nothing can preempt it, so the run was ended.`,
+    next: [
+      'try: let the loop wait, for example with time.Sleep(time.Millisecond), or with select {} in place of for {}',
+    ],
+  };
 }
 
 function textOf({ functionName, location }: CallFrame, file: string): string {

@@ -1,0 +1,134 @@
+// A program for the tests. Its first argument chooses what it does.
+package main
+
+import (
+	"bufio"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"log"
+	"net"
+	"net/http"
+	"os"
+	"os/exec"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+)
+
+var modes = map[string]func(){
+	"chance": chance, "serve": serve, "poll": poll, "sockets": sockets, "files": files,
+	"panic": panicByChance, "fatal": fatal, "child": child, "udp": udp, "spin": spin,
+}
+
+func main() { modes[os.Args[1]]() }
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		log.Fatal(err)
+	}
+	return value
+}
+
+// chance prints each choice that Go leaves open.
+func chance() {
+	var keys, order string
+	for key := range map[string]bool{"a": true, "b": true, "c": true, "d": true} {
+		keys += key
+	}
+	var group sync.WaitGroup
+	for _, name := range []string{"1", "2", "3", "4"} {
+		group.Add(1)
+		go func() { order += name; group.Done() }()
+	}
+	group.Wait()
+	fmt.Println(order, keys, rand.Text(), time.Now().UnixNano(), &keys)
+}
+
+// serve answers with the name of its host, and asks a service for Node at its start.
+func serve() {
+	http.HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, must(os.Hostname())) })
+	go func() {
+		time.Sleep(100 * time.Millisecond)
+		fmt.Println(string(must(io.ReadAll(must(http.Get("http://node:3000/")).Body))))
+	}()
+	log.Fatal(http.ListenAndServe(":8000", nil))
+}
+
+// poll waits in busy loops, which only a preemption would end.
+func poll() {
+	var lock sync.Mutex
+	isDone, done := false, make(chan bool)
+	time.AfterFunc(time.Second, func() { lock.Lock(); isDone = true; lock.Unlock() })
+	for isSeen := false; !isSeen; {
+		lock.Lock()
+		isSeen = isDone
+		lock.Unlock()
+	}
+	time.AfterFunc(time.Second, func() { close(done) })
+	for done != nil {
+		select {
+		case <-done:
+			done = nil
+		default:
+		}
+	}
+	for began := time.Now(); time.Since(began) < time.Second; {
+	}
+	fmt.Println("done")
+}
+
+func sockets() {
+	listener := must(net.Listen("tcp", "127.0.0.1:0"))
+	client := must(net.Dial("tcp", listener.Addr().String()))
+	server := must(listener.Accept())
+	fmt.Println("peers agree:", server.RemoteAddr().String() == client.LocalAddr().String())
+	server.SetReadDeadline(time.Now().Add(time.Millisecond))
+	_, err := server.Read(make([]byte, 1))
+	fmt.Println("timeout:", errors.Is(err, os.ErrDeadlineExceeded))
+	server.SetReadDeadline(time.Time{})
+	go func() { io.WriteString(client, strings.Repeat("x", 1<<20)); client.(*net.TCPConn).CloseWrite() }()
+	fmt.Println("read:", len(must(io.ReadAll(server))))
+	fmt.Fprintln(server, "still open")
+	server.Close()
+	fmt.Print(must(bufio.NewReader(client).ReadString('\n')))
+	_, err = net.Listen("tcp", listener.Addr().String())
+	fmt.Println("in use:", errors.Is(err, syscall.EADDRINUSE))
+	listener.Close()
+	_, err = net.Dial("tcp", listener.Addr().String())
+	fmt.Println("refused:", errors.Is(err, syscall.ECONNREFUSED))
+	_, err = net.LookupHost("nobody")
+	fmt.Println(err)
+}
+
+// files uses a file as bbolt does.
+func files() {
+	file := must(os.OpenFile("data", os.O_RDWR|os.O_CREATE|os.O_SYNC, 0o600))
+	fd := int(file.Fd())
+	must(file.WriteString("old old"))
+	mapped := must(syscall.Mmap(fd, 0, 10<<30, syscall.PROT_READ, syscall.MAP_SHARED))
+	fmt.Println(string(mapped[:7]), syscall.Flock(fd, syscall.LOCK_EX))
+	must(file.WriteAt([]byte("new"), 4))
+	fmt.Println(string(mapped[:7]))
+	fmt.Println(syscall.Fdatasync(fd), syscall.Munmap(mapped))
+}
+
+func panicByChance() {
+	var votes map[string]int
+	var entries []int
+	if time.Now().UnixNano()/1000%2 == 0 {
+		votes["a"] = 1
+	}
+	fmt.Println(entries[3])
+}
+
+func fatal() { log.Fatal("the log is damaged") }
+func child() { must(exec.Command("ls").Output()) }
+func udp()   { must(net.ListenPacket("udp", ":9000")) }
+
+func spin() {
+	for {
+	}
+}
