@@ -7,11 +7,13 @@ import { tapNetwork, type Guest, type Kernel } from '../../../sim/guest/index.ts
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import { exactly, type ExactRun } from '../../engine/author/exactly.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { masked } from '../../engine/secrets/mask.ts';
 import type { RaftOptions } from '../own-raft/options.ts';
 import { clientOptionsOf, raftSystem } from '../own-raft/raft-system.ts';
 import { listenerOf } from '../runtime/raft-messages.ts';
+import { leavingRefusals } from '../runtime/refusals.ts';
 import { soughtInVain } from '../runtime/unserved.ts';
 import { scenario } from '../scenario.ts';
 import { detectedServers } from '../servers/detected.ts';
@@ -106,7 +108,9 @@ function run(order: RaftTry, machines: Machines): SeenRaft {
       kernel.service.life.hasEnded ? (processes[host] ?? []) : processesOf(kernel, from),
     );
   };
-  const { findings, events } = runSeed(exactly(base, plan), 1, { eachSecond, tellStory: false });
+  const runOnce = (): SeedResult => runSeed(exactly(base, plan), 1, { eachSecond, tellStory: false });
+  // Packages of Go often probe for a feature. Without a client, nothing shows yet whether they need it.
+  const { findings, events } = system.goFolders && prober === null ? leavingRefusals(runOnce) : runOnce();
   const [crash] = findings;
   const states = kernels.map((kernel) => kernel.describe());
   const printed = (machines[0]?.printed.flat() ?? []).slice(-PRINTED_MAX);

@@ -143,9 +143,11 @@ class GoProcess {
   }
 
   #refuse(what: string): void {
-    const cause = refusalOf(this.#guest.program.name, what, this.#takeFrames());
+    const { name } = this.#guest.program;
+    const cause = refusalOf(name, what, this.#takeFrames());
     this.#lastRefusal = { cause, atUs: this.#guest.clockUs };
-    noteSimulatorError(cause.message, cause);
+    // A run without faults shows whether this call is only a probe. It may come from any replica there.
+    noteSimulatorError(cause.message, cause, { packageCall: cause.message.slice(name.length) });
   }
 
   /** Runs code of Go, unless the program has ended earlier in this event. */

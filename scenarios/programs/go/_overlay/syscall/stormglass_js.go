@@ -43,6 +43,12 @@ func hostCall(number, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, errno Err
 		r1, errno = hostMap(int(a5), int64(a6), a2, int(a3), int(a4))
 	case SYS_MUNMAP:
 		hostUnmap(a1)
+	case SYS_STATFS, SYS_FSTATFS:
+		Fstatfs(0, *(**Statfs_t)(unsafe.Pointer(&a2)))
+	case SYS_GETPID, SYS_GETTID:
+		r1 = uintptr(Getpid())
+	case SYS_GETUID, SYS_GETEUID, SYS_GETGID, SYS_GETEGID:
+		r1 = uintptr(Getuid())
 	case SYS_FALLOCATE:
 		// Some file systems lack it, so programs know another way.
 		errno = EOPNOTSUPP
@@ -52,6 +58,8 @@ func hostCall(number, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, errno Err
 		// A host runs one process, so no other one can hold a lock on a file.
 	case SYS_MADVISE, SYS_FADVISE64, SYS_SYNC_FILE_RANGE, SYS_MLOCK, SYS_MUNLOCK, SYS_SETSOCKOPT:
 		// These change only the speed.
+	case SYS_GETRUSAGE:
+		// A program takes no processor time in the simulation.
 	default:
 		errno = StormglassRefuse("a system call")
 	}
@@ -120,6 +128,14 @@ func prlimit(_ int, _ int, _ *Rlimit, old *Rlimit) error {
 	return nil
 }
 
+// Fstatfs tells of a large, empty disk. A fault that fills it shows only when a write fails.
+func Fstatfs(_ int, disk *Statfs_t) error {
+	*disk = Statfs_t{Bsize: 4096, Frsize: 4096, Blocks: 1 << 26, Bfree: 1 << 26, Bavail: 1 << 26, Namelen: 255}
+	return nil
+}
+
+func Statfs(_ string, disk *Statfs_t) error       { return Fstatfs(0, disk) }
+func Getrusage(int, *Rusage) error                { return nil }
 func Getrlimit(resource int, limit *Rlimit) error { return prlimit(0, resource, nil, limit) }
 func Setrlimit(int, *Rlimit) error                { return nil }
 func Fdatasync(fd int) error                      { return Fsync(fd) }
