@@ -258,6 +258,8 @@ export interface Finding extends Omit<Violation, 'rule' | 'evidence'> {
    * own comes with its sentence. @internal
    */
   readonly alsoViolated?: readonly { readonly property: string; readonly sentence?: string }[];
+  /** For a lost folder: what identifies the violation that has followed from it. @internal */
+  readonly consequence?: Pick<Finding, 'property' | 'rule' | 'raftRule' | 'topic' | 'variant' | 'details'>;
 }
 
 /** The pieces of a finding's evidence that refer to a request to a server. */

@@ -59,6 +59,11 @@ export interface DiskPlan {
    * only that folder. Default: no, the changes become durable in order.
    */
   readonly reordersNames?: boolean;
+  /**
+   * An fsync of a program's file also syncs the folders with the new names that lead to it. Only the run that
+   * tests whether a violation follows from a lost name has this. @internal
+   */
+  readonly syncsNewNames?: boolean;
 }
 
 /**

@@ -45,7 +45,7 @@ function asItsOwnSmallest(told: ExplainedViolation, isSmallest: boolean): Explai
 
 function knownExplanation({ finding }: ExplainedViolation): Explanation {
   const withoutRuns = { also: [], waits: [], runs: 0 };
-  if (finding.breach === undefined) {
+  if (finding.breach === undefined && finding.consequence === undefined) {
     const condition = 'No experiments were made on this run, so its cause is not known.';
     return { ...withoutRuns, outcome: 'open', condition, isComplete: false };
   }

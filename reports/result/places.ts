@@ -36,6 +36,8 @@ export function thrownAt({ details = [] }: Finding): readonly string[] {
 
 /** The places of a finding, the main one first. They may be in packages. */
 export function placesOf(run: RunWithTimeline): readonly string[] {
+  // The mistake behind a lost folder is a call that is missing, so it has no line.
+  if (run.finding.consequence !== undefined) return [];
   // The lines of other messages would be taken for the mistake's.
   const mistake = run.story?.find(({ isMistake }) => isMistake === true);
   if (mistake !== undefined) return mistake.place === undefined ? [] : [mistake.place];

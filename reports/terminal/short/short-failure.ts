@@ -46,6 +46,7 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
     ...paragraph('  ', finding.message, limitsOf(run).messageLines),
     // These details say who voted and who acknowledged, or what two entries or two leases were.
     ...(citesRaftMessages(finding) ||
+    finding.consequence !== undefined ||
     finding.rule === 'different-logs' ||
     isOfCard(finding) ||
     finding.stuck !== undefined
@@ -71,7 +72,7 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
 function limitsOf({ finding }: ExplainedViolation): typeof usualLimits {
   if (isOfCard(finding)) return cardLimits;
   if (finding.stuck !== undefined) return syncLimits;
-  return citesRaftMessages(finding) ? raftLimits : usualLimits;
+  return citesRaftMessages(finding) || finding.consequence !== undefined ? raftLimits : usualLimits;
 }
 
 /** The lines to change, and the way to them if the details do not have it. */

@@ -59,7 +59,7 @@ export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
       : repro.state === 'gone';
   const gone = known.filter(isGone).map(({ entry }) => entry);
   const upgraded = new Map(
-    known.flatMap(({ entry, covers, repro }) => (repro?.state === 'fails' ? [[entry, covers] as const] : [])),
+    known.flatMap(({ entry, upgrade }) => (upgrade === undefined ? [] : [[entry, upgrade] as const])),
   );
   const wide = campaign === null || (args.numbers ?? []).length > 0 ? [] : toSplit(file, campaign);
   if (findings.length + gone.length + upgraded.size + wide.length === 0) {

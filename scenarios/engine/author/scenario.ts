@@ -390,6 +390,11 @@ export interface ScenarioPlan {
     readonly past: readonly string[];
     /** If set, the plan has only calls of these, after the first ones. */ readonly functions?: readonly string[];
   };
+  /**
+   * A violation keeps its own name even if it follows from a lost folder, as in the repros of releases up to
+   * 0.9. @internal
+   */
+  readonly hasNoLostFolder?: true;
   /** Plain data that the checks of programs have learnt from a run without faults. @internal */
   readonly habits?: object;
   /** The refused probes that the survey has met, although all went well. @internal */

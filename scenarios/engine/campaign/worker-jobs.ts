@@ -127,7 +127,13 @@ export function runJob(
   const isWhole =
     result.secondRun !== undefined || result.findings.every(({ subject }) => subject !== undefined);
   const verified = verify
-    ? verifySeed(scenario, seed, isWhole ? result.hash : null, beat, result.events)
+    ? verifySeed(
+        scenario,
+        seed,
+        isWhole && result.hasSyncedFolders !== true ? result.hash : null,
+        beat,
+        result.events,
+      )
     : null;
   const violated = result.findings.length > 0;
   return {

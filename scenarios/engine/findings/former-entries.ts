@@ -11,13 +11,13 @@ import { replayRun, type Replayed } from '../campaign/replay-run.ts';
 import type { AcquireWorker } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';
 import { sourceOf, type ScenarioDescription } from '../project/scenario-ref.ts';
-import { hasFormerLines } from '../replay/former-plan.ts';
+import { hasFormerLines, isBeforeLostFolders } from '../replay/former-plan.ts';
 import { openRepro } from '../replay/open-repro.ts';
 import { refOf } from '../replay/repro-file.ts';
 import { violationOf } from '../replay/shrunk-repro.ts';
 import { likenessOf } from '../run/same-violation.ts';
 import { formerCoverOf } from '../sources/former-identity.ts';
-import { identityOf, idOf } from '../sources/identity.ts';
+import { asConsequences, identityOf, idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import { stateAfter } from './apply-known.ts';
 import type { KnownFinding } from './known-file.ts';
@@ -27,6 +27,8 @@ export interface Known {
   readonly entry: KnownFinding;
   /** A finding that matches one of these is the known one. */
   readonly covers: readonly string[];
+  /** Only for such an entry, if its repro still fails: the fingerprints that `accept` gives it. */
+  readonly upgrade?: readonly string[];
   /** Only for such an entry: what its repro has shown. `lost`: it matches as in 0.5.0. */
   readonly repro?: { readonly state: 'fails' | 'gone' } | { readonly state: 'lost'; readonly why: string };
 }
@@ -50,9 +52,23 @@ export async function coversOf(
     const isFormer = former.includes(entry);
     if (isFormer) replaying.onReplay?.(former.indexOf(entry) + 1, former.length, releaseOf(entry));
     const shown = isFormer ? await byRepro(entry, replaying) : undefined;
-    all.push(shown !== undefined && releaseOf(entry) === '0.5' ? shown : withOwnFingerprints(entry, shown));
+    const known =
+      shown !== undefined && releaseOf(entry) === '0.5' ? shown : withOwnFingerprints(entry, shown);
+    const asLostFolder = mayBeLostFolder(entry) ? asConsequences(known.covers) : [];
+    const upgrade = known.repro?.state === 'fails' && { upgrade: known.covers };
+    all.push({ ...known, covers: [...known.covers, ...asLostFolder], ...upgrade });
   }
   return all;
+}
+
+/** Only the repro of an entry tells whether its release could name a lost folder. Without one, assume not. */
+function mayBeLostFolder(entry: KnownFinding): boolean {
+  try {
+    return isBeforeLostFolders(openRepro(knownReproPath(entry)));
+  } catch (error) {
+    if (error instanceof InputError) return true;
+    throw error;
+  }
 }
 
 /** Lines were wrong in TypeScript, and stayed in a package if that sent a request later. */

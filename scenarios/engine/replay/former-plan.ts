@@ -8,8 +8,18 @@ export function hasFormerLines({ version }: Repro): boolean {
   return /^0\.[0-6]\./.test(version);
 }
 
-/** Marks the parts that may name a wrong line, so that a run finds them. */
+/** Up to 0.9, a violation that followed from a lost folder was reported under its own name. */
+export function isBeforeLostFolders({ version }: Repro): boolean {
+  return /^0\.[0-9]\./.test(version);
+}
+
 export function markedPlanOf(repro: Repro): Repro['plan'] {
+  const plan = withMarkedLines(repro);
+  return isBeforeLostFolders(repro) ? { ...plan, hasNoLostFolder: true } : plan;
+}
+
+/** Marks the parts that may name a wrong line, so that a run finds them. */
+function withMarkedLines(repro: Repro): Repro['plan'] {
   if (!hasFormerLines(repro)) return repro.plan;
   const plan = structuredClone(repro.plan);
   if (plan.seeks !== undefined && plan.seeks.past.length > 0)

@@ -93,8 +93,8 @@ export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildTi
   });
   if (!request.whatIf || finding === null || request.finding !== null || plan.trials !== undefined)
     return { page };
-  // A message that broke a rule of Raft is the cause, so no run needs to look for one.
-  if (finding.breach !== undefined) return { page };
+  // A message that broke a rule of Raft is the cause, and so is a lost folder. No run needs to look for one.
+  if (finding.breach !== undefined || finding.consequence !== undefined) return { page };
   const { decisions = [] } = pinned ?? {};
   const reported = { ...result, findings: [finding] };
   const { progressBoundUs } = scenario;

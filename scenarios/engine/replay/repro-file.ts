@@ -47,9 +47,10 @@ export function makeRepro(
   const [violation] = result.findings;
   if (violation === undefined) throw new Error(`seed ${result.seed} of ${ref.name} violated nothing`);
   const { world, clients, stages, groups, habits, atEnd, ignore, seeks, trials, harmlessRefusals } = plan;
+  const stored = { world, clients, stages, groups, habits, atEnd, ignore, seeks, trials, harmlessRefusals };
   const { data, masks } = maskForStoring({
     configuration: plan.configuration ?? null,
-    plan: { world, clients, stages, groups, habits, atEnd, ignore, seeks, trials, harmlessRefusals },
+    plan: { ...stored, hasNoLostFolder: plan.hasNoLostFolder },
   });
   const repro = {
     schema: reproSchemaVersion,

@@ -1,5 +1,6 @@
 /** Options and result of running one seed. Campaigns, replays, the test runner and benchmarks share them. */
 import type { Process } from '../../../core/ports.ts';
+import type { FolderLoss } from '../../../properties/raft/lost-folder.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { FileDigests } from '../../../reports/terminal/replay-answer.ts';
 import type { Envelope, Observation } from '../../../core/observe.ts';
@@ -111,9 +112,18 @@ export interface SeedResult extends SeedOutcome {
   /**
    * Set if the finding comes from a second run. The hash and the counts above are those of the first run,
    * which has passed. To repeat the second run, pass its `plan` to `runSeed`. `nearMiss` is empty if the
-   * reason for it was that no client of the first run sent a request after a healing.
+   * reason for it was that no client of the first run sent a request after a healing. It is `lost-folder` if
+   * the first run lost a synced file, and the second synced its folder. The hash and the counts are then
+   * those of the second run, which may have passed.
    */
   readonly secondRun?: { readonly nearMiss: string; readonly plan: ScenarioPlan; readonly hash: string };
+  /** Set if power cuts have removed synced files. @internal */
+  readonly folderLosses?: readonly FolderLoss[];
+  /**
+   * The seed's own run has lost a folder. This result, with its hash, is that of the run in which the folders
+   * were synced. @internal
+   */
+  readonly hasSyncedFolders?: true;
   /** Set if each finding has a run of its own, in the order of `findings`. @internal */
   readonly runs?: readonly OwnRun[];
   /** For each limit of a report card that the run has shown, the run that ends at it. @internal */

@@ -10,6 +10,7 @@ import type { Scenario } from '../author/scenario.ts';
 import { withProgressDecided } from './ask-again.ts';
 import { Checkers } from './checkers.ts';
 import { isolated } from './leak-detector.ts';
+import { withLostFolders } from './lost-folders.ts';
 import { makeWorld } from './make-world.ts';
 import { propertiesFor } from './properties-for.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
@@ -35,8 +36,11 @@ export function runSeed(scenario: Scenario, seed: number, options: RunOptions = 
   const plan = options.plan ?? scenario.plan(seed);
   const run = { scenario, seed, plan, options };
   const { secondRuns = asksOnlyForVerdict(options) } = options;
-  if (!secondRuns) return runOnce(run);
-  const result = hasSecondRuns(scenario) ? withSecondRuns(run, runOnce) : runOnce(run);
+  return withLostFolders(run, { isOfSeed: secondRuns, run: secondRuns ? runForVerdict : runOnce, explain });
+}
+
+function runForVerdict(run: Run): SeedResult {
+  const result = hasSecondRuns(run.scenario) ? withSecondRuns(run, runOnce) : runOnce(run);
   return withProgressDecided(run, result, runOnce);
 }
 
@@ -76,6 +80,9 @@ export function explainSeed(
   finding: Finding,
   options: RunOptions = {},
 ): LedTo {
-  const run = { scenario, seed, plan: options.plan ?? scenario.plan(seed), options };
-  return runtimeOf(scenario.system)?.explain(run, finding) ?? isolated(() => whatLedTo(run, finding));
+  return explain({ scenario, seed, plan: options.plan ?? scenario.plan(seed), options }, finding);
+}
+
+function explain(run: Run, finding: Finding): LedTo {
+  return runtimeOf(run.scenario.system)?.explain(run, finding) ?? isolated(() => whatLedTo(run, finding));
 }

@@ -41,10 +41,12 @@ interface Try {
 
 /** Whether the seeds of a scenario get second runs. A run that its author has written is left as it is. */
 export function hasSecondRuns(scenario: Scenario): boolean {
+  return !isHandWritten(scenario) && checksRaft(scenario) && canFinish(scenario);
+}
+
+export function checksRaft({ properties }: Scenario): boolean {
   const ids = [electionSafety.id, leaderCompleteness.id, stateMachineSafety.id];
-  return (
-    !isHandWritten(scenario) && scenario.properties.some(({ id }) => ids.includes(id)) && canFinish(scenario)
-  );
+  return properties.some(({ id }) => ids.includes(id));
 }
 
 /** Whether a violation of this property is what the near misses in logs lead to. */

@@ -58,6 +58,7 @@ function namesOf(run: Run, sources: SourceFiles): Names {
   const { finding } = run;
   const { property, rule = '', data = '', id = idOf(run.scenario, finding, sources) } = finding;
   const mistake = mistakeOf(run);
+  if (finding.consequence !== undefined) return namesOfLostFolder(run, finding.consequence, id, sources);
   if (finding.raftRule !== undefined) return namesInRaft(run, id, sources);
   if (finding.card !== undefined) {
     const untracedId = idOf(
@@ -83,6 +84,28 @@ function namesOf(run: Run, sources: SourceFiles): Names {
   const lines = thrown.length > 1 ? thrown : own.slice(0, 1).map((place) => stableName(place, sources));
   const { fingerprints = [], matches = [] } = lines.length === 0 ? {} : namesAt(property, lines, data, rule);
   return { fingerprints: [id, ...fingerprints], matches: [id, ...matches, ...formerIds] };
+}
+
+/** All lost folders of a scenario are one finding, whichever host and property they hit. */
+function namesOfLostFolder(
+  run: Run,
+  consequence: NonNullable<Finding['consequence']>,
+  id: string,
+  sources: SourceFiles,
+): Names {
+  const { consequence: _consequence, rule: _rule, id: _id, details: _details, ...rest } = run.finding;
+  const former = { ...rest, ...consequence };
+  const finding = { ...former, id: idOf(run.scenario, former, sources) };
+  const { matches } = namesOf({ ...run, finding }, sources);
+  return { fingerprints: [id], matches: [id, ...asConsequences(matches)] };
+}
+
+/**
+ * A known finding of an earlier release may have come from a lost folder, and then covers that by these
+ * names. They differ from fingerprints, so that a lost folder and a bug with its consequence stay apart.
+ */
+export function asConsequences(fingerprints: readonly string[]): readonly string[] {
+  return fingerprints.map((one) => digestOf(['consequence', one]));
 }
 
 /**

@@ -35,12 +35,16 @@ export async function explainShrunk<Run extends ShrunkRun>(
 }
 
 /**
- * A message that broke a rule of Raft is the cause. And in a Raft with many faults, any change elects other
- * leaders, so that each experiment passes and proves nothing.
+ * A message that broke a rule of Raft is the cause, and so is a lost folder. And in a Raft with many faults,
+ * any change elects other leaders, so that each experiment passes and proves nothing.
  */
 function isPointless({ result, smallest }: ShrunkRun): boolean {
   const isOfRaft = isRaftOfProgram(result.counters);
-  return result.findings[0]?.breach !== undefined || (isOfRaft && smallest.after.faults > FEW_FAULTS);
+  const [finding] = result.findings;
+  return (
+    (finding?.breach ?? finding?.consequence) !== undefined ||
+    (isOfRaft && smallest.after.faults > FEW_FAULTS)
+  );
 }
 
 async function inWorker(

@@ -88,10 +88,12 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   const mayHaveRepro =
     first !== undefined || hasLimits || plan.trials !== undefined || options.resolutions !== undefined;
   const files = mayHaveRepro ? installation.digestsOfFiles?.() : undefined;
+  const folderLosses = world.lostNames;
   const result = {
     ...checked,
     ...ledTo,
     ...(files && { files }),
+    ...(folderLosses.length > 0 && { folderLosses }),
     ...(wentPast.size > 0 && { wentPast: [...wentPast] }),
   };
   return {
