@@ -5,6 +5,7 @@ import type { FolderLoss } from '../../../properties/raft/lost-folder.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { markedPlanOf } from '../replay/former-plan.ts';
+import { watching } from '../shrink/try-run.ts';
 import { asConsequences, identityOf, idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import { withLostFolders } from './lost-folders.ts';
@@ -88,6 +89,10 @@ test('an ignored lost folder gives the result of the run with the fsyncs', () =>
     hash: 'synced',
     counters: { ignored: { 'lost-folder': 1 } },
   });
+});
+
+test('the smallest run of a lost folder keeps the checkers that see its consequence', () => {
+  expect(watching(scenario, 'lost-folder').properties).toEqual(scenario.properties);
 });
 
 test('a repro of release 0.9 shows the violation that it has recorded', () => {
