@@ -221,7 +221,7 @@ const orders = {
   ],
   'scenarios/programs': [
     ['schedule', 'project', 'print', 'messages'],
-    ['load'],
+    ['load', 'go'],
     ['runtime'],
     ['services', 'start', 'explain', 'coverage'],
     ['servers', 'set-up', 'self-test', 'jobs'],

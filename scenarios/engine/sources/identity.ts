@@ -14,6 +14,7 @@ type Names = Pick<Identity, 'fingerprints' | 'matches'>;
 
 /** The engine throws these at the line that is wrong. A helper throws others for a mistake of its caller. */
 const ENGINE_ERROR = /\b(Type|Reference|Range|Syntax)Error\b/;
+const GO_RUNTIME_ERROR = /runtime error|nil map|closed channel/;
 
 /** Needs only the finding, so a run can tell its findings apart while it goes on. */
 export function idOf(scenario: string, finding: Finding, sources: SourceFiles): string {
@@ -175,7 +176,18 @@ function namesAt(property: string, lines: readonly string[], data: string, rule?
 }
 
 function thrownLinesOf(finding: Finding, sources: SourceFiles): readonly string[] {
+  const thrown = thrownAt(finding);
+  if (thrown[0]?.includes('.go:') === true) return panicLinesOf(finding, thrown, sources);
   const needsCaller = finding.property === 'no-crashes' && !ENGINE_ERROR.test(finding.message);
-  const own = thrownAt(finding).filter((place) => sources.find(place) !== null);
+  const own = thrown.filter((place) => sources.find(place) !== null);
   return own.slice(0, needsCaller ? 2 : 1).map((place) => stableName(place, sources));
+}
+
+/**
+ * The lines of Go's modules count, too, because most panics of a Raft are in its library. A helper such as
+ * `must(err)` ends a program for a mistake of its caller. There are always two lines, so that no other is used.
+ */
+function panicLinesOf({ message }: Finding, thrown: readonly string[], sources: SourceFiles): readonly string[] {
+  const [first = '', caller = ''] = thrown.map((place) => stableName(place, sources));
+  return [first, GO_RUNTIME_ERROR.test(message) ? '' : caller];
 }

@@ -26,9 +26,13 @@ export function packageOf({ name }: GoFrame): string {
   return name.replace(/\.[^/]*$/, '').replaceAll('%2e', '.');
 }
 
-/** As the stack of an error. The frames of Go itself are left out, as those of Node are. */
+/**
+ * As the stack of an error. The frames of Go itself are left out, as those of Node are. So are those of a
+ * logger that ends the program for its caller, because they are the same for each failure.
+ */
 export function stackText(frames: readonly GoFrame[]): string {
   return frames
+    .slice(frames.findLastIndex(({ name }) => /\.(Panic|Fatal)(f|ln|w)?$/.test(name)) + 1)
     .filter(({ owner }) => owner !== 'go')
     .map(({ name, file, line }) => `\n    at ${name} (${file}:${line})`)
     .join('');

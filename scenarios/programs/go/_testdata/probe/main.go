@@ -20,7 +20,7 @@ import (
 
 var modes = map[string]func(){
 	"chance": chance, "serve": serve, "poll": poll, "sockets": sockets, "files": files,
-	"panic": panicByChance, "fatal": fatal, "child": child, "udp": udp, "spin": spin,
+	"panic": panicByChance, "fatal": fatalByChance, "child": child, "udp": udp, "spin": spin,
 }
 
 func main() { modes[os.Args[1]]() }
@@ -124,7 +124,13 @@ func panicByChance() {
 	fmt.Println(entries[3])
 }
 
-func fatal() { log.Fatal("the log is damaged") }
+func fatalByChance() {
+	if time.Now().UnixNano()/1000%2 == 0 {
+		must(os.Open("log"))
+	}
+	must(os.Open("snapshot"))
+}
+
 func child() { must(exec.Command("ls").Output()) }
 func udp()   { must(net.ListenPacket("udp", ":9000")) }
 

@@ -1,0 +1,121 @@
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { projectOf } from '../../dev/documents/manual.test-support.ts';
+import { needGo } from './go.test-support.ts';
+
+needGo();
+
+const project = projectOf([]);
+const words = (text: string): string => text.replace(/\s+/g, ' ');
+
+/** Writes a scenario for each mode of `_testdata/probe`, which has the mode's name. */
+beforeAll(() => {
+  cpSync(join(import.meta.dirname, '_testdata'), project.folder, { recursive: true });
+  project.write(
+    'node.mjs',
+    `import { createServer } from 'node:http';
+    createServer((_, response) => response.end('hello from Node')).listen(3000);
+    setTimeout(async () => console.log('hello from', await (await fetch('http://go:8000')).text()), 500);`,
+  );
+  project.write(
+    'probe.mjs',
+    `import { scenario, services } from 'stormglass';
+    const of = (name, others) => scenario({
+      name, durationMs: 4_000, properties: [], process: services({ go: { run: './probe', args: [name] }, ...others }),
+    });
+    export const serve = of('serve', { node: './node.mjs' });
+    export const [chance, poll, sockets, files, panic, fatal, child, udp, spin] =
+      'chance poll sockets files panic fatal child udp spin'.split(' ').map((name) => of(name));`,
+  );
+});
+
+const run = (mode: string, flags = '--seeds 1') => project.run(`run ${mode} --scenario probe.mjs ${flags}`);
+
+async function printedBy(mode: string, seed = 1): Promise<string[]> {
+  const { out } = await project.run(`replay ${mode} --scenario probe.mjs --seed ${seed} --trace`);
+  expect(out).toMatch(/^Passed/m);
+  return [...out.matchAll(/ printed +(.*)/g)].map(([, line]) => line!);
+}
+
+describe('a Go program', () => {
+  test('gets all its chance from the seed, also the order of its goroutines', async () => {
+    const [[first], [again], [second]] = [
+      await printedBy('chance'),
+      await printedBy('chance'),
+      await printedBy('chance', 2),
+    ];
+    expect(again).toBe(first);
+    const [order, , secret] = first!.split(' ');
+    expect(second).not.toContain(`${order} `);
+    expect(second).not.toContain(secret);
+  });
+
+  test('and a program for Node call each other', async () => {
+    expect(await printedBy('serve')).toEqual(['hello from Node', 'hello from go']);
+  });
+
+  test('has TCP as on Linux', async () => {
+    expect(await printedBy('sockets')).toEqual([
+      ...['peers agree: true', 'timeout: true', 'read: 1048576', 'still open', 'in use: true'],
+      ...['refused: true', 'lookup nobody: no such host'],
+    ]);
+  });
+
+  test('sees its writes in a mapped file', async () => {
+    expect(await printedBy('files')).toEqual(['old old <nil>', 'old new', '<nil> <nil>']);
+  });
+
+  test('may poll a lock, a channel and the clock', async () => {
+    expect(await printedBy('poll')).toEqual(['done']);
+  });
+});
+
+describe('a finding', () => {
+  test('is made for each panic, with its line and without JavaScript', async () => {
+    const { code, out } = await run('panic', '--seeds 6 --no-shrink');
+    expect(out).toMatch(/crash +probe\/main.go:\d+ +go threw: panic: assignment to entry in nil map/);
+    expect(out).toMatch(/crash +probe\/main.go:\d+ +go threw: panic: runtime error: index out of range/);
+    expect(out).not.toMatch(/\.js\b|wasm/);
+    expect(code).toBe(1);
+  });
+
+  test('has a repro that names its Go, and notices a changed program', async () => {
+    const repro = JSON.parse(readFileSync(join(project.folder, 'stormglass-out/panic-1.json'), 'utf8'));
+    expect(repro.files.go).toMatch(/^go1\.\d+/);
+    await project.expectToReplay('panic-1.json');
+    const source = readFileSync(join(project.folder, 'probe/main.go'), 'utf8');
+    project.write('probe/main.go', source.replace('"panic": panicByChance', '"panic": chance'));
+    const { out } = await project.run('replay stormglass-out/panic-1.json');
+    expect(words(out)).toContain('A file of your programs changed since the repro was made, and it passes now');
+  });
+
+  test('is made for each caller of a helper that ends the program', async () => {
+    const { out } = await run('fatal', '--seeds 6 --no-shrink');
+    expect(out).toContain('Failed: 2 findings');
+    expect(out).toMatch(/open (log|snapshot): No such file/);
+  });
+});
+
+describe('what is not simulated is refused by name', () => {
+  test.each([
+    ['child', 'a child process cannot be simulated in Go. The package main needs it for os/exec.(*Cmd).Output'],
+    ['udp', 'a socket for udp cannot be simulated in Go. The package main needs it for net.ListenPacket'],
+  ])('%s', async (mode, message) => {
+    const { code, out } = await run(mode);
+    expect(words(out)).toMatch(/UNSUPPORTED go \(\S+main.go:\d+\)/);
+    expect(words(out)).toContain(message);
+    expect(code).toBe(2);
+  });
+
+  test('an endless loop', async () => {
+    project.write('quick.config.mjs', 'export default { workers: 1, eventLimitMs: 2_000 };');
+    const { code, out } = await run('spin', '--seeds 1 --config quick.config.mjs');
+    expect(words(out)).toContain('A goroutine loops without waiting, in the Go function main.spin');
+    expect(code).toBe(2);
+  });
+});
+
+test('the project has no new file', () => {
+  expect(readdirSync(project.folder).filter((name) => /^(go\.|\.)/.test(name))).toEqual(['go.mod']);
+});
