@@ -10,3 +10,15 @@ export function joined(chunks: readonly Uint8Array[]): Uint8Array {
   }
   return all;
 }
+
+/** One character for each byte. */
+export function latin1Of(bytes: Uint8Array): string {
+  let text = '';
+  for (const byte of bytes) text += String.fromCharCode(byte);
+  return text;
+}
+
+/** A number that is too large for JavaScript becomes a text, so that it keeps all of its digits. */
+export function numberOrDigits(value: bigint): number | string {
+  return Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
+}

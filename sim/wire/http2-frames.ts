@@ -1,18 +1,21 @@
 /**
- * Frames of HTTP/2, with the layout of RFC 9113. Blocks of headers are plain text: both ends are simulated,
- * and real compression would only make the length of a message depend on earlier ones.
+ * Frames of HTTP/2, with the layout of RFC 9113. Between Node programs, blocks of headers are plain text:
+ * both ends are simulated, and real compression would only make the length of a message depend on earlier
+ * ones. Go programs have an HTTP/2 of their own, whose frames http2-unpacker.ts brings into that form.
  */
 import { Buffer } from 'node:buffer';
 
 /** Types of frames (RFC 9113, section 6). */
 export const DATA = 0;
 export const HEADERS = 1;
+export const PRIORITY = 2;
 export const RST_STREAM = 3;
 export const SETTINGS = 4;
 export const PUSH_PROMISE = 5;
 export const PING = 6;
 export const GOAWAY = 7;
 export const WINDOW_UPDATE = 8;
+export const CONTINUATION = 9;
 export const ALTSVC = 10;
 export const ORIGIN = 12;
 
@@ -20,9 +23,25 @@ export const ORIGIN = 12;
 export const END_STREAM = 1;
 export const ACK = 1;
 export const END_HEADERS = 4;
+export const PADDED = 8;
+export const HAS_PRIORITY = 32;
 
 /** The beginning of what a client sends. */
 export const PREFACE = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
+
+export function hasPreface(data: Uint8Array): boolean {
+  return PREFACE.every((byte, at) => data[at] === byte);
+}
+
+export function withoutPreface(data: Uint8Array): Uint8Array {
+  return hasPreface(data) ? data.subarray(PREFACE.length) : data;
+}
+
+/** A server may send its settings, a frame of type 4 on stream 0, before its client has sent anything. */
+export function isStartOfHttp2(data: Uint8Array): boolean {
+  const isSettings = [0, 0, data[2], SETTINGS, 0, 0, 0, 0, 0].every((byte, at) => data[at] === byte);
+  return isSettings || hasPreface(data);
+}
 
 const HEAD = 9;
 const ID_MASK = 0x7fff_ffff;

@@ -1,9 +1,13 @@
 /** Headers and lengths of messages, as nghttp2 checks them for Node. */
+import type { Header } from './hpack.ts';
 
 /** Node's library separates names, values and flags so. */
 const END = '\0';
 /** Such a header must not be kept in tables for compression. */
 const SENSITIVE = 1;
+
+/** The end that gets this block refuses its message. */
+export const INVALID_BLOCK = `:${END.repeat(3)}`;
 
 /** HTTP does not allow control characters, nor spaces at the ends. Node ignores such headers … */
 
@@ -27,7 +31,24 @@ export interface Headers {
 export function blockOf([text, count]: readonly [text: string, count: number]): string {
   const ends = text.split(END).length - 1;
   const sensitive = text.split(`${END}\x01`).length - 1;
-  return ends + sensitive === count * 3 ? text : `:${END.repeat(3)}`;
+  return ends + sensitive === count * 3 ? text : INVALID_BLOCK;
+}
+
+/** The block in which Node's library would have these headers. */
+export function plainBlockOf(headers: readonly Header[]): string {
+  const texts = headers.map(({ name, value, isSensitive }) =>
+    [name, value, String.fromCharCode(isSensitive ? SENSITIVE : 0)].join(END),
+  );
+  return blockOf([texts.join(''), headers.length]);
+}
+
+/** The reverse of `plainBlockOf`. */
+export function headersOfPlain(block: string): Header[] {
+  return [...block.matchAll(/([^\0]*)\0([^\0]*)\0(.)/gs)].map(([, name = '', value = '', flag = '']) => ({
+    name,
+    value,
+    isSensitive: flag.charCodeAt(0) === SENSITIVE,
+  }));
 }
 
 /** Compression could reveal it, so nghttp2 treats it as sensitive. */
@@ -35,7 +56,7 @@ function isGuessable(name: string, value: string): boolean {
   return name === 'authorization' || (name === 'cookie' && value.length < 20);
 }
 
-/** @returns null: the other end compresses its headers, so it has an HTTP/2 of its own */
+/** @returns null: it is no block of plain headers */
 export function headersIn(block: string): Headers | null {
   const list: string[] = [];
   const sensitive: string[] = [];

@@ -8,19 +8,23 @@ import {
   DATA,
   FrameReader,
   GOAWAY,
+  hasPreface,
   HEADERS,
   ORIGIN,
   PING,
-  PREFACE,
+  PRIORITY,
   PUSH_PROMISE,
   RST_STREAM,
   SETTINGS,
   WINDOW_UPDATE,
+  withoutPreface,
 } from './http2-frames.ts';
 import { headersIn } from './http2-message.ts';
+import { FrameUnpacker } from './http2-unpacker.ts';
 
 /** Names of frames that belong to no message. */
 const names: { readonly [type: number]: string } = {
+  [PRIORITY]: 'PRIORITY',
   [RST_STREAM]: 'RST_STREAM',
   [SETTINGS]: 'SETTINGS',
   [PING]: 'PING',
@@ -41,10 +45,27 @@ const LENGTH_MAX = 2 ** 17;
  * @param only describes this stream
  */
 export function formatHttp2(data: Uint8Array, only?: number): string | null {
-  const reader = readerOf(data);
+  return formatFrames(readerOf(data), new FrameUnpacker(), only);
+}
+
+/** Follows one direction of a connection, because compressed headers refer to those of earlier writes. */
+export class Http2Texts {
+  readonly #reader = new FrameReader();
+  readonly #unpacker = new FrameUnpacker();
+
+  /** As `formatHttp2`, for the frames that end in this write. */
+  format(data: Uint8Array): string | null {
+    this.#reader.add(withoutPreface(data));
+    return formatFrames(this.#reader, this.#unpacker) ?? (hasPreface(data) ? 'HTTP/2' : null);
+  }
+}
+
+function formatFrames(reader: FrameReader, unpacker: FrameUnpacker, only?: number): string | null {
   const messages = new Map<number, string[]>();
   const others: string[] = [];
-  for (let frame = reader.next(); frame !== null; frame = reader.next()) {
+  for (let packed = reader.next(); packed !== null; packed = reader.next()) {
+    const frame = unpacker.unpack(packed);
+    if (frame === null) continue;
     const { type, id } = frame;
     const name = names[type];
     if (name !== undefined) others.push(name);
@@ -74,8 +95,7 @@ export function streamsWithHeaders(data: Uint8Array): ReadonlySet<number> {
 
 function readerOf(data: Uint8Array): FrameReader {
   const reader = new FrameReader();
-  reader.add(data);
-  if (PREFACE.equals(data.subarray(0, PREFACE.length))) reader.skip(PREFACE.length);
+  reader.add(withoutPreface(data));
   return reader;
 }
 
@@ -89,8 +109,9 @@ function formatPart({ type, payload }: Frame): string {
   for (let i = 0; i < list.length; i += 2) all.set(list[i]!, list[i + 1]!);
   const status = all.get(':status');
   if (status !== undefined) return `${status} ${STATUS_CODES[status] ?? ''}`;
-  const path = all.get(':path');
-  if (path !== undefined) return `${all.get(':method')} ${path}`;
+  // A single packet lacks the path if its sender refers to that of an earlier request.
+  if (all.has(':method') || all.has(':path'))
+    return `${all.get(':method') ?? '…'} ${all.get(':path') ?? '…'}`;
   // Trailers. Those of gRPC tell how a call ended.
   const ending = all.get('grpc-status') ?? '0';
   return ending === '0' ? '' : `grpc-status ${ending} ${unescaped(all.get('grpc-message') ?? '')}`;

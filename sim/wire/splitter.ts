@@ -3,6 +3,8 @@ import { joined } from './bytes.ts';
 import { formatChunk } from './format.ts';
 import type { Exchange } from './http-messages.ts';
 import { HttpMessages, isStartOfHttp } from './http-messages.ts';
+import { isStartOfHttp2 } from './http2-frames.ts';
+import { Http2Texts } from './http2.ts';
 import type { Part } from './part.ts';
 import type { NamedProtocol, Protocol } from './protocol.ts';
 import { WebSocketMessages } from './websocket.ts';
@@ -19,6 +21,8 @@ export class Splitter {
   /** The server's, then the client's. */
   readonly #http = [new HttpMessages(this.#exchange), new HttpMessages(this.#exchange)] as const;
   readonly #frames = [new WebSocketMessages(), new WebSocketMessages()] as const;
+  /** Set if a program speaks HTTP/2 on a plain socket, as Go does. */
+  #http2: readonly [Http2Texts, Http2Texts] | undefined;
 
   /** @param protocols those that it knows beside HTTP */
   constructor(protocols: readonly NamedProtocol[] = []) {
@@ -47,8 +51,12 @@ export class Splitter {
     const more: readonly Part[] =
       this.protocol === 'websocket'
         ? this.#frames[side].read(rest)
-        : [{ form: 'bytes', from: 0, to: rest.length, text: this.textOf(rest, isClient) }];
+        : [{ form: 'bytes', from: 0, to: rest.length, text: this.#textOfWrite(rest, isClient) }];
     return [...parts, ...more.map((part) => ({ ...part, from: part.from + at, to: part.to + at }))];
+  }
+
+  #textOfWrite(data: Uint8Array, isClient: boolean): string {
+    return this.#http2?.[isClient ? 1 : 0].format(data) ?? this.textOf(data, isClient);
   }
 
   /** A chunk that has no parts of its own. */
@@ -60,7 +68,8 @@ export class Splitter {
 
   #recognise(first: Uint8Array): void {
     this.#first = isStartOfHttp(first) ? 'http' : 'other';
-    if (this.#first === 'other')
+    if (isStartOfHttp2(first)) this.#http2 = [new Http2Texts(), new Http2Texts()];
+    else if (this.#first === 'other')
       this.#server = this.#protocols.find(({ protocol }) => protocol.recognises(first))?.protocol;
   }
 }

@@ -79,6 +79,8 @@ export class Connection {
   /** The next stream of this end, and the last one of the other end that was accepted. */
   nextId: number;
   lastTaken = 0;
+  /** Whether this end sends its headers in HPACK, which a Go program needs. A server follows its client. */
+  usesHpack = false;
   sentGoaway = false;
   gotGoaway = false;
   /** This end's last frame waits to be sent, and was sent. */

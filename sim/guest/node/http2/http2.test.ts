@@ -315,3 +315,29 @@ test('a program that exits handles no request after that, although it has arrive
   const { lines } = await runHosts(folder, { exits: { file: 'exits.mjs', restartMs: 10 }, asks: 'asks.mjs' });
   expect(lines).toEqual(['/1/2']);
 });
+
+test('a client with an HTTP/2 of its own may compress, pad and split its headers', () =>
+  expectSameStreams(`
+    const frame = (type, flags, id, hex) =>
+      Buffer.concat([Buffer.of(0, 0, hex.length / 2, type, flags, 0, 0, 0, id), Buffer.from(hex, 'hex')]);
+    let left = 2;
+    const server = await serve({}, async (stream, headers) => {
+      let body = '';
+      for await (const data of stream) body += data;
+      tell('stream ' + stream.id, JSON.stringify(headers), body);
+      if (--left > 0) return;
+      stream.session.destroy();
+      server.close();
+    });
+    const socket = net.connect(server.address().port, '127.0.0.1').on('error', () => {}).resume();
+    socket.write(Buffer.concat([
+      Buffer.from('PRI * HTTP/2.0\\r\\n\\r\\nSM\\r\\n\\r\\n'),
+      frame(4, 0, 0, ''),
+      // The requests of RFC 7541, appendix C.4. The first has padding and a priority, and goes on in a
+      // CONTINUATION.
+      frame(1, 8 | 32, 1, '02' + '0000000010' + '828684418cf1e3' + '0000'),
+      frame(9, 4, 1, 'c2e5f23a6ba0ab90f4ff'),
+      frame(0, 8 | 1, 1, '01' + '6869' + '00'),
+      frame(1, 4 | 1, 3, '828684be5886a8eb10649cbf'),
+    ]));
+  `));

@@ -20,6 +20,7 @@ import {
 } from '../../../wire/http2-frames.ts';
 import type { Headers } from '../../../wire/http2-message.ts';
 import { headersIn, isHead } from '../../../wire/http2-message.ts';
+import { FrameUnpacker } from '../../../wire/http2-unpacker.ts';
 import { unsupported } from '../../errors/errors.ts';
 import {
   CANCEL,
@@ -38,6 +39,7 @@ export class Receiver {
   readonly #connection: Connection;
   readonly #sender: Sender;
   readonly #reader = new FrameReader();
+  readonly #unpacker = new FrameUnpacker();
   /** A client begins with a preface, and both ends with settings. */
   #hasPreface: boolean;
   #hasSettings = false;
@@ -71,7 +73,8 @@ export class Receiver {
     while (!this.#connection.isEnding) {
       const frame = reader.next();
       if (frame === null) break;
-      this.#handle(frame);
+      const plain = this.#unpacker.unpack(frame);
+      if (plain !== null) this.#handle(plain, frame.payload.length);
     }
     return 0;
   }
@@ -80,13 +83,14 @@ export class Receiver {
     this.#connection.events.failed(error);
   }
 
-  #handle(frame: Frame): void {
+  /** @param length of its payload as it was sent */
+  #handle(frame: Frame, length: number): void {
     const { type, flags, id, payload } = frame;
     const { events, isServer } = this.#connection;
     const isAnswer = (flags & ACK) !== 0;
     switch (type) {
       case DATA:
-        return this.#gotData(frame);
+        return this.#gotData(frame, length);
       case HEADERS:
         return this.#gotHeaders(frame);
       case PUSH_PROMISE:
@@ -124,14 +128,16 @@ export class Receiver {
     this.#sender.resume(id);
   }
 
-  #gotData({ id, flags, payload }: Frame): void {
+  /** @param length with the padding, which flow control counts too */
+  #gotData({ id, flags, payload }: Frame, length: number): void {
     const { receiving, events, streams } = this.#connection;
-    receiving.receive(payload.length);
+    receiving.receive(length);
     // Node lets each stream limit its own data.
-    this.#sender.update(0, receiving.use(payload.length));
+    this.#sender.update(0, receiving.use(length));
     const stream = streams.get(id);
     if (stream === undefined || stream.isClosing) return;
-    stream.receiving.receive(payload.length);
+    stream.receiving.receive(length);
+    if (length > payload.length) this.used(id, length - payload.length);
     if (!stream.body.takes(payload.length)) return this.#sender.reset(id, PROTOCOL_ERROR);
     if (payload.length > 0) events.data(id, payload);
     if ((flags & END_STREAM) === 0) return;
@@ -151,6 +157,7 @@ export class Receiver {
   }
 
   #gotHeaders({ id, flags, payload }: Frame): void {
+    if (this.#connection.isServer) this.#connection.usesHpack = this.#unpacker.isCompressed === true;
     const headers = headersOf(payload);
     const known = this.#connection.streams.get(id);
     if (known?.isClosing === true || (known === undefined && !this.#accepts(id))) return;

@@ -4,8 +4,10 @@
  * them, and data.
  */
 import { Buffer } from 'node:buffer';
+import { encodeHpack } from '../../../wire/hpack.ts';
 import {
   ACK,
+  CONTINUATION,
   DATA,
   END_HEADERS,
   END_STREAM,
@@ -20,7 +22,7 @@ import {
   SETTINGS,
   WINDOW_UPDATE,
 } from '../../../wire/http2-frames.ts';
-import { isHead } from '../../../wire/http2-message.ts';
+import { headersOfPlain, isHead } from '../../../wire/http2-message.ts';
 import {
   ERR_CANCEL,
   ERR_FRAME_SIZE,
@@ -139,7 +141,7 @@ export class Sender {
     if (id < 0) return id;
     const request: WaitingRequest = {
       id,
-      frame: headersFrame(id, block, source === null),
+      frame: this.#framesOfBlock(HEADERS, source === null ? END_STREAM : 0, id, block),
       cancelled: null,
       check: () => {
         const error = this.#whyNot(block, request);
@@ -172,7 +174,7 @@ export class Sender {
   headers(id: number, block: string, after: Source | 'nothing' | 'later'): void {
     const { streams, limits, events } = this.#connection;
     this.#others.push({
-      frame: headersFrame(id, block, after === 'nothing'),
+      frame: this.#framesOfBlock(HEADERS, after === 'nothing' ? END_STREAM : 0, id, block),
       check: () => {
         const stream = streams.get(id);
         if (stream === undefined || stream.isClosing || stream.hasSentAll) return ERR_STREAM_CLOSED;
@@ -204,9 +206,30 @@ export class Sender {
     const id = this.#nextId();
     if (id < 0) return id;
     this.#connection.open(id, false).hasReceivedAll = true;
-    const payload = [numbers(id), Buffer.from(block, 'latin1')];
-    this.#others.push({ frame: frameOf(PUSH_PROMISE, END_HEADERS, to, payload) });
+    this.#others.push({ frame: this.#framesOfBlock(PUSH_PROMISE, 0, to, block, [numbers(id)]) });
     return id;
+  }
+  /** @param before what the frame has before its headers */
+  #framesOfBlock(
+    type: number,
+    flags: number,
+    id: number,
+    block: string,
+    before: readonly Uint8Array[] = [],
+  ): readonly Uint8Array[] {
+    if (!this.#connection.usesHpack)
+      return frameOf(type, flags | END_HEADERS, id, [...before, Buffer.from(block, 'latin1')]);
+    const all = Buffer.concat([...before, Buffer.from(encodeHpack(headersOfPlain(block)), 'latin1')]);
+    const frames: Uint8Array[] = [];
+    // A real HTTP/2 refuses a longer frame, so the rest follows in frames of the type CONTINUATION.
+    for (let at = 0; at < all.length; at += DATA_MAX) {
+      const end = at + DATA_MAX >= all.length ? END_HEADERS : 0;
+      const piece = [all.subarray(at, at + DATA_MAX)];
+      frames.push(
+        ...(at === 0 ? frameOf(type, flags | end, id, piece) : frameOf(CONTINUATION, end, id, piece)),
+      );
+    }
+    return frames;
   }
 
   reset(id: number, code: number): void {
@@ -274,9 +297,4 @@ export class Sender {
     };
     this.#others.push({ frame, sent });
   }
-}
-
-function headersFrame(id: number, block: string, isEnd: boolean): readonly Uint8Array[] {
-  const flags = END_HEADERS | (isEnd ? END_STREAM : 0);
-  return frameOf(HEADERS, flags, id, [Buffer.from(block, 'latin1')]);
 }

@@ -73,6 +73,7 @@ export class Http2Session extends Handle {
     this.#custom = new Map(customIn(library.settingsBuffer).map((id) => [id, null]));
     this.#inContext = guest.bound((callback: () => void) => callback());
     this.connection = new Connection(type === SERVER, limitsIn(library.optionsBuffer), this.#events());
+    this.connection.usesHpack = guest.program.hasGoPeers === true;
     this.transport = new Transport(this.connection, {
       guest,
       calls,
