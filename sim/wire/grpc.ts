@@ -70,7 +70,7 @@ function textOf(bytes: Buffer): string | null {
   return isPrintable && isUtf8(bytes) ? bytes.toString() : null;
 }
 
-function varintAt(bytes: Buffer, from: number): Read<bigint> {
+export function varintAt(bytes: Uint8Array, from: number): Read<bigint> {
   let value = 0n;
   for (let at = from; at < Math.min(bytes.length, from + VARINT_BYTES_MAX); at += 1) {
     value |= BigInt(bytes[at]! & 0x7f) << BigInt(7 * (at - from));

@@ -140,7 +140,7 @@ function run(order: RaftTry, machines: Machines): SeenRaft {
     })),
     ...(requests !== null && { requests: requests.seen }),
     gaps: masked(listener()?.gaps.all ?? []),
-    hasTraffic: (listener()?.traffic.count ?? 0) > 0,
+    hasTraffic: listener()?.traffic.hasData === true,
     inVain: [
       ...new Set(machines.flatMap(({ setbacks }) => [...setbacks.unknownHosts, ...setbacks.closedPorts])),
     ],

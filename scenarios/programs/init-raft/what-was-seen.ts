@@ -125,7 +125,10 @@ function messageWords(measured: Measured): string {
     return `${listed.format(types)}.${showsLog ? ' From these, Stormglass can check elections and logs.' : ''}`;
   }
   if (start.hasNotes) return 'none was recognised, but the replicas make notes, which the checkers use.';
-  if (start.hasTraffic) return 'none was recognised as a message of Raft.';
+  if (start.hasTraffic || clients?.hasTraffic === true)
+    return gapsOf(measured).length > 0
+      ? 'none was recognised as a message of Raft.'
+      : 'none was recognised as a message of Raft. The replicas do send each other data, but Stormglass cannot read it.';
   return isServed(measured) && mayBeConnected(start, measured.options.services)
     ? 'none was seen. The replicas may talk through another host, whose messages Stormglass does not read.'
     : 'no replica sent another anything. Check that each one gets the addresses of its peers.';

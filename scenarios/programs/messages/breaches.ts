@@ -60,11 +60,15 @@ export class Breaches {
       held.olderRequest = heardAs(heard, message);
   }
 
+  /** Whether its sender has read a request of the leader of a later term. */
+  isOutdated({ from, message }: Heard): boolean {
+    return message.term < (this.#termOfLeader.get(from) ?? 0);
+  }
+
   /** The sender of this message has the entry. */
   holds(shownBy: Heard, entry: EntryFacts): void {
-    const { from, message } = shownBy;
-    const isOutdated = message.term < (this.#termOfLeader.get(from) ?? 0);
-    if (!isOutdated && entry.index > (this.#held.get(from)?.index ?? -1))
+    const { from } = shownBy;
+    if (!this.isOutdated(shownBy) && entry.index > (this.#held.get(from)?.index ?? -1))
       this.#held.set(from, { index: entry.index, term: entry.term, shownBy });
   }
 

@@ -2,8 +2,10 @@
 import { isUtf8 } from 'node:buffer';
 import { JsonObjects } from '../../../sim/wire/json-objects.ts';
 import { messagePackIn, taggedMessagePackIn } from '../../../sim/wire/message-pack.ts';
-import { FRAMING_MAX, type Payload } from '../../../sim/wire/payloads.ts';
+import type { Payload } from '../../../sim/wire/payload.ts';
+import { FRAMING_MAX } from '../../../sim/wire/payloads.ts';
 import { parsed, type Decoded } from './decoded.ts';
+import type { GoDecoder } from './go-decoder.ts';
 import type { DecodeGrpc } from './protobuf.ts';
 import { hasPlaceholder, isOfEngineIo, SocketIoPackets } from './socket-io.ts';
 
@@ -14,15 +16,19 @@ const SIGNAL_BYTES_MAX = 40;
 export class Decoder {
   readonly #socketIo = new SocketIoPackets();
   readonly #decodeGrpc: DecodeGrpc;
+  readonly #go: GoDecoder | undefined;
 
-  constructor(decodeGrpc: DecodeGrpc) {
+  constructor(decodeGrpc: DecodeGrpc, go?: GoDecoder) {
+    this.#go = go;
     this.#decodeGrpc = decodeGrpc;
   }
 
-  /** Empty if the rest of the message is still to come. */
+  /** Empty if the rest of the message is still to come, or if it is known to say nothing about Raft. */
   read(payload: Payload, from: number, connection: string): Decoded[] {
     const { data: bytes, route, transport, isResponse, isCompressed } = payload;
     if (isCompressed === true) return [{ bytes, failure: 'the compression is neither gzip nor deflate' }];
+    const ofGo = this.#go?.read(payload) ?? null;
+    if (ofGo !== null) return ofGo;
     const ofGrpc = transport === 'gRPC' ? this.#decodeGrpc(payload) : null;
     if (ofGrpc?.json !== undefined) return [ofGrpc];
     const text = utf8.decode(bytes);

@@ -25,13 +25,18 @@ export class Elections {
     this.#nameOf = nameOf;
   }
 
-  asked(request: Heard<'RequestVote'>, channel: string, server: { host: number; port: number }): Proof {
+  asked(
+    request: Heard<'RequestVote'>,
+    channel: string,
+    server: { host: number; port: number },
+    mayPrecedeOwnVote = false,
+  ): Proof {
     const { from, to, message } = request;
     if (message.isPreVote) return noProof;
     const ports = madeAt(this.#ports, server.host, () => new Set()).add(server.port);
     this.mayBeOfSeveralGroups ||= ports.size > 1;
     madeAt(this.#lastAsked, `${from} ${message.term}`, () => new Map()).set(to, channel);
-    return this.#voted(request, from, channel, to);
+    return mayPrecedeOwnVote ? noProof : this.#voted(request, from, channel, to);
   }
 
   /** @param channel of its request */

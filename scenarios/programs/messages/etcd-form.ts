@@ -40,13 +40,10 @@ export function isOfEtcd(fields: Fields): boolean {
 /** Null for a type that proves nothing, such as a proposal on its way to the leader. */
 export function etcdFormOf(fields: Fields, group: string | null): PaperForm | null {
   const name = names.get(typeOf(fields));
-  const [term = 0, logTerm = 0, index = 0, commit = 0, snapshotIndex = 0] = [
-    'term',
-    'logterm',
-    'index',
-    'commit',
-    'metadataindex',
-  ].map((field) => whole(fields.get(field)) ?? 0);
+  const [term = 0, logTerm = 0, index = 0, commit = 0] = ['term', 'logterm', 'index', 'commit'].map(
+    (field) => whole(fields.get(field)) ?? 0,
+  );
+  const snapshotIndex = whole(fields.get('metadataindex') ?? fields.get('snapshotmetadataindex')) ?? 0;
   const isYes = fields.get('reject') !== true;
   // A reply has no id, but it names the last index that it accepts, or the one before the entries it refuses.
   const about = (...ids: string[]): Pick<PaperForm, 'group' | 'ids'> & { term: number } => ({

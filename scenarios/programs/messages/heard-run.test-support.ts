@@ -1,9 +1,13 @@
 /**
  * Feeds written-down messages to the listener, and what it emits to the checkers. The hosts are a, b and c.
  */
+import type { MessageObservation } from '../../../core/observe-messages.ts';
 import type { Ports } from '../../../core/ports.ts';
 import { NotedRun } from '../../../properties/raft/noted/noted-run.test-support.ts';
-import { Payloads, type Payload } from '../../../sim/wire/payloads.ts';
+import type { Write } from '../../../sim/wire/go-recordings.test-support.ts';
+import type { Payload } from '../../../sim/wire/payload.ts';
+import { Payloads } from '../../../sim/wire/payloads.ts';
+import type { GoDecoder } from './go-decoder.ts';
 import { RaftListener } from './listener.ts';
 import type { ReadMessage } from './translation.ts';
 
@@ -20,18 +24,20 @@ export interface Append {
 
 export class HeardRun extends NotedRun {
   readonly listener: RaftListener;
+  readonly sent: Extract<MessageObservation, { kind: 'raftSent' }>[] = [];
   readonly #boots = { a: 1, b: 1, c: 1 };
   #exchanges = 0;
   /** The path of requests for votes, and fields that all requests have. */
   votePath = '/vote';
   extra = {};
 
-  constructor(message?: ReadMessage) {
+  constructor(message?: ReadMessage, go?: GoDecoder) {
     super();
     const programs = new Map(hosts.entries());
     this.listener = new RaftListener({
       programs,
-      decodeGrpc: ({ data }) => ({ bytes: data }),
+      decodeGrpc: (payload) => go?.grpc(payload) ?? { bytes: payload.data },
+      go,
       message,
       isAimedAt: false,
     });
@@ -69,6 +75,15 @@ export class HeardRun extends NotedRun {
     const connection = new Payloads();
     for (const payload of chunks.flatMap((chunk) => connection.read(true, chunk)))
       this.send(from, to, null, payload);
+    return this;
+  }
+
+  /** The writes of both ends to a new connection. */
+  replays(client: Host, server: Host, writes: readonly Write[]): this {
+    const connection = new Payloads(undefined, true);
+    for (const { isClient, data } of writes)
+      for (const payload of connection.read(isClient, data))
+        this.send(isClient ? client : server, isClient ? server : client, null, payload);
     return this;
   }
 
@@ -115,6 +130,7 @@ export class HeardRun extends NotedRun {
     const emit: Ports['emit'] = (observation) => {
       const { number, breach } = observation as { number: number; breach?: { rule: string } | null };
       if (breach) this.#breaches.push([number, breach.rule]);
+      if (observation.kind === 'raftSent') this.sent.push(observation as (typeof this.sent)[number]);
       this.see(host, observation);
     };
     return { node: hosts.indexOf(host), boot: this.#boots[host], emit } as Ports;

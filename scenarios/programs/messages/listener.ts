@@ -12,11 +12,15 @@ import type { Address, Decoded } from './decoded.ts';
 import { etcdFormOf, isOfEtcd } from './etcd-form.ts';
 import { messagesIn } from './fields.ts';
 import { Gaps, whatIsMissing } from './gaps.ts';
+import type { GoDecoder } from './go-decoder.ts';
+import { goFormOf } from './go-form.ts';
+import { isOfHashicorp } from './hashicorp-form.ts';
 import { Interpreter, type Interpreted } from './interpreter.ts';
 import { groupIn, paperFormOf, type PaperForm } from './paper-form.ts';
 import type { DecodeGrpc } from './protobuf.ts';
 import { Readings } from './readings.ts';
 import { routingOf, type Routing } from './routing.ts';
+import { withTermOfHeader } from './shared-header.ts';
 import { Traffic } from './traffic.ts';
 import { formatSample, hasMessages, type Passage, type ReadMessage } from './translation.ts';
 import { Unreadable } from './unreadable.ts';
@@ -27,6 +31,8 @@ export interface ListenerSettings {
   /** By host: the servers that carry messages between others. */
   readonly brokers?: ReadonlyMap<number, Broker | undefined>;
   readonly decodeGrpc: DecodeGrpc;
+  /** Set if some programs are written in Go. */
+  readonly go?: GoDecoder | undefined;
   readonly message: ReadMessage | undefined;
   readonly isAimedAt: boolean;
   readonly writesOf?: World['writesOf'];
@@ -47,6 +53,7 @@ export class RaftListener implements Wiretap {
   readonly unreadable = new Unreadable();
   readonly gaps = new Gaps();
   readonly traffic = new Traffic();
+  readonly hasGo: boolean;
   readonly #channels = new Channels();
   readonly #settings: ListenerSettings;
   readonly #decoder: Decoder;
@@ -58,7 +65,8 @@ export class RaftListener implements Wiretap {
 
   constructor(settings: ListenerSettings) {
     this.#settings = settings;
-    this.#decoder = new Decoder(settings.decodeGrpc);
+    this.#decoder = new Decoder(settings.decodeGrpc, settings.go);
+    this.hasGo = settings.go !== undefined;
     this.#interpreter = new Interpreter(this.#decoder, settings.message);
   }
 
@@ -68,6 +76,11 @@ export class RaftListener implements Wiretap {
 
   brokerAt(host: number): Broker | undefined {
     return this.#settings.brokers?.get(host);
+  }
+
+  wrote(from: number, to: number): void {
+    const { programs } = this.#settings;
+    this.traffic.hasData ||= from !== to && programs.has(from) && programs.has(to);
   }
 
   /** It runs within a write of the program, which must not be blamed for an error of ours. */
@@ -88,11 +101,11 @@ export class RaftListener implements Wiretap {
 
   #hear(sender: Ports, sent: SentPayload, isMeantForReceiver = true): OnRead | null {
     const { payload, to, connection, server } = sent;
-    const routing = routingOf(sent);
     const all = this.#interpreter.read(this.#passageOf(sender.node, sent), sender.node, connection);
     if (all === null) return null;
     const reads = all.flatMap((reading) => {
       const { decoded } = reading;
+      const routing = routingOf(sent, decoded.isStreamed);
       const address = { ...routing.address, ...decoded.address };
       return this.#formsOf(sender.node, sent, reading, routing)
         .filter((form) => isMeantForReceiver || this.#isForAnybody(sender.node, sent, decoded, form))
@@ -143,13 +156,16 @@ export class RaftListener implements Wiretap {
       this.encodings.add('unknown');
     if (given === undefined && decoded.failure !== undefined)
       this.#cannotRead(from, sent, decoded, exchange, decoded.failure);
-    return (given ?? [decoded.json]).flatMap(messagesIn).flatMap((message) => {
+    const isOfGo = this.hasGo && given === undefined;
+    const values = given ?? [isOfGo ? withTermOfHeader(decoded.json) : decoded.json];
+    return values.flatMap(messagesIn).flatMap((message) => {
       const { fields } = message;
       const isEtcd = isOfEtcd(fields);
       const form = isEtcd
         ? etcdFormOf(fields, groupIn(fields))
-        : paperFormOf(message, called, sent.payload.isResponse);
-      const missing = isEtcd || fields.size === 0 ? null : whatIsMissing(form, message);
+        : (isOfGo ? goFormOf : paperFormOf)(message, called, sent.payload.isResponse);
+      const isKnown = isEtcd || (isOfGo && isOfHashicorp(fields));
+      const missing = isKnown || fields.size === 0 ? null : whatIsMissing(form, message);
       const hasEntries = form?.type === 'AppendEntries' && form.entries.length > 0;
       if (missing !== null) this.gaps.add(missing, message, () => formatSample(passage, decoded), hasEntries);
       if (form === null) return [];

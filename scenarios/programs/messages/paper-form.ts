@@ -18,6 +18,8 @@ export type PaperForm = Addressing &
         lastTerm: number | null;
         /** All that might tell it from a pre-vote or from a request of another group. */
         channel: string;
+        /** Its sender may not have voted for itself yet. */
+        mayPrecedeOwnVote?: true;
       }
     | {
         type: 'AppendEntries';
@@ -27,6 +29,8 @@ export type PaperForm = Addressing &
         prevTerm: number | null;
         entries: readonly WireEntry[];
         commit: number | null;
+        /** Its sender may have filled it from its log after it had followed the leader of a later term. */
+        mayOutliveTerm?: true;
       }
     | { type: 'InstallSnapshot'; term: number; leader: string | null; lastIndex: number; part?: number }
     | {
@@ -73,13 +77,13 @@ const names = {
     /^(from|to|src|dst|dest|source|sender|target|receiver|peer|node|server|host|my|self|origin|sent|trace|span|signature|auth)|port|addr|url|time|(?<!candi)date|^(ts|seconds|nanos)$/,
 } as const;
 
-type Meaning = keyof typeof names;
+export type Meaning = keyof typeof names;
 
 /** The same few names come in every message. */
 const meanings = new Map<string, Meaning | undefined>();
 const NAMES_MAX = 10_000;
 
-function meaningOf(name: string): Meaning | undefined {
+export function meaningOf(name: string): Meaning | undefined {
   if (meanings.has(name)) return meanings.get(name);
   const meaning = (Object.keys(names) as Meaning[]).find((one) => names[one].test(name));
   if (meanings.size < NAMES_MAX) meanings.set(name, meaning);

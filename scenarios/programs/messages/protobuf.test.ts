@@ -2,7 +2,7 @@ import { symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith, type Files } from '../../../sim/guest/harness.test-support.ts';
-import { withoutExchange } from '../../../sim/wire/payloads.ts';
+import { withoutExchange } from '../../../sim/wire/payload.ts';
 import { grpcDecoderOf } from './protobuf.ts';
 
 const proto = (text: string) => `syntax = "proto3"; ${text}`;

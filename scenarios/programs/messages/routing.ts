@@ -13,8 +13,16 @@ export interface Routing {
   readonly address: Address;
 }
 
-export function routingOf({ payload: { route, exchange }, connection }: SentPayload): Routing {
+/** @param isStreamed whether its call is a stream of requests */
+export function routingOf({ payload, connection }: SentPayload, isStreamed = false): Routing {
+  const { route, exchange, place } = payload;
   const [path = '', query = ''] = route.split('?');
+  if (isStreamed) {
+    // The pipeline of hashicorp/raft answers each request, in their order. Other streams promise no such
+    // thing.
+    const inOrder = path.endsWith('/AppendEntriesPipeline') ? `${connection} ${exchange} ${place}` : null;
+    return { called: path, exchange: inOrder, group: null, address: { query } };
+  }
   // The requests of polling only stand in for a WebSocket, which carries messages of all types both ways.
   if (exchange !== null && !isOfEngineIo(query))
     return {

@@ -4,6 +4,8 @@ import { countAt, madeAt } from '../../../properties/map-entries.ts';
 
 export class Traffic {
   count = 0;
+  /** Whether one has written anything to another. Data in an unknown protocol may never make a message. */
+  hasData = false;
   /** Those that have sent a message, or were sent one. */
   readonly hosts = new Set<number>();
   readonly #ports = new Map<number, Set<number>>();
@@ -14,6 +16,7 @@ export class Traffic {
 
   add(from: number, to: number, { host, port }: { readonly host: number; readonly port: number }): void {
     this.count += 1;
+    this.hasData = true;
     countAt(this.#sent, `${from} ${to}`);
     this.hosts.add(from).add(to);
     madeAt(this.#ports, host, () => new Set()).add(port);

@@ -76,7 +76,7 @@ export class Transcript {
     if (form.type === 'RequestVote') {
       const { type, isPreVote, lastIndex, lastTerm } = form;
       const heard = heardAs(sending, { type, term, group, isPreVote, lastIndex, lastTerm });
-      const proof = this.#elections.asked(heard, form.channel, sending.server);
+      const proof = this.#elections.asked(heard, form.channel, sending.server, form.mayPrecedeOwnVote);
       return { heard, proof: { ...proof, breach: this.#breaches.asks(heard) } };
     }
     // A replica may pass on what its leader has sent, or hand a client's command to its leader.
@@ -107,6 +107,10 @@ export class Transcript {
     if (entries.length < form.entries.length) this.sentUnknown(sending.to);
     const heard = heardAs(sending, { type, term, group, prevIndex, prevTerm, entries, commit });
     const leadership = this.#leadership(heard);
+    if (form.mayOutliveTerm === true && this.#breaches.isOutdated(heard)) {
+      if (entries.length > 0) this.sentUnknown(sending.to);
+      return { heard, proof: leadership };
+    }
     const log = this.#replication.appends(heard);
     const last = this.#replication.lastEntryOf(heard);
     if (last !== undefined) this.#breaches.holds(heard, last);

@@ -2,7 +2,7 @@
 import { formatError } from '../../../core/text/errors.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { formatPayload } from '../../../sim/wire/format.ts';
-import type { Payload } from '../../../sim/wire/payloads.ts';
+import type { Payload } from '../../../sim/wire/payload.ts';
 import { parsed, type Decoded } from './decoded.ts';
 import { bytesAsText } from './fields.ts';
 

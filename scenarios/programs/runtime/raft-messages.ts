@@ -7,6 +7,7 @@ import { leaderLinkCut } from '../../../sim/nemesis/partitions.ts';
 import { definitionOf } from '../../../sim/servers/index.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, System } from '../../engine/author/scenario.ts';
+import { GoDecoder } from '../messages/go-decoder.ts';
 import { RaftListener } from '../messages/listener.ts';
 import { grpcDecoderOf, type DecodeGrpc } from '../messages/protobuf.ts';
 
@@ -18,20 +19,22 @@ const listeners = new WeakMap<object, RaftListener>();
 /** Call it before the first event. */
 export function listenToRaft(world: World, { system, properties, faults }: Scenario): void {
   if (!properties.some(({ hearsMessages }) => hearsMessages === true)) return;
-  const { services = [], hostNames = [], folders = [], ownRaft } = system;
+  const { services = [], hostNames = [], folders = [], goFolders, ownRaft } = system;
   const isReplica = ({ kind, name }: ServiceFacts): boolean =>
     ownRaft?.replicas?.includes(name) ?? kind === 'program';
   const hosts = services.filter(isReplica).flatMap((one) => one.hosts);
   const decoders = folders.map((folder) => madeAt(grpcDecoders, folder, () => grpcDecoderOf(folder)));
+  const go = goFolders && new GoDecoder(goFolders);
   const listener = new RaftListener({
     programs: new Map(hosts.map((host) => [host, hostNames[host]!])),
     brokers: new Map(
       services.flatMap(({ kind, hosts: own }) => own.map((host) => [host, definitionOf(kind)?.broker])),
     ),
     decodeGrpc: (payload) => {
-      const results = decoders.map((decode) => decode(payload));
+      const results = [...(go ? [go.grpc(payload)] : []), ...decoders.map((decode) => decode(payload))];
       return results.find(({ json }) => json !== undefined) ?? results[0] ?? { bytes: payload.data };
     },
+    go,
     message: ownRaft?.message,
     // With the faults of earlier releases, only notes aim them, so that their seeds keep their hashes.
     isAimedAt: ownRaft !== undefined || faults.some(({ id }) => id === leaderLinkCut.id),

@@ -6,7 +6,8 @@ import type { Ports } from '../../../core/ports.ts';
 import { connectionName, type Address } from '../../streams/connection.ts';
 import { joined } from '../../wire/bytes.ts';
 import type { Broker } from '../../wire/broker.ts';
-import { Payloads, withoutExchange, type Payload } from '../../wire/payloads.ts';
+import { withoutExchange, type Payload } from '../../wire/payload.ts';
+import { Payloads } from '../../wire/payloads.ts';
 import { outside } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
@@ -30,9 +31,13 @@ export interface SentPayload {
 export type OnRead = (receiver: Ports) => void;
 
 export interface Wiretap {
+  /** Whether some programs are written in Go. Only then are the protocols of Go looked for. */
+  readonly hasGo?: boolean;
   listensTo(host: number): boolean;
   /** Undefined unless that host is a server whose commands may carry messages. */
   brokerAt?(host: number): Broker | undefined;
+  /** Called for each write to a connection, also if it completes no payload. */
+  wrote?(from: number, to: number): void;
   sent(sender: Ports, payload: SentPayload): OnRead | null;
 }
 
@@ -104,7 +109,7 @@ export class SocketTap {
     if (isClient)
       connections.set(name, {
         name,
-        payloads: new Payloads(listener.brokerAt?.(peer)),
+        payloads: new Payloads(listener.brokerAt?.(peer), listener.hasGo),
         ofClient: flow(),
         ofServer: flow(),
       });
@@ -125,6 +130,7 @@ export class SocketTap {
     const { connection, isClient, peer, server } = this.#end;
     const flow = isClient ? connection.ofClient : connection.ofServer;
     const data = joined(chunks);
+    if (data.length > 0) this.#world.listener.wrote?.(this.#guest.ports.node, peer);
     for (const payload of connection.payloads.read(isClient, data)) {
       const end = flow.written + payload.end;
       const writer = trail?.conversation ? trail.own.markAt(end - 1)?.writer : null;
