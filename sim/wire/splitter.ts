@@ -4,7 +4,7 @@ import { formatChunk } from './format.ts';
 import type { Exchange } from './http-messages.ts';
 import { HttpMessages, isStartOfHttp } from './http-messages.ts';
 import { isStartOfHttp2 } from './http2-frames.ts';
-import { Http2Texts } from './http2.ts';
+import { formatHttp2, Http2Texts } from './http2.ts';
 import type { Part } from './part.ts';
 import type { NamedProtocol, Protocol } from './protocol.ts';
 import { WebSocketMessages } from './websocket.ts';
@@ -31,6 +31,11 @@ export class Splitter {
 
   get protocol(): 'http' | 'websocket' | 'other' {
     return this.#exchange.upgrade ?? this.#first ?? 'other';
+  }
+
+  /** Whether one end speaks HTTP/2 on a plain socket. */
+  get hasOwnHttp2(): boolean {
+    return this.#http2 !== undefined;
   }
 
   /** Whether a built-in server tells the requests in it, and leaves out those of its handshake. */
@@ -61,6 +66,7 @@ export class Splitter {
 
   /** A chunk that has no parts of its own. */
   textOf(data: Uint8Array, isClient: boolean): string {
+    if (this.hasOwnHttp2) return formatHttp2(data) ?? formatChunk(data);
     const server = this.#server;
     if (server?.formatUnreported !== undefined) return server.formatUnreported(data, isClient);
     return server?.format(data.subarray(0, BYTES_MAX), isClient) || formatChunk(data);

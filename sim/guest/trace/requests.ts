@@ -79,6 +79,14 @@ export function sendsFrames(guest: Guest, trail: Trail | null, chunks: readonly 
   }
 }
 
+/** The writes of a Go program are noted as plain data. Without this note, they would seem to be lost. */
+export function readsFrames(guest: Guest, trail: Trail | null, data: Uint8Array): void {
+  if (trail?.isTold !== true || !trail.conversation!.splitter.hasOwnHttp2) return;
+  const { peers, isClient } = trail;
+  peers.read += data.length;
+  note(guest, { kind: 'dataRead', connection: trail.conversation!.name, isClient, to: peers.read });
+}
+
 /** The program has got headers on this stream of HTTP/2. */
 export function readsHeaders(guest: Guest, socket: object, id: number): void {
   const trail = trailOf(socket);

@@ -4,7 +4,7 @@
  */
 import type { Guest } from '../../program/guest.ts';
 import { handlerResponds } from '../../trace/handlers.ts';
-import { sendsFrames } from '../../trace/requests.ts';
+import { readsFrames, sendsFrames } from '../../trace/requests.ts';
 import { noteAnswer } from '../../trace/tracing.ts';
 import type { Request } from '../handles/handle.ts';
 import type { Stream } from '../handles/stream.ts';
@@ -81,6 +81,7 @@ export class Transport {
   }
   receive(data: Uint8Array): void {
     if (this.#isClosed) return;
+    readsFrames(this.#owner.guest, this.#socket?.trail ?? null, data);
     let error: number;
     this.received = data;
     try {
