@@ -23,7 +23,7 @@ export interface Decoded {
   /** The bytes before its MessagePack that are no length, as in `1 7`. They may name its type. */
   readonly tag?: string;
   readonly address?: Address;
-  /** Its call of gRPC is a stream of requests, so a response need not answer the latest of them. */
+  /** Its call of gRPC is a stream in both directions, so a response need not answer the latest request. */
   readonly isStreamed?: true;
   /** The binary data of a packet of Socket.IO. It is also within `json`. */
   readonly attachments?: readonly Uint8Array[];

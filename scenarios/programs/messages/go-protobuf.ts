@@ -45,7 +45,7 @@ export class GoProtobuf {
     );
     if (json === undefined)
       return { bytes, failure: `its .pb.go file does not describe all fields of ${route}` };
-    const isStreamed = method.methodKind === 'client_streaming' || method.methodKind === 'bidi_streaming';
+    const isStreamed = method.methodKind === 'bidi_streaming';
     return { bytes, json, ...(isStreamed && { isStreamed }) };
   }
 

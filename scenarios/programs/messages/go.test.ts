@@ -118,6 +118,12 @@ test('net/rpc: a reply that overtakes another acknowledges only its own request'
   ]);
 });
 
+test('the response to an unknown call acknowledges no AppendEntries that is still open', () => {
+  const run = goRun().appends('a', 'b', 1, { entries: [[1, 'x']] });
+  run.call('a', 'b', '/ping', { Term: 1 }, { Term: 1, Success: true });
+  expect(messagesOf(run)).toMatchObject([{ type: 'AppendEntries' }]);
+});
+
 test('JSON-RPC, and gob in a body of HTTP', () => {
   const run = goRun().replays('a', 'b', recorded.jsonRpc);
   run.send('a', 'b', recorded.gobBody[0]!.data, { route: '/vote', exchange: 9 });

@@ -113,6 +113,9 @@ export class RaftListener implements Wiretap {
     });
     const hasRoom = payload.data.length > (payload.isResponse ? RECEIPT_BYTES_MAX : 0);
     if (all.length > 0 && reads.length === 0 && hasRoom) this.#sentUnknown(to);
+    // Go serves calls side by side, so the response to an unknown one would seem to answer its neighbour.
+    if (this.hasGo && reads.length === 0 && !payload.isResponse && payload.exchange !== null)
+      this.unreadable.mayHaveMissed({ from: sender.node, to, exchange: routingOf(sent).exchange });
     if (to !== sender.node) this.traffic.add(sender.node, to, server);
     return reads.length === 0 ? null : (receiver) => reads.forEach((read) => read?.(receiver));
   }

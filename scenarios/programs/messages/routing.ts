@@ -13,7 +13,7 @@ export interface Routing {
   readonly address: Address;
 }
 
-/** @param isStreamed whether its call is a stream of requests */
+/** @param isStreamed whether its call is a stream in both directions */
 export function routingOf({ payload, connection }: SentPayload, isStreamed = false): Routing {
   const { route, exchange, place } = payload;
   const [path = '', query = ''] = route.split('?');

@@ -341,3 +341,28 @@ test('a client with an HTTP/2 of its own may compress, pad and split its headers
       frame(1, 4 | 1, 3, '828684be5886a8eb10649cbf'),
     ]));
   `));
+
+test('a client with Go peers sends HPACK, and any server answers it in kind', async () => {
+  const folder = folderWith({
+    'echo.mjs': `
+      import http2 from 'node:http2';
+      http2.createServer((request, response) => response.writeHead(200, { back: request.headers.long }).end()).listen(80);`,
+    'relay.mjs': `
+      import net from 'node:net';
+      net.createServer((client) => {
+        const server = client.pipe(net.connect(80, 'echo'));
+        server.pipe(client);
+        for (const [socket, name] of [[client, ':method'], [server, ':status']])
+          socket.on('data', (data) => data.includes('\\x00\\x07' + name) && console.log('HPACK with', name));
+      }).listen(80);`,
+    'asks.mjs': `
+      import http2 from 'node:http2';
+      setTimeout(() => {
+        const stream = http2.connect('http://relay').request({ long: 'x'.repeat(20000) });
+        stream.on('response', ({ back }) => console.log(back.length));
+      }, 100);`,
+  });
+  const hosts = { echo: 'echo.mjs', relay: 'relay.mjs', asks: { file: 'asks.mjs', hasGoPeers: true } };
+  const { lines } = await runHosts(folder, hosts);
+  expect(lines).toEqual(['HPACK with :method', 'HPACK with :status', '20000']);
+});
