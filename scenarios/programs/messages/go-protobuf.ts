@@ -64,7 +64,7 @@ export class GoProtobuf {
       methods.flatMap(({ inputType, outputType }) => [inputType, outputType]).forEach(add);
       file.messageType.flatMap(typesUsedBy).forEach(add);
       const alone = { dependency: [], publicDependency: [], weakDependency: [], extension: [] };
-      ordered.push({ ...file, ...alone, name: `${ordered.length}.proto` });
+      ordered.push(Object.assign(file, alone, { name: `${ordered.length}.proto` }));
     };
     add(`.${name}`);
     const set = this.#protobuf.create(this.#wellKnown.FileDescriptorSetSchema, { file: ordered });

@@ -2,11 +2,15 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { create, toBinary } from '@bufbuild/protobuf';
+import { file_google_protobuf_wrappers, FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
 import { encode } from '@msgpack/msgpack';
 import { afterAll, expect, test } from 'vitest';
 import * as recorded from '../../../sim/wire/go-recordings.test-support.ts';
+import { withoutExchange } from '../../../sim/wire/payload.ts';
 import { GoDecoder } from './go-decoder.ts';
 import { descriptorsInFolder } from './go-descriptors.ts';
+import { GoProtobuf } from './go-protobuf.ts';
 import { HeardRun, type Host } from './heard-run.test-support.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'go-messages-'));
@@ -192,6 +196,20 @@ test('a message of gRPC is not decoded if its method or one of its fields is unk
   expect(failureOf('/r.Raft/Step', '7801')).toBe(
     'its .pb.go file does not describe all fields of /r.Raft/Step',
   );
+});
+
+test('a service may have no package, and its imports may name files that are not there', () => {
+  const term = { name: 'term', number: 1, type: 11, typeName: '.google.protobuf.UInt64Value' };
+  const own = create(FileDescriptorProtoSchema, {
+    dependency: ['elsewhere/wrappers.proto', 'gogoproto/gogo.proto'],
+    messageType: [{ name: 'Vote', field: [term] }],
+    service: [{ name: 'Raft', method: [{ name: 'Ask', inputType: '.Vote', outputType: '.Vote' }] }],
+  });
+  const files = [own, file_google_protobuf_wrappers.proto].map((one) =>
+    toBinary(FileDescriptorProtoSchema, one),
+  );
+  const payload = { ...withoutExchange('gRPC', Buffer.from('0a020807', 'hex'), 0), route: '/Raft/Ask' };
+  expect(new GoProtobuf(files).decode(payload).json).toEqual({ term: 7 });
 });
 
 test('each generation of protoc-gen-go writes its descriptor in another way', () => {
