@@ -187,7 +187,11 @@ function thrownLinesOf(finding: Finding, sources: SourceFiles): readonly string[
  * The lines of Go's modules count, too, because most panics of a Raft are in its library. A helper such as
  * `must(err)` ends a program for a mistake of its caller. There are always two lines, so that no other is used.
  */
-function panicLinesOf({ message }: Finding, thrown: readonly string[], sources: SourceFiles): readonly string[] {
+function panicLinesOf(
+  { message }: Finding,
+  thrown: readonly string[],
+  sources: SourceFiles,
+): readonly string[] {
   const [first = '', caller = ''] = thrown.map((place) => stableName(place, sources));
   return [first, GO_RUNTIME_ERROR.test(message) ? '' : caller];
 }

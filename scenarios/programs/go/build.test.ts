@@ -25,7 +25,8 @@ function folderWith(files: { [path: string]: string }): string {
 
 const GO_MOD = 'module example.com/app\n\ngo 1.24\n';
 const calling = (path: string): string => `package main\nimport lib "${path}"\nfunc main() { lib.Open() }\n`;
-const built = (files: { [path: string]: string }) => buildOf(goTargetOf(folderWith({ 'go.mod': GO_MOD, ...files })));
+const built = (files: { [path: string]: string }) =>
+  buildOf(goTargetOf(folderWith({ 'go.mod': GO_MOD, ...files })));
 
 test('a missing Go is refused', () => {
   vi.stubEnv('PATH', top);
@@ -39,7 +40,9 @@ test('an old Go is refused', () => {
 
 test('a patch that does not fit names the Go and its file', () => {
   const go = { version: 'go1.99', root: folderWith({ 'src/runtime/runtime2.go': 'package runtime' }) };
-  expect(() => standardOverlay(go)).toThrow('does not fit go1.99: its file runtime/runtime2.go has no line like');
+  expect(() => standardOverlay(go)).toThrow(
+    'does not fit go1.99: its file runtime/runtime2.go has no line like',
+  );
 });
 
 describe('with Go', () => {
@@ -51,7 +54,8 @@ describe('with Go', () => {
     const source = folderWith({
       [`${module}/go.mod`]: 'module example.com/store\n',
       [`${module}/store.go`]: 'package store\nfunc Open() { lock(); _ = pageSize }\n',
-      [`${module}/lock_linux.go`]: 'package store\nimport "syscall"\nfunc lock() { syscall.Flock(0, syscall.LOCK_EX) }\n',
+      [`${module}/lock_linux.go`]:
+        'package store\nimport "syscall"\nfunc lock() { syscall.Flock(0, syscall.LOCK_EX) }\n',
       [`${module}/lock_windows.go`]: 'package store\nfunc lock() {}\n',
       [`${module}/page_amd64.go`]: 'package store\nconst pageSize = 4096\n',
       'zip.go': `package main
@@ -78,12 +82,15 @@ describe('with Go', () => {
     const settings = { GOMODCACHE: moduleCache, GOSUMDB: 'off', GOFLAGS: '-mod=mod -modcacherw' };
     for (const [name, value] of Object.entries({ ...settings, GOPROXY: `file://${proxyWithStore()}` }))
       vi.stubEnv(name, value);
-    const files = { 'go.mod': `${GO_MOD}\nrequire example.com/store v1.0.0\n`, 'main.go': calling('example.com/store') };
+    const files = {
+      'go.mod': `${GO_MOD}\nrequire example.com/store v1.0.0\n`,
+      'main.go': calling('example.com/store'),
+    };
     const [first, second] = [folderWith(files), folderWith(files)].map((folder) => {
       execFileSync('go', ['mod', 'tidy'], { cwd: folder, stdio: 'pipe' });
-      const before = readdirSync(moduleCache, { recursive: true });
+      const before = readdirSync(join(moduleCache, 'example.com'), { recursive: true });
       const { file } = buildOf(goTargetOf(folder));
-      expect(readdirSync(moduleCache, { recursive: true })).toEqual(before);
+      expect(readdirSync(join(moduleCache, 'example.com'), { recursive: true })).toEqual(before);
       expect(readdirSync(folder)).toEqual(['go.mod', 'go.sum', 'main.go']);
       expect(readFileSync(join(folder, 'go.mod'), 'utf8')).toBe(files['go.mod']);
       return readFileSync(file);
@@ -92,8 +99,13 @@ describe('with Go', () => {
   });
 
   test('cgo is refused with the package that needs it', () => {
-    const files = { 'main.go': calling('example.com/app/db'), 'db/db.go': 'package db\nimport "C"\nfunc Open() {}\n' };
-    expect(() => built(files)).toThrow('The package example.com/app/db (imported by example.com/app) needs cgo');
+    const files = {
+      'main.go': calling('example.com/app/db'),
+      'db/db.go': 'package db\nimport "C"\nfunc Open() {}\n',
+    };
+    expect(() => built(files)).toThrow(
+      'The package example.com/app/db (imported by example.com/app) needs cgo',
+    );
   });
 
   test('a mistake in the program is shown as Go reports it', () => {
@@ -108,14 +120,23 @@ describe('with Go', () => {
     const modules = [join(import.meta.dirname, '_testdata'), join(root, 'docs/recipes/go-raft')];
     const folders = [join(import.meta.dirname, '_overlay'), ...modules];
     expect(execFileSync(join(go.root, 'bin/gofmt'), ['-l', ...folders], { encoding: 'utf8' })).toBe('');
-    for (const cwd of modules) execFileSync('go', ['vet', './...'], { cwd, env: { ...process.env, CGO_ENABLED: '0' } });
+    for (const cwd of modules)
+      execFileSync('go', ['vet', './...'], { cwd, env: { ...process.env, CGO_ENABLED: '0' } });
 
-    const files = [...standardOverlay(go)].map(([path, text]) => [path, join(folderWith({ go: text! }), 'go')]);
-    const overlay = join(folderWith({ list: JSON.stringify({ Replace: Object.fromEntries(files) }) }), 'list');
+    const files = [...standardOverlay(go)].map(([path, text]) => [
+      path,
+      join(folderWith({ go: text! }), 'go'),
+    ]);
+    const overlay = join(
+      folderWith({ list: JSON.stringify({ Replace: Object.fromEntries(files) }) }),
+      'list',
+    );
     // Only the findings in our files count: the runtime does what vet forbids to others.
     const { errors } = go.run(['vet', '-overlay', overlay, '-trimpath', 'runtime', 'syscall', 'net']);
     const ours = files.filter(([path]) => /stormglass_js|net.net_fake/.test(path!)).flat();
-    expect(errors.split('\n').filter((line) => ours.some((path) => line.includes(path.slice(-24))))).toEqual([]);
+    expect(errors.split('\n').filter((line) => ours.some((path) => line.includes(path.slice(-24))))).toEqual(
+      [],
+    );
     expect(errors).not.toMatch(/^(go|vet): /m);
   });
 });

@@ -19,7 +19,7 @@ beforeAll(() => {
     setTimeout(async () => console.log('hello from', await (await fetch('http://go:8000')).text()), 500);`,
   );
   project.write(
-    'probe.mjs',
+    'modes.mjs',
     `import { scenario, services } from 'stormglass';
     const of = (name, others) => scenario({
       name, durationMs: 4_000, properties: [], process: services({ go: { run: './probe', args: [name] }, ...others }),
@@ -30,10 +30,10 @@ beforeAll(() => {
   );
 });
 
-const run = (mode: string, flags = '--seeds 1') => project.run(`run ${mode} --scenario probe.mjs ${flags}`);
+const run = (mode: string, flags = '--seeds 1') => project.run(`run ${mode} --scenario modes.mjs ${flags}`);
 
 async function printedBy(mode: string, seed = 1): Promise<string[]> {
-  const { out } = await project.run(`replay ${mode} --scenario probe.mjs --seed ${seed} --trace`);
+  const { out } = await project.run(`replay ${mode} --scenario modes.mjs --seed ${seed} --trace`);
   expect(out).toMatch(/^Passed/m);
   return [...out.matchAll(/ printed +(.*)/g)].map(([, line]) => line!);
 }
@@ -87,7 +87,9 @@ describe('a finding', () => {
     const source = readFileSync(join(project.folder, 'probe/main.go'), 'utf8');
     project.write('probe/main.go', source.replace('"panic": panicByChance', '"panic": chance'));
     const { out } = await project.run('replay stormglass-out/panic-1.json');
-    expect(words(out)).toContain('A file of your programs changed since the repro was made, and it passes now');
+    expect(words(out)).toContain(
+      'A file of your programs changed since the repro was made, and it passes now',
+    );
   });
 
   test('is made for each caller of a helper that ends the program', async () => {
@@ -99,7 +101,10 @@ describe('a finding', () => {
 
 describe('what is not simulated is refused by name', () => {
   test.each([
-    ['child', 'a child process cannot be simulated in Go. The package main needs it for os/exec.(*Cmd).Output'],
+    [
+      'child',
+      'a child process cannot be simulated in Go. The package main needs it for os/exec.(*Cmd).Output',
+    ],
     ['udp', 'a socket for udp cannot be simulated in Go. The package main needs it for net.ListenPacket'],
   ])('%s', async (mode, message) => {
     const { code, out } = await run(mode);
@@ -109,8 +114,8 @@ describe('what is not simulated is refused by name', () => {
   });
 
   test('an endless loop', async () => {
-    project.write('quick.config.mjs', 'export default { workers: 1, eventLimitMs: 2_000 };');
-    const { code, out } = await run('spin', '--seeds 1 --config quick.config.mjs');
+    project.write('stormglass.config.mjs', 'export default { workers: 1, eventLimitMs: 2_000 };');
+    const { code, out } = await run('spin');
     expect(words(out)).toContain('A goroutine loops without waiting, in the Go function main.spin');
     expect(code).toBe(2);
   });

@@ -72,7 +72,8 @@ const patches: { readonly [file: string]: readonly Patch[] } = {
   ],
   'syscall/net_fake.go': [without('SYS_FCNTL')],
   'syscall/fs_js.go': [
-    begin('Write', 'if fd == 1 || fd == 2 { return hostWriteOutput(fd, b) }'),
+    begin('Read', 'if fd >= StormglassFirstSocket { return hostReadSocket(fd, b) }'),
+    begin('Write', 'if fd == 1 || fd == 2 || fd >= StormglassFirstSocket { return hostWriteStream(fd, b) }'),
     [/return 0, errors.New\("syscall.Open: O_SYNC.*/, 'flags |= constants.Get("O_SYNC").Int()'],
   ],
   'os/pipe_wasm.go': [[/syscall\.ENOSYS/, 'syscall.StormglassRefuse("a pipe")']],
@@ -80,6 +81,11 @@ const patches: { readonly [file: string]: readonly Patch[] } = {
   'net/lookup_unix.go': [
     instead('(r *Resolver) lookupHost', 'return hostLookUpTexts(ctx, host)'),
     instead('(r *Resolver) lookupIP', 'return hostLookUpIPs(ctx, host)'),
+  ],
+  // Newer versions of gRPC read from the descriptor of a connection.
+  'net/rawconn.go': [
+    [/c\.fd\.pfd\.RawRead\(f\)/, 'c.fd.retryRaw(&c.fd.readBy, f)'],
+    [/c\.fd\.pfd\.RawWrite\(f\)/, 'c.fd.retryRaw(&c.fd.writeBy, f)'],
   ],
   'net/sockopt_fake.go': [instead('setKeepAlive', 'hostKeepAlive(fd.id, keepalive); return nil')],
   'net/tcpsockopt_stub.go': [[/return syscall\.ENOPROTOOPT/g, '_ = syscall.ENOPROTOOPT; return nil']],

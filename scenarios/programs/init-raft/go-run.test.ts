@@ -6,7 +6,9 @@ import { clusterOfLines } from './start-lines.ts';
 function startOf(line: string) {
   const files = ['main.go', 'raft.go', 'cmd/kv/main.go'].map((name) => [name, 'package main']);
   const folder = folderWith({ 'go.mod': 'module example.com/app\n', ...Object.fromEntries(files) });
-  const [{ run, goBuild, args, env } = expect.unreachable()] = clusterOfLines(new Project(folder), [line]).replicas;
+  const [{ run, goBuild, args, env } = expect.unreachable()] = clusterOfLines(new Project(folder), [
+    line,
+  ]).replicas;
   return { run, goBuild, args, env };
 }
 
@@ -15,7 +17,10 @@ test.each([
   ['ID=1 go run .', { run: '.', args: [], env: { ID: '1' } }],
   ['go run main.go raft.go 1', { run: 'main.go', goBuild: ['raft.go'], args: ['1'] }],
   ['go run *.go -id 1', { run: '.', args: ['-id', '1'] }],
-  ['go run -race -tags a,b example.com/app/cmd/kv x.go', { run: 'cmd/kv', goBuild: ['-tags=a,b'], args: ['x.go'] }],
+  [
+    'go run -race -tags a,b example.com/app/cmd/kv x.go',
+    { run: 'cmd/kv', goBuild: ['-tags=a,b'], args: ['x.go'] },
+  ],
   ['cd cmd && go run ./kv/', { run: 'cmd/kv' }],
   ['go -C cmd/kv run .', { run: 'cmd/kv', goBuild: undefined }],
 ])('reads %s', (line, start) => {

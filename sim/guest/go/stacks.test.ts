@@ -32,7 +32,9 @@ test('a panic has the frames of its goroutine, without those of Go and of the lo
 });
 
 test('a program that ends for want of cgo is refused, and no other one', () => {
-  expect(lackOfCgo('kv', binary, "Binary was compiled with 'CGO_ENABLED=0'")?.message).toContain('go-sqlite3 needs cgo');
+  expect(lackOfCgo('kv', binary, "Binary was compiled with 'CGO_ENABLED=0'")?.message).toContain(
+    'go-sqlite3 needs cgo',
+  );
   expect(lackOfCgo('kv', binary, 'the log is damaged')).toBeNull();
 });
 

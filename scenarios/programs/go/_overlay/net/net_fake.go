@@ -9,7 +9,6 @@ import (
 	"context"
 	"io"
 	"os"
-	"runtime"
 	"sync"
 	"syscall"
 	"syscall/js"
@@ -28,21 +27,13 @@ func hostConnect(ip string, port int32) (id int32)
 //go:wasmimport stormglass lookUp
 func hostLookUp(name string) (id int32)
 
-// The next four return a negative errno if they fail.
+// The next two return a negative errno if they fail.
 
 //go:wasmimport stormglass isOpen
 func hostIsOpen(id int32) int32
 
 //go:wasmimport stormglass accept
 func hostAccept(id int32) int32
-
-//go:wasmimport stormglass read
-//go:noescape
-func hostRead(id int32, into unsafe.Pointer, length int32) int32
-
-//go:wasmimport stormglass write
-//go:noescape
-func hostWrite(id int32, data unsafe.Pointer, length int32, goroutine uint32) int32
 
 //go:wasmimport stormglass address
 //go:noescape
@@ -93,7 +84,7 @@ func (s *fakeNetFD) wake() {
 }
 
 // retry repeats a call until it has a result, the socket is closed, or the deadline or the context has ended.
-func (s *fakeNetFD) retry(ctx context.Context, by *time.Time, name string, call func() int32) (int32, error) {
+func (s *fakeNetFD) retry(ctx context.Context, by *time.Time, name string, call func() (int, error)) (int, error) {
 	for {
 		if s.isClosed {
 			return 0, ErrClosed
@@ -104,15 +95,32 @@ func (s *fakeNetFD) retry(ctx context.Context, by *time.Time, name string, call 
 				return 0, os.ErrDeadlineExceeded
 			}
 		}
-		if result := call(); result >= 0 {
-			return result, nil
-		} else if errno := syscall.Errno(-result); errno != syscall.EAGAIN {
-			return 0, os.NewSyscallError(name, errno)
+		if result, err := call(); err != syscall.EAGAIN {
+			return max(result, 0), os.NewSyscallError(name, err)
 		}
 		if err := s.wait(ctx, left); err != nil {
 			return 0, err
 		}
 	}
+}
+
+func (s *fakeNetFD) retryRaw(by *time.Time, isDone func(fd uintptr) bool) error {
+	_, err := s.retry(context.Background(), by, "", func() (int, error) {
+		if isDone(uintptr(s.descriptor())) {
+			return 0, nil
+		}
+		return 0, syscall.EAGAIN
+	})
+	return err
+}
+
+func (s *fakeNetFD) descriptor() int { return syscall.StormglassFirstSocket + int(s.id) }
+
+func resultOf(result int32) (int, error) {
+	if result < 0 {
+		return 0, syscall.Errno(-result)
+	}
+	return int(result), nil
 }
 
 func (s *fakeNetFD) wait(ctx context.Context, limit time.Duration) error {
@@ -157,7 +165,7 @@ func socket(ctx context.Context, net string, family, sotype, _ int, _ bool, ladd
 	}
 	fd := &netFD{family: family, sotype: sotype, net: net}
 	s := hostSocket(open(ip, int32(address.Port)), fd)
-	if _, err := s.retry(ctx, &s.writeBy, name, func() int32 { return hostIsOpen(s.id) }); err != nil {
+	if _, err := s.retry(ctx, &s.writeBy, name, func() (int, error) { return resultOf(hostIsOpen(s.id)) }); err != nil {
 		s.Close()
 		return nil, err
 	}
@@ -169,12 +177,14 @@ func socket(ctx context.Context, net string, family, sotype, _ int, _ bool, ladd
 }
 
 func (s *fakeNetFD) accept(Addr) (*netFD, error) {
-	id, err := s.retry(context.Background(), &s.readBy, "accept", func() int32 { return hostAccept(s.id) })
+	id, err := s.retry(context.Background(), &s.readBy, "accept", func() (int, error) {
+		return resultOf(hostAccept(s.id))
+	})
 	if err != nil {
 		return nil, err
 	}
 	fd := &netFD{family: s.fd.family, sotype: s.fd.sotype, net: s.fd.net, isConnected: true}
-	accepted := hostSocket(id, fd)
+	accepted := hostSocket(int32(id), fd)
 	fd.laddr, fd.raddr = accepted.address(false), accepted.address(true)
 	return fd, nil
 }
@@ -182,26 +192,24 @@ func (s *fakeNetFD) accept(Addr) (*netFD, error) {
 func (s *fakeNetFD) Read(into []byte) (int, error) { return s.read(context.Background(), into) }
 
 func (s *fakeNetFD) read(ctx context.Context, into []byte) (int, error) {
-	n, err := s.retry(ctx, &s.readBy, "read", func() int32 {
+	n, err := s.retry(ctx, &s.readBy, "read", func() (int, error) {
 		if len(into) == 0 || s.isReadEnded {
-			return 0
+			return 0, nil
 		}
-		return hostRead(s.id, unsafe.Pointer(&into[0]), int32(len(into)))
+		return syscall.Read(s.descriptor(), into)
 	})
 	if n == 0 && err == nil && len(into) > 0 {
 		return 0, io.EOF
 	}
-	return int(n), err
+	return n, err
 }
 
 func (s *fakeNetFD) Write(data []byte) (int, error) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	n, err := s.retry(context.Background(), &s.writeBy, "write", func() int32 {
-		goroutine := runtime.StormglassStack(false)
-		return hostWrite(s.id, unsafe.Pointer(unsafe.SliceData(data)), int32(len(data)), goroutine)
+	return s.retry(context.Background(), &s.writeBy, "write", func() (int, error) {
+		return syscall.Write(s.descriptor(), data)
 	})
-	return int(n), err
 }
 
 func (s *fakeNetFD) Close() error {

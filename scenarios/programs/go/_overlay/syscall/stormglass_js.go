@@ -27,9 +27,38 @@ func StormglassRefuse(what string) Errno {
 	return ENOSYS
 }
 
-func hostWriteOutput(fd int, text []byte) (int, error) {
-	hostPrint(int32(fd), unsafe.Pointer(unsafe.SliceData(text)), int32(len(text)))
-	return len(text), nil
+// StormglassFirstSocket is added to the id of a socket, to make a descriptor that no file has.
+const StormglassFirstSocket = 1 << 20
+
+//go:wasmimport stormglass read
+//go:noescape
+func hostRead(id int32, into unsafe.Pointer, length int32) int32
+
+//go:wasmimport stormglass write
+//go:noescape
+func hostWrite(id int32, data unsafe.Pointer, length int32, goroutine uint32) int32
+
+// hostReadSocket never blocks. It returns EAGAIN, as a socket of Go on Linux does.
+func hostReadSocket(fd int, into []byte) (int, error) {
+	id := int32(fd - StormglassFirstSocket)
+	return hostResult(hostRead(id, unsafe.Pointer(unsafe.SliceData(into)), int32(len(into))))
+}
+
+// hostWriteStream writes to a socket, or to the program's output.
+func hostWriteStream(fd int, data []byte) (int, error) {
+	start, length := unsafe.Pointer(unsafe.SliceData(data)), int32(len(data))
+	if fd < StormglassFirstSocket {
+		hostPrint(int32(fd), start, length)
+		return len(data), nil
+	}
+	return hostResult(hostWrite(int32(fd-StormglassFirstSocket), start, length, runtime.StormglassStack(false)))
+}
+
+func hostResult(result int32) (int, error) {
+	if result < 0 {
+		return -1, errnoErr(Errno(-result))
+	}
+	return int(result), nil
 }
 
 // hostCall serves a system call by its number on linux/amd64.
@@ -52,6 +81,8 @@ func hostCall(number, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, errno Err
 	case SYS_FALLOCATE:
 		// Some file systems lack it, so programs know another way.
 		errno = EOPNOTSUPP
+	case SYS_GETSOCKOPT:
+		errno = ENOPROTOOPT
 	case SYS_IOCTL:
 		errno = ENOTTY
 	case SYS_FLOCK, SYS_FCNTL:

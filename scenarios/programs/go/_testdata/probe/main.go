@@ -91,7 +91,11 @@ func sockets() {
 	server.SetReadDeadline(time.Time{})
 	go func() { io.WriteString(client, strings.Repeat("x", 1<<20)); client.(*net.TCPConn).CloseWrite() }()
 	fmt.Println("read:", len(must(io.ReadAll(server))))
-	fmt.Fprintln(server, "still open")
+	fmt.Fprintln(server, "+still open")
+	must(client.(*net.TCPConn).SyscallConn()).Read(func(fd uintptr) bool {
+		_, err := syscall.Read(int(fd), make([]byte, 1))
+		return err != syscall.EAGAIN
+	})
 	server.Close()
 	fmt.Print(must(bufio.NewReader(client).ReadString('\n')))
 	_, err = net.Listen("tcp", listener.Addr().String())
