@@ -95,7 +95,7 @@ describe('a finding', () => {
   test('is made for each caller of a helper that ends the program', async () => {
     const { out } = await run('fatal', '--seeds 6 --no-shrink');
     expect(out).toContain('Failed: 2 findings');
-    expect(out).toMatch(/open (log|snapshot): No such file/);
+    expect(out).toMatch(/open (log|snapshot): no such file/);
   });
 });
 

@@ -95,6 +95,8 @@ export interface SeenRaft extends SeenByClient {
   /** Only of a trial run `requests`. */
   readonly requests?: readonly SeenRequest[];
   readonly hasNotes: boolean;
+  /** A program has ended, and was started again. */
+  readonly hasRestarts?: boolean;
   /** Whether one replica has sent another anything. */
   readonly hasTraffic: boolean;
   /** Replicas within one host have sent each other messages of Raft. */
@@ -116,6 +118,14 @@ export interface SeenRaft extends SeenByClient {
   /** The last lines that the first replica printed, and what replicas looked for in vain. */
   readonly hints: readonly string[];
 }
+
+/** When all replicas have had the time to join. 0: they start together. */
+export function joinedMsOf({ replicas }: Pick<PlainOptions, 'replicas'>): number {
+  const lastMs = Math.max(0, ...Object.values(replicas).map(({ joinsAfterMs = 0 }) => joinsAfterMs));
+  return lastMs === 0 ? 0 : lastMs + JOINS_IN_MS;
+}
+
+const JOINS_IN_MS = 2_000;
 
 /** @param lines why the simulation could not run the replicas */
 export function notRun(lines: readonly string[]): SeenRaft {

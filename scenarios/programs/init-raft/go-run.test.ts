@@ -6,10 +6,10 @@ import { clusterOfLines } from './start-lines.ts';
 function startOf(line: string) {
   const files = ['main.go', 'raft.go', 'cmd/kv/main.go'].map((name) => [name, 'package main']);
   const folder = folderWith({ 'go.mod': 'module example.com/app\n', ...Object.fromEntries(files) });
-  const [{ run, goBuild, args, env } = expect.unreachable()] = clusterOfLines(new Project(folder), [
+  const [{ run, goBuild, goFolder, args, env } = expect.unreachable()] = clusterOfLines(new Project(folder), [
     line,
   ]).replicas;
-  return { run, goBuild, args, env };
+  return { run, goBuild, goFolder, args, env };
 }
 
 test.each([
@@ -21,7 +21,7 @@ test.each([
     'go run -race -tags a,b example.com/app/cmd/kv x.go',
     { run: 'cmd/kv', goBuild: ['-tags=a,b'], args: ['x.go'] },
   ],
-  ['cd cmd && go run ./kv/', { run: 'cmd/kv' }],
+  ['cd cmd && go run ./kv/', { run: 'cmd/kv', goFolder: 'cmd' }],
   ['go -C cmd/kv run .', { run: 'cmd/kv', goBuild: undefined }],
 ])('reads %s', (line, start) => {
   expect(startOf(line)).toMatchObject(start);

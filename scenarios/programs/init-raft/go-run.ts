@@ -4,8 +4,9 @@ import { findGoProgram } from '../go/target.ts';
 import type { Project } from '../project/project.ts';
 import { leadingOptions } from '../project/shell.ts';
 import type { Step } from '../project/steps.ts';
+import type { Service } from '../services/service.ts';
 
-export type StartStep = Step & { readonly goBuild?: readonly string[] | undefined };
+export type StartStep = Step & { readonly go?: Pick<Service, 'goBuild' | 'goFolder'> };
 
 const WITH_VALUE = /^--?(C|p|tags|mod|modfile|ldflags|gcflags|asmflags|compiler|exec|toolexec|pgo|overlay)$/;
 /** WebAssembly has no detector of races, and the others are about running or printing. */
@@ -35,7 +36,8 @@ function goRunIn(project: Project, from: string, words: readonly string[]): Part
   const [first, ...others] = named.map((word) => pathOf(project, folder, word));
   if (first === undefined || findGoProgram(project.root, first) === null) return null;
   const goBuild = [...flags, ...others.map((file) => posix.basename(file))];
-  return { file: first, args: rest.slice(named.length), goBuild: goBuild.length === 0 ? undefined : goBuild };
+  const go = { ...(goBuild.length > 0 && { goBuild }), ...(folder !== '.' && { goFolder: folder }) };
+  return { file: first, args: rest.slice(named.length), go };
 }
 
 /** A package may also be named by its import path, or as `*.go`. */

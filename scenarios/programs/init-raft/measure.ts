@@ -5,7 +5,7 @@
 import type { RaftOptions } from '../own-raft/options.ts';
 import { parseTemplate } from '../own-raft/request-template.ts';
 import { entrancesOf, type Entrance } from './client-ports.ts';
-import type { PlainOptions, RaftTry, SeenRaft } from './contract.ts';
+import { joinedMsOf, type PlainOptions, type RaftTry, type SeenRaft } from './contract.ts';
 import type { Cluster } from './start-lines.ts';
 import { hasStarted, startCluster } from './start-cluster.ts';
 import { timesOf, USUAL_ELECTION_MS } from './times.ts';
@@ -64,7 +64,7 @@ export async function measure(given: Given, cluster: Cluster, attempt: Attempt):
   const { startMs: _, durationMs: __, ...untimed } = options;
   const found = { crashes: keepsState(clients) === true, messagesShow: shownBy(start, clients, hosts) };
   return {
-    options: { ...untimed, ...timesOf(start, clients, failoverMs), ...found },
+    options: { ...untimed, ...timesOf(start, clients, failoverMs, joinedMsOf(hosts)), ...found },
     start,
     clients,
     failoverMs,

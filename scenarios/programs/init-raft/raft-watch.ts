@@ -26,7 +26,9 @@ export class RaftWatch {
     },
     paused: (_, { at }) => (this.#pausedUs ??= at),
     crashed: () => (this.#hasRestarted = true),
+    exited: ({ restarts }) => (this.hasRestarts ||= restarts === true),
   };
+  hasRestarts = false;
   /** By host, then by port. */
   readonly raftPorts = new Map<number, { [port: number]: string }>();
   /** The hosts that have sent a message of Raft of their own. A relay sends only what it has got. */

@@ -74,13 +74,15 @@ export function scenarioText(measured: Measured, folder: string): string {
 }
 
 function programText(program: RaftReplica, pathOf: PathOf): string {
-  const { run, goBuild = [], args = [], env = {}, envFiles = [], addons = [], modules = {}, port } = program;
+  const { run, args = [], env = {}, envFiles = [], addons = [], modules = {}, port } = program;
+  const { goBuild = [], goFolder, joinsAfterMs } = program;
   const named = (name: string, values: { readonly [name: string]: string }): string[] =>
     Object.keys(values).length === 0 ? [] : fields([[name, values]]);
   const moved = (name: string): string => (name.startsWith('.') ? pathOf(name) : name);
   return object([
     `run: ${quote(pathOf(run))}`,
     ...listed('goBuild', goBuild),
+    ...(goFolder === undefined ? [] : [`goFolder: ${quote(pathOf(goFolder))}`]),
     ...listed('args', args),
     ...named('env', env),
     ...listed('envFiles', envFiles.map(pathOf)),
@@ -91,6 +93,7 @@ function programText(program: RaftReplica, pathOf: PathOf): string {
       Object.fromEntries(Object.entries(modules).map((pair) => pair.map(moved) as [string, string])),
     ),
     ...(port === undefined ? [] : [`port: ${port}`]),
+    ...(joinsAfterMs === undefined ? [] : [`joinsAfterMs: ${joinsAfterMs}`]),
   ]);
 }
 

@@ -35,13 +35,15 @@ const corrections: readonly Correction[] = [
 /** A gateway among them may be silent, and is still no outsider. */
 const whileUnsorted: readonly Correction[] = [withRareNames, withMissingServer, withChildren];
 const TRIES_MAX = 8;
+/** With their default timeouts, the usual libraries elect a single replica within four seconds. */
+const JOIN = { firstMs: 5_000, apartMs: 1_000 };
 
 export async function startCluster(given: Cluster, attempt: Attempt): Promise<Started> {
   const first = { cluster: given, start: await attempt(hostsOf(given), START) };
   const running =
     given.isUnsorted === true
       ? await withoutFailing(await settle(first, whileUnsorted, attempt), attempt)
-      : await settle(first, corrections, attempt);
+      : await settle(await orOneByOne(first, attempt), corrections, attempt);
   const { sorted, areRolesGuessed } = await sort(running, attempt);
   const { cluster, start } = await settle(sorted, corrections, attempt);
   return { hosts: hostsOf(cluster), start, leftOut: cluster.leftOut, areRolesGuessed };
@@ -51,6 +53,25 @@ export async function startCluster(given: Cluster, attempt: Attempt): Promise<St
 interface Tried {
   readonly cluster: Cluster;
   readonly start: SeenRaft;
+}
+
+/**
+ * A replica may join the first one, and need it to lead by then. People start those in turn, each in a
+ * terminal. That is kept only if it lets all replicas start and talk.
+ */
+async function orOneByOne(tried: Tried, attempt: Attempt): Promise<Tried> {
+  const { replicas } = tried.cluster;
+  const isWhole = ({ failure, hosts }: SeenRaft): boolean =>
+    failure === null && hosts.slice(0, replicas.length).every(({ isSilent }) => isSilent !== true);
+  const { failure } = tried.start;
+  const isOfReplica = failure === null || failure.host !== undefined;
+  if (replicas.length < 2 || isWhole(tried.start) || !isOfReplica) return tried;
+  const inTurn = replicas.map((one, at) =>
+    at === 0 ? one : { ...one, joinsAfterMs: JOIN.firstMs + (at - 1) * JOIN.apartMs },
+  );
+  const cluster = { ...tried.cluster, replicas: inTurn };
+  const start = await attempt(hostsOf(cluster), START);
+  return isWhole(start) && !start.hasRestarts ? { cluster, start } : tried;
 }
 
 /** Moves the programs that are no replicas to the services. */

@@ -11,7 +11,7 @@ import { withGoRuns } from './go-run.ts';
 /** Paths are relative to the project. */
 export interface Start extends Pick<
   RaftReplica,
-  'run' | 'goBuild' | 'aliases' | 'addresses' | 'addons' | 'modules'
+  'run' | 'goBuild' | 'goFolder' | 'joinsAfterMs' | 'aliases' | 'addresses' | 'addons' | 'modules'
 > {
   readonly host: string;
   /** The file that the line names, if `run` is its source. */
@@ -67,7 +67,7 @@ export function clusterOfLines(project: Project, lines: readonly string[]): Clus
   const replicas = steps.map((step, at) => {
     const envFiles = [...step.loaded.values()].includes(null) ? ['.env'] : [];
     const start = startOf(project, step, merged(step.loaded, step.env), envFiles);
-    return { host: hostName(at), ...start, ...(step.goBuild && { goBuild: step.goBuild }) };
+    return { host: hostName(at), ...start, ...step.go };
   });
   return { replicas, programs: [], servers: {}, leftOut: [] };
 }

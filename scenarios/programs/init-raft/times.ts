@@ -11,16 +11,18 @@ const START_TIMEOUTS = 5;
 const EVENTS_MAX = 5_000;
 const LENGTH_MIN = 15;
 
+/** @param joinedMs a client has begun only then, when all replicas had joined */
 export function timesOf(
   start: SeenRaft,
   clients: SeenRaft | null,
   failoverMs: number | null,
+  joinedMs = 0,
 ): Pick<RaftOptions, 'electionMs' | 'startMs' | 'durationMs'> {
   const rounded = (ms: number): number => Math.round(Number(ms.toPrecision(2)));
   const measuredMs = start.electionMs ?? failoverMs ?? start.firstRequestMs ?? USUAL_ELECTION_MS;
   const electionMs = rounded(Math.max(ELECTION_MIN_MS, measuredMs));
-  const readyMs = Math.max(start.firstLeaderMs ?? 0, clients?.servedMs ?? 0);
-  const startMs = readyMs > START_TIMEOUTS * electionMs ? rounded(readyMs) : 0;
+  const readyMs = Math.max(start.firstLeaderMs ?? 0, joinedMs + (clients?.servedMs ?? 0));
+  const startMs = joinedMs > 0 || readyMs > START_TIMEOUTS * electionMs ? rounded(readyMs) : 0;
   const affordableMs = Math.max(LENGTH_MIN * electionMs, (1_000 * EVENTS_MAX) / start.eventsPerSecond);
   return {
     electionMs,

@@ -17,7 +17,14 @@ import { leavingRefusals } from '../runtime/refusals.ts';
 import { soughtInVain } from '../runtime/unserved.ts';
 import { scenario } from '../scenario.ts';
 import { detectedServers } from '../servers/detected.ts';
-import { notRun, type PlainOptions, type RaftTry, type SeenProcess, type SeenRaft } from './contract.ts';
+import {
+  joinedMsOf,
+  notRun,
+  type PlainOptions,
+  type RaftTry,
+  type SeenProcess,
+  type SeenRaft,
+} from './contract.ts';
 import { DOWN_MS, Prober, SERVED } from './prober.ts';
 import { RaftWatch } from './raft-watch.ts';
 import { RequestWatch } from './request-watch.ts';
@@ -92,6 +99,7 @@ function run(order: RaftTry, machines: Machines): SeenRaft {
   let passedMs = 0;
   const isDone = (): boolean => {
     if (prober !== null) return prober.isDone;
+    if (passedMs < joinedMsOf(order.options)) return false;
     if (requests !== null) return passedMs > REQUESTS.pauseMs && requests.count > REQUESTS.messagesAfterPause;
     const messages = listener()?.traffic.count ?? 0;
     if (order.kind === 'listen') return messages > LISTEN.messages;
@@ -122,6 +130,7 @@ function run(order: RaftTry, machines: Machines): SeenRaft {
     ...notRun([]),
     ...watch.seen,
     ...prober?.seen,
+    hasRestarts: watch.hasRestarts,
     ...(mayBeReplayed && { keepsValue: null, keepsState: watch.seen.keepsState === false ? false : null }),
     eventsPerSecond: events / Math.max(1, passedMs / 1_000),
     failure:
@@ -166,7 +175,12 @@ function withServers({ services, ...options }: PlainOptions): RaftOptions {
 function planOf(order: RaftTry, hasClient: boolean): ExactRun {
   const replicas = Object.keys(order.options.replicas);
   const servers = replicas.length + Object.keys(order.options.services).length;
-  const afterElection = { atMs: 0, on: { event: 'leaderElected', afterMs: LEADS_MS } };
+  const joinedMs = joinedMsOf(order.options);
+  // The replica that the others join has been elected before any message could show it.
+  const afterElection =
+    joinedMs === 0
+      ? { atMs: 0, on: { event: 'leaderElected', afterMs: LEADS_MS } }
+      : { atMs: joinedMs, hosts: replicas.slice(0, 1) };
   if (order.kind === 'start')
     return { servers, faults: [{ ...afterElection, fault: 'pause' }], untilMs: ELECTIONS_MS };
   if (order.kind === 'listen') return { servers, untilMs: LISTEN.ms };
@@ -178,10 +192,15 @@ function planOf(order: RaftTry, hasClient: boolean): ExactRun {
     order.kind === 'failover'
       ? { fault: 'pause', hosts: [order.paused] }
       : { fault: 'crash', hosts: replicas, forMs: DOWN_MS };
-  const untilMs = 2 * order.limitMs + SPARE_MS;
+  const untilMs = joinedMs + 2 * order.limitMs + SPARE_MS;
   if (!hasClient) return { servers, faults: [{ ...afterElection, ...fault }], untilMs };
   const faults = [{ atMs: 0, on: { event: SERVED, host: 'client-1' }, ...fault }];
-  return { servers, faults, operations: [{ atMs: 0, client: 'client-1', op: { f: 'probe' } }], untilMs };
+  return {
+    servers,
+    faults,
+    operations: [{ atMs: joinedMs, client: 'client-1', op: { f: 'probe' } }],
+    untilMs,
+  };
 }
 
 function refusedAddonsOf(machines: Machines): string[] {

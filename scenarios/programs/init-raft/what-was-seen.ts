@@ -1,6 +1,6 @@
 /** The end of `init raft`: what the trial runs have shown, each with its label. A guess is called a guess. */
 import { duration } from '../../../reports/words/figures.ts';
-import type { SeenHost } from './contract.ts';
+import { joinedMsOf, type SeenHost } from './contract.ts';
 import { gapsOf, hasLeader, isServed, isTimeMeasured, typesOf } from './conclusions.ts';
 import { hasClients, keepsState, mayBeConnected, type Measured } from './measure.ts';
 import { isSlowToSimulate } from './times.ts';
@@ -11,6 +11,8 @@ const listed = new Intl.ListFormat('en-GB');
 const FAILURE_LINES_MAX = 4;
 const GUESSED_ROLES =
   'which hosts are replicas, from the files that they run, because their messages have not shown it. Check replicas and services in the scenario.';
+const IN_TURN =
+  'the replicas did not form a cluster when they started together, so the others join the first one later.';
 const LOG_RULES = ['log-matching', 'leader-completeness', 'state-machine-safety'];
 
 export function whatWasSeen(measured: Measured): readonly Line[] {
@@ -18,6 +20,7 @@ export function whatWasSeen(measured: Measured): readonly Line[] {
   const failure = start.failure ?? clients?.failure;
   const sections: readonly (readonly [label: string, texts: readonly string[]])[] = [
     ['Replicas:', replicaWords(measured)],
+    ['Start:', joinedMsOf(measured.options) > 0 ? [IN_TURN] : []],
     ['Services:', serviceWords(measured)],
     ['Guessed:', measured.areRolesGuessed ? [GUESSED_ROLES] : []],
     ['Left out:', leftOut],

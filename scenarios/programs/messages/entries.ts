@@ -25,7 +25,7 @@ export function entriesOf(given: unknown): WireEntry[] {
 }
 
 function entryOf(given: unknown): WireEntry {
-  const entry = unwrapped(given);
+  const entry = withoutTypeName(unwrapped(given));
   const fields: Field[] = [];
   let term = null;
   let index = null;
@@ -40,6 +40,13 @@ function entryOf(given: unknown): WireEntry {
   const shown = second === undefined ? unwrapped(first[1]) : Object.fromEntries(fields);
   const exact = Object.fromEntries(fields.map(([name, value]) => [flat(name), exactField(value)]));
   return { term, index, command: JSON.stringify(readable(shown) ?? null), exact: JSON.stringify(exact) };
+}
+
+/** If the entries of a Go program have an interface as their type, each comes as `{ KvEntry: { Term: 1 } }`. */
+function withoutTypeName(entry: unknown): unknown {
+  const [[name, inner] = ['', null], other] = isRecord(entry) ? Object.entries(entry) : [];
+  const isType = other === undefined && /^[A-Z]/.test(name) && !commandName.test(flat(name));
+  return isType && isRecord(inner) && 'Term' in inner ? inner : entry;
 }
 
 /** A replica may encode a command anew for each message, so its content counts, and not its encoding. */

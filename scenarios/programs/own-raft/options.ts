@@ -9,7 +9,16 @@ import type { Service, ServicesOptions } from '../services/services.ts';
 /** One replica of a Raft: a program that runs on a host of its own. */
 export interface RaftReplica extends Pick<
   Service,
-  'run' | 'goBuild' | 'args' | 'aliases' | 'addresses' | 'modules' | 'addons' | 'commands'
+  | 'run'
+  | 'goBuild'
+  | 'goFolder'
+  | 'joinsAfterMs'
+  | 'args'
+  | 'aliases'
+  | 'addresses'
+  | 'modules'
+  | 'addons'
+  | 'commands'
 > {
   /** Its environment variables. */
   readonly env?: { readonly [name: string]: string };
@@ -193,6 +202,8 @@ function checkReplica(name: string, replica: RaftReplica, needsPort: boolean): v
   checkNames(`replica "${name}"`, replica, {
     run: true,
     goBuild: true,
+    goFolder: true,
+    joinsAfterMs: true,
     args: true,
     aliases: true,
     addresses: true,

@@ -1,6 +1,9 @@
 /** A service whose program is written in Go. */
+import { statSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { inspect } from 'node:util';
 import { runGo, type Program } from '../../../sim/guest/index.ts';
+import { realPath } from '../../../sim/platform/real-paths.ts';
 import { buildOf } from '../go/build.ts';
 import { findGoProgram, goTargetOf, type GoTarget } from '../go/target.ts';
 import { findFile, refuse, type Service } from './service.ts';
@@ -10,6 +13,7 @@ export interface GoService {
   readonly files: Pick<Program, 'entry' | 'entryModule' | 'argv' | 'prepare'>;
 }
 
+const FOR_GO = ['goBuild', 'goFolder'] as const;
 const FOR_NODE = ['versions', 'commands', 'modules', 'addons', 'exports'] as const;
 /** The binary takes the place of all modules. */
 const NO_MODULE = { file: '/app/main.cjs', text: '' };
@@ -19,11 +23,12 @@ const NO_MODULE = { file: '/app/main.cjs', text: '' };
  * @throws ScenarioError if it has an option for the other language
  */
 export function goServiceOf(service: Service & { readonly name: string }, from: string): GoService | null {
-  const { name, run, goBuild, args = [] } = service;
+  const { name, run, goBuild, goFolder, args = [] } = service;
   const isForNode = !run.endsWith('.go') && findFile(from, run) !== null;
   const entry = isForNode ? null : findGoProgram(from, run);
-  if (isForNode && goBuild !== undefined)
-    refuse(`"${name}" has goBuild, but ${run} is no Go program`, 'Remove it.');
+  const ofGo = FOR_GO.find((option) => service[option] !== undefined);
+  if (isForNode && ofGo !== undefined)
+    refuse(`"${name}" has ${ofGo}, but ${run} is no Go program`, `Remove ${ofGo}.`);
   if (entry === null) return null;
   const misplaced = FOR_NODE.find(
     (option) => Object.keys(service[option] ?? []).length > 0 || service[option] === true,
@@ -36,8 +41,24 @@ export function goServiceOf(service: Service & { readonly name: string }, from: 
       "Write goBuild: ['-tags=test'].",
     );
   const target = goTargetOf(entry, goBuild);
+  const folder = goFolder === undefined ? null : workingFolderOf(name, goFolder, from);
   return {
     target,
-    files: { entry, entryModule: NO_MODULE, argv: args, prepare: (guest) => runGo(guest, buildOf(target)) },
+    files: {
+      entry,
+      entryModule: NO_MODULE,
+      argv: args,
+      prepare: (guest) => runGo(guest, buildOf(target), folder),
+    },
   };
+}
+
+/** @returns its real path. @throws ScenarioError */
+function workingFolderOf(name: string, given: unknown, from: string): string {
+  const path = typeof given === 'string' ? resolve(from, given) : '';
+  if (statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) return realPath(path);
+  return refuse(
+    `goFolder of "${name}" must be a folder; got ${inspect(given)}`,
+    `Write its path relative to ${from}.`,
+  );
 }

@@ -58,6 +58,7 @@ export function hostsOf(all: readonly NamedService[], from: string, settings: Co
         argv: [...files.argv, ...(service.replicaArgs?.(replica) ?? [])],
         env: environment,
         restartMs,
+        ...(service.joinsAfterMs != null && { joinsAfterMs: service.joinsAfterMs }),
       });
     }
     names.set(name, hosts);

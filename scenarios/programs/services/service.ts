@@ -21,6 +21,8 @@ export interface Service {
    * files if `run` is a file: `['-tags=test', 'raft.go']`.
    */
   readonly goBuild?: readonly string[];
+  /** For a Go program: its working folder, relative to the same file as `run`. Default: the project's folder. */
+  readonly goFolder?: string;
   /** Number of hosts that run it (default 1): `shop-1`, `shop-2` … The name `shop` stands for all of them. */
   readonly replicas?: number;
   /** Further names by which programs find its hosts: `['db_1']`. Several services may share one. */
@@ -41,6 +43,11 @@ export interface Service {
    * program that ends with an error is a violation.
    */
   readonly restartMs?: number;
+  /**
+   * It joins a cluster that must be running, so it first starts after this time. If it exits in its first ten
+   * seconds, after it has tried to reach another host, it is started again. Default: it starts at once.
+   */
+  readonly joinsAfterMs?: number;
   /** Files of later versions of the program, oldest first, which `deployments()` brings. Default: none. */
   readonly versions?: readonly string[];
   /** The signal with which a deployment stops it (default `'SIGTERM'`). */
@@ -116,6 +123,8 @@ export function checkService(name: string, given: string | Service): Service {
   const names = {
     run: true,
     goBuild: true,
+    goFolder: true,
+    joinsAfterMs: true,
     replicas: true,
     aliases: true,
     addresses: true,
@@ -167,6 +176,7 @@ export function checkService(name: string, given: string | Service): Service {
   for (const [field, least, most] of [
     ['replicas', 1, HOSTS_MAX],
     ['restartMs', 1, 86_400_000],
+    ['joinsAfterMs', 1, 86_400_000],
     ['graceMs', 1, GRACE_MAX_MS],
   ] as const) {
     // For a time, null means the default.

@@ -16,8 +16,13 @@ import { Memory } from './memory.ts';
 import { Senders } from './senders.ts';
 import { Sockets } from './sockets.ts';
 
-/** Call it in place of the guest's first module. */
-export function runGo(guest: Guest, binary: GoBinary): void {
+/**
+ * Call it in place of the guest's first module.
+ * @param folder the real path of its working folder. Null: that of the project
+ */
+export function runGo(guest: Guest, binary: GoBinary, folder: string | null): void {
+  if (folder !== null)
+    (guest.globals['process'] as NodeJS.Process).chdir(guest.machine.project.mounts.shown(folder));
   // A Go program ends when its function `main` does, and not when it waits for nothing.
   guest.activeResources.begin();
   noteGoBinary(guest.program.name, load(binary).digest, binary.version);

@@ -44,6 +44,7 @@ import { runWaiting } from './after-event.ts';
 import { exited, workerDied } from './exited.ts';
 import { inProject, mainOf } from './placement.ts';
 import type { ProgramHost } from './program-host.ts';
+import { rejoinUsAfter } from './joining.ts';
 import { Replacement } from './replacement.ts';
 import { checkDrain } from './run-scope.ts';
 import { RunningProgram } from './running-program.ts';
@@ -130,7 +131,9 @@ export class Kernel implements Process, ProgramHost {
 
   start(): void {
     checkDrain();
-    this.#boot();
+    const { joinsAfterMs } = this.#program;
+    if (joinsAfterMs === undefined || this.ports.boot > 1) this.#boot();
+    else this.#restart = this.networkStack.alarm(joinsAfterMs * 1_000, () => this.#boot());
     this.#endEvent();
   }
 
@@ -331,7 +334,8 @@ export class Kernel implements Process, ProgramHost {
     this.#noteListening();
     const { isStopping } = this.#replacement;
     if (!isStopping) this.lastEnd = howItEnded(this.service, end);
-    const restartUs = restartUsAfter(end, this.service.program, isStopping);
+    const restartUs =
+      restartUsAfter(end, this.service.program, isStopping) ?? rejoinUsAfter(end, this.service);
     this.ports.emit(exited(end, isStopping, restartUs !== null));
     this.#stop();
     this.#justEnded.push(this.service);

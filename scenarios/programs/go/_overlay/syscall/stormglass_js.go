@@ -27,6 +27,14 @@ func StormglassRefuse(what string) Errno {
 	return ENOSYS
 }
 
+// hostAsOnLinux begins the text of an error in lower case, because programs search for "connection refused".
+func hostAsOnLinux(text string) string {
+	if len(text) < 2 || text[1] < 'a' {
+		return text
+	}
+	return string(text[0]|0x20) + text[1:]
+}
+
 // StormglassFirstSocket is added to the id of a socket, to make a descriptor that no file has.
 const StormglassFirstSocket = 1 << 20
 
