@@ -42,9 +42,18 @@ need() {
   $sudo apt-get install -y --no-install-recommends "$2" || true
 }
 
-# The tests need a real Redis, xmllint and a browser. Here they fail without them, and are not skipped.
+# need_go VERSION: puts that Go on the PATH. Debian 12 has none that is new enough, so it comes from conda-forge.
+need_go() {
+  [[ $(go env GOVERSION 2>/dev/null) != "go$1"* ]] || return 0
+  # If this fails, the tests that need Go use the installed one, or fail and say so.
+  micromamba create -y -q -p "$logs/go$1" -c conda-forge "go-nocgo=$1" || return 0
+  PATH="$logs/go$1/bin:$PATH"
+}
+
+# The tests need a real Redis, xmllint, a browser and Go. Here they fail without them, and are not skipped.
 need_test_programs() {
-  export STORMGLASS_REQUIRE_REDIS=1 STORMGLASS_REQUIRE_XMLLINT=1 STORMGLASS_REQUIRE_CHROMIUM=1
+  export STORMGLASS_REQUIRE_REDIS=1 STORMGLASS_REQUIRE_XMLLINT=1 STORMGLASS_REQUIRE_CHROMIUM=1 STORMGLASS_REQUIRE_GO=1
+  need_go 1.26
   need redis-server redis-server
   need xmllint libxml2-utils
   [ -n "${STORMGLASS_CHROMIUM:-}" ] || need chromium chromium

@@ -42,6 +42,8 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
+      - uses: actions/setup-go@v6
+        with: { go-version: '1.26', cache: false }
       - run: bash .ci/run ${{ matrix.parts }}
   other-systems:
     needs: quick

@@ -10,13 +10,17 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [tests, coverage, nodes, wine, install, kills, campaign, gitlab]
+        part: [tests, coverage, nodes, go, wine, install, kills, campaign, gitlab]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: '20.19.0'
           cache: npm
+      - uses: actions/setup-go@v6
+        with: { go-version: '1.26', cache: false }
+      - if: matrix.part == 'go'
+        uses: mamba-org/setup-micromamba@v2
       - run: bash .ci/long ${{ matrix.part }}
       # `npx stormglass replay FILE` runs the repro of a violation again.
       - if: failure()

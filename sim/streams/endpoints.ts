@@ -57,6 +57,8 @@ export class Endpoints<D extends Data = Uint8Array> {
   readonly #refused = new Set<number>();
   /** How often data has been sent so far. */
   sentData = 0;
+  /** Whether it has tried to connect to anybody. */
+  hasDialed = false;
   /** Whether a port has ever had a listener. */
   hasListened = false;
   watcher: SegmentWatcher<D> | null = null;
@@ -106,6 +108,7 @@ export class Endpoints<D extends Data = Uint8Array> {
     events: ConnectionEvents<D>,
     { ownPort, hasLeft = false }: ConnectOptions = {},
   ): Connection<D> {
+    this.hasDialed = true;
     let port = ownPort ?? this.freePort();
     while (this.#connections.get(keyOf(peer, peerPort, port))?.isOpen === true) port = this.freePort();
     const wire = hasLeft ? { ...this.#wire, send() {} } : this.#wire;

@@ -42,7 +42,8 @@ function goRunIn(project: Project, from: string, words: readonly string[]): Part
 
 /** A package may also be named by its import path, or as `*.go`. */
 function pathOf(project: Project, folder: string, word: string): string {
-  const module = /^module\s+"?([^\s"]+)/m.exec(project.peek(posix.join(folder, 'go.mod')))?.[1];
+  const file = posix.join(folder, 'go.mod');
+  const module = /^module\s+"?([^\s"]+)/m.exec(project.has(file) ? project.read(file) : '')?.[1];
   const isImportPath = module !== undefined && `${word}/`.startsWith(`${module}/`);
   const path = isImportPath ? word.slice(module.length) : word.replace(/\*\.go$/, '');
   return posix.join(folder, path).replace(/(?<=.)\/$/, '');

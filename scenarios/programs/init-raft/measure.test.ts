@@ -159,3 +159,22 @@ describe('the hosts', () => {
     expect(leftOut).toEqual(['load, because it listens on no port.']);
   });
 });
+
+describe('replicas that fail when they start together', () => {
+  const failure = { lines: ['b ended itself with exit code 1.'], host: 'b' };
+  const isInTurn = ({ options }: RaftTry): boolean => options.replicas['b']?.joinsAfterMs !== undefined;
+
+  test('join the first one in turn, and the faults wait for that', async () => {
+    const { options, file } = await measured((order) => (isInTurn(order) ? { servedMs: 100 } : { failure }));
+    expect(options).toMatchObject({ startMs: 7_100, replicas: { b: { joinsAfterMs: 5_000 } } });
+    expect(file).toContain('joinsAfterMs: 5000');
+  });
+
+  test('keep their failure if they only go on restarting', async () => {
+    const { start, file } = await measured((order) =>
+      isInTurn(order) ? { hasRestarts: true } : { failure },
+    );
+    expect(start.failure).toBe(failure);
+    expect(file).not.toContain('joinsAfterMs');
+  });
+});

@@ -2,6 +2,7 @@ import { encode, ExtData } from '@msgpack/msgpack';
 import { describe, expect, test } from 'vitest';
 import type { NoteName } from '../../../core/observe-notes.ts';
 import { protocolNote } from '../../../sim/guest/notes/protocol-notes.ts';
+import { entriesOf } from './entries.ts';
 import { HeardRun, type Host } from './heard-run.test-support.ts';
 
 const viaJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
@@ -221,4 +222,10 @@ test('an encoding that Stormglass does not know may add defaults, and nothing el
     return run.writes('a', 'c', Buffer.of(1)).writes('b', 'c', Buffer.of(2)).verdicts();
   });
   expect(verdicts).toEqual([[], ['log-matching']]);
+});
+
+test('an entry of Go may stand within the name of its type', () => {
+  const entry = { Term: 2, Command: 'x' };
+  expect(entriesOf([{ KvEntry: entry }])).toEqual(entriesOf([entry]));
+  expect(entriesOf([{ Command: entry }])).toMatchObject([{ term: null }]);
 });

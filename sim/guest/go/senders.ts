@@ -5,8 +5,8 @@
  */
 import type { GoFrame } from './frames.ts';
 
-/** Like the standard library, these only carry the messages of others. */
-const CARRIER = /^(google\.golang\.org|golang\.org\/x)\//;
+/** Like the standard library, gRPC and its generated code only carry the messages of others. */
+const CARRIER = /^(google\.golang\.org|golang\.org\/x)\/|\.pb\.go$/;
 
 export class Senders {
   /** By goroutine. */
@@ -23,8 +23,9 @@ export class Senders {
 
   /** The user's frames, or else those of a library such as a Raft. The innermost comes first. */
   of(goroutine: number, stack: readonly GoFrame[]): readonly GoFrame[] {
-    const own = stack.filter(({ owner }) => owner === 'user');
-    const ofModules = stack.filter(({ owner, file }) => owner === 'module' && !CARRIER.test(file));
+    const deciding = stack.filter(({ file }) => !CARRIER.test(file));
+    const own = deciding.filter(({ owner }) => owner === 'user');
+    const ofModules = deciding.filter(({ owner }) => owner === 'module');
     return [own, ofModules].find(({ length }) => length > 0) ?? this.#latest.get(goroutine) ?? [];
   }
 }

@@ -41,7 +41,7 @@ test('a program that ends for want of cgo is refused, and no other one', () => {
 test('a message has the lines of the goroutine that has asked for it', () => {
   const senders = new Senders();
   const ofGrpc = stack('google.golang.org/grpc@v1.70.0/transport.go:5');
-  senders.wakes(1, stack('google.golang.org/grpc@v1.70.0/call.go:3', 'kv/raft.go:40'), 2);
+  senders.wakes(1, stack('google.golang.org/grpc@v1.70.0/call.go:3', 'kv/raft.pb.go:9', 'kv/raft.go:40'), 2);
   expect(linesOf(senders.of(2, ofGrpc))).toEqual(['/home/me/raft.go:40']);
   // The network has woken it since, so that line has nothing to do with its next write.
   senders.wakes(0, [], 2);

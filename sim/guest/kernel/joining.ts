@@ -8,9 +8,13 @@ const AGAIN_AFTER_US = 1_000_000;
 /**
  * Null: it stays down, and its end is a violation. That holds for a panic, and for an exit before it has tried
  * to reach anybody, as when it cannot read its log.
+ * @param hasDialed whether it has tried to connect since its start
  */
-export function rejoinUsAfter({ failure, isClean }: ProgramEnd, guest: Guest): number | null {
+export function rejoinUsAfter(
+  { failure, isClean }: ProgramEnd,
+  guest: Guest,
+  hasDialed: boolean,
+): number | null {
   if (guest.program.joinsAfterMs === undefined || failure?.how !== 'exited' || isClean) return null;
-  const hasTried = guest.machine.setbacks.closedPorts.size > 0 || guest.sockets.sentData > 0;
-  return hasTried && guest.uptimeUs() < JOINS_WITHIN_US ? AGAIN_AFTER_US : null;
+  return hasDialed && guest.uptimeUs() < JOINS_WITHIN_US ? AGAIN_AFTER_US : null;
 }

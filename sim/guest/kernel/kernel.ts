@@ -277,6 +277,7 @@ export class Kernel implements Process, ProgramHost {
     this.#ending = null;
     this.#hasListened = false;
     this.endpoints.forgetMissed();
+    this.endpoints.hasDialed = false;
     this.service.boot();
   }
 
@@ -335,7 +336,8 @@ export class Kernel implements Process, ProgramHost {
     const { isStopping } = this.#replacement;
     if (!isStopping) this.lastEnd = howItEnded(this.service, end);
     const restartUs =
-      restartUsAfter(end, this.service.program, isStopping) ?? rejoinUsAfter(end, this.service);
+      restartUsAfter(end, this.service.program, isStopping) ??
+      rejoinUsAfter(end, this.service, this.endpoints.hasDialed);
     this.ports.emit(exited(end, isStopping, restartUs !== null));
     this.#stop();
     this.#justEnded.push(this.service);

@@ -13,7 +13,7 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
     BAD_SETUP:
       'A set-up job, such as a migration, failed, or PostgreSQL rejects the `settings` of `postgres()`.',
     BAD_START:
-      'A service did not start, even without faults, while Stormglass prepared a workload such as `recorded()` or `openApi()`.',
+      'A service did not start, even without faults, while Stormglass prepared a workload such as `recorded()` or `openApi()`. Or Go cannot build its program.',
     'BAD_OPENAPI, BAD_RECORDING':
       'The OpenAPI document or the recording is invalid or too large, or the recording does not work even without faults.',
     'BAD_HEADERS, BAD_STUB':
