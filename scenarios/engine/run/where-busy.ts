@@ -119,8 +119,8 @@ function goFramesIn(all: readonly CallFrame[]): readonly string[] | null {
 }
 
 /**
- * Null unless these frames of `whereBusy` are in a Go program. Go would preempt such a loop on a real machine,
- * so it need not be a mistake.
+ * Null unless these frames of `whereBusy` are in a Go program. Go would preempt such a loop on a real
+ * machine, so it need not be a mistake.
  */
 export function goLoopIn([frame]: readonly string[]): InputProblem | null {
   if (frame?.startsWith(IN_GO) !== true) return null;

@@ -185,7 +185,8 @@ function thrownLinesOf(finding: Finding, sources: SourceFiles): readonly string[
 
 /**
  * The lines of Go's modules count, too, because most panics of a Raft are in its library. A helper such as
- * `must(err)` ends a program for a mistake of its caller. There are always two lines, so that no other is used.
+ * `must(err)` ends a program for a mistake of its caller. There are always two lines, so that no other is
+ * used.
  */
 function panicLinesOf(
   { message }: Finding,

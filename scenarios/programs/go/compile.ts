@@ -19,7 +19,9 @@ export interface Order {
   readonly binary: string;
 }
 
-/** Without paths and commits in it, the binary is the same on each machine. Its memory decides a run's hash. */
+/**
+ * Without paths and commits in it, the binary is the same on each machine. Its memory decides a run's hash.
+ */
 const FLAGS = ['-trimpath', '-buildvcs=false'];
 
 /** @throws CannotRun */

@@ -19,7 +19,9 @@ export type Listings = { readonly [Platform in (typeof PLATFORMS)[number]]: Pack
 /** Go skips a file such as `lock_linux.go` by its name, and builds `lock_linux_.go`. */
 const RENAMED = '_.go';
 const CONSTRAINT = /^\/\/(go:| \+)build\b.*/gm;
-/** These declarations have no body. With another name and a body, they keep the imports of their file in use. */
+/**
+ * These declarations have no body. With another name and a body, they keep the imports of their file in use.
+ */
 const IN_ASSEMBLY =
   /^(?:\/\/go:noescape\n)?func (?:(?:Raw)?Syscall6?(?:NoError)?|gettimeofday)(\([^{\n]*)$/gm;
 

@@ -42,7 +42,9 @@ function entryOf(given: unknown): WireEntry {
   return { term, index, command: JSON.stringify(readable(shown) ?? null), exact: JSON.stringify(exact) };
 }
 
-/** If the entries of a Go program have an interface as their type, each comes as `{ KvEntry: { Term: 1 } }`. */
+/**
+ * If the entries of a Go program have an interface as their type, each comes as `{ KvEntry: { Term: 1 } }`.
+ */
 function withoutTypeName(entry: unknown): unknown {
   const [[name, inner] = ['', null], other] = isRecord(entry) ? Object.entries(entry) : [];
   const isType = other === undefined && /^[A-Z]/.test(name) && !commandName.test(flat(name));

@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import { exactly, inMacrotask, runSeed, scenario, services } from '../../index.ts';
 import { folderWith } from '../files.test-support.ts';
 
-/** The first host listens from 3 s on. @returns the times of the joiner's starts in seconds, and the findings */
+/**
+ * The first host listens from 3 s on. @returns the times of the joiner's starts in seconds, and the findings
+ */
 async function outcomeOf(joiner: string) {
   const from = folderWith({
     'first.cjs': "setTimeout(() => require('node:net').createServer().listen(7000), 3_000);",

@@ -21,7 +21,9 @@ export interface Service {
    * files if `run` is a file: `['-tags=test', 'raft.go']`.
    */
   readonly goBuild?: readonly string[];
-  /** For a Go program: its working folder, relative to the same file as `run`. Default: the project's folder. */
+  /**
+   * For a Go program: its working folder, relative to the same file as `run`. Default: the project's folder.
+   */
   readonly goFolder?: string;
   /** Number of hosts that run it (default 1): `shop-1`, `shop-2` … The name `shop` stands for all of them. */
   readonly replicas?: number;

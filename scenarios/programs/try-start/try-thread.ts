@@ -6,7 +6,9 @@ import { goLoopIn, whereBusy } from '../../engine/run/where-busy.ts';
 import type { TryOrder, TryResult } from './contract.ts';
 
 const LOOK_MS = 500;
-/** A thread that counts its events is searched for a loop of Go if one of them takes so much processor time. */
+/**
+ * A thread that counts its events is searched for a loop of Go if one of them takes so much processor time.
+ */
 const EVENT_SECONDS = 10;
 
 /** The processor time of this process, with all its threads. */

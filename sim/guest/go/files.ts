@@ -1,4 +1,6 @@
-/** The files of a Go program. Go calls Node's `fs` itself, so this only adds files that are mapped to memory. */
+/**
+ * The files of a Go program. Go calls Node's `fs` itself, so this only adds files that are mapped to memory.
+ */
 import type * as Fs from 'node:fs';
 import type { Memory } from './memory.ts';
 

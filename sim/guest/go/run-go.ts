@@ -1,4 +1,6 @@
-/** Runs a Go program as the code of a guest. Its time, network and files are those of any program for Node. */
+/**
+ * Runs a Go program as the code of a guest. Its time, network and files are those of any program for Node.
+ */
 import type { CannotRun } from '../../cannot-run.ts';
 import { internalError, noteSimulatorError } from '../errors/simulator-errors.ts';
 import { inOwnFolder } from '../errors/stack.ts';
@@ -79,8 +81,14 @@ class GoProcess {
       typeof value === 'function' ? this.#withGuardedCallback(value as (...args: unknown[]) => void) : value,
     ]);
     const all = {
-      ...{ Object, Array, Uint8Array, TextEncoder, TextDecoder },
-      ...{ Date: globals['Date'] ?? Date, crypto: globals['crypto'], performance: globals['performance'] },
+      Object,
+      Array,
+      Uint8Array,
+      TextEncoder,
+      TextDecoder,
+      Date: globals['Date'] ?? Date,
+      crypto: globals['crypto'],
+      performance: globals['performance'],
       fs: Object.fromEntries(fs) as object,
       path: this.#guest.builtin('path'),
       process: Object.create(process, { hostname: { value: program.name } }) as object,
@@ -98,7 +106,9 @@ class GoProcess {
     };
   }
 
-  /** The functions that `scenarios/programs/go/_overlay/` declares. A text comes as an address and a length. */
+  /**
+   * The functions that `scenarios/programs/go/_overlay/` declares. A text comes as an address and a length.
+   */
   #imports(): { readonly [name: string]: (...args: number[]) => unknown } {
     const memory = this.#memory;
     const sockets = this.#sockets;

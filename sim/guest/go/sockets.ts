@@ -1,4 +1,6 @@
-/** TCP and name lookup for a Go program, on its simulated Node. `_overlay/net/net_fake.go` is the other side. */
+/**
+ * TCP and name lookup for a Go program, on its simulated Node. `_overlay/net/net_fake.go` is the other side.
+ */
 import type * as Dns from 'node:dns';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { uvErrors } from '../linux/numbers.ts';

@@ -1,4 +1,7 @@
-/** Decides whether a program has exited because it could not join its peers. A supervisor then starts it again. */
+/**
+ * Decides whether a program has exited because it could not join its peers. A supervisor then starts it
+ * again.
+ */
 import type { Guest } from '../program/guest.ts';
 import type { ProgramEnd } from '../program/life.ts';
 
@@ -6,8 +9,8 @@ const JOINS_WITHIN_US = 10_000_000;
 const AGAIN_AFTER_US = 1_000_000;
 
 /**
- * Null: it stays down, and its end is a violation. That holds for a panic, and for an exit before it has tried
- * to reach anybody, as when it cannot read its log.
+ * Null: it stays down, and its end is a violation. That holds for a panic, and for an exit before it has
+ * tried to reach anybody, as when it cannot read its log.
  * @param hasDialed whether it has tried to connect since its start
  */
 export function rejoinUsAfter(

@@ -131,7 +131,8 @@ describe('errors', () => {
     ];
     // A configuration is loaded only if it exists under one of its names.
     const never = [...files, 'CONFIG_FILE_NOT_FOUND', 'CONFIG_FILE_KIND'];
-    // Codes of Node and of the YAML parser, signals, system calls, and names of variables, of Git and of GraphQL.
+    // Codes of Node and of the YAML parser, signals, system calls, and names of variables, of Git and of
+    // GraphQL.
     const foreign =
       /^(ERR_|RESOURCE_EXHAUSTION|SIG|SYS_|STORMGLASS_|COMPOSE_|CI_NODE_|JOB_COMPLETION|NEXT_TELE|NODE_(ENV|OPTIONS)|REDIS_|RACE_|DUPLICATE_KEY|HEAD$|NON_NULL$)/;
     const ofTlsOrDns = /^(CERT_|UNABLE_TO_|INVALID_PURPOSE|EAI_)|SELF_SIGNED_CERT/;
