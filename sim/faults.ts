@@ -39,6 +39,8 @@ export interface ServiceFacts {
   readonly isInSetUp?: boolean;
   /** It is a user's program with `restartMs`. @internal */
   readonly isRestarted?: boolean;
+  /** It has `joinsAfterMs`. @internal */
+  readonly joins?: boolean;
 }
 
 /** The facts and tools for drawing the episodes of a fault class. */

@@ -125,11 +125,18 @@ interface Conditions {
   /** Whether the plan compares the replicas of a sync engine. Those of 0.9.0 and earlier do not say so. */
   readonly hasPauses: boolean;
   isPaused(): boolean;
+  /** Whether all faults have ended for good. */
+  isHealed(): boolean;
   /** Whether the host has no link to any server. */
   isCutOff(host: number): boolean;
 }
 
-const calm: Conditions = { hasPauses: false, isPaused: () => false, isCutOff: () => false };
+const calm: Conditions = {
+  hasPauses: false,
+  isPaused: () => false,
+  isHealed: () => false,
+  isCutOff: () => false,
+};
 
 /** The supervisors of a world. */
 export class Fleet {

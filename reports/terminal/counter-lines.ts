@@ -4,7 +4,7 @@ import type { Counters, Counts } from '../result/counters.ts';
 import { newestOf } from '../result/refusals.ts';
 import { syncSentences } from '../result/sync-counts.ts';
 import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
-import { hanging, label } from '../words/figures.ts';
+import { counted, hanging, label } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
 import { computedLines } from './computed-lines.ts';
 import { noteLines, sometimesLines, nothingToCheckLines } from './note-lines.ts';
@@ -50,6 +50,11 @@ const formats: { readonly [section: string]: Format } = {
   'recorded-warnings': (counts) => Object.keys(counts).map((text) => ['warning', oneLine(text, 700)]),
   calls: callLines,
   crashes: crashLines,
+  mishaps: (counts) =>
+    Object.entries(counts).map(([text, times]) => [
+      'warning',
+      `${oneLine(text, 300)} (${counted(times, 'time')}). replay --trace shows what it printed.`,
+    ]),
   'in-vain': inVainLines,
   'raft-messages': (counts, tally) => [...raftMessageLines(counts, tally), ...raftRuleLines(tally)],
   'raft-groups': groupLines,

@@ -7,7 +7,8 @@ import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { GoBinary } from '../../../sim/guest/index.ts';
 import { ownWork } from '../../../sim/heartbeat.ts';
 import { withLock } from '../../../sim/platform/once.ts';
-import { slashed } from '../../../sim/platform/real-paths.ts';
+import { isIn, slashed } from '../../../sim/platform/real-paths.ts';
+import { packageVersion } from '../../engine/project/build-identity.ts';
 import { inPhase } from '../../engine/run/phases.ts';
 import { writableCache } from '../schedule/cache.ts';
 import { compile } from './compile.ts';
@@ -95,12 +96,20 @@ function mainOf(packages: Packages, { folder }: GoTarget): GoPackage {
 function inputsOf(go: Toolchain, standard: Overlay, packages: Packages): (string | Buffer)[] {
   const ofPackage = (one: GoPackage): (string | Buffer)[] => {
     const { Dir = '', Module, GoFiles = [], IgnoredGoFiles = [], EmbedFiles = [] } = one;
-    const names = Dir.startsWith(go.moduleCache) ? [] : [...GoFiles, ...IgnoredGoFiles, ...EmbedFiles];
+    const names = isIn(slashed(Dir), slashed(go.moduleCache))
+      ? []
+      : [...GoFiles, ...IgnoredGoFiles, ...EmbedFiles];
     const files = [...names.map((name) => join(Dir, name)), ...(isOwn(one) ? [Module?.GoMod ?? ''] : [])];
     return [JSON.stringify(one), ...files.filter(existsSync).map((file) => readFileSync(file))];
   };
   const ours = [...standard.values(), ownFile('unix/stormglass_js.go')].map(String);
-  return [go.version, go.settings, ...ours, ...[...packages.values()].flatMap(ofPackage)];
+  const settings = [
+    packageVersion(),
+    go.version,
+    go.settings,
+    go.moduleFile === null ? '' : readFileSync(go.moduleFile),
+  ];
+  return [...settings, ...ours, ...[...packages.values()].flatMap(ofPackage)];
 }
 
 function digestOf(parts: readonly (string | Buffer)[]): string {

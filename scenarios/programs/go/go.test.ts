@@ -25,8 +25,8 @@ beforeAll(() => {
       name, durationMs: 4_000, properties: [], process: services({ go: { run: './probe', args: [name] }, ...others }),
     });
     export const serve = of('serve', { node: './node.mjs' });
-    export const [chance, poll, sockets, files, panic, fatal, child, udp, spin] =
-      'chance poll sockets files panic fatal child udp spin'.split(' ').map((name) => of(name));`,
+    export const [host, recover, chance, poll, sockets, files, panic, fatal, child, udp, spin] =
+      'host recover chance poll sockets files panic fatal child udp spin'.split(' ').map((name) => of(name));`,
   );
 });
 
@@ -66,6 +66,16 @@ describe('a Go program', () => {
     expect(await printedBy('files')).toEqual(['old old <nil>', 'old new', '<nil> <nil>']);
   });
 
+  test('has time zones, a user, a file and an address', async () => {
+    expect(await printedBy('host')).toEqual(['5:30AM root', '/usr/local/bin/go [10.0.0.1/16]']);
+  });
+
+  test('gets a warning for a panic from which its HTTP server recovers', async () => {
+    expect(words((await run('recover')).out)).toContain(
+      'go recovered from a panic in an HTTP handler: entry N (1 time)',
+    );
+  });
+
   test('may poll a lock, a channel and the clock', async () => {
     expect(await printedBy('poll')).toEqual(['done']);
   });
@@ -85,7 +95,7 @@ describe('a finding', () => {
     expect(repro.files.go).toMatch(/^go1\.\d+/);
     await project.expectToReplay('panic-1.json');
     const source = readFileSync(join(project.folder, 'probe/main.go'), 'utf8');
-    project.write('probe/main.go', source.replace('"panic": panicByChance', '"panic": chance'));
+    project.write('probe/main.go', source.replace('panicByChance,', 'chance,'));
     const { out } = await project.run('replay stormglass-out/panic-1.json');
     expect(words(out)).toContain(
       'A file of your programs changed since the repro was made, and it passes now',
@@ -95,7 +105,7 @@ describe('a finding', () => {
   test('is made for each caller of a helper that ends the program', async () => {
     const { out } = await run('fatal', '--seeds 6 --no-shrink');
     expect(out).toContain('Failed: 2 findings');
-    expect(out).toMatch(/open (log|snapshot): no such file/);
+    expect(out).toMatch(/exit code 1, after it printed "open (log|snapshot): no such/);
   });
 });
 

@@ -50,7 +50,7 @@ export function doesNotBuild(errors: string): CannotRun {
   return new CannotRun(
     'BAD_START',
     `Go cannot build the program: ${firstLines(errors)}.`,
-    'Correct that, so that go build works in the folder of the program.',
+    'Correct that. If the program has several files, name its folder, as in go run . for the current one.',
   );
 }
 
@@ -61,8 +61,8 @@ export function firstLines(errors: string): string {
 }
 
 /** Whether the user edits its files, unlike those of a downloaded or vendored module. */
-export function isOwn({ Dir = '', Module }: GoPackage): boolean {
-  return !/[\\/]vendor[\\/]/.test(Dir) && (Module?.Replace ?? Module)?.Version === undefined;
+export function isOwn({ ImportPath, Module }: GoPackage): boolean {
+  return !ImportPath.includes('/vendor/') && (Module?.Replace ?? Module)?.Version === undefined;
 }
 
 export function usesCgo({ Dir = '', IgnoredGoFiles = [] }: GoPackage): boolean {

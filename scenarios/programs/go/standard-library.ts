@@ -77,6 +77,13 @@ const patches: { readonly [file: string]: readonly Patch[] } = {
     begin('Write', 'if fd == 1 || fd == 2 || fd >= StormglassFirstSocket { return hostWriteStream(fd, b) }'),
     [/return 0, errors.New\("syscall.Open: O_SYNC.*/, 'flags |= constants.Get("O_SYNC").Int()'],
   ],
+  // A simulated host has no files of time zones.
+  'time/embed.go': [[/^\/\/go:build timetzdata/m, '//']],
+  'os/executable_wasm.go': [instead('executable', 'return "/usr/local/bin/" + Args[0], nil')],
+  'net/interface_stub.go': [
+    instead('interfaceTable', 'return hostInterfaces, nil'),
+    instead('interfaceAddrTable', 'return hostInterfaceAddresses()'),
+  ],
   'os/pipe_wasm.go': [[/syscall\.ENOSYS/, 'syscall.StormglassRefuse("a pipe")']],
   'os/exec/exec.go': [instead('(c *Cmd) Start', `return syscall.${CHILD}`)],
   'net/lookup_unix.go': [

@@ -1,6 +1,7 @@
 /** Finds the user's Go, and runs its commands. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, symlinkSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { isIn, slashed } from '../../../sim/platform/real-paths.ts';
@@ -54,7 +55,7 @@ export function findGo(folder: string, cache: string): Toolchain {
   checkVersion(version);
   // Go downloads other versions of itself into the module cache, where it allows no overlay.
   const isDownloaded = isIn(slashed(GOROOT), slashed(moduleCache));
-  const root = isDownloaded ? linkTo(GOROOT, join(cache, version.replace(/\W/g, '-'))) : GOROOT;
+  const root = isDownloaded ? linkTo(GOROOT, cache) : GOROOT;
   const command = isDownloaded ? join(root, 'bin', 'go') : 'go';
   const env = {
     ...(isDownloaded && { GOROOT: root, GOTOOLCHAIN: 'local' }),
@@ -87,9 +88,14 @@ function checkVersion(version: string): void {
   );
 }
 
-function linkTo(target: string, link: string): string {
-  mkdirSync(join(link, '..'), { recursive: true });
-  if (!existsSync(link)) symlinkSync(target, link, 'junction');
+/** The name of the link stands for its target, which may move. */
+function linkTo(target: string, folder: string): string {
+  const link = join(folder, `root-${createHash('sha1').update(target).digest('hex').slice(0, 8)}`);
+  try {
+    symlinkSync(target, link, 'junction');
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+  }
   return link;
 }
 

@@ -27,6 +27,10 @@ test.each([
   expect(startOf(line)).toMatchObject(start);
 });
 
-test.each(['./kv --id 1', 'go run ./cmd/other', 'go build .'])('advises go run in place of %s', (line) => {
+test.each(['./kv --id 1', 'go build .'])('advises go run in place of %s', (line) => {
   expect(() => startOf(line)).toThrow('starts no file of this project with go run or Node');
+});
+
+test('a package that is not there is named', () => {
+  expect(() => startOf('go run ./cmd/other')).toThrow('the project has no Go files at cmd/other');
 });

@@ -1,5 +1,6 @@
 /** Reads the command `go run` in a start line. It runs nothing. */
 import { posix } from 'node:path';
+import { InputError } from '../../engine/input/input-error.ts';
 import { findGoProgram } from '../go/target.ts';
 import type { Project } from '../project/project.ts';
 import { leadingOptions } from '../project/shell.ts';
@@ -21,7 +22,7 @@ export function withGoRuns(project: Project, steps: readonly Step[]): StartStep[
   });
 }
 
-/** Null unless the words run a package of this project. */
+/** Null unless the words are a `go run`. @throws InputError if the project lacks its package */
 function goRunIn(project: Project, from: string, words: readonly string[]): Partial<StartStep> | null {
   const before = leadingOptions(words, WITH_VALUE);
   if (before.rest[0] !== 'run') return null;
@@ -34,7 +35,13 @@ function goRunIn(project: Project, from: string, words: readonly string[]): Part
   const end = rest.findIndex((word) => !word.endsWith('.go'));
   const named = rest.slice(0, end < 0 ? rest.length : Math.max(1, end));
   const [first, ...others] = named.map((word) => pathOf(project, folder, word));
-  if (first === undefined || findGoProgram(project.root, first) === null) return null;
+  if (first === undefined) return null;
+  if (findGoProgram(project.root, first) === null)
+    throw new InputError(
+      'NO_ENTRY_FILE',
+      `go run names ${named[0]}, but the project has no Go files at ${first}.`,
+      ['try: name the folder of the package main, relative to the current folder'],
+    );
   const goBuild = [...flags, ...others.map((file) => posix.basename(file))];
   const go = { ...(goBuild.length > 0 && { goBuild }), ...(folder !== '.' && { goFolder: folder }) };
   return { file: first, args: rest.slice(named.length), go };

@@ -19,7 +19,12 @@ export function serviceCounters(
 ): readonly Counter[] {
   return services === undefined
     ? []
-    : [callCounter(count, holdsLastCall), crashCounter(services, count), stubCounter(count)];
+    : [
+        callCounter(count, holdsLastCall),
+        crashCounter(services, count),
+        mishapCounter(services, count),
+        stubCounter(count),
+      ];
 }
 
 /**
@@ -74,6 +79,31 @@ function crashCounter(services: readonly ServiceFacts[], count: Count): Counter 
       exited: ({ error, restarts }, { node }) =>
         error !== undefined && restarts === true && died(node, error),
       workerDied: ({ error }, { node }) => died(node, error),
+    },
+  };
+}
+
+/** Go's HTTP server prints this when it has recovered from a panic of a handler. */
+const PANIC_IN_HANDLER = /http2?: panic serving \S+ (.*)/;
+
+/** Section `mishaps`: failures after which a program went on, and which may still be bugs. */
+function mishapCounter(services: readonly ServiceFacts[], count: Count): Counter {
+  return {
+    on: {
+      exited({ how, restarts }, { node }) {
+        const { name, joins } = serviceAt(services, node) ?? {};
+        if (how === 'exit' && restarts === true && joins === true)
+          count('mishaps', `${name} exited while it joined its peers, and was started again`);
+      },
+      printed({ text }, { node }) {
+        const panic = text.includes('panic serving') ? PANIC_IN_HANDLER.exec(text)?.[1] : undefined;
+        if (panic === undefined) return;
+        const name = serviceAt(services, node)?.name;
+        count(
+          'mishaps',
+          `${name} recovered from a panic in an HTTP handler: ${panic.replaceAll(/\d+/g, 'N')}`,
+        );
+      },
     },
   };
 }

@@ -5,7 +5,7 @@ import { folderWith } from '../files.test-support.ts';
 /**
  * The first host listens from 3 s on. @returns the times of the joiner's starts in seconds, and the findings
  */
-async function outcomeOf(joiner: string) {
+async function outcomeOf(joiner: string, untilMs = 15_000) {
   const from = folderWith({
     'first.cjs': "setTimeout(() => require('node:net').createServer().listen(7000), 3_000);",
     'joiner.cjs': `console.log('starts'); const join = () => require('node:net').connect(7000, 'first'); ${joiner}`,
@@ -14,7 +14,11 @@ async function outcomeOf(joiner: string) {
     { first: './first.cjs', joiner: { run: './joiner.cjs', joinsAfterMs: 1_500 } },
     { from },
   );
-  const run = exactly(scenario({ name: 'join', process, properties: [] }), { servers: 2, untilMs: 15_000 });
+  const run = exactly(scenario({ name: 'join', process, properties: [] }), {
+    servers: 2,
+    untilMs,
+    healMs: { quorum: 0, all: 15_000 - untilMs },
+  });
   const starts: number[] = [];
   const { findings } = await inMacrotask(() =>
     runSeed(run, 1, {
@@ -40,4 +44,12 @@ test.each([
   ],
 ])('its end %s is a violation', async (_, joiner, rule) => {
   expect(await outcomeOf(joiner)).toEqual([[1.5], [rule]]);
+});
+
+test('it may go on exiting while faults last, but not for long after them', async () => {
+  const [starts, rules] = await outcomeOf(
+    "join().on('error', () => {}); setTimeout(() => process.exit(1), 20);",
+    8_000,
+  );
+  expect([starts!.length, rules]).toEqual([13, ['exited']]);
 });

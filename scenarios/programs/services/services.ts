@@ -146,6 +146,7 @@ export function services(
         ...entry,
         ...grace,
         ...inSetUp,
+        ...(programs[own[0]!]!.joinsAfterMs !== undefined && { joins: true }),
         ...(kind === 'program' && restartMs !== undefined && { isRestarted: true }),
       };
     }),

@@ -1,4 +1,6 @@
 /** Describes how a Go program has ended, and what it has asked for in vain, in the terms of Go. */
+import { stripVTControlCharacters } from 'node:util';
+import { ellipsized } from '../../../core/text/cut-apart.ts';
 import { CannotRun } from '../../cannot-run.ts';
 import { PlacedError } from '../errors/placed-error.ts';
 import type { GoBinary } from './binary.ts';
@@ -22,6 +24,14 @@ export function panicIn(binary: GoBinary, printed: string): Error | null {
   );
   const error = new Error(message.replace(/ \[recovered.*\]$/m, '').replaceAll(/\n\t?/g, ' '));
   return Object.assign(error, { name, stack: `${name}: ${error.message}${stackText(frames)}` });
+}
+
+const LAST_WORDS_MAX = 200;
+
+/** The first line of a program's last output, without the date that the package `log` puts before it. */
+export function lastWordsIn(printed: string): string {
+  const [line = ''] = stripVTControlCharacters(printed).trim().split('\n');
+  return ellipsized(line.replace(/^[\d/]{10} [\d:.]+ /, ''), LAST_WORDS_MAX);
 }
 
 /**

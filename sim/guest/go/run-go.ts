@@ -10,7 +10,7 @@ import { mayHaveLines } from '../trace/tracing.ts';
 import { nextWriteIsAt } from '../trace/wiretap.ts';
 import type { GoBinary } from './binary.ts';
 import { serveClock } from './clock.ts';
-import { lackOfCgo, panicIn, refusalOf } from './ending.ts';
+import { lackOfCgo, lastWordsIn, panicIn, refusalOf } from './ending.ts';
 import { Files } from './files.ts';
 import { frameOf, stackText, type GoFrame } from './frames.ts';
 import { load, type Glue } from './glue.ts';
@@ -43,6 +43,7 @@ class GoProcess {
   #frames: GoFrame[] = [];
   /** What the runtime has printed. It does so only when it ends the program. */
   #crashText = '';
+  #printed = { text: '', atUs: NaN };
   /** The program may have gone on after this one. */
   #lastRefusal: { readonly cause: CannotRun; readonly atUs: number } | null = null;
 
@@ -61,7 +62,7 @@ class GoProcess {
     const go = this.#go;
     const { program, globals } = this.#guest;
     go.argv = [program.name, ...program.argv];
-    go.env = { ...(globals['process'] as NodeJS.Process).env };
+    go.env = { USER: 'root', ...(globals['process'] as NodeJS.Process).env };
     go.exit = (code) => this.#exit(code);
     go.importObject.gojs['runtime.wasmWrite'] = (sp) => {
       const at = (offset: number): number => go.mem.getUint32((sp >>> 0) + offset, true);
@@ -153,6 +154,7 @@ class GoProcess {
   }
 
   #print(fd: number, text: string): void {
+    this.#printed = { text, atUs: this.#guest.clockUs };
     const process = this.#guest.globals['process'] as NodeJS.Process;
     (fd === 1 ? process.stdout : process.stderr).write(text);
   }
@@ -191,7 +193,10 @@ class GoProcess {
     const panic = panicIn(this.#binary, this.#crashText);
     const limit = code === 0 ? null : this.#limitBehindExit(panic);
     if (limit !== null) guest.cannotRun(limit);
-    if (panic === null) guest.life.exit(code, undefined, stackText(this.#takeFrames()));
+    const { text, atUs } = this.#printed;
+    const lastWords = code !== 0 && atUs === guest.clockUs ? lastWordsIn(text) : null;
+    if (panic === null)
+      guest.life.exit(code, undefined, { frames: stackText(this.#takeFrames()), lastWords });
     else guest.life.fail(panic, 'uncaughtException', code);
   }
 

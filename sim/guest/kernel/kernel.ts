@@ -44,7 +44,7 @@ import { runWaiting } from './after-event.ts';
 import { exited, workerDied } from './exited.ts';
 import { inProject, mainOf } from './placement.ts';
 import type { ProgramHost } from './program-host.ts';
-import { rejoinUsAfter } from './joining.ts';
+import { Joining } from './joining.ts';
 import { Replacement } from './replacement.ts';
 import { checkDrain } from './run-scope.ts';
 import { RunningProgram } from './running-program.ts';
@@ -99,6 +99,7 @@ export class Kernel implements Process, ProgramHost {
   readonly #program: Program;
   readonly #supervisor: Supervisor;
   readonly #replacement: Replacement;
+  readonly #joining = new Joining();
   #armedAt = Infinity;
   readonly #fsyncs = new Map<number, (error: DiskError | null) => void>();
   #lastToken = 0;
@@ -337,7 +338,10 @@ export class Kernel implements Process, ProgramHost {
     if (!isStopping) this.lastEnd = howItEnded(this.service, end);
     const restartUs =
       restartUsAfter(end, this.service.program, isStopping) ??
-      rejoinUsAfter(end, this.service, this.endpoints.hasDialed);
+      this.#joining.restartUsAfter(end, this.service, {
+        hasDialed: this.endpoints.hasDialed,
+        isHealed: this.#supervisor.fleet.conditions.isHealed(),
+      });
     this.ports.emit(exited(end, isStopping, restartUs !== null));
     this.#stop();
     this.#justEnded.push(this.service);

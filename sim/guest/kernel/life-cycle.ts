@@ -16,7 +16,7 @@ import { emitExit } from '../node/process/process.ts';
 import { LISTENER_FAILED } from '../node/process/uncaught.ts';
 import { Exit } from '../program/exit.ts';
 import type { Guest } from '../program/guest.ts';
-import type { Life, ProgramEnd, Uncaught } from '../program/life.ts';
+import type { GoExit, Life, ProgramEnd, Uncaught } from '../program/life.ts';
 import type { ProgramFailure } from '../program/program-failure.ts';
 
 type State =
@@ -103,7 +103,7 @@ export class LifeCycle implements Life {
     this.#drop();
   }
 
-  exit(code: number, signal?: string, goFrames?: string): void {
+  exit(code: number, signal?: string, inGo?: GoExit): void {
     const state = this.#state;
     if (state.name === 'failing') return;
     flushOutput(this.#guest);
@@ -111,9 +111,10 @@ export class LifeCycle implements Life {
     // A script may end after its work. A server must not.
     const isClean = code === 0 && (port === undefined || this.#guest.program.isJob === true);
     const served = port === undefined ? '' : ` while it ${LISTENED_ON_PORT} ${port}`;
-    const error = Object.assign(new Error(`exit code ${code}${served}`), { name: 'process.exit' });
+    const said = inGo?.lastWords == null ? null : `, after it printed "${inGo.lastWords}"`;
+    const error = Object.assign(new Error(`exit code ${code}${said ?? served}`), { name: 'process.exit' });
     if (state.name === 'exiting') error.stack = state.call.stack!;
-    if (goFrames !== undefined) Object.assign(error, { name: 'os.Exit', stack: goFrames });
+    if (inGo !== undefined) Object.assign(error, { name: 'os.Exit', stack: inGo.frames });
     this.end({ code, failure: this.#owner.failureOf(error, 'exit'), isClean, signal });
   }
 

@@ -15,12 +15,19 @@ export interface ProgramEnd {
   readonly signal?: string | undefined;
 }
 
+export interface GoExit {
+  /** The lines of its stack. */
+  readonly frames: string;
+  /** The line that it has just printed, as `log.Fatal` does. Null: there is none. */
+  readonly lastWords: string | null;
+}
+
 export interface Life {
   /**
    * The program calls `process.exit`, or gets a signal that ends it.
-   * @param goFrames for a Go program, which calls `os.Exit`: the lines of its stack
+   * @param inGo for a Go program, which calls `os.Exit`
    */
-  exit(code: number, signal?: string, goFrames?: string): void;
+  exit(code: number, signal?: string, inGo?: GoExit): void;
   /** An error that nothing has handled ends the program. Its listeners of `exit` still run. */
   fail(error: unknown, kind?: Uncaught, code?: number): void;
   /** Ends it at once: nothing of it runs any more, and its sockets close. */

@@ -247,6 +247,17 @@ func hostLookUpTexts(ctx context.Context, name string) (texts []string, err erro
 	return texts, err
 }
 
+var hostInterfaces = []Interface{{Index: 1, MTU: 1500, Name: "eth0", Flags: FlagUp | FlagRunning}}
+
+func hostInterfaceAddresses() (addresses []Addr, err error) {
+	name, _ := os.Hostname()
+	all, err := hostLookUpIPs(context.Background(), name)
+	for _, address := range all {
+		addresses = append(addresses, &IPNet{IP: address.IP, Mask: CIDRMask(16, 32)})
+	}
+	return addresses, err
+}
+
 func (s *fakeNetFD) closeRead() error                   { s.isReadEnded = true; s.wake(); return nil }
 func (s *fakeNetFD) closeWrite() error                  { hostShutDown(s.id); return nil }
 func (s *fakeNetFD) SetDeadline(t time.Time) error      { s.writeBy = t; return s.SetReadDeadline(t) }

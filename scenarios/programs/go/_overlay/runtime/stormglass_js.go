@@ -30,7 +30,7 @@ const (
 	// Real work, such as replaying a log, takes many locks too. It should lose little time.
 	hostLooksMax = 1000
 	// After so many sleeps in a row the goroutine only waits, so it needs few turns of its loop.
-	hostSleepsOfWork, hostLooksOfLoop = 20, 20
+	hostSleepsOfWork, hostLooksOfLoop = 200, 20
 	hostYieldsOneIn                   = 8
 )
 

@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"os/user"
 	"strings"
 	"sync"
 	"syscall"
@@ -19,8 +20,9 @@ import (
 )
 
 var modes = map[string]func(){
-	"chance": chance, "serve": serve, "poll": poll, "sockets": sockets, "files": files,
-	"panic": panicByChance, "fatal": fatalByChance, "child": child, "udp": udp, "spin": spin,
+	"chance": chance, "serve": serve, "poll": poll, "sockets": sockets, "files": files, "host": host,
+	"recover": panicInHandler,
+	"panic":   panicByChance, "fatal": fatalByChance, "child": child, "udp": udp, "spin": spin,
 }
 
 func main() { modes[os.Args[1]]() }
@@ -117,6 +119,20 @@ func files() {
 	must(file.WriteAt([]byte("new"), 4))
 	fmt.Println(string(mapped[:7]))
 	fmt.Println(syscall.Fdatasync(fd), syscall.Munmap(mapped))
+}
+
+// host asks for what any Linux has.
+func host() {
+	zone := must(time.LoadLocation("Asia/Kolkata"))
+	fmt.Println(time.Unix(0, 0).In(zone).Format(time.Kitchen), must(user.Current()).Username)
+	fmt.Println(must(os.Executable()), must(net.InterfaceAddrs()))
+}
+
+func panicInHandler() {
+	go http.ListenAndServe(":80", http.HandlerFunc(func(http.ResponseWriter, *http.Request) { panic("entry 7") }))
+	time.Sleep(time.Second)
+	http.Get("http://localhost")
+	select {}
 }
 
 func panicByChance() {
