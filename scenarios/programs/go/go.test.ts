@@ -40,11 +40,10 @@ async function printedBy(mode: string, seed = 1): Promise<string[]> {
 
 describe('a Go program', () => {
   test('gets all its chance from the seed, also the order of its goroutines', async () => {
-    const [[first], [again], [second]] = [
-      await printedBy('chance'),
-      await printedBy('chance'),
-      await printedBy('chance', 2),
-    ];
+    const [first] = await printedBy('chance');
+    project.write('a-file-that-only-one-machine-has', '');
+    const [again] = await printedBy('chance');
+    const [second] = await printedBy('chance', 2);
     expect(again).toBe(first);
     const [order, , secret] = first!.split(' ');
     expect(second).not.toContain(`${order} `);
@@ -62,8 +61,8 @@ describe('a Go program', () => {
     ]);
   });
 
-  test('sees its writes in a mapped file', async () => {
-    expect(await printedBy('files')).toEqual(['old old <nil>', 'old new', '<nil> <nil>']);
+  test('sees its writes in a mapped file, and lists folders', async () => {
+    expect(await printedBy('files')).toEqual(['old old <nil>', 'old new', '<nil> <nil>', '[d 1/] []']);
   });
 
   test('has time zones, a user, a file and an address', async () => {

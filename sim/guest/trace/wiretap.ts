@@ -191,9 +191,8 @@ export function nextWriteIsAt(guest: Guest, lines: readonly string[]): void {
 
 /** A handler that returns its reply has left the stack, so the latest `return` statements follow. */
 function linesOf(guest: Guest, earlier?: Writer | null): readonly string[] {
-  if (!wantsLines(guest)) return [];
   const { lines: given } = givenLinesOf(guest);
-  if (given !== undefined) return given;
+  if (given !== undefined || !wantsLines(guest)) return given ?? [];
   const { stack = [], sender, place } = earlier ?? currentWriter(guest);
   const own = stack.flatMap(({ owner, line }) => (owner === '' ? line : []));
   return [...new Set([...own, sender, place, ...latestReturns(guest)])].filter((line) => line !== '');

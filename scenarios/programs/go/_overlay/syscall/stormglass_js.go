@@ -69,6 +69,22 @@ func hostResult(result int32) (int, error) {
 	return int(result), nil
 }
 
+// hostList gives an open folder its names, when the program begins to read them.
+func hostList(folder *jsFile) error {
+	if folder.entries == nil || folder.dirIdx > 0 {
+		return nil
+	}
+	names, err := fsCall("readdir", folder.path)
+	if err != nil {
+		return err
+	}
+	folder.entries = make([]string, names.Length())
+	for i := range folder.entries {
+		folder.entries[i] = names.Index(i).String()
+	}
+	return nil
+}
+
 // hostCall serves a system call by its number on linux/amd64.
 func hostCall(number, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2 uintptr, errno Errno) {
 	switch number {

@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"os/user"
+	"runtime"
 	"strings"
 	"sync"
 	"syscall"
@@ -36,6 +37,7 @@ func must[T any](value T, err error) T {
 
 // chance prints each choice that Go leaves open.
 func chance() {
+	must(os.Open(".")).Sync()
 	var keys, order string
 	for key := range map[string]bool{"a": true, "b": true, "c": true, "d": true} {
 		keys += key
@@ -46,7 +48,13 @@ func chance() {
 		go func() { order += name; group.Done() }()
 	}
 	group.Wait()
-	fmt.Println(order, keys, rand.Text(), time.Now().UnixNano(), &keys)
+	fmt.Println(order, keys, rand.Text(), time.Now().UnixNano(), new(string), allocated())
+}
+
+func allocated() uint64 {
+	var memory runtime.MemStats
+	runtime.ReadMemStats(&memory)
+	return memory.TotalAlloc
 }
 
 // serve answers with the name of its host, and asks a service for Node at its start.
@@ -119,6 +127,8 @@ func files() {
 	must(file.WriteAt([]byte("new"), 4))
 	fmt.Println(string(mapped[:7]))
 	fmt.Println(syscall.Fdatasync(fd), syscall.Munmap(mapped))
+	os.MkdirAll("logs/1", 0o700)
+	fmt.Println(must(os.ReadDir("logs")), must(os.ReadDir("logs/1")))
 }
 
 // host asks for what any Linux has.
