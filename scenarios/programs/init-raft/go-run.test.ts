@@ -1,10 +1,14 @@
 import { expect, test } from 'vitest';
 import { folderWith } from '../files.test-support.ts';
 import { Project } from '../project/project.ts';
+import { services, type Service } from '../services/services.ts';
 import { clusterOfLines } from './start-lines.ts';
 
 function startOf(line: string) {
-  const files = ['main.go', 'raft.go', 'cmd/kv/main.go'].map((name) => [name, 'package main']);
+  const files = ['main.go', 'raft.go', 'cmd/kv/main.go', 'web/main.go', 'web/index.js'].map((name) => [
+    name,
+    'package main',
+  ]);
   const folder = folderWith({ 'go.mod': 'module example.com/app\n', ...Object.fromEntries(files) });
   const [{ run, goBuild, goFolder, args, env } = expect.unreachable()] = clusterOfLines(new Project(folder), [
     line,
@@ -21,6 +25,7 @@ test.each([
     'go run -race -tags a,b example.com/app/cmd/kv x.go',
     { run: 'cmd/kv', goBuild: ['-tags=a,b'], args: ['x.go'] },
   ],
+  ['go run ./web', { run: 'web', goBuild: [] }],
   ['cd cmd && go run ./kv/', { run: 'cmd/kv', goFolder: 'cmd' }],
   ['go -C cmd/kv run .', { run: 'cmd/kv', goBuild: undefined }],
 ])('reads %s', (line, start) => {
@@ -33,4 +38,12 @@ test.each(['./kv --id 1', 'go build .'])('advises go run in place of %s', (line)
 
 test('a package that is not there is named', () => {
   expect(() => startOf('go run ./cmd/other')).toThrow('the project has no Go files at cmd/other');
+});
+
+test('a folder with both languages is a Go program only with an option for Go', () => {
+  const from = folderWith({ 'web/main.go': 'package main', 'web/index.js': '', 'api/index.js': '' });
+  const isInGo = (service: Service): boolean => services({ service }, { from }).goFolders !== undefined;
+  expect([isInGo({ run: './web' }), isInGo({ run: './web', goBuild: [] })]).toEqual([false, true]);
+  expect(() => isInGo({ run: './api', goBuild: [] })).toThrow('there is no Go program ./api');
+  expect(() => isInGo({ run: './web/main.go', exports: true })).toThrow('exports works only for Node');
 });

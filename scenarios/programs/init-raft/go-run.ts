@@ -5,7 +5,7 @@ import { findGoProgram } from '../go/target.ts';
 import type { Project } from '../project/project.ts';
 import { leadingOptions } from '../project/shell.ts';
 import type { Step } from '../project/steps.ts';
-import type { Service } from '../services/service.ts';
+import { findFile, type Service } from '../services/service.ts';
 
 export type StartStep = Step & { readonly go?: Pick<Service, 'goBuild' | 'goFolder'> };
 
@@ -43,7 +43,12 @@ function goRunIn(project: Project, from: string, words: readonly string[]): Part
       ['try: name the folder of the package main, relative to the current folder'],
     );
   const goBuild = [...flags, ...others.map((file) => posix.basename(file))];
-  const go = { ...(goBuild.length > 0 && { goBuild }), ...(folder !== '.' && { goFolder: folder }) };
+  // Then only this option tells the scenario which of the two programs is meant.
+  const isAlsoForNode = !first.endsWith('.go') && findFile(project.root, first) !== null;
+  const go = {
+    ...((goBuild.length > 0 || isAlsoForNode) && { goBuild }),
+    ...(folder !== '.' && { goFolder: folder }),
+  };
   return { file: first, args: rest.slice(named.length), go };
 }
 

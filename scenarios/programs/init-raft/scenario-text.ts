@@ -75,13 +75,13 @@ export function scenarioText(measured: Measured, folder: string): string {
 
 function programText(program: RaftReplica, pathOf: PathOf): string {
   const { run, args = [], env = {}, envFiles = [], addons = [], modules = {}, port } = program;
-  const { goBuild = [], goFolder, joinsAfterMs } = program;
+  const { goBuild, goFolder, joinsAfterMs } = program;
   const named = (name: string, values: { readonly [name: string]: string }): string[] =>
     Object.keys(values).length === 0 ? [] : fields([[name, values]]);
   const moved = (name: string): string => (name.startsWith('.') ? pathOf(name) : name);
   return object([
     `run: ${quote(pathOf(run))}`,
-    ...listed('goBuild', goBuild),
+    ...(goBuild === undefined ? [] : [`goBuild: ${list(goBuild.map(quote))}`]),
     ...(goFolder === undefined ? [] : [`goFolder: ${quote(pathOf(goFolder))}`]),
     ...listed('args', args),
     ...named('env', env),

@@ -24,11 +24,15 @@ const NO_MODULE = { file: '/app/main.cjs', text: '' };
  */
 export function goServiceOf(service: Service & { readonly name: string }, from: string): GoService | null {
   const { name, run, goBuild, goFolder, args = [] } = service;
-  const isForNode = !run.endsWith('.go') && findFile(from, run) !== null;
-  const entry = isForNode ? null : findGoProgram(from, run);
   const ofGo = FOR_GO.find((option) => service[option] !== undefined);
-  if (isForNode && ofGo !== undefined)
-    refuse(`"${name}" has ${ofGo}, but ${run} is no Go program`, `Remove ${ofGo}.`);
+  // A folder may have both Go files and an index.js.
+  const isForNode = ofGo === undefined && !run.endsWith('.go') && findFile(from, run) !== null;
+  const entry = isForNode ? null : findGoProgram(from, run);
+  if (entry === null && ofGo !== undefined)
+    refuse(
+      `"${name}" has ${ofGo}, but there is no Go program ${run} in ${from}`,
+      `Correct run, or remove ${ofGo}.`,
+    );
   if (entry === null) return null;
   const misplaced = FOR_NODE.find(
     (option) => Object.keys(service[option] ?? []).length > 0 || service[option] === true,
