@@ -75,7 +75,8 @@ const patches: { readonly [file: string]: readonly Patch[] } = {
   'syscall/fs_js.go': [
     begin('Read', 'if fd >= StormglassFirstSocket { return hostReadSocket(fd, b) }'),
     begin('Write', 'if fd == 1 || fd == 2 || fd >= StormglassFirstSocket { return hostWriteStream(fd, b) }'),
-    // Go would list a folder that is only opened for an fsync. Any new file of the project would change the run.
+    // Go would list a folder that is only opened for an fsync. Then any new file of the project would
+    // change the run.
     [/fsCall\("readdir", path\)/, 'js.ValueOf([]any{}), error(nil)'],
     [/^\tif f\.entries == nil \{/m, '\tif err := hostList(f); err != nil { return 0, err }; $&'],
     [/return 0, errors.New\("syscall.Open: O_SYNC.*/, 'flags |= constants.Get("O_SYNC").Int()'],
