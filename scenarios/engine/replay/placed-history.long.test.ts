@@ -16,7 +16,7 @@ describe('after a violation of linearizability, the operation without a place is
     const { finding, placed } = placedRun(property, bug, name, seed);
     const odd = isViolated(placed);
     expect(odd.text).toMatch(reported);
-    expect(finding.details?.find((line) => line.startsWith('✗'))).toContain(odd.text);
+    expect(finding.details?.findLast((line) => line.startsWith('✗'))).toContain(odd.text);
     const { toUs: at, host: node, id: operation, text } = odd;
     expect(finding.evidence).toContainEqual({ at, node, operation, text });
     expect(finding.wrongAnswer).toMatchObject({ operation });
