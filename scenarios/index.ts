@@ -1,88 +1,73 @@
 /**
- * The main entry of the package. A backend's author needs these:
+ * The main entry of the package. It begins with the testbed, on which the rest is built.
  *
- * - **The scenario:** {@link scenario}, {@link services}.
- * - **Servers:** {@link postgres}, {@link mongodb}, {@link redis}, {@link sentinel}, {@link smtp},
- *   {@link stub}, {@link balancer}.
- * - **Load:** {@link discovered}, {@link calls}, {@link openApi}, {@link recorded}, {@link combined}.
- * - **Faults:** {@link production} chooses them. By hand: {@link crashes}, {@link pauses}, {@link
- *   partitions}, {@link deployments}, {@link lostAnswers}, {@link repeatedCalls}, {@link slowStatements}.
- * - **Checks:** {@link healthy}, {@link atomicCalls}, {@link lostUpdates}, {@link atEnd}.
- * - **In Vitest or Jest:** {@link expectHolds}.
+ * **The testbed** runs a system under seeded faults, and checks its properties:
  *
  * ```ts
  * export default scenario({
- *   name: 'shop',
- *   process: services({ db: postgres(), shop: './shop.ts' }, { client: './customer.ts' }),
- *   workload: calls({ order: {} }),
- *   faults: production(),
- *   properties: [...healthy(), atomicCalls()],
+ *   name: 'split',
+ *   nodes: 3,
+ *   clients: 2,
+ *   durationMs: 10_000,
+ *   process: replica(),
+ *   workload: mix({ put: 1, get: 2 }),
+ *   faults: [partitions(), crashes()],
+ *   properties: [...raftSafety, linearizable('register')],
  * });
  * ```
  *
- * {@link raftScenario} tests a Raft of your own.
+ * - **The scenario:** {@link scenario}. The built-in ones are the {@link catalogue}.
+ * - **The system:** {@link replica} is the built-in Raft, and {@link protocol} makes one of your own.
+ * - **Load:** {@link mix}.
+ * - **Faults:** {@link crashes}, {@link pauses}, {@link partitions}, or the mix {@link raftFaults}.
+ * - **Properties:** {@link raftSafety} has election safety and log matching, and {@link lockProperties} has
+ *   fencing monotonicity. {@link linearizable} checks the clients' history, and {@link property} makes your
+ *   own.
+ * - **Running it:** {@link runSeed}, or {@link expectHolds} in Vitest or Jest.
  *
- * The rest serves protocols of your own, running systems and the built-in Raft: docs/reference/exports.md.
- * Single checkers of the Raft and the models of histories belong to {@link "stormglass/properties"}. They
- * stay exported here, but editors mark them as deprecated.
+ * **Your own programs** run on the same simulated hosts:
+ *
+ * - **Ready-made scenarios:** {@link raftScenario}, {@link lockScenario}, {@link electionScenario},
+ *   {@link barrierScenario}.
+ * - **Any Node program:** {@link services}, with the load {@link calls} and the assertions of {@link atEnd}.
+ * - **Servers:** {@link postgres}, {@link mongodb}, {@link redis}, {@link sentinel}, {@link smtp},
+ *   {@link stub}, {@link balancer}.
+ *
+ * **A backend** is tested without assertions:
+ *
+ * - **Load:** {@link discovered}, {@link openApi}, {@link recorded}.
+ * - **Faults:** {@link production} chooses them.
+ * - **Checks:** {@link healthy}, {@link atomicCalls}, {@link lostUpdates}.
+ *
+ * docs/reference/exports.md lists the rest. Single checkers of the Raft and the models of histories belong to
+ * {@link "stormglass/properties"}. They stay exported here, but editors mark them as deprecated.
  *
  * @module stormglass
  */
 
-/* Test a backend. */
-export { atEnd } from './engine/author/at-end.ts';
-export type { AtEndOptions } from './engine/author/at-end.ts';
-export { atomicCalls } from './backend/atomic/atomic-calls.ts';
-export type { AtomicCallsOptions } from './backend/atomic/plan/options.ts';
-export { healthy } from './backend/production/healthy.ts';
-export type { HealthCheckOption, HealthyOptions } from './backend/production/healthy.ts';
-export type { AtEndProperty } from './engine/author/at-end.ts';
+/* The testbed: define a scenario, and run it in a test. */
 export { scenario } from './programs/scenario.ts';
-export { warnings as suspicions } from './backend/production/warnings.ts';
-export type {
-  WarningOptions as SuspicionOptions,
-  WarningRules as SuspicionRules,
-} from './backend/production/warnings.ts';
-export { production } from './backend/production/production.ts';
-export type { ProductionOptions } from './backend/production/production.ts';
-export { calls } from './programs/services/calls.ts';
-export type { CallContext, CallFields, CallsOptions } from './programs/services/calls.ts';
-export { combined } from './programs/services/combined.ts';
-export * from './programs/servers/balancer.ts';
-export * from './programs/servers/mongodb.ts';
-export * from './programs/servers/postgres.ts';
-export * from './programs/servers/redis.ts';
-export * from './programs/servers/sentinel.ts';
-export * from './programs/servers/smtp.ts';
-export * from './programs/servers/stub.ts';
-export { services } from './programs/services/services.ts';
-export type {
-  Client,
-  Environment,
-  Service,
-  ServicesOptions,
-  ServicesOptionsWithClient,
-  SetupJob,
-} from './programs/services/services.ts';
-export { openApi } from './backend/open-api/open-api.ts';
-export type { OpenApiOptions } from './backend/open-api/open-api.ts';
-export { discovered } from './backend/discovered/discovered.ts';
-export { fromResponse } from './backend/discovered/given-values.ts';
-export type { RouteValues } from './backend/discovered/given-values.ts';
-export type { DiscoveredOptions } from './backend/discovered/options.ts';
-export { recorded } from './backend/recorded/recorded.ts';
-export type { RecordedOptions } from './backend/recorded/recorded.ts';
-export type { ComputeHeaders, HeadersOption, OutgoingRequest } from './programs/services/signing.ts';
-export { expectAtomic } from './testing/expect-atomic.ts';
 export { expectHolds } from './testing/vitest.ts';
 export type { ExpectHoldsOptions } from './testing/vitest.ts';
 
-/* Test a Raft of your own. */
-export { raftScenario } from './programs/own-raft/raft-scenario.ts';
-export type { RaftOptions, RaftReplica } from './programs/own-raft/options.ts';
-export type { ReadMessage, ReplicaMessage } from './programs/messages/translation.ts';
+/* The testbed: the built-in Raft. */
+export { catalogue } from './raft/catalogue/index.ts';
+export { variedScenario } from './raft/catalogue/varied.ts';
+export type { Variation } from './engine/project/variation.ts';
+export { plantedScenario } from './raft/bugs/planted-scenario.ts';
+export type { CatalogueEntry } from './raft/catalogue/index.ts';
+export { standardChaosLasting } from './raft/catalogue/standard-chaos.ts';
+export { builtInGoals as builtInReaches } from './raft/coverage-goals/built-in.ts';
+export { memberChanges } from './raft/replica/member-changes.ts';
+export type { MemberChangesOptions } from './raft/replica/member-changes.ts';
+export { replicaGroups } from './raft/replica/replica-groups-system.ts';
+export type { GroupDraws } from './raft/replica/replica-groups-system.ts';
+export { replica } from './raft/replica/replica-system.ts';
+export type { ReplicaConfiguration, ReplicaDraws } from './raft/replica/replica-configuration.ts';
+export type { ReplicaParts, ReplicaSystem } from './raft/replica/replica-system.ts';
+export type { Group } from '../core/groups/host.ts';
 
-/* Faults. */
+/* The testbed: faults. */
 export { lateAnswers, lostAnswers } from '../sim/nemesis/answers.ts';
 export type { AnswerOptions } from '../sim/nemesis/answers.ts';
 export { repeatedCalls } from '../sim/nemesis/repeated-calls.ts';
@@ -122,7 +107,47 @@ export { storm } from '../sim/nemesis/storm.ts';
 export type { Span, StormKind } from '../sim/nemesis/storm.ts';
 export { hosts, matched, selected } from '../sim/targets.ts';
 
-/* Write protocols, faults and properties of your own; run single seeds. */
+/* The testbed: properties. */
+export {
+  allDone,
+  atMostHolders,
+  atMostOnce,
+  barrierProperties,
+  checkNotes,
+  converges,
+  evidence,
+  inOrder,
+  inSequence,
+  invariant,
+  linearizable,
+  lockProperties,
+  lostUpdates,
+  nothingLost,
+  processAlive,
+  progress,
+  property,
+  raftSafety,
+} from '../properties/index.ts';
+export type {
+  AllDoneOptions,
+  InvariantCheck,
+  InvariantOptions,
+  ConvergesOptions,
+  AtMostHoldersOptions,
+  AtMostOnceOptions,
+  Evidence,
+  Finding,
+  InOrderOptions,
+  InSequenceOptions,
+  LostUpdatesOptions,
+  Model,
+  Note,
+  NothingLostOptions,
+  Property,
+  Violation,
+} from '../properties/index.ts';
+
+/* The testbed: write protocols, faults and properties of your own, and run single seeds. */
 export type { RunHosts } from '../properties/run/hosts.ts';
 export type {
   RunRecord as FullRunRecord,
@@ -144,7 +169,6 @@ export type {
   TimelineStep as StoryStep,
 } from '../reports/timeline/step.ts';
 export type { ToldDeviation } from '../sim/explore/witness.ts';
-export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/index.ts';
 export type { ConnectedPorts, ConnectedProcess, Connection } from '../sim/streams/connected-process.ts';
 export { exactly } from './engine/author/exactly.ts';
 export type { ExactFault, ExactMessage, ExactOperation, ExactRun } from './engine/author/exactly.ts';
@@ -192,7 +216,7 @@ export type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis, Selectors
 export type { AnsweredRequest } from '../sim/request-match.ts';
 export type { CallToRepeat } from '../core/ports.ts';
 
-/* Test a running system. */
+/* The testbed: record and check the history of a running system. */
 export { FaultProxy } from './engine/recording/fault-proxy.ts';
 export type { FaultProxyOptions, ProxyFaults, ProxyWay } from './engine/recording/fault-proxy.ts';
 export { recordHistory } from './engine/recording/record-history.ts';
@@ -210,65 +234,61 @@ export type {
   CheckedHistory as JudgedHistory,
 } from './testing/expect-linearizable.ts';
 
-/* The built-in Raft. */
-export { catalogue } from './raft/catalogue/index.ts';
-export { variedScenario } from './raft/catalogue/varied.ts';
-export type { Variation } from './engine/project/variation.ts';
-export { plantedScenario } from './raft/bugs/planted-scenario.ts';
+/* Your own programs: a Raft, a lock, an election or a barrier. */
+export { raftScenario } from './programs/own-raft/raft-scenario.ts';
+export type { RaftOptions, RaftReplica } from './programs/own-raft/options.ts';
+export type { ReadMessage, ReplicaMessage } from './programs/messages/translation.ts';
 export { barrierScenario, electionScenario, lockScenario } from './programs/card/card-scenario.ts';
 export type { BarrierOptions, CardOptions, ElectionOptions, LockOptions } from './programs/card/options.ts';
-export { serveScenario } from './serve/scenario.ts';
-export type { CatalogueEntry } from './raft/catalogue/index.ts';
-export { standardChaosLasting } from './raft/catalogue/standard-chaos.ts';
-export { builtInGoals as builtInReaches } from './raft/coverage-goals/built-in.ts';
-export { memberChanges } from './raft/replica/member-changes.ts';
-export type { MemberChangesOptions } from './raft/replica/member-changes.ts';
-export { replicaGroups } from './raft/replica/replica-groups-system.ts';
-export type { GroupDraws } from './raft/replica/replica-groups-system.ts';
-export { replica } from './raft/replica/replica-system.ts';
-export type { ReplicaConfiguration, ReplicaDraws } from './raft/replica/replica-configuration.ts';
-export type { ReplicaParts, ReplicaSystem } from './raft/replica/replica-system.ts';
-export type { Group } from '../core/groups/host.ts';
 
-/* Properties that scenarios use. */
-export {
-  allDone,
-  atMostHolders,
-  atMostOnce,
-  barrierProperties,
-  checkNotes,
-  converges,
-  evidence,
-  inOrder,
-  inSequence,
-  invariant,
-  linearizable,
-  lockProperties,
-  lostUpdates,
-  nothingLost,
-  processAlive,
-  progress,
-  property,
-  raftSafety,
-} from '../properties/index.ts';
+/* Your own programs: any services, with their load and their servers. */
+export { atEnd } from './engine/author/at-end.ts';
+export type { AtEndOptions } from './engine/author/at-end.ts';
+export type { AtEndProperty } from './engine/author/at-end.ts';
+export { calls } from './programs/services/calls.ts';
+export type { CallContext, CallFields, CallsOptions } from './programs/services/calls.ts';
+export { combined } from './programs/services/combined.ts';
+export * from './programs/servers/balancer.ts';
+export * from './programs/servers/mongodb.ts';
+export * from './programs/servers/postgres.ts';
+export * from './programs/servers/redis.ts';
+export * from './programs/servers/sentinel.ts';
+export * from './programs/servers/smtp.ts';
+export * from './programs/servers/stub.ts';
+export { services } from './programs/services/services.ts';
 export type {
-  AllDoneOptions,
-  InvariantCheck,
-  InvariantOptions,
-  ConvergesOptions,
-  AtMostHoldersOptions,
-  AtMostOnceOptions,
-  Evidence,
-  Finding,
-  InOrderOptions,
-  InSequenceOptions,
-  LostUpdatesOptions,
-  Model,
-  Note,
-  NothingLostOptions,
-  Property,
-  Violation,
-} from '../properties/index.ts';
+  Client,
+  Environment,
+  Service,
+  ServicesOptions,
+  ServicesOptionsWithClient,
+  SetupJob,
+} from './programs/services/services.ts';
+export type { ComputeHeaders, HeadersOption, OutgoingRequest } from './programs/services/signing.ts';
+export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/index.ts';
+
+/* Backends, which are tested without assertions. */
+export { atomicCalls } from './backend/atomic/atomic-calls.ts';
+export type { AtomicCallsOptions } from './backend/atomic/plan/options.ts';
+export { healthy } from './backend/production/healthy.ts';
+export type { HealthCheckOption, HealthyOptions } from './backend/production/healthy.ts';
+export { warnings as suspicions } from './backend/production/warnings.ts';
+export type {
+  WarningOptions as SuspicionOptions,
+  WarningRules as SuspicionRules,
+} from './backend/production/warnings.ts';
+export { production } from './backend/production/production.ts';
+export type { ProductionOptions } from './backend/production/production.ts';
+export { openApi } from './backend/open-api/open-api.ts';
+export type { OpenApiOptions } from './backend/open-api/open-api.ts';
+export { discovered } from './backend/discovered/discovered.ts';
+export { fromResponse } from './backend/discovered/given-values.ts';
+export type { RouteValues } from './backend/discovered/given-values.ts';
+export type { DiscoveredOptions } from './backend/discovered/options.ts';
+export { recorded } from './backend/recorded/recorded.ts';
+export type { RecordedOptions } from './backend/recorded/recorded.ts';
+export { expectAtomic } from './testing/expect-atomic.ts';
+export { serveScenario } from './serve/scenario.ts';
 
 /* The build marks all others as deprecated in this entry (build/moved-exports.mjs). */
 export * from '../properties/index.ts';
