@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { root } from '../../cli/installed-package.test-support.ts';
+import { readmeRules } from './four-rules.test-support.ts';
 
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
@@ -52,10 +53,12 @@ test('every relative link leads to a file, and to a heading of it', () => {
   expect(links.filter(isBroken)).toEqual([]);
 });
 
-test('the README and the manual link only to files that the package has', () => {
+test('the README and the manual link only to files that the package has, apart from four checkers', () => {
   const { files: shipped } = JSON.parse(read('package.json')) as { files: string[] };
   const links = ['README.md', 'CHANGELOG.md', ...pages].flatMap(linksOf);
-  expect(links.filter(({ file }) => !shipped.includes(file.split('/')[0]!))).toEqual([]);
+  const notShipped = links.filter(({ file }) => !shipped.includes(file.split('/')[0]!));
+  // The README's table links to sources, and says that the package does not include them.
+  expect(notShipped).toEqual(readmeRules().map(({ file }) => ({ from: 'README.md', file })));
 });
 
 test('every page that a source, a script or a document names exists', () => {

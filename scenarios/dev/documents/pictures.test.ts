@@ -52,7 +52,7 @@ describe.skipIf(chromiumPath() === null)(`the picture${whySkipped}`, () => {
     await expectPicture(browser, 'states', file, 640, await fragmentOf(page));
   });
 
-  test("of the README's first screen has the commands for a clone", async () => {
+  test("of the README's first screen has the commands for a clone, and the table of rules", async () => {
     const styleSheet = createRequire(import.meta.url).resolve(
       'github-markdown-css/github-markdown-light.css',
     );
@@ -67,8 +67,10 @@ describe.skipIf(chromiumPath() === null)(`the picture${whySkipped}`, () => {
     const { page } = await browser.openPage(join(project.folder, 'readme.html'), screen);
     const commands = page.locator('pre').first();
     expect(await commands.innerText()).toMatch(/^npm ci && npm start .*\nnpm ci && npm test /);
-    const box = (await commands.boundingBox())!;
-    expect(box.y + box.height).toBeLessThan(screen.height);
+    for (const part of [commands, page.locator('table').first()]) {
+      const box = (await part.boundingBox())!;
+      expect(box.y + box.height).toBeLessThan(screen.height);
+    }
     if (isRenewing)
       await page.screenshot({ path: join(import.meta.dirname, 'pictures/readme.png'), fullPage: true });
   });
