@@ -71,7 +71,7 @@ run_parts() {
   for part in "$@"; do
     if declare -F "prepare_$part" >/dev/null; then "prepare_$part"; fi
   done
-  # This also builds: npm runs `prepare`.
+  # This also builds: npm runs `postprepare`.
   step npm-ci npm ci --no-audit --no-fund
 
   if [ "$(cat "$logs/npm-ci.code")" = 0 ]; then

@@ -1,6 +1,11 @@
 /**
  * Builds the package when npm prepares it: after `npm ci`, before `npm pack`, and when it is installed from
  * git. Where the compiler is not installed (`npm ci --omit=dev`), what was built earlier is kept.
+ *
+ * package.json must have no script named `prepare`, because npm 11 warns everyone who installs a tarball that
+ * has one. Two other scripts run this file instead. npm runs `postprepare` after `npm ci` and `npm install`,
+ * even if there is no `prepare`. That includes the `npm install` in the temporary clone from which it installs
+ * a git dependency. It runs `prepack` before `npm pack` and `npm publish`.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';

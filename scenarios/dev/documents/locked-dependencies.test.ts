@@ -55,3 +55,9 @@ test('each package with an install script has an entry in allowScripts, or npm w
   const names = Object.keys(packages).filter((path) => packages[path]!.hasInstallScript === true);
   expect(Object.keys(allowScripts)).toEqual(names.map((path) => path.split('node_modules/').at(-1)));
 });
+
+test('the package builds itself without a script that npm 11 warns of when it installs the tarball', () => {
+  const { scripts } = read('package.json') as { scripts: Record<string, string> };
+  expect(['preinstall', 'install', 'postinstall', 'prepare'].filter((name) => name in scripts)).toEqual([]);
+  expect(scripts).toMatchObject({ postprepare: expect.any(String), prepack: scripts['postprepare'] });
+});
