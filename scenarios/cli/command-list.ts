@@ -1,6 +1,6 @@
 /** The commands in `--help`, in groups. yargs itself can only print one list. */
 import { hanging } from '../../reports/words/figures.ts';
-import { commands } from './commands.ts';
+import { commands, type CommandName } from './commands.ts';
 import type { Command } from './option-kinds.ts';
 
 const headings: { readonly [G in NonNullable<Command['group']>]: string } = {
@@ -16,18 +16,34 @@ export function usageOf(name: string, { words = '' }: Command): string {
   return `${name} ${words}`.trim();
 }
 
+/** A line of the list: what the user types, and what it does. */
+type Row = readonly [typed: string, about: string];
+
+/**
+ * The commands of the real server share lines, so that they do not crowd out those of the testbed. The
+ * `--help` of each describes it in full.
+ */
+const serverCommands: readonly (readonly [names: readonly CommandName[], about: string])[] = [
+  [['serve', 'certs'], 'run a replica, or create TLS certificates for tests'],
+  [['status', 'members', 'limits'], 'inspect or change a running group of replicas'],
+  [['backup', 'restore'], "save a group's state, or create a group from it"],
+  [['get', 'put', 'delete', 'watch'], 'read, write and watch keys'],
+  [['lock', 'barriers'], 'hold a lock, or list and remove barriers'],
+];
+
+function rowsOfGroup(wanted: string): readonly Row[] {
+  if (wanted === 'core') return serverCommands.map(([names, about]) => [names.join(', '), about]);
+  return Object.entries<Command>(commands)
+    .filter(([, { group = 'testbed' }]) => group === wanted)
+    .map(([name, command]) => {
+      const also = command.aliases === undefined ? '' : ` (also: ${command.aliases.join(', ')})`;
+      return [usageOf(name, command), command.about + also];
+    });
+}
+
 export function formatCommands(): string {
-  const all = Object.entries<Command>(commands);
-  const width = Math.max(...all.map(([name, command]) => usageOf(name, command).length)) + 2;
-  const linesOf = ([name, command]: readonly [string, Command]): string[] => {
-    const { about, aliases } = command;
-    const also = aliases === undefined ? '' : ` (also: ${aliases.join(', ')})`;
-    return hanging(`  ${usageOf(name, command).padEnd(width)}`, about + also);
-  };
-  return Object.entries(headings)
-    .map(([key, heading]) => {
-      const own = all.filter(([, { group = 'testbed' }]) => group === key);
-      return [heading, ...own.flatMap(linesOf)].join('\n');
-    })
-    .join('\n\n');
+  const groups = Object.entries(headings).map(([group, heading]) => ({ heading, rows: rowsOfGroup(group) }));
+  const width = Math.max(...groups.flatMap(({ rows }) => rows.map(([typed]) => typed.length))) + 2;
+  const linesOf = ([typed, about]: Row): string[] => hanging(`  ${typed.padEnd(width)}`, about);
+  return groups.map(({ heading, rows }) => [heading, ...rows.flatMap(linesOf)].join('\n')).join('\n\n');
 }
