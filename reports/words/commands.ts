@@ -115,7 +115,11 @@ export function goOnCommand(
 }
 
 /** A command on a scenario, still without its seed; of a user's it names the file as well. */
-export function seedCommand(command: 'run' | 'replay', scenario: string, file: string | null): string {
+export function seedCommand(
+  command: 'run' | 'replay' | 'list',
+  scenario: string,
+  file: string | null,
+): string {
   // The name of a built-in scenario may end with options: `lock-storm --nodes 5`.
   const words = file === null && scenario.includes(' --') ? scenario.split(' ') : [scenario];
   return `npx stormglass ${command} ${words.map(shellWord).join(' ')}${file === null ? '' : ` --scenario ${shellWord(file)}`}`;

@@ -1,5 +1,7 @@
-/** `stormglass list`: prints the scenarios, what each one tries, and what it must reach. */
-import { columns, counted, hanging, wrap } from '../../reports/words/figures.ts';
+/** `stormglass list`: prints one line for each scenario, with its name and the start of its summary. */
+import { seedCommand } from '../../reports/words/commands.ts';
+import { counted, hanging } from '../../reports/words/figures.ts';
+import { oneLine } from '../../reports/words/visible-text.ts';
 import { describeSources } from '../engine/campaign/describe-sources.ts';
 import { defaultWatchdogMs } from '../engine/campaign/replies.ts';
 import { loadConfig } from '../engine/project/config.ts';
@@ -9,6 +11,7 @@ import { pick, selectScenarios, userSources } from './select.ts';
 import { serveName } from '../engine/project/scenario-ref.ts';
 import type { ScenarioDescription } from '../engine/project/scenario-ref.ts';
 import { Outlet } from '../engine/output/outlet.ts';
+import { masked } from '../engine/secrets/mask.ts';
 
 export async function list(args: ArgumentsOf<'list'>): Promise<number> {
   const outlet = new Outlet(args.color, args.json);
@@ -32,7 +35,8 @@ export async function list(args: ArgumentsOf<'list'>): Promise<number> {
   const tables = names?.nameTables();
   if (args.json) outlet.document({ schema: 1, scenarios: scenarios.map(toDocument), ...tables });
   else {
-    outlet.say(formatList(scenarios));
+    // A pipe has no columns, and some terminals report 0.
+    outlet.say(formatList(scenarios, args.scenario ?? null, process.stdout.columns || defaultColumns));
     if (tables !== undefined) outlet.say(names!.formatTables(tables));
   }
   return 0;
@@ -50,29 +54,36 @@ function toDocument({
   return { name, summary, minSeeds, properties, faults, reach: goals, from: ref.from, file: ref.file };
 }
 
-const goalsHint =
-  'A coverage goal is a situation that at least one seed must reach. To see the goals, faults and properties of a scenario explained, run: npx stormglass list NAME';
+/** Columns of the list where it does not go to a terminal. */
+const defaultColumns = 100;
+/** Columns that a summary gets at least, however long the names are and however narrow the terminal is. */
+const summaryColumnsMin = 20;
 
-function formatList(scenarios: readonly ScenarioDescription[]): string[] {
-  const width = Math.max(0, ...scenarios.map((scenario) => scenario.name.length)) + 4;
-  const linesOf = (scenario: ScenarioDescription): string[] => [
-    ...hanging(`  ${scenario.name}`.padEnd(width), scenario.summary === '' ? '—' : scenario.summary),
-    ...(scenario.goals.length === 0
-      ? []
-      : hanging(`${' '.repeat(width)}coverage goals: `, scenario.goals.map((goal) => goal.name).join(', '))),
-  ];
+/** Fits a summary into one line, and ends it with an ellipsis after the last whole word if it is too long. */
+function summaryLine(summary: string, width: number): string {
+  // A secret that is cut in two would no longer be recognised.
+  const line = oneLine(masked(summary), width);
+  return line === '' ? '—' : line.replace(/[,.:;]? \S*…$/, '…');
+}
+
+/** @param file the value of `--scenario`, which the suggested commands must repeat */
+function formatList(scenarios: readonly ScenarioDescription[], file: string | null, width: number): string[] {
+  const nameWidth = Math.max(0, ...scenarios.map((scenario) => scenario.name.length)) + 4;
+  const summaryWidth = Math.max(summaryColumnsMin, width - nameWidth);
+  const lineOf = ({ name, summary }: ScenarioDescription): string =>
+    `  ${name}`.padEnd(nameWidth) + summaryLine(summary, summaryWidth);
   const own = scenarios.filter(({ ref }) => ref.from === 'file');
   const builtIn = scenarios.filter(({ ref }) => ref.from === 'catalogue');
   const isMixed = own.length > 0 && builtIn.length > 0;
-  const hasGoals = scenarios.some(({ goals }) => goals.length > 0);
+  const first = scenarios[0]?.name ?? 'NAME';
   return [
-    ...own.flatMap(linesOf),
+    ...own.map(lineOf),
     ...(isMixed ? ['', 'Scenarios of the built-in Raft core'] : []),
-    ...builtIn.flatMap(linesOf),
+    ...builtIn.map(lineOf),
     '',
-    ...(hasGoals ? [...wrap(goalsHint, columns), ''] : []),
     // The long catalogue has pushed them off the screen.
     ...(isMixed ? hanging('Yours: ', own.map(({ name }) => name).join(', ')) : []),
-    `${counted(scenarios.length, 'scenario')}. Run one:  npx stormglass run ${scenarios[0]?.name ?? 'NAME'} --seeds 20`,
+    `${counted(scenarios.length, 'scenario')}. Run one:  ${seedCommand('run', first, file)} --seeds 20`,
+    `See one in full, with its faults and checks:  ${seedCommand('list', first, file)}`,
   ];
 }
