@@ -4,8 +4,8 @@
  *
  * package.json must have no script named `prepare`, because npm 11 warns everyone who installs a tarball that
  * has one. Two other scripts run this file instead. npm runs `postprepare` after `npm ci` and `npm install`,
- * even if there is no `prepare`. That includes the `npm install` in the temporary clone from which it installs
- * a git dependency. It runs `prepack` before `npm pack` and `npm publish`.
+ * even if there is no `prepare`. That includes the `npm install` in the temporary clone from which it
+ * installs a git dependency. It runs `prepack` before `npm pack` and `npm publish`.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
