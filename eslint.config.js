@@ -104,7 +104,7 @@ const plainSyntax = [
   },
 ];
 
-/** Tests of checkers and stories get the servers' real facts for their notes from here. */
+/** Tests of checkers and timelines get the servers' real facts for their notes from here. */
 const statedFacts = 'sim/servers/notes.test-support.ts';
 
 /** The package exports the types of the first file. Those of the others may still change. */

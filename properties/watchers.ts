@@ -43,7 +43,7 @@ export class Watchers {
   /** The first violation of each property, in order of detection. */
   readonly findings: Finding[] = [];
   /** The first warning of each kind, in order of detection. @internal */
-  readonly suspicions = new Map<string, Warning>();
+  readonly warnings = new Map<string, Warning>();
   /** @internal */
   readonly counters = new RunCounters();
   /** Verdicts that stayed open, with the reason. */
@@ -255,7 +255,7 @@ export class Watchers {
 
   private suspect(warning: Warning): void {
     const kind = kindOfWarning(warning);
-    if (!this.suspicions.has(kind) && !this.ignores(warning.finding)) this.suspicions.set(kind, warning);
+    if (!this.warnings.has(kind) && !this.ignores(warning.finding)) this.warnings.set(kind, warning);
   }
 
   /** Also counts the texts that the finding has. */

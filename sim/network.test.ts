@@ -35,11 +35,11 @@ describe('the network', () => {
     const plain = fates(network(), 50);
     const stormy = network();
     stormy.cut(0, 1);
-    stormy.addWeather(0, 1, { lossPpm: 500_000, duplicationPpm: 300_000, reorderPpm: 1_000_000 });
+    stormy.degrade(0, 1, { lossPpm: 500_000, duplicationPpm: 300_000, reorderPpm: 1_000_000 });
     expect(stormy.offer(0, 1)).toBe(0);
     fates(stormy, 19);
     stormy.mend(0, 1);
-    stormy.addWeather(0, 1, { lossPpm: -500_000, duplicationPpm: -300_000, reorderPpm: -1_000_000 });
+    stormy.degrade(0, 1, { lossPpm: -500_000, duplicationPpm: -300_000, reorderPpm: -1_000_000 });
     expect(fates(stormy, 30)).toEqual(plain.slice(20));
   });
 
@@ -88,7 +88,7 @@ describe('the network', () => {
   test('restores the planned state of a link when it heals', () => {
     const net = network({ lossPpm: 10_000 });
     net.cut(0, 1);
-    net.addWeather(0, 1, { lossPpm: 900_000, delayUs: 5_000_000 });
+    net.degrade(0, 1, { lossPpm: 900_000, delayUs: 5_000_000 });
     net.heal(0, 1);
     const delays = fates(net, 1_000);
     expect(delays.filter((delay) => delay === -1).length).toBeLessThan(40);

@@ -201,7 +201,7 @@ export class Network {
     return this.link(from, to).cuts > 0;
   }
 
-  addWeather(from: number, to: number, change: LinkQuality): void {
+  degrade(from: number, to: number, change: LinkQuality): void {
     const link = this.link(from, to);
     link.lossPpm += change.lossPpm ?? 0;
     link.duplicationPpm += change.duplicationPpm ?? 0;

@@ -118,7 +118,7 @@ export class Steering {
   slowNetwork(delayUs: number): void {
     const { hosts, network } = this.#effects;
     for (const from of hosts)
-      for (const to of hosts) if (from !== to) network.addWeather(from.id, to.id, { delayUs });
+      for (const to of hosts) if (from !== to) network.degrade(from.id, to.id, { delayUs });
   }
 
   /** Moves all clocks forward. Each timer that is then overdue runs once. */

@@ -117,7 +117,7 @@ export class Dial {
   #secure(plain: Socket, tls: MutualTls): void {
     const socket = this.#use(tls.connect(plain));
     socket.once('secureConnect', () => {
-      const verdict = tls.judge(socket);
+      const verdict = tls.checkPeer(socket);
       if ('problem' in verdict) return this.#distrust(socket, verdict.problem);
       const { cluster, role, target } = this.#plan.greeting;
       // A client may have another list of peers, so it learns the id from the answer.

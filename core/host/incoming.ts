@@ -151,7 +151,7 @@ export class Incoming {
         this.#socket = socket;
         // An error of TLS leaves the socket open.
         socket.on('error', () => this.close()).once('close', () => this.close());
-        const verdict = tls.judge(socket);
+        const verdict = tls.checkPeer(socket);
         if ('problem' in verdict) {
           return this.#refuse('a stranger', { code: 'BAD_CERTIFICATE', text: verdict.problem });
         }

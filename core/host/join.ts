@@ -105,14 +105,14 @@ async function waitForId(
   const { tls, insecure, bind } = options;
   const cluster = clusterOf(options);
   const onNotice = (line: string): void => logTo(options)('info', line);
-  const reach = { peers: members, cluster, ...(tls && { tls }), ...(insecure === true && { insecure }) };
+  const access = { peers: members, cluster, ...(tls && { tls }), ...(insecure === true && { insecure }) };
   // Report a bad folder, address or certificate now, before the group changes.
   requireUsable(options.folder);
   const bound = listeningAddress(listen, bind);
-  new Network(reach).requireAllowed([listen, bound]);
+  new Network(access).requireAllowed([listen, bound]);
   let certified = tls === undefined ? null : certifiedId(tls, cluster);
   (await listenOn(bound)).close();
-  const client = new GroupClient({ ...reach, onNotice: (line) => logTo(options)('warn', line) });
+  const client = new GroupClient({ ...access, onNotice: (line) => logTo(options)('warn', line) });
   const address = showAddress(listen);
   try {
     for (let text = ''; signal?.aborted !== true;) {
@@ -125,7 +125,7 @@ async function waitForId(
       const line =
         found instanceof OperationError
           ? `waits for the group: ${found.message}`
-          : joinAdvice(found, { ...reach, address, certified });
+          : joinAdvice(found, { ...access, address, certified });
       if (line !== text) onNotice(line);
       text = line;
       await new Promise((resolve) => setTimeout(resolve, askAgainMs));

@@ -341,7 +341,7 @@ test('if both values are the time of their write, it is a warning', () => {
     ];
     return new Shops().get(1, was).get(2, was).set(2, was, changed).set(1, changed, written);
   };
-  expect([lost(0).violated, [...lost(0).watchers.suspicions.values()].map(({ toRule }) => toRule)]).toEqual([
+  expect([lost(0).violated, [...lost(0).watchers.warnings.values()].map(({ toRule }) => toRule)]).toEqual([
     [],
     ["lostUpdates({ rule: ['balance'] })"],
   ]);

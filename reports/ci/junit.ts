@@ -123,7 +123,7 @@ function propertyOutcome(
           : counted(said.length, 'undecided search', 'undecided searches');
       return { as: 'error', type: 'undecided', message, body: lines(first(said)) };
     }
-    case 'not-judged':
+    case 'unchecked':
       return { as: 'skipped', why: `It was not checked. ${cell.why}` };
     case 'switched-off':
       return {
@@ -133,7 +133,7 @@ function propertyOutcome(
     case 'known':
       return { as: 'skipped', why: 'It has only known findings.' };
     case 'held': {
-      const { offIn, assumes, judged: checked } = cell;
+      const { offIn, assumes, checked } = cell;
       const amount = checked === undefined ? '' : `Checked ${checked.things}: ${exact(checked.count)}. `;
       const note =
         offIn === 0

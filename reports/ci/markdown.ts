@@ -136,7 +136,7 @@ const rank: { readonly [S in Cell['state']]: number } = {
   undecided: 1,
   known: 2,
   'switched-off': 2,
-  'not-judged': 2,
+  'unchecked': 2,
   held: 3,
 };
 const isPlain = (cell: Cell): boolean => cell.state === 'held' && cell.offIn === 0;
@@ -152,7 +152,7 @@ function matrix(scenarios: readonly ScenarioTally[]): string[] {
   for (const { cells } of rows) {
     for (const cell of cells) {
       // There may be dozens of these. The lines below the table name them.
-      if (cell.state === 'not-judged') continue;
+      if (cell.state === 'unchecked') continue;
       if (!isPlain(cell)) worst.set(cell.property, Math.min(worst.get(cell.property) ?? 3, rank[cell.state]));
     }
   }
@@ -188,7 +188,7 @@ function matrix(scenarios: readonly ScenarioTally[]): string[] {
 }
 
 function formatLeftRows(rows: readonly (readonly Cell[])[]): string {
-  const unchecked = rows.filter((cells) => cells.some(({ state }) => state === 'not-judged')).length;
+  const unchecked = rows.filter((cells) => cells.some(({ state }) => state === 'unchecked')).length;
   const left = `${counted(rows.length, 'further scenario')} with no worse result ${rows.length === 1 ? 'is' : 'are'} not shown.`;
   return unchecked === 0 ? left : `${left} In ${exact(unchecked)} of them, a property was not checked.`;
 }
@@ -217,7 +217,7 @@ function formatCell(cell: Cell): string {
       return `known findings in ${counted(cell.seeds, 'seed')}`;
     case 'switched-off':
       return '–';
-    case 'not-judged':
+    case 'unchecked':
       return 'not checked';
     case 'held':
       return cell.offIn === 0 ? '✓' : `✓ (– ${exact(cell.offIn)})`;
@@ -230,7 +230,7 @@ function formatOthers(cells: readonly Cell[]): string {
     undecided: '?',
     known: 'known findings:',
     'switched-off': '–',
-    'not-judged': 'not checked:',
+    'unchecked': 'not checked:',
     held: '✓',
   };
   return (Object.keys(marks) as Cell['state'][])
@@ -244,5 +244,5 @@ function formatCoverage(tally: ScenarioTally): string {
   const coverage = coverageOf(tally);
   if (coverage === null) return '';
   if (coverage.state === 'met') return '✓';
-  return coverage.state === 'not-judged' ? '·' : `? ${exact(coverage.untried.length)} not covered`;
+  return coverage.state === 'unchecked' ? '·' : `? ${exact(coverage.untried.length)} not covered`;
 }

@@ -136,19 +136,19 @@ describe('where verdicts are folded or summed', () => {
   });
 
   test('a folded cell says how many properties were checked, and names the others', () => {
-    expect(foldedCell(partial)).toMatchObject({ state: 'not-judged', folded: { checked: 29, all: 30 } });
+    expect(foldedCell(partial)).toMatchObject({ state: 'unchecked', folded: { checked: 29, all: 30 } });
     expect(foldedCell(partial).tip).toContain(
       '29 of 30 properties checked in 1 run, 29 passed (not checked: rule-7)',
     );
     expect(foldedCell(skipped)).toMatchObject({ state: 'switched-off', folded: { checked: 29, all: 30 } });
     const page = matrixHtml(campaignPageOf(both).matrix).text;
     expect(page).toContain('<span class="amount share">30/30</span>');
-    expect(page).toContain('<span class="box not-judged share">29/30</span>');
+    expect(page).toContain('<span class="box unchecked share">29/30</span>');
   });
 
   test('a violation in the same cell does not take the place of that mark', () => {
     const page = matrixHtml(campaignPageOf(changed(partial, { kinds, violations })).matrix).text;
-    expect(page).toMatch(/not-judged share">29\/30<.*<a class="box violated" href="#violation-0">1</);
+    expect(page).toMatch(/unchecked share">29\/30<.*<a class="box violated" href="#violation-0">1</);
   });
 
   test('the sums admit that a scenario has not checked a property which another has', () => {

@@ -56,7 +56,7 @@ function noticesOf(tally: ScenarioTally): object[] {
 }
 
 function whyNoVerdict(cell: Cell): string | null {
-  if (cell.state === 'not-judged') return cell.why;
+  if (cell.state === 'unchecked') return cell.why;
   if (cell.state === 'switched-off') return 'It was skipped, because every seed breaks what it assumes.';
   if (cell.state !== 'undecided') return null;
   const [first] = cell.searches;

@@ -18,7 +18,7 @@ import type { Explanation } from '../timeline/explanation.ts';
 import type { Timeline } from '../timeline/step.ts';
 
 /** Rises when an older page could not be drawn from newer data, or the other way round. */
-export const runPageSchemaVersion = 1;
+export const runPageSchemaVersion = 2;
 
 export interface RunPage {
   readonly kind: 'run';
@@ -27,7 +27,7 @@ export interface RunPage {
   readonly verdict: PageVerdict;
   /** The two observations that do not fit; null where nothing was violated, or they say nothing new. */
   readonly pair: ConflictPair | null;
-  readonly story: Timeline;
+  readonly steps: Timeline;
   /** The results of runs with one change each. Only runs of programs have them. */
   readonly explanation?: Explanation;
   /** The command that goes on with these experiments, if their budget ended. */
@@ -38,7 +38,7 @@ export interface RunPage {
    * By step of the timeline, its place in `timeline.events`; -1 where it is none (a fault that was a step of
    * no host).
    */
-  readonly storyEvents: readonly number[];
+  readonly stepEvents: readonly number[];
   readonly timeline: Lanes;
   readonly linearizability: PlacedHistory | null;
   /** The work of programs around the violation; absent if the run had none. */
@@ -128,7 +128,7 @@ export interface RunAbout extends RunHosts {
 
 export interface PageVerdict {
   /** Only a run without a violation has these counts. */
-  readonly judged?: readonly CheckedProperty[];
+  readonly checked?: readonly CheckedProperty[];
   /** The checkers of Raft, of locks or of barriers have checked nothing. */
   readonly isUnchecked?: boolean;
   readonly state: 'violated' | 'undecided' | 'held';

@@ -41,7 +41,7 @@ export type Cell = { readonly property: string } & (
   /** Searches that ran out of budget; none where no seed was run at all. */
   | { readonly state: 'undecided'; readonly searches: readonly { seed: number; message: string }[] }
   /** It was on, but had nothing to check. */
-  | { readonly state: 'not-judged'; readonly why: string }
+  | { readonly state: 'unchecked'; readonly why: string }
   /** In every seed. */
   | { readonly state: 'switched-off'; readonly assumes: readonly string[] }
   /** All its findings are known ones. */
@@ -51,7 +51,7 @@ export type Cell = { readonly property: string } & (
       readonly state: 'held';
       readonly offIn: number;
       readonly assumes: readonly string[];
-      readonly judged?: CheckedProperty;
+      readonly checked?: CheckedProperty;
     }
 );
 
@@ -77,19 +77,19 @@ function cellOf(tally: ScenarioTally, property: string): Cell {
   const seeds = new Set(kinds.flatMap((one) => one.seeds)).size;
   if (kinds.length > 0) return { property, state: 'violated', kind: kinds[0]!, kinds, seeds };
   if (isSkipped(tally))
-    return { property, state: 'not-judged', why: 'No seed had a test that --changed selects.' };
+    return { property, state: 'unchecked', why: 'No seed had a test that --changed selects.' };
   const searches = tally.undecided.filter((one) => one.property === property);
   if (searches.length > 0 || tally.seeds === 0) return { property, state: 'undecided', searches };
   const knownIn = new Set(tally.known?.flatMap((one) => (one.property === property ? one.seeds : [])));
   if (knownIn.size > 0) return { property, state: 'known', seeds: knownIn.size };
   const unchecked = uncheckedIn(tally).find((one) => one.property === property);
-  if (unchecked !== undefined) return { property, state: 'not-judged', why: unchecked.why };
+  if (unchecked !== undefined) return { property, state: 'unchecked', why: unchecked.why };
   const offIn = tally.switchedOff.find((off) => off.property === property)?.seeds ?? 0;
   const assumes = tally.about.assumptions.find((one) => one.property === property)?.assumes ?? [];
   const checked = checkedIn(tally).find((one) => one.property === property);
   return offIn === tally.seeds
     ? { property, state: 'switched-off', assumes }
-    : { property, state: 'held', offIn, assumes, ...(checked && { judged: checked }) };
+    : { property, state: 'held', offIn, assumes, ...(checked && { checked }) };
 }
 
 /**
@@ -98,11 +98,11 @@ function cellOf(tally: ScenarioTally, property: string): Cell {
  */
 export type Coverage =
   | { readonly state: 'met' }
-  | { readonly state: 'missed' | 'not-judged'; readonly untried: readonly string[] };
+  | { readonly state: 'missed' | 'unchecked'; readonly untried: readonly string[] };
 
 export function coverageOf(tally: ScenarioTally): Coverage | null {
   const missed = missedIn(tally);
   if (missed.length > 0) return { state: 'missed', untried: missed };
   if (Object.keys(tally.faults).length + Object.keys(tally.reach).length === 0) return null;
-  return coverageChecked(tally) ? { state: 'met' } : { state: 'not-judged', untried: untriedIn(tally) };
+  return coverageChecked(tally) ? { state: 'met' } : { state: 'unchecked', untried: untriedIn(tally) };
 }

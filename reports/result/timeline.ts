@@ -9,7 +9,7 @@ const us = z.number().nonnegative();
 
 const texts = z.array(z.string()).readonly();
 
-/** See `story/step.ts`. */
+/** See `reports/timeline/step.ts`. */
 const step = z.strictObject({
   number: z.int().positive(),
   seq: count,
@@ -60,7 +60,7 @@ const wait = z.strictObject({
   dropped: z.strictObject({ seq: count, at: us, text: z.string() }).optional(),
 });
 
-/** See `story/explanation.ts`. */
+/** See `reports/timeline/explanation.ts`. */
 export const explanation = z.strictObject({
   outcome: z.enum(['condition', 'no-race', 'none', 'open']),
   condition: z.string(),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { warningsOf } from '../terminal/counter-lines.ts';
+import { warningLinesOf } from '../terminal/counter-lines.ts';
 import { verdictSentence } from '../terminal/terminal.ts';
 import { campaign, lostEntry, outcome } from './campaign.test-support.ts';
 import { zeroCounts, type Counters } from './counters.ts';
@@ -44,7 +44,7 @@ test('a refused route has never succeeded, also if no seed has called it', () =>
   expect(leftToTry(tally)).toMatchObject({ neverSucceeded: ['GET /b', 'POST /a'], notCalled: ['GET /c'] });
   expect(
     tally.scenarios
-      .flatMap(warningsOf)
+      .flatMap(warningLinesOf)
       .map(([, text]) => text)
       .filter((text) => text.includes('not called')),
   ).toEqual([expect.stringMatching(/^GET \/c /)]);

@@ -86,10 +86,10 @@ export function indentOf(text: string): string {
 
 /** Only the warnings, for a test that passes. */
 export function warningLines(tally: ScenarioTally): string[] {
-  return warningsOf(tally).flatMap(([, text]) => hanging(label('warning'), `${tally.about.name}: ${text}`));
+  return warningLinesOf(tally).flatMap(([, text]) => hanging(label('warning'), `${tally.about.name}: ${text}`));
 }
 
-export function warningsOf(tally: ScenarioTally): readonly SummaryLine[] {
+export function warningLinesOf(tally: ScenarioTally): readonly SummaryLine[] {
   return summaryLinesOf(tally).filter(([name]) => name === 'warning');
 }
 

@@ -34,11 +34,11 @@ const roleWeights = { context: 0, proof: 1, legend: 2, wrong: 3, field: 4 } as c
 
 /** @param room the lines that it may take. It takes more for its message, its conflict or a wrong field */
 export function formatProtocolFailure(violation: ExplainedViolation, room: number, style: Style): string[] {
-  const { finding, story = [] } = violation;
-  if (story.length === 0) return formatViolation(violation, style);
+  const { finding, story: timeline = [] } = violation;
+  if (timeline.length === 0) return formatViolation(violation, style);
   const { details = [], detailRoles } = finding;
   // A timeline has only one step for an event.
-  const untold = finding.evidence.filter(({ text }) => !story.some((step) => step.text.includes(text)));
+  const untold = finding.evidence.filter(({ text }) => !timeline.some((step) => step.text.includes(text)));
   const proof = details.length > 0 ? details : evidenceLines(untold, violation).map((line) => line.slice(4));
   const format = (proofMax: number, steps: readonly TimelineStep[]): string[] => [
     headLine(violation, style),
@@ -55,14 +55,14 @@ export function formatProtocolFailure(violation: ExplainedViolation, room: numbe
     '',
     ...replayHere(violation),
   ];
-  const excess = format(proof.length, story).length - room;
+  const excess = format(proof.length, timeline).length - room;
   const proofMax = Math.max(detailsMin + fieldLinesIn(detailRoles), proof.length - excess);
-  let steps = story;
+  let steps = timeline;
   // A table of fields would push out the steps that say how the lock or the barrier came to its response.
   // Among changes of state, any step may be the faulty one.
   const canShorten = (): boolean =>
     finding.fields === undefined &&
-    statesIn(story).length === 0 &&
+    statesIn(timeline).length === 0 &&
     steps.length > stepsMin &&
     !steps.every(isDeciding);
   while (canShorten() && format(proofMax, steps).length > room) steps = withoutOne(steps);

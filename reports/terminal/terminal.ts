@@ -29,7 +29,7 @@ import { lacksRuns, uncalledChecks, verdictOf } from '../result/verdict.ts';
 import { whyNothingWritten } from '../result/writes.ts';
 import { formatUncalled } from '../words/uncalled-checks.ts';
 import { busiestSentences } from './computed-lines.ts';
-import { counterLines, warningsOf } from './counter-lines.ts';
+import { counterLines, warningLinesOf } from './counter-lines.ts';
 import { formatSelections } from './selection-lines.ts';
 import { formatWarnings } from './warnings.ts';
 import { hasTrials } from './trial-lines.ts';
@@ -362,7 +362,7 @@ function whatIsUnchecked(campaign: CampaignTally): string | null {
 }
 
 function warningCount(campaign: CampaignTally): number {
-  return sum(campaign, (tally) => warningsOf(tally).length);
+  return sum(campaign, (tally) => warningLinesOf(tally).length);
 }
 
 function seeWarnings(campaign: CampaignTally): string {

@@ -88,7 +88,7 @@ export function consensus(seed: number, bug: string | undefined, json: boolean, 
   );
   if (mistake !== undefined)
     say(wrap(`Planted bug: ${mistake.mistake}`, columns).map((line) => paint.warn(line)));
-  const play = demonstration([narrator.reach]);
+  const play = demonstration([narrator.goal]);
   const result = runSeed(mistake === undefined ? play : plant(play, mistake), seed);
   const properties = play.properties.map(({ id }) => id);
   say(verdictOf(result, properties, paint));

@@ -177,12 +177,12 @@ export const majoritiesRing = cutting(
     const n = ring.length;
     if (n < 3) return;
     // Neighbours on both sides: together with the server itself they are a quorum.
-    const reach = ((n >>> 1) + 1) >>> 1;
+    const radius = ((n >>> 1) + 1) >>> 1;
     for (let i = 0; i < n; i += 1) {
       for (let j = i + 1; j < n; j += 1) {
         const apart = Math.min(j - i, n - (j - i));
         // With three servers one cut pair is enough: each of the two still has a majority with the third.
-        if (n === 3 ? i === 0 && j === 1 : apart > reach) {
+        if (n === 3 ? i === 0 && j === 1 : apart > radius) {
           change(ring[i] as number, ring[j] as number);
           change(ring[j] as number, ring[i] as number);
         }

@@ -2,7 +2,7 @@
  * Makes the TLS connections of a process, and checks the certificates at their other ends.
  *
  * Node is told not to reject a certificate by itself, because it would hang up without a reason for either
- * side. So each caller must ask `judge` before it reads or writes.
+ * side. So each caller must ask `checkPeer` before it reads or writes.
  */
 import { constants } from 'node:crypto';
 import type { X509Certificate } from 'node:crypto';
@@ -106,7 +106,7 @@ export class MutualTls {
   }
 
   /** Checks the other end after the handshake. A good connection is closed when its certificate expires. */
-  judge(socket: TLSSocket): Verdict {
+  checkPeer(socket: TLSSocket): Verdict {
     const certificate = socket.getPeerX509Certificate();
     if (certificate === undefined) return { problem: 'it showed no certificate' };
     if (!socket.authorized) {

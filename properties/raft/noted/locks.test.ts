@@ -254,7 +254,7 @@ cases(
 /** The messages of a run's violations and warnings. */
 function messagesOf(run: LockRun): string[] {
   run.verdicts();
-  const warnings = [...run.watchers.suspicions.values()].map(({ finding }) => finding);
+  const warnings = [...run.watchers.warnings.values()].map(({ finding }) => finding);
   return [...run.watchers.findings, ...warnings].map(({ message }) => message);
 }
 

@@ -83,7 +83,7 @@ export class NotedRun {
   /** Ends the run. It returns the violated properties, and those with a warning as `ID?`. */
   verdicts(): string[] {
     this.watchers.end(this.wait(5_000).#envelope('a'));
-    const warned = [...this.watchers.suspicions.values()].map(({ finding }) => `${finding.property}?`);
+    const warned = [...this.watchers.warnings.values()].map(({ finding }) => `${finding.property}?`);
     return [...this.watchers.findings.map(({ property }) => property), ...warned];
   }
 

@@ -16,7 +16,7 @@ const answers: ReadonlyMap<string, Answer> = new Map<string, Answer>([
   ['ArrowLeft', (store) => eventMoved(store, -1)],
   ['ArrowRight', (store) => eventMoved(store, 1)],
   ['Home', (store) => toStep(store, 1)],
-  ['End', (store) => toStep(store, store.page.story.length)],
+  ['End', (store) => toStep(store, store.page.steps.length)],
   ['Enter', (store) => changed(store, { selected: `e:${store.view.event}` })],
   ['c', (store) => changed(store, { past: !store.view.past })],
   [
@@ -85,13 +85,13 @@ function changed(store: ViewStore, change: Parameters<ViewStore['set']>[0]): boo
 }
 
 function stepped(store: ViewStore, by: number): boolean {
-  if (store.page.story.length === 0) return false;
+  if (store.page.steps.length === 0) return false;
   moveStep(store, by);
   return true;
 }
 
 function toStep(store: ViewStore, step: number): boolean {
-  return store.page.story.length > 0 && changed(store, { step });
+  return store.page.steps.length > 0 && changed(store, { step });
 }
 
 /** To the next event that is drawn: of the causal slice, or in real time of all. */

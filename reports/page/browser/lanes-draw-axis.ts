@@ -25,8 +25,8 @@ interface StepMark {
 /** Where each step of the timeline stands; one of no host stands at its time. */
 export function stepMarks({ page, scale, conflict }: Scene): readonly StepMark[] {
   const { events } = page.timeline;
-  return page.story.map(({ number, at }, i) => {
-    const event = page.storyEvents[i]!;
+  return page.steps.map(({ number, at }, i) => {
+    const event = page.stepEvents[i]!;
     const x = event >= 0 ? scale.xEvent(event, at, events.host[event]!) : scale.x(at);
     return { number, x, event, violation: event >= 0 && event === conflict };
   });

@@ -128,7 +128,7 @@ function currentMessages({ page, view, index, focus }: Scene): ReadonlySet<numbe
   const { events, messages } = page.timeline;
   const found = new Set<number>();
   if (focus.past !== null) return found;
-  const before = view.step > 1 ? page.storyEvents[view.step - 2]! : -1;
+  const before = view.step > 1 ? page.stepEvents[view.step - 2]! : -1;
   const { event } = view;
   // Back along both causes, but not beyond the step before: at most a few dozen events.
   const open = [event];

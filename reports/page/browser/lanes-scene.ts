@@ -61,8 +61,8 @@ export function dotsOf(
 ): Scene['dots'] {
   const { page, scale, view, conflict, cursorX } = scene;
   const { host } = page.timeline.events;
-  const steps = page.story.flatMap(({ at }, i) => {
-    const event = page.storyEvents[i]!;
+  const steps = page.steps.flatMap(({ at }, i) => {
+    const event = page.stepEvents[i]!;
     if (event < 0) return [];
     const x = scale.xEvent(event, at, host[event]!);
     return [{ event, x, half: event === conflict ? violationPx : dotPx }];

@@ -116,7 +116,7 @@ class Lanes {
 
   #cursorUs(): number {
     const { page, view } = this.#store;
-    if (view.step > 0 && page.storyEvents[view.step - 1]! < 0) return page.story[view.step - 1]!.at;
+    if (view.step > 0 && page.stepEvents[view.step - 1]! < 0) return page.steps[view.step - 1]!.at;
     return page.timeline.events.atUs[view.event] ?? page.verdict.atUs;
   }
 
@@ -294,7 +294,7 @@ class Lanes {
   /** The event at the cursor; -1 where it is on a step that no host did, which stands at its time. */
   #cursorEvent(): number {
     const { view, page } = this.#store;
-    return view.step > 0 && page.storyEvents[view.step - 1]! < 0 ? -1 : view.event;
+    return view.step > 0 && page.stepEvents[view.step - 1]! < 0 ? -1 : view.event;
   }
 
   #sceneNow(columns: CausalColumns, labels: number, scrolled: number): Scene {
@@ -306,7 +306,7 @@ class Lanes {
     const cursorUs = this.#cursorUs();
     const host = page.timeline.events.host[view.event] ?? -1;
     const cursorX = scale.xEvent(this.#cursorEvent(), cursorUs, host);
-    const conflict = page.verdict.state === 'violated' ? (page.storyEvents.at(-1) ?? -1) : -1;
+    const conflict = page.verdict.state === 'violated' ? (page.stepEvents.at(-1) ?? -1) : -1;
     return {
       page,
       view,

@@ -27,7 +27,7 @@ import './print.css';
 /** Parts by the id of their place; a part whose place is not in the file stays away. */
 const parts: readonly (readonly [string, (root: HTMLElement, store: ViewStore) => void])[] = [
   ['top', mountCopy],
-  ['story', mountTimeline],
+  ['timeline', mountTimeline],
   ['slice-head', mountSliceHead],
   ['lanes', mountLanes],
   ['replicas', mountReplicas],

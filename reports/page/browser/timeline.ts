@@ -6,7 +6,7 @@ import type { View, ViewStore } from './view.ts';
 
 /** Takes over the timeline that the file already holds. */
 export function mountTimeline(root: HTMLElement, store: ViewStore): void {
-  const { length } = store.page.story;
+  const { length } = store.page.steps;
   // Rings of the pair and of the failing run lead to steps as well.
   document.addEventListener('click', (event) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.button !== 0) return;
@@ -58,11 +58,11 @@ export function moveStep(store: ViewStore, by: number): void {
 function stepBeside(store: ViewStore, by: number): number {
   const { step } = store.view;
   const next = step > 0 ? step + by : lastStepBefore(store) + Math.max(0, by);
-  return next > store.page.story.length ? 0 : Math.max(0, next);
+  return next > store.page.steps.length ? 0 : Math.max(0, next);
 }
 
 /** The last step at or before the cursor; 0 where there is none. */
 function lastStepBefore({ page, view }: ViewStore): number {
   const at = page.timeline.events.atUs[view.event] ?? 0;
-  return page.story.findLastIndex((one) => one.at <= at) + 1;
+  return page.steps.findLastIndex((one) => one.at <= at) + 1;
 }

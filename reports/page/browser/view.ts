@@ -54,7 +54,7 @@ export class ViewStore {
     const before = this.#view;
     const next = { ...before, ...change };
     if (change.event !== undefined && change.step === undefined)
-      this.#view = { ...next, step: this.page.storyEvents.indexOf(change.event) + 1 };
+      this.#view = { ...next, step: this.page.stepEvents.indexOf(change.event) + 1 };
     else if (change.step !== undefined && change.event === undefined)
       this.#view = { ...next, event: eventOfStep(this.page, change.step) };
     else this.#view = next;

@@ -103,7 +103,7 @@ const px = (value: number): string => String(Math.round(value * 100) / 100);
 
 /** Faults, where they do not stand beside the matrix, reaches, slowest seeds. */
 export function campaignFiguresHtml(
-  { faults, reaches: goals, slowest }: CampaignPage,
+  { faults, goals, slowest }: CampaignPage,
   withFaults: boolean,
 ): Html | null {
   const sections = [
@@ -138,8 +138,8 @@ function faultHtml({ name, fired, missed, length }: FaultTotal): Html {
 }
 
 function goalsHtml(goals: readonly GoalTotal[]): Html {
-  return html`<section class="reaches" aria-labelledby="reaches-title">
-    <h2 id="reaches-title">
+  return html`<section class="goals" aria-labelledby="goals-title">
+    <h2 id="goals-title">
       Coverage goals <span class="note">how often each was reached, unmet first</span>
     </h2>
     <ul class="${goals.length > longList ? 'long' : ''}">

@@ -81,17 +81,17 @@ function tablesHtml(page: CampaignPage, kinds: boolean): Html {
     </p>`;
 }
 
-function checkedHtml({ judged: checked }: CampaignPage): Html | null {
+function checkedHtml({ checked }: CampaignPage): Html | null {
   if (checked.length === 0) return null;
   const items = checked.map(
-    ({ property, isJudged: isChecked, text }) =>
+    ({ property, isChecked, text }) =>
       html`<li>
         <span>${nameText(property)}</span>
-        <span class="${isChecked ? 'note' : 'not-judged'}">${cut(text, 400)}</span>
+        <span class="${isChecked ? 'note' : 'unchecked'}">${cut(text, 400)}</span>
       </li>`,
   );
-  return html`<section class="judged" aria-labelledby="judged-title">
-    <h2 id="judged-title">What each property checked</h2>
+  return html`<section class="checked" aria-labelledby="checked-title">
+    <h2 id="checked-title">What each property checked</h2>
     <ul>
       ${items}
     </ul>

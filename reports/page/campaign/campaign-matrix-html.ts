@@ -60,11 +60,11 @@ function legendHtml({ rows }: CampaignMatrix): Html {
   const held = cells.filter((cell) => cell.state === 'held' && hasOwnMark(cell));
   const entry = (state: MatrixCell['state'], item: Html): Html | null => (there.has(state) ? item : null);
   return html`<ul class="matrix-legend" aria-label="Legend">
-    ${cells.some(({ judged: checked }) => checked !== undefined) ? html`<li><span class="amount" aria-hidden="true">12k</span> passed, with the number of things checked</li>` : null}
-    ${held.some(({ judged: checked }) => checked === undefined) ? html`<li><span class="dot" aria-hidden="true"></span> passed</li>` : null}
-    ${entry('not-judged', html`<li><span class="box not-judged" aria-hidden="true">0</span> not checked</li>`)}
+    ${cells.some(({ checked }) => checked !== undefined) ? html`<li><span class="amount" aria-hidden="true">12k</span> passed, with the number of things checked</li>` : null}
+    ${held.some(({ checked }) => checked === undefined) ? html`<li><span class="dot" aria-hidden="true"></span> passed</li>` : null}
+    ${entry('unchecked', html`<li><span class="box unchecked" aria-hidden="true">0</span> not checked</li>`)}
     ${folded.some(({ unchecked }) => unchecked === 0) ? html`<li><span class="amount" aria-hidden="true">13/13</span> properties checked, of those that the scenario has</li>` : null}
-    ${folded.some(({ unchecked }) => unchecked > 0) ? html`<li><span class="box not-judged" aria-hidden="true">12/13</span> properties checked, and some not checked</li>` : null}
+    ${folded.some(({ unchecked }) => unchecked > 0) ? html`<li><span class="box unchecked" aria-hidden="true">12/13</span> properties checked, and some not checked</li>` : null}
     ${entry('violated', html`<li><span class="box violated" aria-hidden="true">14</span> violated, runs</li>`)}
     ${entry('undecided', html`<li><span class="box undecided" aria-hidden="true">4?</span> undecided</li>`)}
     ${entry('known', html`<li><span class="box known" aria-hidden="true">7</span> known findings</li>`)}
@@ -106,11 +106,11 @@ function cellHtml(cell: MatrixCell, gap: boolean): Html {
 
 /** The share of a folded cell already says that its properties passed, or that some were not checked. */
 function hasOwnMark({ folded, state }: MatrixCell): boolean {
-  return folded === undefined || (state !== 'held' && state !== 'not-judged');
+  return folded === undefined || (state !== 'held' && state !== 'unchecked');
 }
 
 function shareHtml({ all, checked, unchecked }: FoldedCounts, state: MatrixCell['state']): Html {
-  const look = unchecked > 0 ? 'box not-judged' : 'amount';
+  const look = unchecked > 0 ? 'box unchecked' : 'amount';
   const rest = unchecked > 0 ? `, ${exact(unchecked)} not checked` : state === 'held' ? ', passed' : '';
   const words = html`<span class="unseen"> properties checked${rest} </span>`;
   return html`<span class="${look} share">${checked}/${all}</span>${words}`;
@@ -118,16 +118,16 @@ function shareHtml({ all, checked, unchecked }: FoldedCounts, state: MatrixCell[
 
 /** For screen readers, in the words of the legend. */
 const stateWords = new Map<MatrixCell['state'], string>([
-  ['not-judged', 'not checked'],
+  ['unchecked', 'not checked'],
   ['switched-off', 'skipped'],
   ['not-checked', 'not in this scenario'],
 ]);
 
 /** A cell as a mark, and in words for screen readers. A violation links to its description. */
 function markHtml(cell: MatrixCell): Html {
-  const { state, count, kind, judged: checked } = cell;
+  const { state, count, kind, checked } = cell;
   if (checked !== undefined && state === 'switched-off')
-    return html`${markHtml({ ...cell, state: 'held' })}${markHtml({ ...cell, judged: undefined })}`;
+    return html`${markHtml({ ...cell, state: 'held' })}${markHtml({ ...cell, checked: undefined })}`;
   if (checked !== undefined) {
     const amount = shortCount(checked);
     return html`<span class="amount">${amount}</span><span class="unseen"> checked, passed</span>`;

@@ -29,7 +29,7 @@ const rank: { readonly [S in MatrixCell['state']]: number } = {
   known: 3,
   'switched-off': 3,
   'not-run': 2,
-  'not-judged': 1,
+  'unchecked': 1,
   held: 0.5,
   'not-checked': 0,
 };
@@ -142,20 +142,20 @@ function shownCell(cell: Cell, tally: ScenarioTally, kinds: CampaignKinds): Matr
     }
     case 'known':
       return shown('known', cell.seeds, `known findings in ${exact(cell.seeds)} of ${runs}`);
-    case 'not-judged':
-      return shown('not-judged', 0, `not checked. ${oneLine(cell.why, messageMax)}`);
+    case 'unchecked':
+      return shown('unchecked', 0, `not checked. ${oneLine(cell.why, messageMax)}`);
     case 'switched-off':
       return shown('switched-off', tally.seeds, offTip(`all ${runs}`, cell.assumes));
     case 'held': {
-      const { offIn, assumes, judged: checked } = cell;
+      const { offIn, assumes, checked } = cell;
       const amount =
         checked === undefined
           ? ''
           : `. Checked ${oneLine(checked.things, messageMax)}: ${exact(checked.count)}`;
       if (offIn === 0)
-        return { ...shown('held', tally.seeds, `passed in ${runs}${amount}`), judged: checked?.count };
+        return { ...shown('held', tally.seeds, `passed in ${runs}${amount}`), checked: checked?.count };
       const tip = `${offTip(`${exact(offIn)} of ${runs}`, assumes)}; passed in the others${amount}`;
-      return { ...shown('switched-off', offIn, tip), judged: checked?.count };
+      return { ...shown('switched-off', offIn, tip), checked: checked?.count };
     }
   }
 }
@@ -181,7 +181,7 @@ function columnCell(
   const counts = {
     all: own.length,
     checked: own.filter(({ state }) => ['held', 'violated', 'known'].includes(state)).length,
-    unchecked: own.filter(({ state }) => state === 'not-judged').length,
+    unchecked: own.filter(({ state }) => state === 'unchecked').length,
   };
   const where = `${oneLine(name, nameMax)} in ${oneLine(tally.about.name, nameMax)}`;
   const checked = `${exact(counts.checked)} of ${counted(counts.all, 'property', 'properties')} checked`;
@@ -196,7 +196,7 @@ const stateWords: { readonly [S in Cell['state']]: string } = {
   undecided: 'undecided',
   known: 'known findings',
   'switched-off': 'skipped',
-  'not-judged': 'not checked',
+  'unchecked': 'not checked',
   held: 'skipped in some runs',
 };
 

@@ -45,7 +45,7 @@ export function campaignPageOf(
   const kinds = kindsOf(tally, pages);
   const matrix = matrixOf(tally, kinds, links);
   const verdict = campaignVerdict(tally, matrix);
-  const [faults, goals] = [areCards(scenarios) ? [] : faultsOf(scenarios), goalsOf(scenarios)];
+  const [faults, goals] = [areCards(scenarios) ? [] : faultsOf(scenarios), goalTotalsOf(scenarios)];
   const troubles = [
     ...tally.nondeterminism.map((one) => shownTrouble(one, 'is not deterministic', '--verify 1/1')),
     ...tally.failures.map((one) => shownTrouble(one, 'could not be run', '--debug')),
@@ -61,7 +61,7 @@ export function campaignPageOf(
     comparisons: comparisonsOf(scenarios),
     hasOnlyCards: areCards(scenarios),
     matrix,
-    judged: checkedTotals(
+    checked: checkedTotals(
       scenarios,
       matrix.families.flatMap(({ columns }) => columns).flatMap(({ properties }) => properties),
     ),
@@ -73,7 +73,7 @@ export function campaignPageOf(
     kindsLeft: kinds.left,
     distributions: distributionsOf(tally),
     faults,
-    reaches: goals,
+    goals,
     slowest: slowestRuns(scenarios),
   };
 }
@@ -172,7 +172,7 @@ function faultsOf(scenarios: readonly ScenarioTally[]): readonly FaultTotal[] {
 }
 
 /** Unmet ones first, then those that came most often. */
-function goalsOf(scenarios: readonly ScenarioTally[]): readonly GoalTotal[] {
+function goalTotalsOf(scenarios: readonly ScenarioTally[]): readonly GoalTotal[] {
   const sentences = new Map(
     scenarios.flatMap(({ about }) =>
       (about.reachSentences ?? []).map((one) => [one.name, one.sentence] as const),

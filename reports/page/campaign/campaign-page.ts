@@ -23,13 +23,13 @@ export interface CampaignPage {
   /** The cards say what was checked and with which faults, so the page leaves out its other tables. */
   readonly hasOnlyCards: boolean;
   readonly matrix: CampaignMatrix;
-  readonly judged: readonly CheckedTotal[];
+  readonly checked: readonly CheckedTotal[];
   readonly violations: readonly ShownKind[];
   readonly undecided: readonly ShownKind[];
   readonly kindsLeft: number;
   readonly distributions: readonly Distribution[];
   readonly faults: readonly FaultTotal[];
-  readonly reaches: readonly GoalTotal[];
+  readonly goals: readonly GoalTotal[];
   readonly slowest: readonly SlowRun[];
 }
 
@@ -58,7 +58,7 @@ export interface ShownTrouble extends Pick<Trouble, 'scenario' | 'seed' | 'messa
 
 export interface CheckedTotal {
   readonly property: string;
-  readonly isJudged: boolean;
+  readonly isChecked: boolean;
   readonly text: string;
 }
 
@@ -112,12 +112,12 @@ export interface MatrixCell {
     | 'undecided'
     | 'known'
     | 'switched-off'
-    | 'not-judged'
+    | 'unchecked'
     | 'not-run'
     | 'not-checked';
   readonly count: number;
   /** How much a property that passed has checked, if that is known. */
-  readonly judged?: number | undefined;
+  readonly checked?: number | undefined;
   /** Only in a folded column, where `state` is the worst of its properties. */
   readonly folded?: FoldedCounts;
   readonly tip: string;

@@ -78,7 +78,7 @@ interface Counts {
  */
 function properties({ scenarios }: CampaignTally): Omit<Counts, 'all'> {
   const states = new Map<string, MatrixCell['state']>();
-  const rank = { 'switched-off': 0, 'not-judged': 1, held: 2, known: 3, undecided: 4, violated: 5 } as const;
+  const rank = { 'switched-off': 0, 'unchecked': 1, held: 2, known: 3, undecided: 4, violated: 5 } as const;
   for (const tally of scenarios) {
     for (const { property, state } of cellsOf(tally)) {
       const worst = states.get(property) as keyof typeof rank | undefined;
@@ -91,7 +91,7 @@ function properties({ scenarios }: CampaignTally): Omit<Counts, 'all'> {
     violated: count('violated'),
     undecided: count('undecided'),
     known: count('known'),
-    unchecked: count('not-judged'),
+    unchecked: count('unchecked'),
     off: count('switched-off'),
     passed: count('held'),
   };
@@ -127,7 +127,7 @@ function propertiesSentence(counts: Counts, { runs, violatingRuns }: CampaignMat
 function partlyChecked({ scenarios }: CampaignTally): string {
   const count = groups(scenarios.flatMap(cellsOf), ({ property }) => property)
     .map(([, cells]) => cells.map(({ state }) => state))
-    .filter((states) => states.includes('held') && states.includes('not-judged')).length;
+    .filter((states) => states.includes('held') && states.includes('unchecked')).length;
   return count === 0
     ? ''
     : `; ${exact(count)} ${count === 1 ? 'was' : 'were'} checked in only some scenarios`;

@@ -21,7 +21,7 @@ const lookBack = 12;
 
 /** Steps of the record, rising. */
 export function causalSlice(sources: PageSources): number[] {
-  const { conflict, storySteps: timelineSteps } = sources;
+  const { conflict, timelineSteps } = sources;
   const chosen = new Set<number>();
   const add = (step: number, upTo: number): void => {
     if (step >= 0 && chosen.size < upTo) chosen.add(step);

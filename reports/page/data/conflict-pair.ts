@@ -194,7 +194,7 @@ function named(known: PairSources, host: number, atUs?: number): string {
 }
 
 function sideOf(
-  { sources: { story: timeline } }: PairSources,
+  { sources: { timeline } }: PairSources,
   answer: string,
   reason: string,
   { atUs, node, entry }: Pick<ConflictSide, 'atUs' | 'node' | 'entry'>,

@@ -22,12 +22,12 @@ export function longRunPage(operations = 100_000, messages = 200_000): RunPage {
   const { events, table } = traffic(messages);
   const count = events.seq.length;
   const slice = Array.from({ length: 44 }, (_, i) => count - 44 + i);
-  const timelineEvents = [0, 9, 20, 31, 43].map((i) => slice[i]!);
+  const stepEvents = [0, 9, 20, 31, 43].map((i) => slice[i]!);
   return {
     ...base,
     about: { ...base.about, scenario: 'an-hour', events: 4_000_000, untilUs: hourUs },
     verdict: { ...base.verdict, state: 'violated', atUs: events.atUs[count - 1]!, seq: count - 1 },
-    story: timelineEvents.map((event, i) => ({
+    story: stepEvents.map((event, i) => ({
       number: i + 1,
       seq: event,
       at: events.atUs[event]!,
@@ -35,7 +35,7 @@ export function longRunPage(operations = 100_000, messages = 200_000): RunPage {
       text: 'received an append',
       rule: i === 4 ? 'conflict' : 'near',
     })),
-    storyEvents: timelineEvents,
+    stepEvents,
     timeline: {
       ...base.timeline,
       window: { fromUs: hourUs - windowUs, toUs: hourUs },

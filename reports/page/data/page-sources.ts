@@ -9,10 +9,10 @@ import type { Finding } from '../../../properties/finding.ts';
 
 export interface PageSources extends Omit<TimelineSources, 'subject'> {
   readonly finding: Finding | null;
-  readonly story: Timeline;
+  readonly timeline: Timeline;
   readonly subject: Subject | null;
   /** The steps of the timeline, in its order; -1 where a step is none of a host, or is not recorded. */
-  readonly storySteps: readonly number[];
+  readonly timelineSteps: readonly number[];
 }
 
 export function sourcesOf(record: RunRecord, finding: Finding | null, timeline: Timeline): PageSources {
@@ -26,12 +26,12 @@ export function sourcesOf(record: RunRecord, finding: Finding | null, timeline: 
   return {
     record,
     finding,
-    story: timeline,
+    timeline,
     causes,
     past,
     conflict,
     subject,
-    storySteps: stepsOf(record, timeline),
+    timelineSteps: stepsOf(record, timeline),
   };
 }
 

@@ -28,13 +28,13 @@ const rowCharacters = 8;
 /** Values are cut to a length between these two. */
 const valueMax = 65_536;
 const valueMin = 64;
-/** The kept events reach less far after the violation than before it, because its causes matter more. */
+/** The kept events radius less far after the violation than before it, because its causes matter more. */
 const afterPart = 0.25;
 
 /** How much of a run a table has. */
 interface Extent {
   /** The number of events before the centre. */
-  readonly reach: number;
+  readonly radius: number;
   readonly valueLength: number;
 }
 
@@ -54,9 +54,9 @@ export function replicaTable(record: RunRecord, focus: ReplicaFocus, limits = us
       const field = name === null ? conditionField : fields.indexOf(name);
       return { step, host, field, text, cell: field * record.hosts + host };
     });
-  let extent: Extent = { reach: focus.steps.length / afterPart, valueLength: valueMax };
+  let extent: Extent = { radius: focus.steps.length / afterPart, valueLength: valueMax };
   for (;;) {
-    const known = knownEvents(focus, extent.reach);
+    const known = knownEvents(focus, extent.radius);
     const room = extent.valueLength > valueMin ? limits.characters : Infinity;
     const rows = rowsOf(changes, { steps: focus.steps, known, valueLength: extent.valueLength, room });
     if (rows !== null) return { fields, fieldsLeftOut: names.length - fields.length, known, ...rows };
@@ -65,8 +65,8 @@ export function replicaTable(record: RunRecord, focus: ReplicaFocus, limits = us
 }
 
 /** Events go first, because a value that is cut cannot show which of its parts has changed. */
-function halved({ reach, valueLength }: Extent): Extent {
-  return reach > 0 ? { reach: Math.floor(reach / 2), valueLength } : { reach, valueLength: valueLength / 2 };
+function halved({ radius, valueLength }: Extent): Extent {
+  return radius > 0 ? { radius: Math.floor(radius / 2), valueLength } : { radius, valueLength: valueLength / 2 };
 }
 
 /** Prefers the fields that the last stops have changed, and keeps the order of `names`. */
@@ -82,9 +82,9 @@ function chosenFields(
   return names.filter((name) => chosen.has(name));
 }
 
-function knownEvents({ steps, stops, centre }: ReplicaFocus, reach: number): (0 | 1)[] {
+function knownEvents({ steps, stops, centre }: ReplicaFocus, radius: number): (0 | 1)[] {
   const known = steps.map((_, event) =>
-    event >= centre - reach && event <= centre + reach * afterPart ? 1 : 0,
+    event >= centre - radius && event <= centre + radius * afterPart ? 1 : 0,
   );
   for (const event of stops) known[event] = 1;
   return known;

@@ -63,9 +63,9 @@ export function runPageOf(input: RunPageInput, max: DrawnMax = drawnMax): RunPag
   const sources = sourcesOf(input.record, input.finding, input.timeline);
   const slice = causalSlice(sources);
   const ends = slice.length > 0 ? slice : [lastStep(sources)];
-  const drawn = drawnSteps(sources, [...ends, ...sources.storySteps], max);
-  const timelineEvents = sources.storySteps.map((step) => (step < 0 ? -1 : drawn.placeOf[step]!));
-  const { timeline, known } = timelineOf(sources, drawn, slice, timelineEvents);
+  const drawn = drawnSteps(sources, [...ends, ...sources.timelineSteps], max);
+  const stepEvents = sources.timelineSteps.map((step) => (step < 0 ? -1 : drawn.placeOf[step]!));
+  const { timeline, known } = lanesOf(sources, drawn, slice, stepEvents);
   const { finding, about, timeline: steps, explanation, goOn, isolation, linearizability, whatIf } = input;
   const page: RunPage = {
     kind: 'run',
@@ -74,11 +74,11 @@ export function runPageOf(input: RunPageInput, max: DrawnMax = drawnMax): RunPag
     verdict: verdictOf(input, known),
     // The two steps of a trial are not what was expected and what was observed.
     pair: finding === null || finding.subject !== undefined ? null : conflictPair(known, finding),
-    story: steps,
+    steps,
     ...(explanation !== undefined && { explanation }),
     ...(explanation !== undefined && goOn != null && { goOn }),
     ...(isolation !== undefined && { isolation }),
-    storyEvents: timelineEvents,
+    stepEvents,
     timeline,
     linearizability,
     whatIf,
@@ -129,7 +129,7 @@ function verdictOf(
     sentence: passedSentence(checked),
     details,
     ...(checked?.counters && {
-      judged: checkedIn(checked),
+      checked: checkedIn(checked),
       isUnchecked: uncheckedGroups(checked).length > 0,
     }),
   };
@@ -153,11 +153,11 @@ function formatOff(properties: readonly string[]): string {
   return `Skipped, because this seed breaks what they assume: ${properties.join(', ')}.`;
 }
 
-function timelineOf(
+function lanesOf(
   sources: PageSources,
   drawn: Drawn,
   slice: readonly number[],
-  timelineEvents: readonly number[],
+  stepEvents: readonly number[],
 ): { readonly timeline: Lanes; readonly known: PairSources } {
   const { record, subject } = sources;
   const places = slice.map((step) => drawn.placeOf[step]!);
@@ -175,7 +175,7 @@ function timelineOf(
   const keys = keyLanes({ asked, transitions, times, askers, isViolating, violating, window });
   const timeline = {
     window,
-    events: eventTable(sources, drawn, [...places, ...timelineEvents.filter((event) => event >= 0)]),
+    events: eventTable(sources, drawn, [...places, ...stepEvents.filter((event) => event >= 0)]),
     messages: messageTable(sources, drawn),
     slice: places,
     density: drawn.density,

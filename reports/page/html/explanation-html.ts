@@ -70,7 +70,7 @@ function stepsHtml(page: RunPage, steps: Timeline, others: Timeline, more: numbe
 
 function stepHtml(page: RunPage, step: TimelineStep, others: Timeline): Html {
   const { number, at, strand, differs } = step;
-  const inTimeline = page.story[number - 1];
+  const inTimeline = page.steps[number - 1];
   const link =
     inTimeline === undefined
       ? html`<span></span>`
@@ -78,7 +78,7 @@ function stepHtml(page: RunPage, step: TimelineStep, others: Timeline): Html {
           href="${linkOf(page, number)}"
           data-step="${number}"
           aria-label="Step ${number} of the timeline"
-          >${ring(number, number === page.story.length)}</a
+          >${ring(number, number === page.steps.length)}</a
         >`;
   const text = markedHtml(page, step, others);
   return html`<li class="${differs === true ? 'differs' : ''}">

@@ -19,7 +19,7 @@ export function passedHtml({ verdict, timeline, about }: RunPage): Html | null {
   ]);
   return html`<div class="passed-row">
     ${listHtml('Faults', ['from', 'to', 'fault', 'where'], faults)}
-    ${verdict.judged === undefined ? null : listHtml('Properties', ['property', 'checked'], verdict.judged.map(checkedRow))}
+    ${verdict.checked === undefined ? null : listHtml('Properties', ['property', 'checked'], verdict.checked.map(checkedRow))}
   </div>`;
 }
 

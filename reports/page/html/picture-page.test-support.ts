@@ -214,7 +214,7 @@ export function picturePage(): RunPage {
     },
     pair: pair(),
     story: steps,
-    storyEvents: steps.map((step) => done.indexOf(step)),
+    stepEvents: steps.map((step) => done.indexOf(step)),
     timeline: timeline(steps),
     linearizability: null,
     whatIf: null,

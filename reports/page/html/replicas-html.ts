@@ -13,9 +13,9 @@ import { nameHtml } from './whole-text.ts';
  * @param step of the timeline at the cursor, from 1; 0: none
  */
 export function replicasHtml(page: RunPage, event: number, step: number): Html {
-  const { replicas: table, about, storyEvents, timeline } = page;
+  const { replicas: table, about, stepEvents, timeline } = page;
   if (table === undefined) return html``;
-  const isFault = step > 0 && storyEvents[step - 1]! < 0;
+  const isFault = step > 0 && stepEvents[step - 1]! < 0;
   const states = replicasAt(table, event, isFault);
   const title = step > 0 ? `after step ${step}` : `at ${instant(timeline.events.atUs[event] ?? 0)}`;
   // Clients have other fields than servers.
@@ -134,7 +134,7 @@ function lastChangeHtml(page: RunPage, event: number): Html | null {
   const atUs = page.timeline.events.atUs[event]!;
   // The field still has its first value.
   if (atUs === 0) return null;
-  const fragment = fragmentOf(page, { event, step: page.storyEvents.indexOf(event) + 1, selected: null });
+  const fragment = fragmentOf(page, { event, step: page.stepEvents.indexOf(event) + 1, selected: null });
   return html`<a class="last-change" href="#${fragment}" title="Go to the previous change of this field"
     >← ${instant(atUs)}</a
   >`;

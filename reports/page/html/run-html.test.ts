@@ -70,12 +70,12 @@ test('a run that held has no story and no pair, and says so in grey', () => {
     },
     pair: null,
     story: [],
-    storyEvents: [],
+    stepEvents: [],
   });
   expect(file).toContain('held-mark');
   expect(file).toContain('All 7 properties passed.');
   expect(file).not.toContain('violation-mark');
-  expect(file).not.toContain('id="story"');
+  expect(file).not.toContain('id="timeline"');
 });
 
 test('a long side of the pair ends after a whole word, and can be opened', () => {

@@ -52,7 +52,7 @@ export function runHtml(page: RunPage, { assets, data, repro, campaign }: RunFil
 function bodyHtml(page: RunPage, campaign: string | null): Html {
   const { event, step } = openingMoment(page);
   const state = stateAt(page, event, stopBefore(page, event, step));
-  const timeline = page.story.length > 0;
+  const timeline = page.steps.length > 0;
   const services = html`<div id="services">${serviceHtml(page.services)}</div>`;
   const stateRow = html`<div class="state-row">
     <section id="state">${stateHtml(page, state, step)}</section>
@@ -67,10 +67,10 @@ function bodyHtml(page: RunPage, campaign: string | null): Html {
   return html`${runBarHtml(page, campaign)}
     <main>
       <section id="top" aria-label="Verdict">${topHtml(page)}</section>
-      <div class="below${timeline ? '' : ' no-story'}${timeline && isOfPrograms(page) ? ' of-programs' : ''}">
+      <div class="below${timeline ? '' : ' no-timeline'}${timeline && isOfPrograms(page) ? ' of-programs' : ''}">
         ${
           timeline
-            ? html`<section id="story" aria-labelledby="story-title">
+            ? html`<section id="timeline" aria-labelledby="timeline-title">
                 ${timelineHtml(page, step)}${legendHtml(isOfPrograms(page))}
               </section>`
             : null

@@ -20,12 +20,12 @@ const openVerbs = new Set(['was', 'is', 'had', 'stood', 'ran', 'lost', 'stepped'
  * is hidden until they run.
  */
 export function timelineHtml(page: RunPage, current: number): Html {
-  if (page.story.length === 0) return html``;
+  if (page.steps.length === 0) return html``;
   const colours = tokenColours(page);
   const links = timelineLinks(page);
-  const { story: timeline } = page;
-  return html`<div class="story-head">
-      <h2 id="story-title">Timeline</h2>
+  const { steps: timeline } = page;
+  return html`<div class="timeline-head">
+      <h2 id="timeline-title">Timeline</h2>
       <span class="note">${timeline.length} of ${exact(page.about.events)} events</span>
       <span class="keys" hidden data-scripts><kbd>↑</kbd><kbd>↓</kbd></span>
     </div>
@@ -43,7 +43,7 @@ interface StepParts {
 }
 
 function stepHtml(page: RunPage, step: TimelineStep, { links, colours, current }: StepParts): Html {
-  const last = step.number === page.story.length && page.verdict.state === 'violated';
+  const last = step.number === page.steps.length && page.verdict.state === 'violated';
   const mark = markOf(step);
   const classes = `${current ? ' current' : ''}${last ? ' violation' : ''}${mark === null ? '' : ' decides'}`;
   return html`<li class="step${classes}" data-step="${step.number}">
@@ -105,7 +105,7 @@ export function sentence({ node, text }: TimelineStep, run: RunHosts, colours: T
 }
 
 /** Previous, a tick a step, next: for fingers, where the list has no room. Shown by scripts only. */
-function stepper({ story: timeline, verdict }: RunPage, current: number): Html {
+function stepper({ steps: timeline, verdict }: RunPage, current: number): Html {
   const last = verdict.state === 'violated' ? timeline.length : 0;
   const ticks = timeline.map(
     ({ number }) =>

@@ -28,7 +28,7 @@ const runs = fc
     const steps = drawn.flatMap(({ told }, i) => (told ? [i] : [])).slice(0, 12);
     return {
       ...picture,
-      storyEvents: steps,
+      stepEvents: steps,
       story: steps.map((_, i) => ({ ...picture.story[0]!, number: i + 1 })),
       timeline: {
         ...timeline,
@@ -51,9 +51,9 @@ test('a step links exactly to the steps of its causal past without another step 
         const causes = [events.previous[event]!, messages.sent[events.message[event]!] ?? -1];
         return new Set(causes.filter((one) => one >= 0).flatMap((one) => [one, ...pastOf(one)]));
       };
-      const pasts = page.storyEvents.map(pastOf);
-      const before = (a: number, b: number): boolean => pasts[b]!.has(page.storyEvents[a]!);
-      const all = [...page.storyEvents.keys()];
+      const pasts = page.stepEvents.map(pastOf);
+      const before = (a: number, b: number): boolean => pasts[b]!.has(page.stepEvents[a]!);
+      const all = [...page.stepEvents.keys()];
       timelineLinks(page).forEach(({ causes }, step) => {
         const nearest = all.filter(
           (one) => before(one, step) && !all.some((other) => before(one, other) && before(other, step)),

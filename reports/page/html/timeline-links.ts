@@ -11,17 +11,17 @@ export interface StepLinks {
 }
 
 /** By step. Steps that no host did (a fault of the plan) have none. Costs one pass over the events. */
-export function timelineLinks({ storyEvents: timelineEvents, timeline }: RunPage): StepLinks[] {
+export function timelineLinks({ stepEvents, timeline }: RunPage): StepLinks[] {
   const { events, messages } = timeline;
   const stepOf = new Map<number, number>();
-  timelineEvents.forEach((event, i) => {
+  stepEvents.forEach((event, i) => {
     if (event >= 0) stepOf.set(event, i);
   });
   // A bit a step. `near`: the steps from which an event was reached without another between; a timeline has
   // at most 25.
   const near = new Uint32Array(events.seq.length);
-  const causes = timelineEvents.map(() => 0);
-  const past = timelineEvents.map(() => 0);
+  const causes = stepEvents.map(() => 0);
+  const past = stepEvents.map(() => 0);
   for (let event = 0; event < near.length; event += 1) {
     const previous = events.previous[event]!;
     const message = events.message[event]!;

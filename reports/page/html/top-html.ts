@@ -142,7 +142,7 @@ function wordsUpTo(text: string, max: number): string {
 
 /** `⑥ 13.353 s, entry 45`; the step's ring leads to it. */
 function whenHtml(page: RunPage, { step, atUs, entry, node }: ConflictSide): Html {
-  const violation = step === page.story.length && page.verdict.state === 'violated';
+  const violation = step === page.steps.length && page.verdict.state === 'violated';
   const where =
     entry !== null ? `, entry ${exact(entry)}` : node === null ? '' : `, ${hostName(node, page.about)}`;
   const text = html`${instant(atUs)}${where}`;

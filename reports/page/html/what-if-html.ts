@@ -122,7 +122,7 @@ function instantsOf(page: RunPage, { instants, runs }: Reseeded): readonly Insta
   const lastHeld = instants.findLastIndex(({ violated }) => violated < runs);
   return instants.map((one, i) => {
     const { seq } = one;
-    const step = page.story.find((timeline) => timeline.seq === seq)?.number ?? 0;
+    const step = page.steps.find((timeline) => timeline.seq === seq)?.number ?? 0;
     // Far from the violation a page has not every event: the cursor goes to the last one before it.
     const before = Math.max(0, upperBound(seqs, seq) - 1);
     const moment = { event: step > 0 ? eventOfStep(page, step) : before, step, selected: null };

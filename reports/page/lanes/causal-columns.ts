@@ -47,7 +47,7 @@ export interface ShownSlice {
  */
 export function shownSlice(
   slice: readonly number[],
-  timelineEvents: readonly number[],
+  stepEvents: readonly number[],
   conflict: number,
   all: boolean,
 ): ShownSlice {
@@ -55,7 +55,7 @@ export function shownSlice(
   const after = Math.min(slice.length, upperBound(slice, conflict) + afterConflictMax);
   const end = Math.max(after, shownMax);
   const begin = end - shownMax;
-  const reported = new Set(timelineEvents);
+  const reported = new Set(stepEvents);
   const before = slice.slice(0, begin).filter((event) => reported.has(event));
   const behind = slice.slice(end).filter((event) => reported.has(event));
   return {
@@ -70,11 +70,11 @@ export function shownSlice(
  * step has no host.
  */
 export function shownOf(
-  { storyEvents: timelineEvents, timeline: { slice } }: RunPage,
+  { stepEvents, timeline: { slice } }: RunPage,
   all: boolean,
 ): ShownSlice {
-  const last = timelineEvents.at(-1) ?? -1;
-  return shownSlice(slice, timelineEvents, last >= 0 ? last : (slice.at(-1) ?? 0), all);
+  const last = stepEvents.at(-1) ?? -1;
+  return shownSlice(slice, stepEvents, last >= 0 ? last : (slice.at(-1) ?? 0), all);
 }
 
 export function columnsOf(events: EventTable, shown: readonly number[], width: number): CausalColumns {

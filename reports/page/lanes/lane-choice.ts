@@ -90,13 +90,13 @@ function cutAt({ timeline, about }: RunPage, host: number, fromUs: number, toUs:
 }
 
 /** How much each host has to do with it: steps of the timeline, then events of the slice. */
-function hostWeights({ timeline, storyEvents: timelineEvents, about }: RunPage): Float64Array {
+function hostWeights({ timeline, stepEvents, about }: RunPage): Float64Array {
   const weights = new Float64Array(about.hosts);
   const add = (event: number, weight: number) => {
     const host = timeline.events.host[event] ?? -1;
     if (host >= 0 && host < about.hosts) weights[host]! += weight;
   };
-  for (const event of timelineEvents) add(event, 1e6);
+  for (const event of stepEvents) add(event, 1e6);
   for (const event of timeline.slice) add(event, 1);
   return weights;
 }

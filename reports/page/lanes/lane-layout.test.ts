@@ -158,7 +158,7 @@ describe('lanes', () => {
 
   test('with more than nine nodes, those of the story have lanes, and the others share one', () => {
     const events = [3, 14, 7].map((host, at) => ({ at, host }));
-    const { choice, layout } = laid({ servers: 15, hosts: 15, events, timelineEvents: [0, 1] });
+    const { choice, layout } = laid({ servers: 15, hosts: 15, events, stepEvents: [0, 1] });
     expect(choice.nodes).toHaveLength(nodesMax);
     expect(choice.nodes).toEqual(expect.arrayContaining([3, 14, 7]));
     expect(choice.folded).toHaveLength(15 - nodesMax);

@@ -39,10 +39,10 @@ export function lanesList(
 
 /** The cursor's new position in a line: the step of the timeline, or else the event. */
 export function formatCursor(page: RunPage, index: EventIndex, event: number, step: number): string {
-  const timeline = page.story[step - 1];
+  const timeline = page.steps[step - 1];
   if (timeline === undefined) return formatEvent(page, index, event);
   const who = timeline.node === null ? '' : `${hostName(timeline.node, page.about)} `;
-  return `Step ${step} of ${page.story.length}: ${who}${timeline.text}, ${instant(timeline.at)}`;
+  return `Step ${step} of ${page.steps.length}: ${who}${timeline.text}, ${instant(timeline.at)}`;
 }
 
 function laneName(lane: Lane): string {

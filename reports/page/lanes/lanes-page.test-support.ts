@@ -23,7 +23,7 @@ export interface TestRun {
   readonly events: readonly TestEvent[];
   readonly messages?: readonly TestMessage[];
   readonly slice?: readonly number[];
-  readonly timelineEvents?: readonly number[];
+  readonly stepEvents?: readonly number[];
   readonly faults?: readonly FaultSpan[];
   readonly operations?: Partial<OperationTable>;
   readonly more?: Partial<Lanes>;
@@ -36,7 +36,7 @@ export function partition(sides: readonly (readonly number[])[], fromUs = 0, toU
 
 /** Makes the page of a run. */
 export function lanesPage(run: TestRun): RunPage {
-  const { servers, hosts, events, timelineEvents = [] } = run;
+  const { servers, hosts, events, stepEvents = [] } = run;
   const untilUs = Math.max(1, ...events.map(({ at }) => at));
   return {
     kind: 'run',
@@ -57,7 +57,7 @@ export function lanesPage(run: TestRun): RunPage {
       vitestTest: '',
     },
     verdict: {
-      state: timelineEvents.length > 0 ? 'violated' : 'held',
+      state: stepEvents.length > 0 ? 'violated' : 'held',
       property: null,
       rule: null,
       sentence: 'n0 did it',
@@ -66,7 +66,7 @@ export function lanesPage(run: TestRun): RunPage {
       details: [],
     },
     pair: null,
-    story: timelineEvents.map((event, i) => ({
+    story: stepEvents.map((event, i) => ({
       number: i + 1,
       seq: event,
       at: events[event]!.at,
@@ -74,14 +74,14 @@ export function lanesPage(run: TestRun): RunPage {
       text: `did ${i + 1}`,
       rule: 'near',
     })),
-    storyEvents: timelineEvents,
-    timeline: timelineOf(run, untilUs),
+    stepEvents,
+    timeline: lanesOf(run, untilUs),
     linearizability: null,
     whatIf: null,
   };
 }
 
-function timelineOf(run: TestRun, untilUs: number): Lanes {
+function lanesOf(run: TestRun, untilUs: number): Lanes {
   const { events, messages = [], faults = [] } = run;
   const hostOf = (event: number) => events[event]?.host ?? -1;
   return {

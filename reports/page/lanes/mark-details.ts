@@ -135,8 +135,8 @@ function objectLine({ timeline }: RunPage, { kind, name }: NamedMark, atUs: numb
 }
 
 /** How a link to an event reads: its step of the timeline where it is one. */
-function stepName({ storyEvents: timelineEvents, timeline, about }: RunPage, event: number): string {
-  const step = timelineEvents.indexOf(event) + 1;
+function stepName({ stepEvents, timeline, about }: RunPage, event: number): string {
+  const step = stepEvents.indexOf(event) + 1;
   const host = hostName(timeline.events.host[event]!, about);
   return step > 0 ? `step ${step}` : `${host} at ${instant(timeline.events.atUs[event]!)}`;
 }

@@ -12,7 +12,7 @@ function pageOf(times: readonly number[], steps: readonly number[]): RunPage {
   const place = (step: number): number => (step < 0 ? 0 : step);
   return {
     ...picture,
-    storyEvents: steps,
+    stepEvents: steps,
     story: steps.map((step, i) => ({
       ...picture.story[0]!,
       number: i + 1,

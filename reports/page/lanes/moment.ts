@@ -17,17 +17,17 @@ export interface Moment {
 
 /** Where a page opens: on the violation; on the last event where there is no timeline. */
 export function openingMoment(page: RunPage): Moment {
-  const { story: steps, timeline } = page;
+  const { steps, timeline } = page;
   if (steps.length > 0) return { event: eventOfStep(page, steps.length), step: steps.length, selected: null };
   return { event: Math.max(0, timeline.events.seq.length - 1), step: 0, selected: null };
 }
 
 /** The event of a step; of one that no host did, the last event before it. */
 export function eventOfStep(
-  { storyEvents: timelineEvents, story: steps, timeline }: RunPage,
+  { stepEvents, steps, timeline }: RunPage,
   step: number,
 ): number {
-  const event = timelineEvents[step - 1] ?? -1;
+  const event = stepEvents[step - 1] ?? -1;
   if (event >= 0) return event;
   const seq = steps[step - 1]?.seq ?? 0;
   return Math.max(0, upperBound(timeline.events.seq, seq) - 1);
@@ -39,7 +39,7 @@ export function eventOfStep(
  */
 export function fragmentOf(page: RunPage, moment: Moment): string {
   const { events } = page.timeline;
-  const us = moment.step > 0 ? page.story[moment.step - 1]!.at : (events.atUs[moment.event] ?? 0);
+  const us = moment.step > 0 ? page.steps[moment.step - 1]!.at : (events.atUs[moment.event] ?? 0);
   const time = `t=${secondsOf(us)}`;
   const seq = `&seq=${events.seq[moment.event] ?? 0}`;
   const host = `&host=${events.host[moment.event] ?? 0}`;
@@ -64,10 +64,10 @@ export function momentOf(page: RunPage, fragment: string): Moment | null {
   const selected = asked.get('sel');
   const kept = selected === null ? null : selectionOf(page, selected);
   const seq = asked.get('seq');
-  const step = seq === null ? page.story.findLastIndex(({ at }) => Math.round(at) === us) + 1 : 0;
+  const step = seq === null ? page.steps.findLastIndex(({ at }) => Math.round(at) === us) + 1 : 0;
   if (step > 0) return { event: eventOfStep(page, step), step, selected: kept };
   const event = eventAt(page, us, seq, asked.get('host'));
-  return { event, step: page.storyEvents.indexOf(event) + 1, selected: kept };
+  return { event, step: page.stepEvents.indexOf(event) + 1, selected: kept };
 }
 
 /**

@@ -14,7 +14,7 @@ function faultAfterGrant(): RunPage {
   return {
     ...picture,
     story: steps,
-    storyEvents: [0, 2, -1],
+    stepEvents: [0, 2, -1],
     timeline: {
       ...timeline,
       locks: [{ ...lock!, holdings: [{ ...held!, fromUs: steps[1]!.at }] }],

@@ -68,10 +68,10 @@ export function stateAt(
  */
 export function stopBefore(page: RunPage, event: number, step = 0): number {
   if (step > 1) return eventOfStep(page, step - 1);
-  const { storyEvents: timelineEvents, timeline } = page;
+  const { stepEvents, timeline } = page;
   // A fault that the timeline begins with changed nothing of what is shown.
-  if (step === 1 && timelineEvents[0]! < 0) return event;
-  for (const stops of [timelineEvents, timeline.slice]) {
+  if (step === 1 && stepEvents[0]! < 0) return event;
+  for (const stops of [stepEvents, timeline.slice]) {
     if (stops.includes(event)) return Math.max(-1, ...stops.filter((one) => one < event));
   }
   return event - 1;

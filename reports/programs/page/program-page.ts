@@ -6,7 +6,7 @@ import { faultEntries } from '../log/faults.ts';
 import { serviceWork } from './service-work.ts';
 
 export function withProgramParts(page: RunPage, record: RunRecord): RunPage {
-  const services = serviceWork(record, page.story);
+  const services = serviceWork(record, page.steps);
   const labels = labelsOf(record);
   const faults = page.timeline.faults.map((span, i) => {
     const { seq, episode = i } = record.faults[i]!;

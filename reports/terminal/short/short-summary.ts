@@ -13,7 +13,7 @@ import { counted, duration, exact } from '../../words/figures.ts';
 import type { Style } from '../../words/style.ts';
 import { busiestSentences } from '../computed-lines.ts';
 import { workingWrites } from '../../result/writes.ts';
-import { indentOf, warningsOf, writeLinesOf } from '../counter-lines.ts';
+import { indentOf, warningLinesOf, writeLinesOf } from '../counter-lines.ts';
 import { injectedFaults } from '../injected-faults.ts';
 import { raftRuleLines } from '../raft-lines.ts';
 import { formatSelections } from '../selection-lines.ts';
@@ -90,7 +90,7 @@ function formatNotes(campaign: CampaignTally): string[] {
   const withWarnings = scenarios.filter((tally) => !hasNoWorkingCall(tally) || idleIn(tally) === null);
   const isMentioned = verdictMentionsWarnings(campaign);
   const notes = (isMentioned ? scenarios : withWarnings).flatMap((tally) =>
-    warningsOf({ ...tally, counters: { ...tally.counters, ...hidden } })
+    warningLinesOf({ ...tally, counters: { ...tally.counters, ...hidden } })
       // The summary already counts what a list would show, so its heading is usually left out.
       .flatMap(([, text, withoutList]) =>
         withoutList === undefined ? [text] : isMentioned ? [withoutList] : [],

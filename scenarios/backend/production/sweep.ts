@@ -46,11 +46,11 @@ export function sweepOf(context: PlanContext, allowed: readonly number[], repeat
     services.filter(isWanted).flatMap((one) => one.hosts);
   const hosts = hostsOf(() => true);
   const mayRepeat = repeatsCalls && facts.speaksHttp;
-  const reach = { hosts, programs: hostsOf(({ kind }) => kind === 'program'), mayRepeat };
-  const pairs = pairsOf(facts.steps, reach);
+  const scope = { hosts, programs: hostsOf(({ kind }) => kind === 'program'), mayRepeat };
+  const pairs = pairsOf(facts.steps, scope);
   const listed = {
     pairs,
-    recoveries: recoveriesOf(context, { ...reach, pairs, databases: hostsOf(isDatabase) }),
+    recoveries: recoveriesOf(context, { ...scope, pairs, databases: hostsOf(isDatabase) }),
   };
   const drawn = context.drawn(BASELINE_SEED);
   const { weatherUs: faultPhaseUs } = drawn.world.phases;

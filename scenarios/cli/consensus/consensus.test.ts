@@ -12,7 +12,7 @@ function reported(seed: number, change: (play: Scenario) => Scenario = (play) =>
   const lines: Line[] = [];
   const narrator = new Narrator((_, line) => lines.push(line));
   const observed = new Set<Observation>();
-  const play = change(demonstration([narrator.reach]));
+  const play = change(demonstration([narrator.goal]));
   const all = {
     id: 'all',
     sentence: 'Everything is kept.',

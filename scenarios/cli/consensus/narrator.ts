@@ -89,7 +89,7 @@ export class Narrator {
   }
 
   /** Observes the run as a reach. */
-  get reach(): CoverageGoal {
+  get goal(): CoverageGoal {
     const order = new LogOrder();
     const on = {
       ...this.#handlers({ ...this.#raft(), ...this.#clients() }, () => true),

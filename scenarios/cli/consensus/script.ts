@@ -184,6 +184,6 @@ export function demonstration(listeners: readonly CoverageGoal[]): Scenario {
     workload: { draw: ({ client }) => plans()[client]! },
     faults: [faults],
     properties: coordinationSafety,
-    reach: listeners,
+    coverageGoals: listeners,
   });
 }

@@ -59,7 +59,7 @@ function print(report: KillReport, wallMs: number): void {
       `down after the kill of a leader, ms: ${spread(report.downMs)}`,
       `from the start of a process until it knows a leader, ms: ${spread(report.backMs)}`,
       ...(values.slips ? [slips, ...missed] : []),
-      `${report.observations} observations judged: ${report.findings.length} violations, ${report.undecided.length} undecided`,
+      `${report.observations} observations checked: ${report.findings.length} violations, ${report.undecided.length} undecided`,
       ...report.findings.map((finding) => `${finding.property}: ${finding.message}`),
       ...report.undecided.map((open) => `${open.property} undecided: ${open.message}`),
       ...(report.stuck ? ['the group did not come back after the last kill'] : []),

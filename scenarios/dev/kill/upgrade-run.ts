@@ -69,7 +69,7 @@ export async function upgradeRun(
     else await Promise.all(replicas.map((replica) => replica.kill('SIGTERM')));
     const recordings = replicas.map(({ observed }) => observed);
     const { findings, undecided, observations } = check(recordings, load.history, peers.length + clients);
-    say(`${observations} observations judged: ${findings.length} violations, ${undecided.length} undecided`);
+    say(`${observations} observations checked: ${findings.length} violations, ${undecided.length} undecided`);
     return [
       ...problems,
       ...[...findings, ...undecided].map(({ property, message }) => `${property}: ${message}`),

@@ -65,7 +65,7 @@ function linesOf({ recoveries, operations, changesWatched, observations, failure
       row.map((cell, i) => (i === 0 ? cell.padEnd(widths[0]!) : cell.padStart(widths[i]!))).join('  '),
     ),
     `operations: ${operations.ok} ok, ${operations.fail} failed, ${operations.info} unknown`,
-    `${observations} observations and ${changesWatched} changes of a watch judged: ${failures.length} failures`,
+    `${observations} observations and ${changesWatched} changes of a watch checked: ${failures.length} failures`,
     ...failures.slice(0, 20),
   ];
 }

@@ -26,7 +26,7 @@ export interface Campaign {
   readonly verdict: Verdict;
   /** Both lowest seed first. */
   readonly violations: readonly Seen[];
-  readonly suspicions: readonly Seen[];
+  readonly warnings: readonly Seen[];
   /** All that the command prints. */
   readonly output: string;
   /** The whole process, with its start. */
@@ -59,7 +59,7 @@ export async function campaign(
   stop: AbortSignal,
 ): Promise<Campaign> {
   if (stop.aborted)
-    return { verdict: 'interrupted', violations: [], suspicions: [], output: '', cpuSeconds: 0 };
+    return { verdict: 'interrupted', violations: [], warnings: [], output: '', cpuSeconds: 0 };
   const resultFile = join(out, 'result.json');
   rmSync(resultFile, { force: true });
   const child = spawn(
@@ -87,7 +87,7 @@ export async function campaign(
   return {
     verdict: result?.verdict ?? 'internal-error',
     violations,
-    suspicions: warnings.map(({ seed, finding }) => ({ seed, message: finding.message })),
+    warnings: warnings.map(({ seed, finding }) => ({ seed, message: finding.message })),
     output: printed + errors,
     cpuSeconds: Number(cpu),
   };

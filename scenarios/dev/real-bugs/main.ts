@@ -52,7 +52,7 @@ async function main(): Promise<number> {
   const unaided = await rowsOf(options.unaided, withProduction);
   if (own.length > 0)
     console.log(
-      ['', ...table(own), '', total(own), 'Timelines: real-bugs-out/NAME-VERSION/story.txt'].join('\n'),
+      ['', ...table(own), '', total(own), 'Timelines: real-bugs-out/NAME-VERSION/timeline.txt'].join('\n'),
     );
   if (unaided.length > 0)
     console.log(

@@ -25,12 +25,12 @@ export async function runVersion(
 
 /**
  * Shrinks and explains a seed of the bad version, after `runVersion`.
- * @returns what the command prints, which is also kept in `story.txt`
+ * @returns what the command prints, which is also kept in `timeline.txt`
  */
 export async function explainSeed(bug: RealBug, seed: number, stop: AbortSignal): Promise<string> {
   const folder = folderOf(bug.name, bug.bad);
   const [file, out] = [join(folder, bug.name, 'scenario.ts'), join(folder, 'shrunk')];
   const { output } = await campaign({ file, out, options: ['--seed', String(seed)] }, stop);
-  writeFileSync(join(folder, 'story.txt'), output);
+  writeFileSync(join(folder, 'timeline.txt'), output);
   return output;
 }

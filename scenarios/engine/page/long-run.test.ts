@@ -43,7 +43,7 @@ test('what is not drawn is counted, when it was sent', () => {
 
 test('outside the window there is nothing but what happened before the violation, and its messages', () => {
   const { window, events, messages, slice } = bounded.timeline;
-  const ends = new Set([...messages.sent, ...messages.received, ...slice, ...bounded.storyEvents]);
+  const ends = new Set([...messages.sent, ...messages.received, ...slice, ...bounded.stepEvents]);
   const strangers = events.atUs.flatMap((at, event) =>
     (at < window.fromUs || at > window.toUs) && !ends.has(event) ? [event] : [],
   );
@@ -54,14 +54,14 @@ test('operations, roles, faults and the story are of the whole run', () => {
   for (const part of ['roles', 'hostSpans', 'faults', 'operations'] as const)
     expect(bounded.timeline[part]).toEqual(whole.timeline[part]);
   expect(bounded.timeline.operations.id.length).toBeGreaterThan(2_000);
-  expect(bounded.storyEvents.every((event, i) => event >= 0 || bounded.story[i]!.node === null)).toBe(true);
+  expect(bounded.stepEvents.every((event, i) => event >= 0 || bounded.steps[i]!.node === null)).toBe(true);
 });
 
 test('the state at a step of the story is the same, however much is drawn', () => {
-  bounded.storyEvents.forEach((event, i) => {
+  bounded.stepEvents.forEach((event, i) => {
     if (event < 0) return;
     const state = stateAt(bounded, event, -1);
-    const same = stateAt(whole, whole.storyEvents[i]!, -1);
+    const same = stateAt(whole, whole.stepEvents[i]!, -1);
     expect(state.nodes).toEqual(same.nodes);
     expect(state.columns.map((one) => one.index)).toEqual(same.columns.map((one) => one.index));
   });

@@ -43,16 +43,16 @@ describe.each(planted.map(([property]) => property))('the page of a violated %s'
   test('its slice has every step of the story, and little more than sixty', () => {
     const { page } = pageOf(property);
     const slice = sliceEvents(page);
-    for (const { seq, node } of page.story)
+    for (const { seq, node } of page.steps)
       if (node !== null) expect(slice).toContainEqual({ seq, host: node, past: 1 });
     expect(slice.length).toBeLessThanOrEqual(60);
-    expect(slice.length).toBeGreaterThanOrEqual(Math.min(12, page.story.length));
+    expect(slice.length).toBeGreaterThanOrEqual(Math.min(12, page.steps.length));
   });
 
   test('a step of the story is the event that it names', () => {
     const { page } = pageOf(property);
-    page.story.forEach(({ seq, node, at }, i) => {
-      const event = page.storyEvents[i]!;
+    page.steps.forEach(({ seq, node, at }, i) => {
+      const event = page.stepEvents[i]!;
       if (node === null) return;
       expect(page.timeline.events.seq[event]).toBe(seq);
       expect(page.timeline.events.host[event]).toBe(node);
@@ -78,7 +78,7 @@ describe.each(planted.map(([property]) => property))('the page of a violated %s'
 });
 
 /** The place of the last step of the timeline: the violation. */
-function violation({ storyEvents: timelineEvents }: RunPage): number {
+function violation({ stepEvents }: RunPage): number {
   return timelineEvents.findLast((event) => event >= 0)!;
 }
 

@@ -161,7 +161,7 @@ describe.skipIf(whySkipped !== '')(`the page of a run in Chromium${whySkipped}`,
     expect(box.width).toBeGreaterThanOrEqual(44);
     expect(box.height).toBeGreaterThanOrEqual(32);
     await before.click();
-    expect(await page.locator('#story output').textContent()).toBe('9 of 10');
+    expect(await page.locator('#timeline output').textContent()).toBe('9 of 10');
     expect(await page.locator('.step:visible').count()).toBe(1);
     expect(await page.locator('.step:visible').getAttribute('data-step')).toBe('9');
   });

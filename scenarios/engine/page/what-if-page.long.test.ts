@@ -46,7 +46,7 @@ describe.skipIf(whySkipped !== '')(`the foot of a page${whySkipped}`, () => {
     await foot.locator('summary').press('Enter');
     const step7 = foot.locator('tr', { hasText: 'step 7' }).locator('a');
     await step7.press('Enter');
-    await opened.locator('#story .step.current[data-step="7"]').waitFor();
+    await opened.locator('#timeline .step.current[data-step="7"]').waitFor();
     expect(await foot.locator('tr.current').textContent()).toContain('step 7');
     expect(complaints).toEqual([]);
   });

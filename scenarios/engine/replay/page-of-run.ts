@@ -66,7 +66,7 @@ export interface MadePage {
 export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildTimeline): MadePage {
   const { scenario, plan, pinned, result, record } = run;
   const finding = findingToShow(result, request);
-  const timeline = finding === null ? [] : timelineOf(run, finding, tell);
+  const timeline = finding === null ? [] : timelineOfFinding(run, finding, tell);
   const [open] = result.undecided;
   const property = finding?.property ?? open?.property;
   const rule = scenario.properties.find(({ id }) => id === property)?.sentence ?? null;
@@ -111,7 +111,7 @@ export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildTi
   return { page, whatIf: askWhatIf(facts) };
 }
 
-function timelineOf({ result, record }: RecordedRun, finding: Finding, tell: typeof buildTimeline): Timeline {
+function timelineOfFinding({ result, record }: RecordedRun, finding: Finding, tell: typeof buildTimeline): Timeline {
   return finding === result.findings[0] && result.story !== undefined ? result.story : tell(record, finding);
 }
 

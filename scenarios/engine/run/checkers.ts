@@ -41,7 +41,7 @@ export class Checkers {
   readonly tally: Tally;
   readonly #run: Run;
   readonly #measures = new RunMeasures();
-  readonly #reach: Record<string, number>;
+  readonly #goalHits: Record<string, number>;
   readonly #startedAt = performance.now();
   #checkMs = 0;
   /** Null until `watch()`. The checkers come first, because the world needs their `observe`. */
@@ -54,7 +54,7 @@ export class Checkers {
     this.properties = properties;
     this.tally = new Tally(plan.world.clients > 0 ? plan.world.servers : 0);
     const goals = countGoals(scenario, plan, () => defined(this.#world, 'the run has begun').stats);
-    this.#reach = goals.reach;
+    this.#goalHits = goals.hits;
     this.watchers = new Watchers(
       plan.groups === undefined ? properties.on : properties.on.map(perGroup),
       { ...this.#factsOf(run), ...facts },
@@ -114,7 +114,7 @@ export class Checkers {
     const { scenario, seed, options } = this.#run;
     const { watchers } = this;
     const faults = byFault(scenario, world.fired);
-    const warnings = [...watchers.suspicions.values()];
+    const warnings = [...watchers.warnings.values()];
     const counters = watchers.counters.taken();
     return {
       scenario: scenario.name,
@@ -132,7 +132,7 @@ export class Checkers {
       switchedOff: this.properties.off,
       faults,
       touched: byFault(scenario, world.touched),
-      reach: this.#reach,
+      reach: this.#goalHits,
       counts: countsOf(world, watchers, this.tally, faults),
       measures: this.#measures.taken(),
       resolutions: world.resolutions,
@@ -183,7 +183,7 @@ function countGoals(
   scenario: Scenario,
   { groups }: ScenarioPlan,
   stats: () => WorldStats,
-): { readonly reach: Record<string, number>; readonly handlers: readonly Handlers[] } {
+): { readonly hits: Record<string, number>; readonly handlers: readonly Handlers[] } {
   // No prototype, so that `__proto__` is an ordinary name.
   const goals = Object.create(null) as Record<string, number>;
   const handlers = scenario.reach.map((item) => {
@@ -194,5 +194,5 @@ function countGoals(
     const watch = (): Handlers => item.watch(hit, stats).on as Handlers;
     return groups !== undefined && item.acrossGroups !== true ? routed(groups, watch) : watch();
   });
-  return { reach: goals, handlers };
+  return { hits: goals, handlers };
 }

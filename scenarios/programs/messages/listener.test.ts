@@ -148,7 +148,7 @@ describe('a correct Raft', () => {
   test('gives up its candidacy and votes for another, which is a doubt', () => {
     const run = committed().votes('a', 'b', 2, [1, 1]).votes('b', 'c', 2, [1, 1]);
     expect(run.verdicts()).toEqual(['vote-once?']);
-    expect([...run.watchers.suspicions.values()][0]!.toRule).toContain('raft.voted(');
+    expect([...run.watchers.warnings.values()][0]!.toRule).toContain('raft.voted(');
   });
 
   test('states its newer term in a vote that it has granted earlier', () => {

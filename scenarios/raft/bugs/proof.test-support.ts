@@ -56,7 +56,7 @@ export function testPlantedRuns(runs: readonly KnownRun[]): void {
 
 /** With the deciding event in the timeline, a reader can name the mistake without knowing the code. */
 function expectDecidingEvent({ page, record }: PlantedPage, deciding: RegExp | undefined): void {
-  const timeline = page.story.map((step) => timelineSentence(step, record));
+  const timeline = page.steps.map((step) => timelineSentence(step, record));
   expect(timeline.length).toBeLessThanOrEqual(12);
   if (deciding !== undefined) expect(timeline).toContainEqual(expect.stringMatching(deciding));
 }
@@ -77,7 +77,7 @@ function expectOneOperation({ page, record, finding }: PlantedPage): void {
   expect(page.verdict.sentence).toContain(`${hostName(record.steps.host[answered.step]!, record)}’s “`);
   expect(terminal.replaceAll(/\s+/g, ' ')).toContain(`${page.verdict.sentence}.`);
 
-  expect(page.story.at(-1)).toMatchObject({ seq: record.steps.seq[answered.step], rule: 'conflict' });
+  expect(page.steps.at(-1)).toMatchObject({ seq: record.steps.seq[answered.step], rule: 'conflict' });
   const { violating, id } = page.timeline.operations;
   expect(violating.map((place) => id[place])).toEqual([operation]);
   expect(page.pair!.observed).toMatchObject({ answer: observed, atUs: record.steps.at[answered.step] });

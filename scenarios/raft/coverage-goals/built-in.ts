@@ -19,7 +19,7 @@ import { memberGoals } from './members.ts';
 import { follow, coverageGoal, seen, type On, type CoverageGoal } from '../../engine/author/coverage-goal.ts';
 
 /** A coverage goal that watches all groups of a run together. */
-function reachAcross(
+function goalAcross(
   name: string,
   sentence: string,
   watch: (hit: () => void, stats: () => WorldStats) => On,
@@ -226,7 +226,7 @@ export const builtInGoals: readonly CoverageGoal[] = [
   seen('restarted-from-snapshot', 'A replica restarted from a snapshot on its disk.', 'snapshotRestored', {
     from: 'disk',
   }),
-  reachAcross('crashed-in-fsync', 'A host went down with an fsync in flight.', (hit, stats) => {
+  goalAcross('crashed-in-fsync', 'A host went down with an fsync in flight.', (hit, stats) => {
     // The world already counts fsyncs in flight. Counting them here would mean to watch each one.
     let before = 0;
     return {
@@ -365,7 +365,7 @@ export const builtInGoals: readonly CoverageGoal[] = [
     };
   }),
   seen('session-closed', 'A client closed its session.', 'sessionEnded', { reason: 'closed' }),
-  reachAcross(
+  goalAcross(
     'groups-led-apart',
     'Two Raft groups had their leaders on different hosts at the same time.',
     (hit) => {
@@ -379,7 +379,7 @@ export const builtInGoals: readonly CoverageGoal[] = [
       };
     },
   ),
-  reachAcross('crash-deposed-two', 'The crash of one host stopped the leaders of two Raft groups.', (hit) => {
+  goalAcross('crash-deposed-two', 'The crash of one host stopped the leaders of two Raft groups.', (hit) => {
     const leaders = new LeadersOfGroups();
     return {
       ...leaders.on,
@@ -389,7 +389,7 @@ export const builtInGoals: readonly CoverageGoal[] = [
       },
     };
   }),
-  reachAcross('fsync-shared', 'One fsync covered the writes of several Raft groups.', (hit) => {
+  goalAcross('fsync-shared', 'One fsync covered the writes of several Raft groups.', (hit) => {
     let lastEvent = -1;
     return {
       journaled(_o, { seq }) {
@@ -398,7 +398,7 @@ export const builtInGoals: readonly CoverageGoal[] = [
       },
     };
   }),
-  reachAcross(
+  goalAcross(
     'journal-restored',
     "A write that a Raft group's own file had lost was restored from the journal that all groups of the host share.",
     (hit) => ({
@@ -407,12 +407,12 @@ export const builtInGoals: readonly CoverageGoal[] = [
       },
     }),
   ),
-  reachAcross('journal-damaged', 'A host found damage in the journal that its Raft groups share.', (hit) => ({
+  goalAcross('journal-damaged', 'A host found damage in the journal that its Raft groups share.', (hit) => ({
     journalReplayed({ damaged }) {
       if (damaged) hit();
     },
   })),
-  reachAcross(
+  goalAcross(
     'journal-failed',
     'A disk error hit the journal that the Raft groups of a host share.',
     (hit) => ({

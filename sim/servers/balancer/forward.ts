@@ -1,5 +1,5 @@
 /** Passes one request to a replica, and its answer back. */
-/* eslint-disable no-console -- what it prints is told in stories */
+/* eslint-disable no-console -- what it prints is shown in timelines */
 import { AsyncResource } from 'node:async_hooks';
 import type { ClientRequest, IncomingMessage, ServerResponse } from 'node:http';
 import { request as send, STATUS_CODES } from 'node:http';

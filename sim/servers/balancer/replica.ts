@@ -1,5 +1,5 @@
 /** One replica behind the balancer: its address, whether it gets requests, and the connections to it. */
-/* eslint-disable no-console -- what it prints is told in stories */
+/* eslint-disable no-console -- what it prints is shown in timelines */
 import { Agent } from 'node:http';
 import type { Socket } from 'node:net';
 import { connect } from 'node:net';

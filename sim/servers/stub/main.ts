@@ -2,7 +2,7 @@
  * The program of an HTTP service that others run: it answers as its author's module says, and has the
  * troubles that such services have.
  */
-/* eslint-disable no-console -- what it prints is told in stories */
+/* eslint-disable no-console -- what it prints is shown in timelines */
 import { mkdir, open, readFile } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer } from 'node:http';

@@ -30,13 +30,13 @@ export type Work =
   | (OfTrial & { readonly type: 'fresh' })
   /** These two make all their trials on restored data. */
   | (OfTrial & { readonly type: 'observe' })
-  | (OfTrial & { readonly type: 'judge'; readonly unfixed: Unfixed });
+  | (OfTrial & { readonly type: 'check'; readonly unfixed: Unfixed });
 
 export interface Results {
   readonly walk: { readonly calls: readonly Effects[]; readonly duplicates?: Duplicates };
   readonly fresh: Outcome;
   readonly observe: Unfixed | null;
-  readonly judge: FixVerdict;
+  readonly check: FixVerdict;
 }
 
 export interface FixTask extends Pick<Change, 'index'> {
@@ -91,8 +91,8 @@ function* resultOf(harness: TrialHarness, task: FixTask, settings: Settings): Sc
   yield* walkTo(harness, task.walk, work.trial.case.start);
   const trial = { ...work.trial, case: withOwnIds(work.trial.case, harness) };
   const asking =
-    work.type === 'judge' ? checkFix(trial, work.unfixed, checker) : observeUnfixed(trial, checker);
-  return { value: yield* answerOnRestoredData<Results['judge' | 'observe']>(bench, trial, asking) };
+    work.type === 'check' ? checkFix(trial, work.unfixed, checker) : observeUnfixed(trial, checker);
+  return { value: yield* answerOnRestoredData<Results['check' | 'observe']>(bench, trial, asking) };
 }
 
 function* effectsOfWalk(

@@ -117,7 +117,7 @@ class Worlds {
       return { verdict: 'undecided', why: 'the race does not show without it. Run the scenario again' };
     const verdict = this.#needsFresh
       ? this.#answerFresh(change, checkFix(this.#ofTrial.trial, unfixed, this.#checker))
-      : this.#run(this.#asked.plan, change, { type: 'judge', ...this.#ofTrial, unfixed });
+      : this.#run(this.#asked.plan, change, { type: 'check', ...this.#ofTrial, unfixed });
     if (verdict.verdict !== 'helps') return verdict;
     // The repro has only the calls that its trial needs. The seed has all.
     const whole = this.#scenario.plan(this.#asked.seed);

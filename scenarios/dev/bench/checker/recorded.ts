@@ -81,7 +81,7 @@ function verify(folder: string, { file, format, model, operations, isLinearizabl
 }
 
 const wrongVerdict = (file: string, verdict: string, isLinearizable: boolean): Error =>
-  new Error(`${file}: judged ${verdict}, but it is ${isLinearizable ? '' : 'not '}linearizable.`);
+  new Error(`${file}: checked ${verdict}, but it is ${isLinearizable ? '' : 'not '}linearizable.`);
 
 /** Wall microseconds. */
 function check({ model, operations }: Recorded): number {

@@ -16,7 +16,7 @@ import { compact } from '../table.ts';
 
 export const name = 'checker';
 export const about =
-  'Judging histories: a million operations of 50 clients on 100 keys while they come, 100,000 operations of locks and of barriers by search, queues and sets of up to a million operations as `check` reads and explains them, and recorded histories, if a folder is given.';
+  'Checking histories: a million operations of 50 clients on 100 keys while they come, 100,000 operations of locks and of barriers by search, queues and sets of up to a million operations as `check` reads and explains them, and recorded histories, if a folder is given.';
 
 /** By default V8 fills three times 16 MB before it collects garbage, which would be most of the memory. */
 const smallYoung = ['--max-semi-space-size=4'];

@@ -18,7 +18,7 @@ import type { Measured, Measuring } from '../section.ts';
 
 export const name = 'checkers';
 export const about =
-  'coordination-chaos, the same seeds without checkers and with all, including the judgement after a run. The shares of groups come from a profile. Garbage collection and ' +
+  'coordination-chaos, the same seeds without checkers and with all, including the check after a run. The shares of groups come from a profile. Garbage collection and ' +
   'cache misses are not included, so they add up to less than the total.';
 
 const SEEDS = 4;

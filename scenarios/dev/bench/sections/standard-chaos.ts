@@ -60,7 +60,7 @@ export function chaosFigures(passes: readonly Pass[]): Figure[] {
   const checked = ({ checkS, wallS }: Pass): number => (100 * checkS) / (checkS + wallS);
   return [
     figure('speed', 'speed', 'virtualSecondsPerWallSecond', passes, speedOf),
-    figure('judged', 'judged afterwards', 'percentOfRun', passes, checked),
+    figure('checked', 'checked afterwards', 'percentOfRun', passes, checked),
   ];
 }
 

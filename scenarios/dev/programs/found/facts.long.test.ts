@@ -115,7 +115,7 @@ const needMore = ['invoices', 'stale'];
 test.each(services)('%s', async (service, facts, from) => {
   const {
     story: timeline,
-    firstStory: firstTimeline,
+    firstTimeline,
     terminal,
     short,
     shortLines,

@@ -39,7 +39,7 @@ export async function explainedSeed(scenario: Scenario, seed: number) {
   const shortLines = formatShortFailure(violation, new SourceFiles(scenario.system.folders), style(false));
   return {
     ...explained,
-    firstStory: first.story!,
+    firstTimeline: first.story!,
     decides: deciding === undefined ? null : timelineSentence(deciding, violation),
     terminal: inOneLine(formatViolation(violation, style(false))),
     short: inOneLine(shortLines),

@@ -14,17 +14,17 @@ const missed: Search = { verdict: 'held', seeds: 24, cpuSeconds: 2 };
 const shown: Search = { verdict: 'violated', seeds: 4, cpuSeconds: 2, found: { seed: 4, as: 'violation' } };
 const found: UnaidedRow = { bug, bad: shown, mended: missed };
 
-test('the lowest seed with the symptom counts, also if it is only a suspicion', () => {
+test('the lowest seed with the symptom counts, also if it is only a warning', () => {
   const violations = [
     { seed: 1, message: 'a typo' },
     { seed: 4, message: 'it leaks' },
   ];
-  expect(sighting(bug, { violations, suspicions: [] })).toEqual({ seed: 4, as: 'violation' });
-  expect(sighting(bug, { violations, suspicions: [{ seed: 2, message: 'it leaks' }] })).toEqual({
+  expect(sighting(bug, { violations, warnings: [] })).toEqual({ seed: 4, as: 'violation' });
+  expect(sighting(bug, { violations, warnings: [{ seed: 2, message: 'it leaks' }] })).toEqual({
     seed: 2,
-    as: 'suspicion',
+    as: 'warning',
   });
-  expect(sighting({ ...bug, symptom: undefined }, { violations, suspicions: [] })).toBeUndefined();
+  expect(sighting({ ...bug, symptom: undefined }, { violations, warnings: [] })).toBeUndefined();
 });
 
 test.each<[string, Partial<UnaidedRow>]>([

@@ -10,7 +10,7 @@ import type { UnaidedBug } from './list.ts';
 
 export interface Sighting {
   readonly seed: number;
-  readonly as: 'violation' | 'suspicion';
+  readonly as: 'violation' | 'warning';
 }
 
 /** The result of one version. */
@@ -31,11 +31,11 @@ export interface UnaidedRow {
 /** The lowest seed that shows this bug. Other findings do not count. */
 export function sighting(
   { symptom }: UnaidedBug,
-  seen: Pick<Campaign, 'violations' | 'suspicions'>,
+  seen: Pick<Campaign, 'violations' | 'warnings'>,
 ): Sighting | undefined {
   const of = (as: Sighting['as']): Sighting[] =>
     seen[`${as}s`].filter(({ message }) => symptom?.test(message)).map(({ seed }) => ({ seed, as }));
-  return [...of('violation'), ...of('suspicion')].sort((a, b) => a.seed - b.seed)[0];
+  return [...of('violation'), ...of('warning')].sort((a, b) => a.seed - b.seed)[0];
 }
 
 /** One sentence for each result that the list does not expect. Both versions may have other findings. */
