@@ -405,9 +405,9 @@ export type ProgramObservation =
    * A function that checks the outcome of the run was called, and ended: with the problem that it found, or
    * null.
    */
-  | { kind: 'judging'; name: string }
+  | { kind: 'judging'; name: string } // released name
   | {
-      kind: 'judged';
+      kind: 'judged'; // released name
       name: string;
       problem: {
         readonly message: string;

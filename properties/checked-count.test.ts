@@ -13,7 +13,7 @@ import { ObservedRun } from './observed-run.test-support.ts';
 const checkedIn = (run: ObservedRun): { [key: string]: number } =>
   run.end().watchers.counters.taken()!['judged']!;
 
-test('in an empty run, each property says that it judged nothing', () => {
+test('in an empty run, each property says that it checked nothing', () => {
   const all = [
     ...raftSafety,
     ...lockProperties,

@@ -1,10 +1,35 @@
-/** A property that checked nothing has not passed, so each one counts what it checks. */
+/**
+ * A property that checked nothing has not passed, so each one counts what it checks. `WatchContext` was
+ * released with an older word for "check", and only this file uses its two members of that name.
+ */
 import type { CheckedCount, WatchContext } from './property.ts';
 
 /**
- * Call it once in `watch`, and add to `count`.
+ * Starts a count of what a property checks. Call it once in `watch`, and add to `count`. If that stays 0 in
+ * all runs, reports say "not checked".
  * @param things in the plural: `elections`
  */
 export function checkedCount(context: WatchContext, things: string): CheckedCount {
   return context.judges?.(things) ?? { count: 0 };
+}
+
+/**
+ * Counts the operations of a history.
+ * @param checked how many of them the property has checked
+ * @param shown how many it has received
+ */
+export function countCheckedOperations(context: WatchContext, checked: number, shown: number): void {
+  context.judged?.(checked, shown);
+}
+
+/** The members of a context through which the two functions above count. */
+export type Counting = Pick<WatchContext, 'judges' | 'judged'>;
+
+export function counting(start: Counting['judges'], operations: Counting['judged']): Required<Counting> {
+  return { judges: start, judged: operations };
+}
+
+/** For a property that runs inside another one, which does the counting itself. */
+export function withoutCheckedCount(context: WatchContext): WatchContext {
+  return { ...context, judges: undefined };
 }

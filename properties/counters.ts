@@ -1,4 +1,5 @@
 /** Counts of a run by section and key. */
+import { CHECKED_SECTION } from './data/released-names.ts';
 import { madeAt } from './map-entries.ts';
 import type { Handlers, CheckedCount } from './property.ts';
 
@@ -35,7 +36,11 @@ export class RunCounters {
   taken(): { [section: string]: { [key: string]: number } } | undefined {
     for (const checked of this.#checked) {
       // reports/result/unchecked.ts reads these keys. The first space ends the id.
-      this.count('judged', `${checked.property.replaceAll(' ', '\u00a0')} ${checked.things}`, checked.count);
+      this.count(
+        CHECKED_SECTION,
+        `${checked.property.replaceAll(' ', '\u00a0')} ${checked.things}`,
+        checked.count,
+      );
       checked.count = 0;
     }
     if (this.#sections.size === 0) return undefined;

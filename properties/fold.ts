@@ -3,6 +3,7 @@ import { isError, isPromise } from '../core/text/realms.ts';
 import type { CustomObservation, KnownObservation, ObservationOf, Envelope } from '../core/observe.ts';
 import { evidence, violationOf, type Evidence, type Violation } from './finding.ts';
 import { checkedCount } from './checked-count.ts';
+import { MAY_CHECK_NOTHING_SECTION } from './data/released-names.ts';
 import {
   badProperty,
   type Assumption,
@@ -178,7 +179,7 @@ function watchFold<S>(id: string, spec: FoldSpec<S>, context: WatchContext): Wat
       : 'observations and final states',
   );
   // A fold may wait for an observation that must never come. reports/result/unchecked.ts reads this key.
-  if (spec.end === undefined) context.count('may-judge-nothing', id, 0);
+  if (spec.end === undefined) context.count(MAY_CHECK_NOTHING_SECTION, id, 0);
   const states = new FoldStates(spec);
   /** For a state that all hosts share: the last change, and the last one by another host. */
   let last: Evidence | null = null;

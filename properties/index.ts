@@ -22,6 +22,7 @@ export type { Fail, FoldSpec, FoldStep } from './fold.ts';
 export { invariant } from './invariant.ts';
 export type { InvariantCheck, InvariantOptions } from './invariant.ts';
 export * from './watchers.ts';
+export { checkedCount, countCheckedOperations } from './checked-count.ts';
 export type {
   Assumption,
   GroupFacts,

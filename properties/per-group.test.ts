@@ -94,7 +94,7 @@ class GroupsRun {
   }
 }
 
-describe('groups are judged separately', () => {
+describe('groups are checked separately', () => {
   test('each may have a leader in the same term, and a host may lead one and follow in another', () => {
     const run = new GroupsRun([electionSafety]).elect(1, 1, 1, [0, 1]).elect(2, 2, 1, [1, 2]);
     expect(run.messages).toEqual([]);
@@ -237,7 +237,7 @@ describe('an observation of the world', () => {
   });
 });
 
-test('progress is judged for each group and its voters', () => {
+test('progress is checked for each group and its voters', () => {
   const run = new GroupsRun([progress]);
   run.append(2, 1, 1, 1).append(2, 2, 1, 1).commit(2, 1, 1, 1).commit(2, 2, 1, 1);
   run.see(0, 0, { kind: 'healed', phase: 'all', hosts: [0, 1, 2, 3, 4, 5, 6] });

@@ -91,7 +91,7 @@ describe('progress', () => {
     );
   });
 
-  test('is judged during the run, at the next observation', () => {
+  test('is checked during the run, at the next observation', () => {
     const run = invoke(heal(script()), 1)
       .wait(10 * second)
       .see(0, { kind: 'campaigned', term: 1, pre: true });

@@ -40,7 +40,7 @@ describe('property()', () => {
     expect(run.findings[0]?.evidence[0]?.text).toContain('applied index 3, term 1');
   });
 
-  test('accepts custom kinds, and one state for the whole world that is judged at the end', () => {
+  test('accepts custom kinds, and one state for the whole world that is checked at the end', () => {
     const balanced = property('balanced', {
       start: () => 0,
       scope: 'world',
@@ -204,7 +204,7 @@ describe('the end of a fold', () => {
   const silent = (scope: 'boot' | 'node' | 'world'): Property =>
     property(`never-${scope}`, { scope, start: () => 0, on: {}, end: (_, fail) => fail('nobody spoke') });
 
-  test('judges the world and every server, even without observations', () => {
+  test('checks the world and every server, even without observations', () => {
     const run = new ObservedRun([silent('world'), silent('node'), silent('boot')]).end();
     expect(run.violated).toEqual(['never-world', 'never-node', 'never-boot']);
   });

@@ -167,9 +167,13 @@ export interface WatchContext {
   /**
    * Starts a count of what the property checks. If it stays 0 in all runs, reports say "not checked".
    * @param things in the plural: `elections`
+   * @deprecated Call it as `checkedCount(context, things)`.
    */
   judges?: ((things: string) => CheckedCount) | undefined;
-  /** For properties that check histories: how many operations they checked, and how many they received. */
+  /**
+   * For properties that check histories: how many operations they checked, and how many they received.
+   * @deprecated Call it as `countCheckedOperations(context, checked, shown)`.
+   */
   judged?: ((operations: number, shown: number) => void) | undefined;
 }
 

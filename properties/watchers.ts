@@ -1,5 +1,6 @@
 /** Checks the properties of one run. */
 import type { CustomObservation, Envelope, Observation } from '../core/observe.ts';
+import { counting, type Counting } from './checked-count.ts';
 import { RunCounters } from './counters.ts';
 import { kindOfWarning, referenceTo, violationOf } from './finding.ts';
 import { textsIn } from './former-messages.ts';
@@ -18,7 +19,7 @@ import {
 /** The facts about the watched run. */
 export interface RunFacts extends Omit<
   WatchContext,
-  'shared' | 'fail' | 'suspect' | 'count' | 'undecided' | 'judges' | 'judged'
+  'shared' | 'fail' | 'suspect' | 'count' | 'undecided' | keyof Counting
 > {
   /** Findings with one of these texts are only counted. */
   readonly ignore?: readonly string[] | undefined;
@@ -55,7 +56,7 @@ export class Watchers {
    * each property.
    */
   shownOperations = 0;
-  judgedOperations = 0;
+  checkedOperations = 0;
 
   private readonly properties: readonly Property[];
   private readonly facts: RunFacts;
@@ -75,6 +76,16 @@ export class Watchers {
   private readonly watches: Watch[] = [];
   private shown: Observation | null = null;
   private now: Envelope = { at: 0, node: 0, group: 0, boot: 0, seq: 0 };
+
+  /** @deprecated Use `warnings`. @internal */
+  get suspicions(): Map<string, Warning> {
+    return this.warnings;
+  }
+
+  /** @deprecated Use `checkedOperations`. */
+  get judgedOperations(): number {
+    return this.checkedOperations;
+  }
 
   /**
    * @param properties must have unique ids
@@ -227,11 +238,13 @@ export class Watchers {
       suspect: (violation, advice) => this.suspect({ ...advice, finding: this.findingOf(owner, violation) }),
       count: this.counters.count,
       undecided: (message) => this.undecided.push({ property: id, message }),
-      judges: (things) => this.counters.checks(id, things),
-      judged: (operations, shown) => {
-        this.shownOperations += shown;
-        this.judgedOperations += operations;
-      },
+      ...counting(
+        (things) => this.counters.checks(id, things),
+        (operations, shown) => {
+          this.shownOperations += shown;
+          this.checkedOperations += operations;
+        },
+      ),
     };
     return context;
   }

@@ -47,7 +47,10 @@ export interface ServiceFacts {
 export interface DrawContext {
   readonly servers: number;
   readonly clients: number;
-  /** Episodes start before this instant (the end of the faults). */
+  /**
+   * Episodes start before this instant (the end of the faults).
+   * @deprecated Read it with `faultPhaseUsOf(context)` of `stormglass/sim`.
+   */
   readonly weatherUs: number;
   /** Each fault class and position in the scenario has its own stream. */
   readonly random: Random;
@@ -85,6 +88,7 @@ export interface FaultControl {
   /**
    * Adds to the loss, duplication, reordering (ppm) and delay (µs) of a one-way link. Call it with negated
    * numbers to undo that.
+   * @deprecated Call it as `degradeLink(control, from, to, change)` of `stormglass/sim`.
    */
   weather(from: number, to: number, change: LinkQuality): void;
   /**

@@ -22,6 +22,7 @@ export type { Deviation, Schedule } from './explore/schedule.ts';
 export type { DamageKind } from './disk-damage.ts';
 export type * from './faults.ts';
 export type { LinkQuality as LinkWeather } from './faults.ts';
+export { degradeLink, faultPhaseUsOf } from './released-names.ts';
 export { Stream, streamOf } from './random.ts';
 export type { StreamState } from './random.ts';
 export { drawDelay, drawExponential } from './distributions.ts';

@@ -5,6 +5,7 @@
  */
 
 import type { Schedule } from './explore/schedule.ts';
+import { faultPhaseUsOf } from './released-names.ts';
 
 /** A distribution of durations, in integer microseconds. */
 export interface DelaySpec {
@@ -134,11 +135,12 @@ export interface Episode {
 }
 
 /**
- * There are faults until `weatherUs`. Then `quorum` is healed, and checked for `quorumUs`. Then everything is
+ * A run begins with the fault phase. Then `quorum` is healed, and checked for `quorumUs`. Then everything is
  * healed for `allUs`. A length of 0 skips the phase.
  */
 export interface PhasePlan {
-  readonly weatherUs: number;
+  /** The length of the fault phase, which `faultPhaseUsOf` returns. */
+  readonly weatherUs: number; // released name
   readonly quorumUs: number;
   readonly allUs: number;
   /**
@@ -223,7 +225,7 @@ export interface Resolution {
 
 /** The length of a run with all its phases. */
 export function planLengthUs(plan: WorldPlan): number {
-  return plan.phases.weatherUs + plan.phases.quorumUs + plan.phases.allUs;
+  return faultPhaseUsOf(plan.phases) + plan.phases.quorumUs + plan.phases.allUs;
 }
 
 export function hostName(host: number, { hostNames }: WorldPlan): string {

@@ -1,4 +1,4 @@
-/** Groups that change under random weather: lost, late and repeated messages, slow disks, crashes. */
+/** Groups that change under random faults: lost, late and repeated messages, slow disks, crashes. */
 import { expect, test } from 'vitest';
 import { Table } from './cluster.test-support.ts';
 import type { RaftRules } from './rules.ts';
@@ -105,7 +105,7 @@ function play(seed: number, rules: Partial<RaftRules> = {}): string | number {
   );
 }
 
-test('a group that changes stays safe, and goes on when the weather ends', () => {
+test('a group that changes stays safe, and goes on when the faults end', () => {
   const ends = Array.from({ length: 300 }, (_, i) => play(i + 1));
   expect(ends.filter((end) => typeof end === 'string')).toEqual([]);
   expect(ends.reduce((sum: number, changes) => sum + Number(changes), 0)).toBeGreaterThan(5_000);
@@ -114,7 +114,7 @@ test('a group that changes stays safe, and goes on when the weather ends', () =>
 test.each([
   ['new voters decide before the old ones agree', { changeIsJoint: () => false }],
   ['a change begins before the last one is committed', { mayAppendMembers: () => true }],
-])('the weather finds it if %s', (_, rules) => {
+])('random faults find it if %s', (_, rules) => {
   const seeds = Array.from({ length: 300 }, (_, i) => i + 1);
   expect(seeds.some((seed) => typeof attempt(() => play(seed, rules)) === 'string')).toBe(true);
 });

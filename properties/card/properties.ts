@@ -1,6 +1,7 @@
 /** The properties of a report card: one for the mistakes of each column, and one for all limits. */
 import { CARD_LIMITS, cardProperties, type CardColumn } from '../data/card.ts';
 import { checkedCount } from '../checked-count.ts';
+import { MAY_CHECK_NOTHING_SECTION } from '../data/released-names.ts';
 import type { Property, WatchContext } from '../property.ts';
 import { CardWatch } from './card-watch.ts';
 import type { CardRun } from './run-facts.ts';
@@ -36,7 +37,7 @@ export function propertiesOfCard(terms: Terms, columns: readonly CardColumn[], r
       const card = join(column, context);
       const checked = checkedCount(context, column === 'fencing' ? 'runs with fencing tokens' : 'runs');
       // The card itself says which cells were not checked, and why.
-      context.count('may-judge-nothing', cardProperties[column]);
+      context.count(MAY_CHECK_NOTHING_SECTION, cardProperties[column]);
       return { on: {}, end: () => void (checked.count = card.hasTried(column) ? 1 : 0) };
     },
   });

@@ -1,4 +1,5 @@
 /** The checks of `healthy()` share these parts. */
+import { CHECKED_SECTION } from '../data/released-names.ts';
 import type { Property, WatchContext } from '../property.ts';
 import { patternOf } from '../patterns.ts';
 import { serviceNameAt } from '../services/service-at.ts';
@@ -41,7 +42,7 @@ export function serviceOf({ programs }: WatchContext, host: number): string {
  * @param things in the plural. @returns add 0 at the end of a run that no violation has cut short
  */
 export function checkedBy(context: WatchContext, id: string, things: string): (by: 0 | 1) => void {
-  return (by) => context.count('judged', `${id} ${things}`, by);
+  return (by) => context.count(CHECKED_SECTION, `${id} ${things}`, by);
 }
 
 /** `120 s` */

@@ -46,7 +46,7 @@ export class FaultExcuses implements Watch {
   }
 
   static of(context: WatchContext): FaultExcuses {
-    return context.shared('weather', () => new FaultExcuses(context.programs));
+    return context.shared('fault-excuses', () => new FaultExcuses(context.programs));
   }
 
   readonly on: Handlers = {

@@ -1,4 +1,5 @@
 /** Warns of an error that a service prints again and again, without a fault or long after the faults. */
+import { CHECKED_SECTION } from '../data/released-names.ts';
 import { side, type Violation } from '../finding.ts';
 import type { Property, WatchContext } from '../property.ts';
 import { reporter, type WarningRules } from './warning-rules.ts';
@@ -36,7 +37,7 @@ export function loggedErrors(rules: WarningRules, withinUs: number): Property {
           },
         },
         end({ at: nowUs }) {
-          context.count('judged', 'logged-errors runs');
+          context.count(CHECKED_SECTION, 'logged-errors runs');
           const { healedUs } = log;
           const goingOn = log.goingOn(nowUs);
           for (const all of log.kinds) {

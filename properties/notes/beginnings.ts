@@ -2,6 +2,7 @@
  * When the work began that a note tells of. A note comes at the end of its work, so two notes may come in
  * another order than their effects. Each answer here is early rather than late.
  */
+import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../core/released-names.ts';
 import type { Handlers, WatchContext } from '../property.ts';
 import { RequestIndex } from '../services/request-index.ts';
 import type { Note } from './note.ts';
@@ -50,8 +51,8 @@ export class Beginnings {
     recorded: ({ workedOn }) => {
       this.#callOfNote = workedOn === undefined ? null : this.#requests.callOf(workedOn);
     },
-    judging: ({ name }, { at, node }) => void this.#open.set(name, { at, node }),
-    judged: ({ name }) => void this.#open.delete(name),
+    [FINAL_CHECK_BEGAN]: ({ name }, { at, node }) => void this.#open.set(name, { at, node }),
+    [FINAL_CHECK_ENDED]: ({ name }) => void this.#open.delete(name),
     exited: (_, { at, node }) => void this.#ended.set(node, at),
     crashed: (_, { at, node }) => void this.#ended.set(node, at),
   };

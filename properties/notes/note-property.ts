@@ -2,6 +2,7 @@
 import { nearest } from '../../core/text/nearest.ts';
 import { missingNote } from '../../core/text/note-words.ts';
 import { withoutSubprocesses } from '../../core/text/subprocess.ts';
+import { CHECKED_SECTION } from '../data/released-names.ts';
 import type { Violation } from '../finding.ts';
 import { reworded } from '../former-messages.ts';
 import { addAt } from '../map-entries.ts';
@@ -60,7 +61,7 @@ export class NoteRun {
     this.context = context;
     // reports/result/unchecked.ts reads these keys.
     this.#counter = `${id} ${checks}`;
-    context.count('judged', this.#counter, 0);
+    context.count(CHECKED_SECTION, this.#counter, 0);
     for (const names of needs) context.count('needed-notes', `${id} ${[names].flat().join('|')}`, 0);
   }
 
@@ -76,7 +77,7 @@ export class NoteRun {
 
   /** The property has checked something. Without that, no report says that it held. */
   tried(): void {
-    this.context.count('judged', this.#counter);
+    this.context.count(CHECKED_SECTION, this.#counter);
   }
 
   fail(violation: Violation): void {

@@ -51,7 +51,7 @@ test('two configurations at one entry are a violation', () => {
   expect(observed.only()).toMatchObject({ rule: 'two-configurations', about: { entry: 4 } });
 });
 
-test('a configuration that was truncated is never judged', () => {
+test('a configuration that was truncated is never checked', () => {
   const observed = run();
   configure(observed, 0, 4, [0, 3]);
   configure(observed, 0, 0, [0, 1, 2]);

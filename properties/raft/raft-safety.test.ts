@@ -67,7 +67,7 @@ describe('election-safety', () => {
     expect(only(script)).toContain('without a majority: in that term no server voted for it');
   });
 
-  test('judges a system that does not report votes by its leaders alone', () => {
+  test('checks a system that does not report votes by its leaders alone', () => {
     const script = run(electionSafety).see(0, { kind: 'leaderElected', term: 1, lastIndex: 0, lastTerm: 0 });
     expect(script.findings).toEqual([]);
   });
@@ -445,7 +445,7 @@ describe('committed-durable', () => {
     expect(script.findings).toEqual([]);
   });
 
-  test('does not judge a system that does not report its writes', () => {
+  test('does not check a system that does not report its writes', () => {
     const script = run(committedDurable).append(0, 1, 1).commit(0, 1, 1, true);
     expect(script.findings).toEqual([]);
   });

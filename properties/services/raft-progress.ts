@@ -3,6 +3,7 @@
  * failure, so the time counts only from when all replicas have heard each other again. If they never do, it
  * counts from when even such a wait must be over.
  */
+import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../core/released-names.ts';
 import { evidence, type Evidence } from '../finding.ts';
 import { checkedCount } from '../checked-count.ts';
 import type { Property } from '../property.ts';
@@ -52,7 +53,7 @@ export function raftProgress({
           healed: (_, { at }) => links.healed(at),
           raftSent: ({ number }) => links.sent(number),
           raftGot: ({ number, from }, { node, at }) => links.got(number, `${from} ${node}`, at),
-          judging(observation, envelope) {
+          [FINAL_CHECK_BEGAN](observation, envelope) {
             if (observation.name === WRITE_AGAIN)
               askingSince = evidence(observation, envelope, 'began to try a write at each replica in turn');
           },
@@ -66,7 +67,7 @@ export function raftProgress({
             askingSince = null;
           },
           // Without an earlier write that worked, the function ends at once.
-          judged: () => (askingSince = null),
+          [FINAL_CHECK_ENDED]: () => (askingSince = null),
         },
         waits(nowUs) {
           if (askingSince === null) return false;

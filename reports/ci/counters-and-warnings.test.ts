@@ -111,7 +111,7 @@ test('the order of seeds changes nothing, and a document keeps all', () => {
   expect(textOf(fromRunDocument(runDocument.parse(JSON.parse(document))))).toBe(textOf(campaignOf(seeds)));
 });
 
-test('suspicions are in all reports, and fail none', () => {
+test('warnings are in all reports, and fail none', () => {
   const campaign = campaignOf(seeds);
   expect(verdictOf(campaign)).toBe('held');
   expect(formatMarkdown(campaign)).toMatch(/### \? Warnings[^]*Order 2 has two rows[^]*Mail 3 has two rows/);

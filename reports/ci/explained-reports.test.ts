@@ -79,18 +79,21 @@ test.each(ofCi)('%o goes on with the experiments by a command that needs no repr
   );
 });
 
-test.each([formatJunit, formatMarkdown])('%o cuts the longest story, and keeps what follows it', (format) => {
-  const long = Array.from({ length: 25 }, (_, i) => ({
-    ...timeline[0]!,
-    number: i + 1,
-    text: 'word '.repeat(96),
-  }));
-  const text = format(explained({ story: long }));
-  expect(text).toMatch(/… \d+ lines left out/);
-  expect(Buffer.byteLength(text)).toBeLessThan(maxBytes);
-  for (const part of ['call B began 5 ms later', 'rpc.ts:26', 'The window is 2 ms long.', 'Run again:'])
-    expect(inOneLine(text)).toContain(part);
-});
+test.each([formatJunit, formatMarkdown])(
+  '%o cuts the longest timeline, and keeps what follows it',
+  (format) => {
+    const long = Array.from({ length: 25 }, (_, i) => ({
+      ...timeline[0]!,
+      number: i + 1,
+      text: 'word '.repeat(96),
+    }));
+    const text = format(explained({ story: long }));
+    expect(text).toMatch(/… \d+ lines left out/);
+    expect(Buffer.byteLength(text)).toBeLessThan(maxBytes);
+    for (const part of ['call B began 5 ms later', 'rpc.ts:26', 'The window is 2 ms long.', 'Run again:'])
+      expect(inOneLine(text)).toContain(part);
+  },
+);
 
 test('a sequence diagram keeps an early deciding step', () => {
   const later = Array.from({ length: 20 }, (_, i) => ({ ...timeline[0]!, number: i + 3 }));

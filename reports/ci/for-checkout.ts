@@ -3,6 +3,7 @@
  * failed, the step that decided, and a command that finds the violation again.
  */
 import { stackFrame, thrownAt } from '../result/places.ts';
+import { timelineOf } from '../result/released-names.ts';
 import { goOnCommand, rerunCommand } from '../words/commands.ts';
 import { instant, label } from '../words/figures.ts';
 import type { CampaignTally, ExplainedViolation, ViolationKind } from '../result/tally.ts';
@@ -23,7 +24,9 @@ interface Place {
 }
 
 /** The line of the deciding step, or else of the failed check; null if neither is known. */
-export function placeOfViolation({ story: timeline = [], finding }: ExplainedViolation): Place | null {
+export function placeOfViolation(violation: ExplainedViolation): Place | null {
+  const { finding } = violation;
+  const timeline = timelineOf(violation) ?? [];
   // A path with a leading slash is outside the project, and only programs know it.
   const named = [finding.place, whatMatters(timeline)?.place].find((one) => /^[^/].*:\d+$/.test(one ?? ''));
   const [, file, line] = /^(.*):(\d+)$/.exec(named ?? thrownAt(finding)[0] ?? '') ?? [];
@@ -32,7 +35,7 @@ export function placeOfViolation({ story: timeline = [], finding }: ExplainedVio
 
 /** `Triggered at 5.377 s: catalog got from shop: PUT /soap`; null if no single step is the trigger. */
 export function decidingStep(violation: ExplainedViolation): string | null {
-  const step = whatMatters(violation.story ?? []);
+  const step = whatMatters(timelineOf(violation) ?? []);
   return step === undefined ? null : `Triggered at ${instant(step.at)}: ${timelineSentence(step, violation)}`;
 }
 

@@ -90,7 +90,7 @@ describe('a case', () => {
     );
   });
 
-  test('for coverage is an error if something was never tried, and skipped before coverage is judged', () => {
+  test('for coverage is an error if something was never tried, and skipped before coverage is checked', () => {
     expect(caseOf(campaignOf([states.missed]), 'coverage')).toContain(
       '<error type="coverage-not-met" message="Not covered in 3 seeds: the fault power-cut never occurred.">',
     );

@@ -11,6 +11,7 @@ import { counted, exact } from '../words/figures.ts';
 import { countsOf, junitFile, lines, maxMessage, seconds, testCase } from './junit-cases.ts';
 import type { Case, Outcome } from './junit-cases.ts';
 import { cellsByKind, coverageOf, type Cell } from '../result/matrix.ts';
+import { JUNIT_WARNING, warningsOf } from '../result/released-names.ts';
 import { isPartial } from '../result/selection.ts';
 import { campaignHash, shownRun } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble } from '../result/tally.ts';
@@ -154,8 +155,8 @@ const first = (all: readonly string[]): string[] =>
 
 /** A warning fails nothing, so it is the output of a case that passed. */
 function warningCases(tally: ScenarioTally): Case[] {
-  return (tally.suspicions ?? []).map((kind) => ({
-    name: ['suspicion', kind.finding.property, kind.finding.rule, kind.subject].filter(Boolean).join(': '),
+  return (warningsOf(tally) ?? []).map((kind) => ({
+    name: [JUNIT_WARNING, kind.finding.property, kind.finding.rule, kind.subject].filter(Boolean).join(': '),
     outcome: { as: 'passed', note: lines(formatWarningKind(kind, tally, style(false))) },
   }));
 }

@@ -136,7 +136,7 @@ const rank: { readonly [S in Cell['state']]: number } = {
   undecided: 1,
   known: 2,
   'switched-off': 2,
-  'unchecked': 2,
+  unchecked: 2,
   held: 3,
 };
 const isPlain = (cell: Cell): boolean => cell.state === 'held' && cell.offIn === 0;
@@ -230,7 +230,7 @@ function formatOthers(cells: readonly Cell[]): string {
     undecided: '?',
     known: 'known findings:',
     'switched-off': '–',
-    'unchecked': 'not checked:',
+    unchecked: 'not checked:',
     held: '✓',
   };
   return (Object.keys(marks) as Cell['state'][])

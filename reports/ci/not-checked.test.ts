@@ -42,7 +42,7 @@ test.each([
   ['an own property has a built-in family', checking([{ 'one-leader terms': 0 }]), 0],
 ])('the exit code if %s', (_, tally, code) => expect(exitCodes[verdictOf(tally)]).toBe(code));
 
-test('each report says "not judged", and shows the line to add', () => {
+test('each report says "not checked", and shows the line to add', () => {
   const tally = checking([blind]);
   const page = campaignPageOf(tally);
   const annotations = formatAnnotations(tally, asItIs).join('\n');
@@ -63,7 +63,7 @@ test('each report says "not judged", and shows the line to add', () => {
 test('the line to add is that of a checker which the scenario lists', () =>
   expect(summaryOf(checking([{ 'log-matching entries': 0 }]))).toContain('raft.appended('));
 
-test('beside a checker that has judged, the others are only listed', () => {
+test('beside a checker that has checked, the others are only listed', () => {
   expect(summaryOf(checking([elected]))).toMatch(
     /^Passed: [^]*not checked +log-matching, 1 rule of the built-in Raft \(the runs had nothing\s+for them to check\)\n +hash/,
   );
@@ -106,7 +106,7 @@ test('a scenario shows the lowest seed that has faults, in any order of seeds', 
   for (const order of [seeds, seeds.toReversed()]) expect(campaign(order).scenarios[0]!.sample?.seed).toBe(2);
 });
 
-test('the matrix shows what a property judged, also if one seed switched it off', () => {
+test('the matrix shows what a property checked, also if one seed switched it off', () => {
   const tally = campaign([
     { ...outcome(1), switchedOff: ['committed-durable'] },
     { ...outcome(2), counters: { judged: { 'committed-durable entries': 7 } } },
@@ -152,9 +152,9 @@ describe('where verdicts are folded or summed', () => {
   });
 
   test('the sums admit that a scenario has not checked a property which another has', () => {
-    const { verdict, judged } = campaignPageOf(both);
+    const { verdict, checked } = campaignPageOf(both);
     expect(verdict.sentence).toBe('All 34 properties passed in 2 runs; 1 was checked in only some scenarios');
-    expect(judged.find(({ property }) => property === 'rule-7')?.text).toBe(
+    expect(checked.find(({ property }) => property === 'rule-7')?.text).toBe(
       'things: 4; not checked in 1 scenario',
     );
   });

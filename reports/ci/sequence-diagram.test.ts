@@ -74,7 +74,7 @@ describe('a sequence diagram', () => {
     await parses(diagram);
   });
 
-  test('shows a story with its numbers: received messages as arrows, the last step as the violation', async () => {
+  test('shows a timeline with its numbers: received messages as arrows, the last step as the violation', async () => {
     const timeline = [
       { number: 1, at: 3_000_000, node: null, text: 'partition of n0, from 3.000 s on' },
       {

@@ -9,6 +9,7 @@
 import type { DetailRole } from '../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { DispensableParts, StepArrow, Timeline, TimelineStep } from '../timeline/step.ts';
+import { timelineField, timelineOf, type WithTimeline } from './released-names.ts';
 
 /**
  * `answered shop: GET price → 100`, `got from client-1, sent at 3.148 s: POST /pay`,
@@ -24,8 +25,7 @@ const editLineStart = 'It needs an account that was changed in the simulated dat
 /** By the first character of a line of a history. */
 const rolesByMark: { readonly [mark: string]: DetailRole } = { '✗': 'wrong', '•': 'proof', '(': 'legend' };
 
-interface Timelines {
-  readonly story?: Timeline | undefined;
+interface Timelines extends WithTimeline {
   readonly explanation?:
     | { readonly beside?: { readonly failing: Timeline; readonly holding: Timeline } | undefined }
     | undefined;
@@ -64,12 +64,13 @@ export function runWithFacts<Run extends Timelines & RunHosts & { readonly findi
 
 /** Adds the facts to the steps of a timeline, and to those of the passing run that is shown beside it. */
 export function timelinesWithFacts<Stored extends Timelines>(stored: Stored, hosts: RunHosts): Stored {
-  const { story: timeline, explanation } = stored;
+  const { explanation } = stored;
+  const timeline = timelineOf(stored);
   const beside = explanation?.beside;
   const withFacts = (steps: Timeline): Timeline => steps.map((step) => stepWithFacts(step, hosts));
   return {
     ...stored,
-    ...(timeline !== undefined && { story: withFacts(timeline) }),
+    ...(timeline !== undefined && timelineField(withFacts(timeline))),
     ...(beside !== undefined && {
       explanation: {
         ...explanation,

@@ -2,6 +2,7 @@
  * The result of each property in each scenario, and of the scenario's coverage: the cells of JUnit's cases
  * and of Markdown's table.
  */
+import { goalHitsOf } from './released-names.ts';
 import { isSkipped } from './selection.ts';
 import { coverageChecked, missedIn, untriedIn, type ScenarioTally, type ViolationKind } from './tally.ts';
 import { checkedIn, uncheckedIn, type CheckedProperty } from './unchecked.ts';
@@ -103,6 +104,6 @@ export type Coverage =
 export function coverageOf(tally: ScenarioTally): Coverage | null {
   const missed = missedIn(tally);
   if (missed.length > 0) return { state: 'missed', untried: missed };
-  if (Object.keys(tally.faults).length + Object.keys(tally.reach).length === 0) return null;
+  if (Object.keys(tally.faults).length + Object.keys(goalHitsOf(tally)).length === 0) return null;
   return coverageChecked(tally) ? { state: 'met' } : { state: 'unchecked', untried: untriedIn(tally) };
 }

@@ -8,6 +8,7 @@ import { mergeCauses } from './card/causes.ts';
 import { ignoredIn } from './counters.ts';
 import { dropRepeatedWarnings } from './findings.ts';
 import { fromRunDocument } from './json.ts';
+import { goalHitsOf } from './released-names.ts';
 import type { RunDocument } from './result.ts';
 import { skippedSeedsOf } from './selection.ts';
 import {
@@ -156,7 +157,8 @@ function selected({ changed }: RunDocument['scenarios'][number]): string {
 }
 
 function demands(scenario: RunDocument['scenarios'][number]): string {
-  const { minSeeds, properties, assumptions, faults, optionalFaults = [], reach: goals } = scenario;
+  const { minSeeds, properties, assumptions, faults, optionalFaults = [] } = scenario;
+  const goals = goalHitsOf(scenario);
   // A fault that only the variation adds is listed only by the shards in which it occurred.
   const required = Object.keys(faults).filter((name) => !optionalFaults.includes(name));
   return JSON.stringify([minSeeds, properties, assumptions, required, optionalFaults, Object.keys(goals)]);

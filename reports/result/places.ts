@@ -2,6 +2,7 @@
 import type { Mistake } from '../../properties/data/mistake.ts';
 import type { Finding } from '../../properties/finding.ts';
 import type { TimelineStep } from '../timeline/step.ts';
+import { timelineField, timelineOf, type TimelineKey, type WithTimeline } from './released-names.ts';
 
 /** A line in a file of the user. */
 export interface CodePlace {
@@ -11,11 +12,10 @@ export interface CodePlace {
   readonly line: number | null;
 }
 
-export interface RunWithTimeline {
+export interface RunWithTimeline extends WithTimeline {
   readonly finding: Finding;
   /** Hosts from this one on are clients. */
   readonly servers: number;
-  readonly story?: readonly TimelineStep[] | undefined;
 }
 
 /** A frame of a stack: `at read (/home/me/shop.ts:3)`, or `at read (C:/me/shop.ts:3)`. */
@@ -39,16 +39,15 @@ export function placesOf(run: RunWithTimeline): readonly string[] {
   // The mistake behind a lost folder is a call that is missing, so it has no line.
   if (run.finding.consequence !== undefined) return [];
   // The lines of other messages would be taken for the mistake's.
-  const mistake = run.story?.find(({ isMistake }) => isMistake === true);
+  const mistake = timelineOf(run)?.find(({ isMistake }) => isMistake === true);
   if (mistake !== undefined) return mistake.place === undefined ? [] : [mistake.place];
-  const places = run.story?.at(-1)?.mistake?.places ?? placesWithoutMistake(run);
+  const places = timelineOf(run)?.at(-1)?.mistake?.places ?? placesWithoutMistake(run);
   return places.length > 0 ? places : placesInTimeline(inPackages(run));
 }
 
-export function mistakeOf({
-  finding,
-  story: timeline,
-}: Pick<RunWithTimeline, 'finding' | 'story'>): Mistake | undefined {
+export function mistakeOf(run: Pick<RunWithTimeline, 'finding' | TimelineKey>): Mistake | undefined {
+  const { finding } = run;
+  const timeline = timelineOf(run);
   return finding.mistake ?? timeline?.at(-1)?.mistake;
 }
 
@@ -56,7 +55,9 @@ export function mistakeOf({
 function inPackages(run: RunWithTimeline): RunWithTimeline {
   return {
     ...run,
-    story: run.story?.map((step) => ({ ...step, ...(step.within !== undefined && { place: step.within }) })),
+    ...timelineField(
+      timelineOf(run)?.map((step) => ({ ...step, ...(step.within !== undefined && { place: step.within }) })),
+    ),
   };
 }
 
@@ -80,7 +81,9 @@ function hostOfPlace({ node, message }: TimelineStep): number | null {
 }
 
 /** The steps that prove the finding, the last one first. Without such, the last step of the failing call. */
-function placesInTimeline({ story: timeline = [], servers, finding }: RunWithTimeline): readonly string[] {
+function placesInTimeline(run: RunWithTimeline): readonly string[] {
+  const { servers, finding } = run;
+  const timeline = timelineOf(run) ?? [];
   const isOwn = (step: TimelineStep): boolean => isOfService(step, servers);
   const proof = timeline.filter(({ rule }) => rule === 'conflict');
   const strand = proof.findLast((step) => step.strand !== undefined)?.strand;

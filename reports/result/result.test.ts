@@ -12,7 +12,7 @@ test('a campaign survives JSON and the schema of its document', () => {
   expect(document.verdict).toBe('violated');
 });
 
-test('so does a story, with advice and all that its steps can have', () => {
+test('so does a timeline, with advice and all that its steps can have', () => {
   const step: Required<TimelineStep> = {
     number: 1,
     seq: 9,

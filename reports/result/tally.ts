@@ -21,6 +21,19 @@ import { isPartial, type Selection } from './selection.ts';
 import { addWarnings, type WarningKind } from './warnings.ts';
 import type { CodePlace } from './places.ts';
 import { mayLackMessages, undecodedIn, whyTooFewWrites } from './raft-messages.ts';
+import {
+  checkedOperationsOf,
+  goalHitsField,
+  goalHitsOf,
+  goalsOf,
+  setWarnings,
+  timelineField,
+  timelineOf,
+  warningsField,
+  warningsOf,
+  type GoalHitsKey,
+  type TimelineKey,
+} from './released-names.ts';
 import { uncheckedGroups, unnotedRoles } from './unchecked.ts';
 import { whyNothingWritten } from './writes.ts';
 
@@ -54,7 +67,7 @@ export const noCounts = {
   /** The operations that `linearizable()` gave to its models after the run, counted once for each model. */
   operationsShown: 0,
   /** Those among them that the models know, and checked. */
-  operationsJudged: 0,
+  operationsJudged: 0, // released name
   messagesSent: 0,
   messagesLost: 0,
   crashes: 0,
@@ -67,7 +80,7 @@ export const noCounts = {
 export type CountData = Readonly<typeof noCounts>;
 
 export interface SeedOutcome extends Readonly<
-  Pick<ScenarioTally, 'events' | 'virtualUs' | 'elapsedMs' | 'faults' | 'touched' | 'reach' | 'measures'>
+  Pick<ScenarioTally, 'events' | 'virtualUs' | 'elapsedMs' | 'faults' | 'touched' | GoalHitsKey | 'measures'>
 > {
   readonly seed: number;
   /** Null where the run has none: an event never ended. */
@@ -75,7 +88,7 @@ export interface SeedOutcome extends Readonly<
   /** First finding of each property, in order of detection; empty: all held. */
   readonly findings: readonly Finding[];
   /** The first of each kind, in order of detection. */
-  readonly suspicions?: readonly Warning[] | undefined;
+  readonly suspicions?: readonly Warning[] | undefined; // released name
   /** The counts of the run and of its properties. */
   readonly counters?: Counters | undefined;
   /** As in `ScenarioTally`. */
@@ -91,7 +104,7 @@ export interface SeedOutcome extends Readonly<
   readonly inForce: readonly FaultData[];
   readonly lastEvents: readonly EventData[];
   /** The timeline of the first finding, if its run could be recorded. */
-  readonly story?: Timeline | undefined;
+  readonly story?: Timeline | undefined; // released name
   /** The results of experiments, if a repro has kept them. */
   readonly explanation?: Explanation | undefined;
   /** Advice for the user, if transactions that overlap are the cause. */
@@ -111,7 +124,7 @@ export interface ExplainedViolation extends RunHosts, FailingRun {
   readonly inForce: readonly FaultData[];
   readonly lastEvents: readonly EventData[];
   /** The timeline. If a run has several findings, only the first one has it. */
-  readonly story?: Timeline | undefined;
+  readonly story?: Timeline | undefined; // released name
   /** The timeline of a run of programs is about these operations of clients. */
   readonly calls?: TimelineCalls | undefined;
   /** Advice for the user, if transactions that overlap are the cause. */
@@ -192,9 +205,9 @@ export interface ScenarioAbout {
   readonly minSeeds: number;
   readonly properties: readonly string[];
   readonly faults: readonly string[];
-  readonly reach: readonly string[];
-  /** The meaning of each reach that gives one, in a sentence. */
-  readonly reachSentences?: readonly { readonly name: string; readonly sentence: string }[];
+  readonly reach: readonly string[]; // released name
+  /** The meaning of each coverage goal that gives one, in a sentence. */
+  readonly reachSentences?: readonly { readonly name: string; readonly sentence: string }[]; // released name
   /** Bound of `progress`, in microseconds of virtual time, where the scenario watches that. */
   readonly progressBoundUs?: number | null;
   /** Line of the file on which it is defined, from 1; null where that is not known, or `file` is null. */
@@ -286,12 +299,12 @@ export interface ScenarioTally {
   /** Episodes by fault class, and those of them that touched anything: cut a message, interrupted work. */
   faults: { [fault: string]: number };
   touched: { [fault: string]: number };
-  reach: { [name: string]: number };
+  reach: { [name: string]: number }; // released name
   /** Properties that were not watched in some seeds, whose plans break what they assume. */
   switchedOff: { readonly property: string; seeds: number }[];
   counts: typeof noCounts;
   counters?: Counters | undefined;
-  suspicions?: readonly WarningKind[] | undefined;
+  suspicions?: readonly WarningKind[] | undefined; // released name
   /** The limits of a report card, each with its lowest seed. @internal */
   limits?: readonly SeenLimit[] | undefined;
   unserved?: Unserved | undefined;
@@ -370,7 +383,7 @@ export function emptyTally(about: ScenarioAbout, firstSeed: number, planned: num
     hash: emptyHash,
     faults: Object.fromEntries(about.faults.map((name) => [name, 0])),
     touched: Object.fromEntries(about.faults.map((name) => [name, 0])),
-    reach: Object.fromEntries(about.reach.map((name) => [name, 0])),
+    ...goalHitsField(Object.fromEntries(goalsOf(about).map((name) => [name, 0]))),
     switchedOff: [],
     counts: { ...noCounts },
     measures: emptyMeasures(),
@@ -409,7 +422,7 @@ export function addSeed(
     ...(finding.card?.isScripted === true && { size: sizeOfRun(outcome, run) }),
     ...(secondRun && { nearMiss: secondRun.nearMiss, secondWorld: secondRun.plan.world }),
     ...(finding === findings[0] && {
-      story: outcome.story,
+      ...timelineField(timelineOf(outcome)),
       calls: outcome.calls,
       isolation: outcome.isolation,
     }),
@@ -426,13 +439,15 @@ export function addSeed(
     hash: outcome.hash ?? emptyHash,
     sample: sampleOf(outcome),
     switchedOff: outcome.switchedOff.map((property) => ({ property, seeds: 1 })),
-    suspicions: outcome.suspicions?.map((one) => ({
-      ...one,
-      ...hostsOf(run),
-      seed,
-      seeds: 1,
-      ...(past.length > 0 && { past }),
-    })),
+    ...warningsField(
+      warningsOf(outcome)?.map((one) => ({
+        ...one,
+        ...hostsOf(run),
+        seed,
+        seeds: 1,
+        ...(past.length > 0 && { past }),
+      })),
+    ),
     unserved: why === undefined ? undefined : { seed, why },
     // Rounded before they are compared: a document holds tenths, and shards are to come to what one run comes
     // to.
@@ -470,7 +485,7 @@ export function addSkippedSeeds(tally: ScenarioTally, count: number): void {
 export function addLedTo(
   { kinds }: ScenarioTally,
   kind: ViolationKind,
-  { lastEvents, ...led }: Pick<ExplainedViolation, 'lastEvents' | 'story' | 'calls' | 'isolation'>,
+  { lastEvents, ...led }: Pick<ExplainedViolation, 'lastEvents' | TimelineKey | 'calls' | 'isolation'>,
 ): void {
   const { seed, seeks } = kind.told;
   const sharing = seeks === undefined ? kinds.filter(({ told }) => told.seed === seed) : [kind];
@@ -485,7 +500,8 @@ export function addTally(
   for (const sum of ['seeds', 'verified', 'troubled', 'events', 'virtualUs', 'elapsedMs'] as const)
     into[sum] += from[sum];
   into.hash = addHashes(into.hash, from.hash);
-  for (const counts of ['faults', 'touched', 'reach'] as const) addCounts(into[counts], from[counts]);
+  for (const counts of ['faults', 'touched'] as const) addCounts(into[counts], from[counts]);
+  addCounts(goalHitsOf(into), goalHitsOf(from));
   for (const name of Object.keys(noCounts) as (keyof CountData)[]) into.counts[name] += from.counts[name];
   into.measures = addMeasures(into.measures, from.measures);
   into.counters = addCounters(into.counters, from.counters);
@@ -493,7 +509,7 @@ export function addTally(
   if (from.envFiles !== undefined) into.envFiles = from.envFiles;
   if (from.folders !== undefined) into.folders = from.folders;
   if (from.isBaselineIdle) into.isBaselineIdle = true;
-  into.suspicions = addWarnings(into.suspicions, from.suspicions);
+  setWarnings(into, addWarnings(warningsOf(into), warningsOf(from)));
   if (from.limits !== undefined) into.limits = addLimits(into.limits, from.limits);
   into.unserved = lowest(into.unserved, from.unserved);
   into.slowest = slowestOf(into.slowest, from.slowest);
@@ -507,14 +523,14 @@ export function addTally(
   }
   for (const kind of from.kinds) addKind(into.kinds, kind);
   for (const kind of from.known ?? []) addKind((into.known ??= []), kind);
-  into.suspicions = withoutViolated(into.suspicions, into.kinds);
+  setWarnings(into, withoutViolated(warningsOf(into), into.kinds));
 }
 
 /** A warning says nothing new if a violation has its rule, and its subject or its function. */
 function withoutViolated(
-  warnings: ScenarioTally['suspicions'],
+  warnings: readonly WarningKind[] | undefined,
   kinds: readonly ViolationKind[],
-): ScenarioTally['suspicions'] {
+): readonly WarningKind[] | undefined {
   const violations = kinds.map(({ told }) => told.finding).filter(({ subject }) => subject !== undefined);
   const left = warnings?.filter(
     ({ finding: { rule }, subject }) =>
@@ -569,7 +585,9 @@ export function campaignHash(tally: CampaignTally): string {
 }
 
 /** Faults that never fired or had no effect, and reaches that were never reached, each in a few words. */
-export function untriedIn({ about, faults, touched, reach: goals }: ScenarioTally): readonly string[] {
+export function untriedIn(tally: ScenarioTally): readonly string[] {
+  const { about, faults, touched } = tally;
+  const goals = goalHitsOf(tally);
   const untouched = Object.keys(faults).filter(
     (name) => (faults[name] === 0 || touched[name] === 0) && about.optionalFaults?.includes(name) !== true,
   );
@@ -615,7 +633,7 @@ export function whyIdle(counts: CountData, unserved?: string): string | null {
   }
   if (asked === 0 && unserved?.startsWith(NOT_READY) === true) return unserved;
   if (counts.activeRuns === 0) return 'no process did anything';
-  return counts.operationsShown > 0 && counts.operationsJudged === 0
+  return counts.operationsShown > 0 && checkedOperationsOf(counts) === 0
     ? 'no linearizability model handles the operations of the workload'
     : null;
 }

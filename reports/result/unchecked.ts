@@ -3,6 +3,7 @@
  * without a count: results of earlier releases have few counts, and a user's own `watch` may keep none.
  */
 import { missingNote } from '../../core/text/note-words.ts';
+import { CHECKED_SECTION, MAY_CHECK_NOTHING_SECTION } from '../../properties/data/released-names.ts';
 import { checkerGroups, type CheckerGroup } from './checker-groups.ts';
 import { isOfOwnRaft, wasHeard } from './raft-messages.ts';
 import type { ScenarioAbout, ScenarioTally } from './tally.ts';
@@ -29,7 +30,7 @@ export interface Unchecked {
 /** A property may count several things. Its greatest count stands for it. */
 export function checkedIn({ counters }: CountedRuns): readonly CheckedProperty[] {
   const byProperty = new Map<string, CheckedProperty>();
-  for (const [key, count] of Object.entries(counters?.['judged'] ?? {})) {
+  for (const [key, count] of Object.entries(counters?.[CHECKED_SECTION] ?? {})) {
     const [property, things] = propertyAndRest(key);
     if (count > (byProperty.get(property)?.count ?? -1))
       byProperty.set(property, { property, count, things });
@@ -136,7 +137,7 @@ export function unexpectedlyUnchecked(runs: CountedRuns): readonly Unchecked[] {
     ({ property, count }) => count > 0 && familyOf(property, runs) === 'histories',
   );
   return uncheckedIn(runs).filter(({ property }) => {
-    if (runs.counters?.['may-judge-nothing']?.[property] !== undefined) return false;
+    if (runs.counters?.[MAY_CHECK_NOTHING_SECTION]?.[property] !== undefined) return false;
     const family = familyOf(property, runs);
     if (family === 'histories') return !hasHistory;
     return !listedFamilies.includes(family) && !listedChecks.includes(property);

@@ -1,4 +1,5 @@
 /** The lines of the summary for what runs have counted. A section without an entry here is only stored. */
+import { CHECKED_SECTION } from '../../properties/data/released-names.ts';
 import { SYNC_SECTION } from '../../properties/data/sync-notes.ts';
 import type { Counters, Counts } from '../result/counters.ts';
 import { newestOf } from '../result/refusals.ts';
@@ -62,7 +63,7 @@ const formats: { readonly [section: string]: Format } = {
   notes: noteLines,
   sometimes: sometimesLines,
   [SYNC_SECTION]: (_, tally) => syncSentences(tally).map((text) => ['sync', text]),
-  judged: nothingToCheckLines,
+  [CHECKED_SECTION]: nothingToCheckLines,
   excused: excusedLines,
   unchecked: uncheckedLines,
   ignored: ignoredLines,
@@ -86,7 +87,9 @@ export function indentOf(text: string): string {
 
 /** Only the warnings, for a test that passes. */
 export function warningLines(tally: ScenarioTally): string[] {
-  return warningLinesOf(tally).flatMap(([, text]) => hanging(label('warning'), `${tally.about.name}: ${text}`));
+  return warningLinesOf(tally).flatMap(([, text]) =>
+    hanging(label('warning'), `${tally.about.name}: ${text}`),
+  );
 }
 
 export function warningLinesOf(tally: ScenarioTally): readonly SummaryLine[] {

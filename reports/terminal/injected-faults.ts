@@ -1,5 +1,6 @@
 /** Names the faults that the runs of a campaign have really had. */
 import { rollup, sum } from 'd3-array';
+import { CHECKED_SECTION } from '../../properties/data/released-names.ts';
 import type { CampaignTally } from '../result/tally.ts';
 import { exact } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
@@ -15,7 +16,7 @@ export function injectedFaults({ scenarios }: CampaignTally, max: number): strin
     .filter(([, times]) => times > 0)
     .sort(([, a], [, b]) => b - a)
     .map(([name, times]) => `${oneLine(name, 40)} ×${exact(times)}`);
-  const trials = sum(scenarios, ({ counters }) => counters?.['judged']?.['atomic-calls trials'] ?? 0);
+  const trials = sum(scenarios, ({ counters }) => counters?.[CHECKED_SECTION]?.['atomic-calls trials'] ?? 0);
   const first = trials === 0 ? '' : `races and faults forced by atomicCalls() ×${exact(trials)}`;
   const textOf = (count: number): string =>
     [

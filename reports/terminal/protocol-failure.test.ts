@@ -43,8 +43,8 @@ test('a long failure keeps its proof, its conflict and its last steps, and says 
 });
 
 test('no step of the conflict is left out, however little room there is', () => {
-  const story = timeline.map((step): TimelineStep => ({ ...step, rule: 'conflict' }));
-  expect(formatProtocolFailure({ ...told, story }, 5, style(false))).toContain('  timeline');
+  const conflicts = timeline.map((step): TimelineStep => ({ ...step, rule: 'conflict' }));
+  expect(formatProtocolFailure({ ...told, story: conflicts }, 5, style(false))).toContain('  timeline');
 });
 
 test('a wrong response keeps the table of its fields, and all steps', () => {

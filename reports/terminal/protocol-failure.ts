@@ -5,6 +5,7 @@
  */
 import type { DetailRole } from '../../properties/finding.ts';
 import { faultsByState } from '../result/finding-faults.ts';
+import { timelineOf } from '../result/released-names.ts';
 import type { ExplainedViolation } from '../result/tally.ts';
 import { isDeciding, statesIn, timelineSentence, type TimelineStep } from '../timeline/step.ts';
 import { sidesOf } from '../words/about-words.ts';
@@ -34,7 +35,8 @@ const roleWeights = { context: 0, proof: 1, legend: 2, wrong: 3, field: 4 } as c
 
 /** @param room the lines that it may take. It takes more for its message, its conflict or a wrong field */
 export function formatProtocolFailure(violation: ExplainedViolation, room: number, style: Style): string[] {
-  const { finding, story: timeline = [] } = violation;
+  const { finding } = violation;
+  const timeline = timelineOf(violation) ?? [];
   if (timeline.length === 0) return formatViolation(violation, style);
   const { details = [], detailRoles } = finding;
   // A timeline has only one step for an event.
@@ -50,7 +52,7 @@ export function formatProtocolFailure(violation: ExplainedViolation, room: numbe
     ...someDetails(proof, proofMax, detailRoles).map(detailLine),
     '',
     ...facts(violation),
-    ...timeline(steps, violation),
+    ...timelineLines(steps, violation),
     ...stateLines(violation),
     '',
     ...replayHere(violation),
@@ -89,9 +91,9 @@ function fieldLinesIn(roles: readonly DetailRole[] = []): number {
 }
 
 /** The steps keep the numbers that they have on the page. */
-function timeline(steps: readonly TimelineStep[], violation: ExplainedViolation): string[] {
+function timelineLines(steps: readonly TimelineStep[], violation: ExplainedViolation): string[] {
   const widest = Math.max(...steps.map(({ at }) => instant(at).length));
-  const all = violation.story?.length ?? 0;
+  const all = timelineOf(violation)?.length ?? 0;
   return [
     steps.length === all ? '  timeline' : `${label('timeline')}${steps.length} of ${all} steps`,
     ...steps.flatMap((step) =>

@@ -37,7 +37,7 @@ test('a run that is only shorter does not claim that there is none', () => {
   expect(text).toContain('Nothing can be left out of this run: 1 fault, 0 operations, 3 servers.');
 });
 
-test('a smaller run is told with its story, and with the limit that ended the search', () => {
+test('a smaller run is told with its timeline, and with the limit that ended the search', () => {
   const size = { faults: 4, operations: 90, servers: 3 };
   const after = { ...size, operations: 2 };
   const shrunkFrom = { seed: 31, repro: 'out/31.json', before: size, after, isSmallest: false };

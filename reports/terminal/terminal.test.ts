@@ -48,7 +48,7 @@ describe('a campaign', () => {
     ]);
   });
 
-  test('judges coverage from minSeeds on, and only counts it below', () => {
+  test('checks coverage from minSeeds on, and only counts it below', () => {
     const untried = { ...outcome(1), reach: {} };
     expect(formatCampaign(campaign([untried], 1), plain)[0]).toMatch(/^Coverage not met/);
     const few = formatCampaign(campaign([untried], 50), plain).join('\n');
@@ -124,7 +124,7 @@ describe('a campaign', () => {
     );
   });
 
-  test('does not hold if no client got an answer, or nothing was judged, from two seeds on', () => {
+  test('does not hold if no client got an answer, or nothing was checked, from two seeds on', () => {
     const format = (
       counts: Partial<SeedOutcome['counts']>,
       findings: readonly Finding[] = [],

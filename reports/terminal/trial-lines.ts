@@ -1,4 +1,5 @@
 /** The lines of the summary that say what `atomicCalls()` has tried, and what is left. */
+import { CHECKED_SECTION } from '../../properties/data/released-names.ts';
 import { NEVER_SUCCEEDED, type Counts } from '../result/counters.ts';
 import type { ScenarioTally } from '../result/tally.ts';
 import { counted, exact } from '../words/figures.ts';
@@ -26,7 +27,7 @@ export function trialLines(
     const all = Object.keys(counts).length;
     return `${exact(all - leftIn(counts).length)} of ${counted(all, noun, plural)}`;
   };
-  const trials = counted(counters['judged']?.['atomic-calls trials'] ?? 0, 'trial');
+  const trials = counted(counters[CHECKED_SECTION]?.['atomic-calls trials'] ?? 0, 'trial');
   const ofSingles =
     Object.keys(singles).length === 0 ? '' : `, and ${share(singles, 'request')} for partial writes`;
   const tried = `Tested ${share(pairs, 'pair of operations', 'pairs of operations')} for races${ofSingles}. That took ${trials} (a trial forces one order of steps, or one fault).`;

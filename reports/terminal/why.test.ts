@@ -25,7 +25,7 @@ test('a violation is printed with sentence, conflict, faults, earlier steps, and
   );
 });
 
-test('its causes are a numbered story with advice if the run was recorded', () => {
+test('its causes are a numbered timeline with advice if the run was recorded', () => {
   const timeline = [
     { number: 1, seq: 3_701, at: 4_012_000, node: 2, text: 'appended entry 118 (term 3)', rule: 'entry' },
     {

@@ -6,6 +6,7 @@ import { wayLines, wholeLinesOf } from '../../properties/data/trial-report.ts';
 import type { Evidence, Finding } from '../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import { faultsByState } from '../result/finding-faults.ts';
+import { timelineOf } from '../result/released-names.ts';
 import type { EventData, ExplainedViolation, FaultData, ViolationKind } from '../result/tally.ts';
 import { shownRun } from '../result/tally.ts';
 import { placesOf, statesIn, timelineSentence } from '../timeline/step.ts';
@@ -137,7 +138,7 @@ export function nearMissLines({ nearMiss }: ExplainedViolation): readonly string
 
 /** The state of each server at the violation, if the processes have `describe()`. */
 export function stateLines(violation: ExplainedViolation): readonly string[] {
-  return statesIn(violation.story).flatMap(({ node, text }, i) =>
+  return statesIn(timelineOf(violation)).flatMap(({ node, text }, i) =>
     hanging(`${label(i === 0 ? 'states' : '')}${hostName(node, violation)}: `, text),
   );
 }
@@ -147,7 +148,8 @@ export function detailLine(line: string): string {
 }
 
 /** A trial has these lines in its details. */
-function placeLines({ story: timeline }: ExplainedViolation): readonly string[] {
+function placeLines(violation: ExplainedViolation): readonly string[] {
+  const timeline = timelineOf(violation);
   const { places = [], way = [] } = timeline?.at(-1)?.mistake ?? {};
   if (places.length === 0) return [];
   return [
@@ -175,7 +177,9 @@ export function replayHere(violation: ExplainedViolation): string[] {
 }
 
 /** The run of a finding with a subject gets its timeline only in a replay. */
-function isUntold({ finding, story: timeline }: ExplainedViolation): boolean {
+function isUntold(violation: ExplainedViolation): boolean {
+  const { finding } = violation;
+  const timeline = timelineOf(violation);
   return finding.subject !== undefined && timeline === undefined;
 }
 
@@ -192,7 +196,7 @@ function debugLines(violation: ExplainedViolation): string[] {
   return [
     `${label('Debug:')}replay with --until ${until}${hosts}`,
     `${label('')}(stops at that event; prints ${printed})`,
-    ...(statesIn(violation.story).length === 0
+    ...(statesIn(timelineOf(violation)).length === 0
       ? []
       : [`${label('')}or with --changes (prints every change of a state)`]),
   ];
@@ -207,7 +211,8 @@ function debugTarget(violation: ExplainedViolation): {
   names: readonly string[];
   dumped: readonly string[];
 } {
-  const { finding, lastEvents, story: timeline = [], explanation } = violation;
+  const { finding, lastEvents, explanation } = violation;
+  const timeline = timelineOf(violation) ?? [];
   const parting = explanation?.beside?.failing.find(({ node }) => node !== null);
   const deciding = parting ?? timeline.find(({ decides }) => decides === true);
   if (deciding?.node != null) {
@@ -256,7 +261,8 @@ function faultWords({ fault, hosts, fromUs, toUs }: FaultData, run: RunHosts): s
 
 /** The timeline; where there is none, the last events of the hosts involved. */
 function whatLed(violation: ExplainedViolation): string[] {
-  const { story: timeline = [], lastEvents } = violation;
+  const { lastEvents } = violation;
+  const timeline = timelineOf(violation) ?? [];
   if (timeline.length === 0) return before(lastEvents, violation);
   const digits = String(timeline.length).length;
   const widest = Math.max(...timeline.map((step) => instant(step.at).length));

@@ -79,7 +79,7 @@ function lostEntry(withCrash: readonly Observation[] = []) {
   return { run, finding, apart, elsewhere, crashed };
 }
 
-describe('a story', () => {
+describe('a timeline', () => {
   test('has the steps that led to the conflict, in order, and ends with it', () => {
     const { run, finding } = lostEntry();
     const timeline = buildTimeline(run.record(), finding);
@@ -176,7 +176,7 @@ describe('a story', () => {
   });
 });
 
-describe('a story stays within twelve sentences of 90 characters', () => {
+describe('a timeline stays within twelve sentences of 90 characters', () => {
   const finding: Finding = {
     property: 'lock-exclusion',
     message: 'At index 9 session 3 and session 4 hold l0 with token 7.',
@@ -261,7 +261,7 @@ describe('a story stays within twelve sentences of 90 characters', () => {
   });
 });
 
-test('if two hosts never exchanged messages, the story has their last message from a third one', () => {
+test('if two hosts never exchanged messages, the timeline has their last message from a third one', () => {
   const run = new RecordBuilder(3);
   for (const host of [1, 2]) run.step(host, { message: run.send(run.step(0), host, `n${host} is first`) });
   const evidence = [1, 2].map((node) => {

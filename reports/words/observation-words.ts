@@ -3,6 +3,7 @@
  * (term 3)".
  */
 import type { KnownObservation, Observation, ObservationOf } from '../../core/observe.ts';
+import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../core/released-names.ts';
 import { cutApart, ellipsized } from '../../core/text/cut-apart.ts';
 import { gotWords, sentWords } from '../../core/text/message-words.ts';
 import { noteWords } from '../../core/text/note-words.ts';
@@ -263,8 +264,8 @@ const programs = {
   connectionOpened: (o, name) => `began to connect to ${name(o.peer)}`,
   connectionClosed: () => 'closed a connection',
   workedOn: (o) => `worked on request ${o.request}`,
-  judging: (o) => `called ${shortValue(o.name)}()`,
-  judged: (o) =>
+  [FINAL_CHECK_BEGAN]: (o) => `called ${shortValue(o.name)}()`,
+  [FINAL_CHECK_ENDED]: (o) =>
     o.problem === null
       ? `found nothing wrong in ${shortValue(o.name)}()`
       : o.problem.couldNotRun === undefined

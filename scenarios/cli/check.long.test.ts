@@ -24,7 +24,7 @@ afterAll(() => {
 const built = (...words: readonly string[]): Promise<Ran> => runCommand(folder, words);
 
 describe('the built package', () => {
-  test('judges the history of a simulated run as the run did', async () => {
+  test('checks the history of a simulated run as the run did', async () => {
     const { code, out } = await built('replay', 'leader-crash', '--seed', '3', '--history', 'run.jsonl');
     expect(out).toMatch(/^Passed: [^]*Written: run\.jsonl, [\d,]+ operations as JSON Lines/);
     expect(out).toContain('npx stormglass check run.jsonl');
@@ -33,7 +33,7 @@ describe('the built package', () => {
     expect(checked.out).toMatch(/^✓ Linearizable — run\.jsonl, [\d,]+ operations \(register\)/);
   });
 
-  test('judges a history of locks in EDN, which keeps sessions and their ends', async () => {
+  test('checks a history of locks in EDN, which keeps sessions and their ends', async () => {
     const { out } = await built('replay', 'lock-storm', '--seed', '3', '--history', 'locks.edn');
     expect(out).toContain('check locks.edn --model lock');
     expect((await built('check', 'locks.edn', '--model', 'lock')).out).toMatch(/^✓ Linearizable/);

@@ -164,7 +164,7 @@ describe('one history', () => {
     expect(code).toBe(1);
   });
 
-  test('is judged by a model in a TypeScript file', async () => {
+  test('is checked by a model in a TypeScript file', async () => {
     const { code, out } = await checked(['votes.jsonl'], { model: 'votes.ts' });
     expect(out).toContain('Process 1’s “vote for a” returned 1');
     expect(out).toContain('model votes, from votes.ts');
@@ -433,7 +433,7 @@ describe('transactions', () => {
         ['txn', '[[:read :x nil] [:read :y nil]]', `[[:read :x ${seen}] [:read :y 0]]`],
       ],
     ],
-  ])('%s are judged', async (_, calls) => {
+  ])('%s are checked', async (_, calls) => {
     await expectBothWays(edn('txn.edn', ...calls(1)), {}, 0, /\(transactions\)/);
     for (const seen of [0, 2])
       await expectBothWays(edn('txn.edn', ...calls(seen)), {}, 1, /\(transactions\)/);

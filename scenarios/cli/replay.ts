@@ -7,6 +7,7 @@ import { changeOfStormglass, formatReplay, replayAnswer } from '../../reports/te
 import { whyCallsFailed } from '../../reports/result/call-errors.ts';
 import { whyIdle } from '../../reports/result/tally.ts';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
+import { timelineField, timelineOf, warningsOf } from '../../reports/result/released-names.ts';
 import { formatProtocolFailure, screenLines } from '../../reports/terminal/protocol-failure.ts';
 import { formatWarning } from '../../reports/terminal/warnings.ts';
 import { uncheckedInRun } from '../../reports/terminal/unchecked-lines.ts';
@@ -230,8 +231,10 @@ function printSeed(
 
 function printWarnings(replayed: Replayed, ref: ScenarioRef, outlet: Outlet): void {
   const { result, suspected = [] } = replayed;
-  for (const [i, warning] of (result.suspicions ?? []).entries()) {
-    const { story: timeline, lastEvents = [] } = suspected[i] ?? {};
+  for (const [i, warning] of (warningsOf(result) ?? []).entries()) {
+    const ledTo = suspected[i];
+    const lastEvents = ledTo?.lastEvents ?? [];
+    const timeline = ledTo ? timelineOf(ledTo) : undefined;
     const { finding } = warning;
     const run = {
       ...hostsOf(replayed),
@@ -240,7 +243,7 @@ function printWarnings(replayed: Replayed, ref: ScenarioRef, outlet: Outlet): vo
       file: fileOf(ref),
       repro: null,
     };
-    const told = { ...run, finding, story: timeline, lastEvents, inForce: [] };
+    const told = { ...run, finding, ...timelineField(timeline), lastEvents, inForce: [] };
     outlet.say([...formatWarning(warning, told, outlet.style), '']);
   }
 }

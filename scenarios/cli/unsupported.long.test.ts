@@ -103,7 +103,7 @@ test('an unknown Node that fails the test is refused by name, each time', () => 
   expect(readFileSync(join(folder, 'started'), 'utf8')).toBe('x');
 });
 
-test('what Node has added, and nobody has judged, is absent', () => {
+test('what Node has added, and nobody has checked, is absent', () => {
   const added = `const now = () => process.hrtime.bigint();
     for (const holder of [globalThis, require('util'), require('zlib'), require('crypto'), require('events'), require('path'), Blob.prototype, Math, Date.prototype]) holder.realClock = now;
     ${changed('net', ` + ';module.exports.realClock = () => 1;'`)}`;

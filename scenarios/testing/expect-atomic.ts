@@ -34,7 +34,9 @@ async function runTrial(scenario: Scenario, stored: Stored): Promise<void> {
   if (wrong !== null) throw new Error(`The trial does not fit the scenario "${scenario.name}": ${wrong}.`);
   const { findings, undecided } = masked(
     await inMacrotask(() =>
-      orSayWhere((eachSecond) => runSeed(scenario, plan.world.seed, { plan, eachSecond, tellStory: false })),
+      orSayWhere((eachSecond) =>
+        runSeed(scenario, plan.world.seed, { plan, eachSecond, withTimeline: false }),
+      ),
     ),
   );
   const [finding] = findings;

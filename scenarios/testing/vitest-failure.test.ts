@@ -51,7 +51,7 @@ test('the message and the reporter get the result of the experiments', async () 
   expect(page).toContain('No race needed');
 });
 
-test('if the time ends, the message has the story and a command that goes on', async () => {
+test('if the time ends, the message has the timeline and a command that goes on', async () => {
   expect(await failure({ shrinkMs: Number.MIN_VALUE })).toMatch(
     /\n {2}timeline [^]*\n {2}Find cause: +STORMGLASS_SHRINK=300s STORMGLASS_SEED=1 npx vitest run /,
   );

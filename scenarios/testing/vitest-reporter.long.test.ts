@@ -158,7 +158,7 @@ describe('with another reporter', () => {
     expect(read('both', 'report.html')).toContain(written('both')[6]!);
   });
 
-  test('the other reporter prints the failure with its seed, story and command', () => {
+  test('the other reporter prints the failure with its seed, timeline and command', () => {
     const text = `${ran.out}${ran.err}`;
     expect(text.match(/Property failed after 1 seed: seen in own\/violates/g)).toHaveLength(1);
     expect(text).toMatch(/\{ seed: 1, first: 1, hash: "[0-9a-f]{12}" \}/);

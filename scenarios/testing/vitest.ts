@@ -4,6 +4,7 @@
  */
 import { badOption, isBlank, shown } from '../../core/text/bad-option.ts';
 import { cellsLeft } from '../../reports/result/card/cells.ts';
+import { goalSentencesField, goalsField, warningsOf } from '../../reports/result/released-names.ts';
 import { unquoted } from '../../sim/nemesis/option-numbers.ts';
 import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
 import { addSeed, coverageMissed, emptyTally, missedIn } from '../../reports/result/tally.ts';
@@ -85,7 +86,7 @@ async function runSeeds(given: Scenario, options: ExpectHoldsOptions): Promise<v
   for (let seed = first; seed < first + seeds; seed += 1) {
     const result = masked(await inMacrotask(() => runGuarded(scenario, seed)));
     const failed = result.findings.length + result.undecided.length > 0;
-    const isTold = failed || result.suspicions !== undefined;
+    const isTold = failed || warningsOf(result) !== undefined;
     addSeed(tally, result, isTold ? scenario.plan(seed).world : { servers: 0 }, null);
     if (failed) {
       // Loaded only here: a test that passes needs none of it.
@@ -148,8 +149,8 @@ function tallyOf(scenario: Scenario, first: number, seeds: number, test: Scenari
     digest: null,
     file: test?.file ?? null,
     line: test === null ? null : testLine(test),
-    reach: description.goals.map(({ name }) => name),
-    reachSentences: description.goals,
+    ...goalsField(description.goals.map(({ name }) => name)),
+    ...goalSentencesField(description.goals),
     ...(test !== null && { test }),
   };
   return emptyTally(about, first, seeds);

@@ -9,6 +9,7 @@
 import { oneOf } from '../distributions.ts';
 import type { DrawContext, EpisodeDraft, Fault, Nemesis, ServiceFacts } from '../faults.ts';
 import type { WorldPlan } from '../plan.ts';
+import { faultPhaseUsOf } from '../released-names.ts';
 import { hosts } from '../targets.ts';
 import type { Only } from './only.ts';
 import { serversNamed } from './only.ts';
@@ -73,7 +74,8 @@ export function deployments(options: DeploymentOptions = {}): Nemesis {
   const nemesis = {
     faults: [deployment],
     drawEpisodes(context: DrawContext) {
-      const { random, weatherUs: faultPhaseUs } = context;
+      const { random } = context;
+      const faultPhaseUs = faultPhaseUsOf(context);
       const services = deployable(context, options).map((service) => ({ service, deployments: 0 }));
       const drafts = [];
       const nextUs = (): number => Math.max(1_000, drawUs(everyMs, random));

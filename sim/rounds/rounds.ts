@@ -5,6 +5,7 @@
 import type { Observation } from '../../core/ports.ts';
 import type { Fault, FaultControl } from '../faults.ts';
 import type { WorldPlan } from '../plan.ts';
+import { faultPhaseUsOf } from '../released-names.ts';
 import { earliestUs } from '../targets.ts';
 import {
   arranged,
@@ -102,7 +103,8 @@ export class Rounds {
 
   /** A host is about to handle an input. */
   stepBegins(host: number): void {
-    if (host < this.#plan.servers && this.#world.nowUs() < this.#plan.phases.weatherUs) this.#sends = [];
+    if (host < this.#plan.servers && this.#world.nowUs() < faultPhaseUsOf(this.#plan.phases))
+      this.#sends = [];
   }
 
   /** @returns whether the message is sent when the step is over */

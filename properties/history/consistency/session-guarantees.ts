@@ -28,6 +28,7 @@
  * the checked answers: such an order exists. If an answer does not say which write it shows, and nothing else
  * violates the guarantee, the guarantee is *not applicable*.
  */
+import { uncheckedAnswersField } from '../../data/released-names.ts';
 import type { Operation } from '../history.ts';
 import type { AnyModel, Model } from '../linearizability/model.ts';
 import { heardAt } from '../linearizability/explain.ts';
@@ -53,10 +54,13 @@ export type { Guarantee } from './guarantee-orders.ts';
 export type GuaranteeResult<Op = unknown, Value = unknown> =
   /**
    * The answers are consistent with the guarantee. `reads`: the number of answers whose write is known.
-   * `unjudged`: the number of other answers (failed comparisons, and absent values where there are deletes),
-   * which were ignored.
    */
-  | { readonly verdict: 'holds'; readonly reads: number; readonly unjudged: number }
+  | {
+      readonly verdict: 'holds';
+      readonly reads: number;
+      /** The number of answers that were not checked: failed comparisons, and absences among deletes. */
+      readonly unjudged: number; // released name
+    }
   | {
       readonly verdict: 'violated';
       /** `null` if the model has no keys. */
@@ -140,7 +144,7 @@ function checkDotted(reported: readonly Dotted[]): SessionGuarantees {
   return ofEach((guarantee) => {
     const uncounted = firstUncounted(guarantee, reported);
     return uncounted === null
-      ? { verdict: 'holds', reads: reported.length, unjudged: 0 }
+      ? { verdict: 'holds', reads: reported.length, ...uncheckedAnswersField(0) }
       : { verdict: 'violated', ...uncounted };
   });
 }
@@ -156,7 +160,7 @@ function checker(history: ReadsFrom, orders: Orders): GuaranteeResult {
   if (reads === 0 && history.unchecked > 0) {
     return { verdict: 'not-applicable', operations: [], message: 'No response says which write it shows.' };
   }
-  return { verdict: 'holds', reads, unjudged: history.unchecked };
+  return { verdict: 'holds', reads, ...uncheckedAnswersField(history.unchecked) };
 }
 
 /** The cycle with the fewest operations; of several, the one that completed first. */

@@ -46,7 +46,7 @@ function check(name: string, op: unknown, value: unknown, place: number): string
 }
 
 describe.each(modelNames)('the model %s', (name) => {
-  test('judges any answer without an error', () => {
+  test('checks any answer without an error', () => {
     const verdicts = new Set<string>();
     for (const op of asked) {
       for (const value of answers) for (const place of [0, 1]) verdicts.add(check(name, op, value, place));

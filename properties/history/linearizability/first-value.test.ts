@@ -108,7 +108,7 @@ describe('a history of an object that already had a value', () => {
   });
 });
 
-test('an operation without a required field is refused, not judged without it', () => {
+test('an operation without a required field is refused, not checked without it', () => {
   const refused = (model: object, op: object): void => {
     expect(() => verdict(model as typeof casRegister, [op, null])).toThrow(
       expect.objectContaining({ code: 'BAD_OPERATION' }) as Error,

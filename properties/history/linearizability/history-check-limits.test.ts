@@ -75,7 +75,7 @@ describe('a check of a growing history', () => {
     expect(check.end()).toMatchObject({ operations: 1, decided: 0, kept: 0 });
   });
 
-  test('counts an operation when it judges the return', () => {
+  test('counts an operation when it checks the return', () => {
     const check = new HistoryCheck(casRegister);
     check.invoke(1, { f: 'write', value: 1 });
     check.invoke(2, { f: 'write', value: 2 });

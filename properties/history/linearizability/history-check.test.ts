@@ -55,7 +55,7 @@ describe('the check of a growing history', () => {
     expect(refused).toBeGreaterThan(300);
   });
 
-  test('judges each key as it grows; an open operation delays only its own key', () => {
+  test('checks each key as it grows; an open operation delays only its own key', () => {
     const check = new HistoryCheck(cell);
     check.invoke(1, { f: 'write', key: 1, value: 5 });
     for (let id = 10; id < 20; id += 1) {
@@ -88,7 +88,7 @@ describe('the check of a growing history', () => {
     expect(check.end().violation?.operation.id).toBe(2);
   });
 
-  test('keeps no judged operation: 40,000 on one key', () => {
+  test('keeps no checked operation: 40,000 on one key', () => {
     const check = new HistoryCheck(cell);
     for (let id = 0; id < 20_000; id += 1) {
       check.invoke(2 * id, { f: 'write', value: id });

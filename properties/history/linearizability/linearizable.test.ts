@@ -58,8 +58,8 @@ function check(
     details,
     wrongAnswer,
   }));
-  const { judgedOperations: checked, shownOperations: shown } = watchers;
-  return { told: reported, open: watchers.undecided.map(({ message }) => message), judged: checked, shown };
+  const { checkedOperations: checked, shownOperations: shown } = watchers;
+  return { told: reported, open: watchers.undecided.map(({ message }) => message), checked, shown };
 }
 
 const put = { f: 'put', key: 'k7', value: 41 };
@@ -121,15 +121,15 @@ describe('linearizable-register', () => {
     ]);
   });
 
-  test('reports how many operations it judged, without those that the model does not know', () => {
+  test('reports how many operations it checked, without those that the model does not know', () => {
     const read = [{ f: 'read' }, 3, 0, 1_000_000, 2_000_000] as const;
-    expect(check([read])).toEqual({ told: [], open: [], judged: 0, shown: 1 });
+    expect(check([read])).toEqual({ told: [], open: [], checked: 0, shown: 1 });
     const both = check([read], 1_000, [linearizable('lock'), linearizable('cas-register')]);
-    expect(both).toMatchObject({ judged: 1, shown: 2 });
+    expect(both).toMatchObject({ checked: 1, shown: 2 });
     // The model knows the failed operation, but models of locks leave it out when they prepare a history.
     const acquire = { f: 'acquire', lock: 'l', holder: 'h', waitUs: 0 };
     const failed = [acquire, undefined, 0, 1_000_000, 2_000_000] as const;
-    expect(check([failed], 1_000, [linearizable('lock')])).toMatchObject({ judged: 1, shown: 1 });
+    expect(check([failed], 1_000, [linearizable('lock')])).toMatchObject({ checked: 1, shown: 1 });
   });
 
   test('refuses a model without a step', () => {
@@ -165,7 +165,7 @@ test('properties of one run share one recorded history', () => {
 });
 
 describe('linearizable-lock', () => {
-  test('splits an acquire that waited into two operations, and judges the order of the queue by the answers', () => {
+  test('splits an acquire that waited into two operations, and checks the order of the queue by the answers', () => {
     const acquire = { f: 'acquire', lock: 'L', holder: 'h', waitUs: 60_000_000 };
     const watched = (first: number, second: number): readonly string[] => {
       const watchers = watching([linearizable('lock')], 10_000);

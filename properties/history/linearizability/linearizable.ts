@@ -3,7 +3,7 @@
  * only a recorded history, so it also checks real processes.
  */
 import { side, type Evidence, type Violation } from '../../finding.ts';
-import { checkedCount } from '../../checked-count.ts';
+import { checkedCount, countCheckedOperations } from '../../checked-count.ts';
 import { HistoryRecorder, isEndOfSession, type Operation, type RecordedOperation } from '../history.ts';
 import { recordInto } from '../history-handlers.ts';
 import type { Property, Watch, WatchContext, ShrunkLimits } from '../../property.ts';
@@ -69,7 +69,11 @@ export function linearizable(model: ModelName | AnyModel): LinearizabilityProper
           checked.count += result.verdict === 'ok' ? result.operations : knownTo(check, run.history);
           // If no operation could be checked, count those that belong to the model.
           const decided = result.verdict === 'ok' ? result.operations : 1;
-          context.judged?.(decided > 0 ? decided : knownTo(check, run.history), run.history.length);
+          countCheckedOperations(
+            context,
+            decided > 0 ? decided : knownTo(check, run.history),
+            run.history.length,
+          );
           if (result.verdict === 'undecided') context.undecided(result.message);
           if (result.verdict === 'violation') {
             context.fail(violationOf(check, result));

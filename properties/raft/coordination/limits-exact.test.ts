@@ -152,7 +152,7 @@ const asked = [
   ],
 ] as const;
 
-test.each(asked)('limits-exact judges %s by the request', (_, allowed, beyond, error) => {
+test.each(asked)('limits-exact checks %s by the request', (_, allowed, beyond, error) => {
   const reported = (op: object, value: object) => new Script().opened().asked(1, op).heard(2, value);
   expect(reported(allowed, {}).violated).toEqual([]);
   expect(reported(beyond, { error }).violated).toEqual([]);
@@ -182,7 +182,7 @@ test('limits-exact tells what the request asked for', () => {
 
 const refusal = (error: string, ttlUs = 30_000_000): [string, object] => ['sessionRefused', { error, ttlUs }];
 
-test('limits-exact judges how long sessions live', () => {
+test('limits-exact checks how long sessions live', () => {
   const refused = (ttlUs: number) => new Script().entry(...refusal('SESSION_TTL_OUT_OF_RANGE', ttlUs));
   expect(refused(9_999_999).violated).toEqual([]);
   expect(refused(10_000_000).only()).toMatchObject({
@@ -376,6 +376,6 @@ test.each<[string, string | null, () => Script]>([
     'refused-below-limit',
     () => new Script().answered({ f: 'setLimits', keys: 1 }, { error: 'LIMIT_OUT_OF_RANGE' }),
   ],
-])('with changed limits, limits-exact judges %s', (_, rule, run) => {
+])('with changed limits, limits-exact checks %s', (_, rule, run) => {
   expect(run().end().findings[0]?.rule ?? null).toBe(rule);
 });

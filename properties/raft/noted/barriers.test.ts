@@ -74,10 +74,10 @@ test('the run names an option that the notes may lack', () => {
   const twice = two(arriving).note('b', arriving).note('a', released).watchers;
   expect(twice.findings[0]?.message).toContain('add { participant }');
   const reused = two(arriving).note('c', arriving).note('a', released).note('a', released).watchers;
-  expect([...reused.suspicions.values()][0]?.toRule).toContain('{ generation }');
+  expect([...reused.warnings.values()][0]?.toRule).toContain('{ generation }');
 });
 
-test('a release without any arrival is not judged, and gets a warning', () => {
+test('a release without any arrival is not checked, and gets a warning', () => {
   const run = releasedFirst();
   expect(run.verdicts()).toEqual(['barrier-not-early?']);
   expect(run.watchers.counters.taken()?.['judged']).toMatchObject({ 'barrier-not-early generations': 0 });

@@ -17,7 +17,8 @@ export function checkedTotals(
       const count = sum(all, (one) => one.count);
       const without = unchecked.filter((one) => one.property === property);
       const rest = without.length === 0 ? '' : `; not checked in ${counted(without.length, 'scenario')}`;
-      if (count > 0) return [{ property, isChecked: true, text: `${all[0]!.things}: ${exact(count)}${rest}` }];
+      if (count > 0)
+        return [{ property, isChecked: true, text: `${all[0]!.things}: ${exact(count)}${rest}` }];
       const why = without[0]?.why;
       return why === undefined ? [] : [{ property, isChecked: false, text: `not checked. ${why}` }];
     });

@@ -139,9 +139,7 @@ function faultHtml({ name, fired, missed, length }: FaultTotal): Html {
 
 function goalsHtml(goals: readonly GoalTotal[]): Html {
   return html`<section class="goals" aria-labelledby="goals-title">
-    <h2 id="goals-title">
-      Coverage goals <span class="note">how often each was reached, unmet first</span>
-    </h2>
+    <h2 id="goals-title">Coverage goals <span class="note">how often each was reached, unmet first</span></h2>
     <ul class="${goals.length > longList ? 'long' : ''}">
       ${goals.map(goalHtml)}
     </ul>

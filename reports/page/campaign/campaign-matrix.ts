@@ -29,7 +29,7 @@ const rank: { readonly [S in MatrixCell['state']]: number } = {
   known: 3,
   'switched-off': 3,
   'not-run': 2,
-  'unchecked': 1,
+  unchecked: 1,
   held: 0.5,
   'not-checked': 0,
 };
@@ -196,7 +196,7 @@ const stateWords: { readonly [S in Cell['state']]: string } = {
   undecided: 'undecided',
   known: 'known findings',
   'switched-off': 'skipped',
-  'unchecked': 'not checked',
+  unchecked: 'not checked',
   held: 'skipped in some runs',
 };
 

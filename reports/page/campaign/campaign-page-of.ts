@@ -3,6 +3,7 @@ import { sum } from 'd3-array';
 import { notesToAdd } from '../../terminal/unchecked-lines.ts';
 import { comparisonsOf } from '../../result/card/comparison.ts';
 import { shownCard } from '../../result/card/shown-card.ts';
+import { goalHitsOf, goalSentencesOf } from '../../result/released-names.ts';
 import { seedCommand, shellWord } from '../../words/commands.ts';
 import { counted, duration, exact, short } from '../../words/figures.ts';
 import { campaignHash, coverageChecked, missedNotes, slowestOf } from '../../result/tally.ts';
@@ -174,13 +175,11 @@ function faultsOf(scenarios: readonly ScenarioTally[]): readonly FaultTotal[] {
 /** Unmet ones first, then those that came most often. */
 function goalTotalsOf(scenarios: readonly ScenarioTally[]): readonly GoalTotal[] {
   const sentences = new Map(
-    scenarios.flatMap(({ about }) =>
-      (about.reachSentences ?? []).map((one) => [one.name, one.sentence] as const),
-    ),
+    scenarios.flatMap(({ about }) => goalSentencesOf(about).map((one) => [one.name, one.sentence] as const)),
   );
   const totals = new Map<string, { hits: number; missedIn: string[] }>();
   for (const tally of scenarios) {
-    for (const [name, hits] of Object.entries(tally.reach)) {
+    for (const [name, hits] of Object.entries(goalHitsOf(tally))) {
       const total = totals.get(name) ?? { hits: 0, missedIn: [] };
       if (hits === 0 && coverageChecked(tally)) total.missedIn.push(tally.about.name);
       totals.set(name, { ...total, hits: total.hits + hits });

@@ -306,7 +306,7 @@ describe('measurements', () => {
 });
 
 describe('coverage', () => {
-  test('shows unmet faults and reaches first, once it is judged', () => {
+  test('shows unmet faults and coverage goals first, once it is checked', () => {
     const page = campaignPageOf(campaignOf([states.held, states.missed]));
     expect(page.faults).toEqual([{ name: 'power-cut', fired: 6, missed: true, length: 1 }]);
     expect(page.counts).toContainEqual({
@@ -314,7 +314,7 @@ describe('coverage', () => {
       words: 'of 1 kind of fault never occurred',
       tone: 'undecided',
     });
-    const { reaches: goals } = campaignPageOf(pictureCampaign());
+    const { goals } = campaignPageOf(pictureCampaign());
     expect(goals[0]).toMatchObject({
       sentence: 'A snapshot arrived during a change of voters.',
       hits: 0,
@@ -325,7 +325,7 @@ describe('coverage', () => {
 
   test('has no unmet items if there were too few seeds', () => {
     const few = scenario({ name: 'few' }, [{ ...outcome(1), reach: { 're-elected': 0 } }]);
-    expect(campaignPageOf(campaignOf([few])).reaches).toMatchObject([{ hits: 0, missedIn: [] }]);
+    expect(campaignPageOf(campaignOf([few])).goals).toMatchObject([{ hits: 0, missedIn: [] }]);
   });
 
   test('lists the slowest seeds of all scenarios, slowest first', () => {

@@ -78,7 +78,7 @@ interface Counts {
  */
 function properties({ scenarios }: CampaignTally): Omit<Counts, 'all'> {
   const states = new Map<string, MatrixCell['state']>();
-  const rank = { 'switched-off': 0, 'unchecked': 1, held: 2, known: 3, undecided: 4, violated: 5 } as const;
+  const rank = { 'switched-off': 0, unchecked: 1, held: 2, known: 3, undecided: 4, violated: 5 } as const;
   for (const tally of scenarios) {
     for (const { property, state } of cellsOf(tally)) {
       const worst = states.get(property) as keyof typeof rank | undefined;

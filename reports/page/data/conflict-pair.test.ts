@@ -75,7 +75,7 @@ test('the page shows the expected and observed values of a property in its own w
 });
 
 describe('a custom property', () => {
-  test('shows its first evidence against its last, each with its step of the story', () => {
+  test('shows its first evidence against its last, each with its step of the timeline', () => {
     expect(pageOf({}).pair).toEqual({
       subject: null,
       who: null,

@@ -27,7 +27,7 @@ export function longRunPage(operations = 100_000, messages = 200_000): RunPage {
     ...base,
     about: { ...base.about, scenario: 'an-hour', events: 4_000_000, untilUs: hourUs },
     verdict: { ...base.verdict, state: 'violated', atUs: events.atUs[count - 1]!, seq: count - 1 },
-    story: stepEvents.map((event, i) => ({
+    steps: stepEvents.map((event, i) => ({
       number: i + 1,
       seq: event,
       at: events.atUs[event]!,

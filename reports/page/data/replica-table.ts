@@ -66,7 +66,9 @@ export function replicaTable(record: RunRecord, focus: ReplicaFocus, limits = us
 
 /** Events go first, because a value that is cut cannot show which of its parts has changed. */
 function halved({ radius, valueLength }: Extent): Extent {
-  return radius > 0 ? { radius: Math.floor(radius / 2), valueLength } : { radius, valueLength: valueLength / 2 };
+  return radius > 0
+    ? { radius: Math.floor(radius / 2), valueLength }
+    : { radius, valueLength: valueLength / 2 };
 }
 
 /** Prefers the fields that the last stops have changed, and keeps the order of `names`. */

@@ -44,7 +44,7 @@ export function hostilePage(): RunPage {
       expected: { ...page.pair!.expected, answer: hostile(), reason: hostile() },
       observed: { ...page.pair!.observed, answer: all, reason: all },
     },
-    story: page.steps.map((step) => ({ ...step, text: hostile() })),
+    steps: page.steps.map((step) => ({ ...step, text: hostile() })),
     timeline: {
       ...timeline,
       events: { ...timeline.events, kinds: [hostile()], texts: { 0: hostile(), 8: all } },

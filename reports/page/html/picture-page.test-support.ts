@@ -30,7 +30,7 @@ const messageFrom = new Map([
   [9, 8],
 ]);
 
-function story(): Timeline {
+function timelineSteps(): Timeline {
   return events.map(([at, node, text], i) => ({
     number: i + 1,
     seq: 1000 + Math.round(at * 860),
@@ -182,7 +182,7 @@ function timeline(steps: Timeline): Lanes {
 
 /** The page of the design, without the logs, operations and keys that other parts draw. */
 export function picturePage(): RunPage {
-  const steps = story();
+  const steps = timelineSteps();
   const done = steps.filter((step) => step.node !== null);
   return {
     kind: 'run',
@@ -213,7 +213,7 @@ export function picturePage(): RunPage {
       details: [],
     },
     pair: pair(),
-    story: steps,
+    steps,
     stepEvents: steps.map((step) => done.indexOf(step)),
     timeline: timeline(steps),
     linearizability: null,

@@ -18,7 +18,7 @@ function bareText(file: string): string {
     .replace(/\s+/g, ' ');
 }
 
-test('HTML without scripts has verdict, expected and observed, command and story, in this order', () => {
+test('HTML without scripts has verdict, expected and observed, command and timeline, in this order', () => {
   const text = bareText(fileOf(picturePage()));
   const lines = [
     'Violated no-stale-write',
@@ -34,7 +34,7 @@ test('HTML without scripts has verdict, expected and observed, command and story
   expect(places.every((place, i) => place > (places[i - 1] ?? -1))).toBe(true);
 });
 
-test('advice follows the story', () => {
+test('advice follows the timeline', () => {
   const page: RunPage = { ...picturePage(), isolation: 'Two transactions overlap.' };
   expect(bareText(fileOf(page))).toMatch(/n3 applied it as entry 48.* Two transactions overlap\./);
 });
@@ -57,7 +57,7 @@ test('data cannot close the element that contains it', () => {
   }
 });
 
-test('a run that held has no story and no pair, and says so in grey', () => {
+test('a run that held has no timeline and no pair, and says so in grey', () => {
   const page = picturePage();
   const file = fileOf({
     ...page,
@@ -69,7 +69,7 @@ test('a run that held has no story and no pair, and says so in grey', () => {
       sentence: 'All 7 properties passed.',
     },
     pair: null,
-    story: [],
+    steps: [],
     stepEvents: [],
   });
   expect(file).toContain('held-mark');

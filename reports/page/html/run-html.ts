@@ -67,7 +67,9 @@ function bodyHtml(page: RunPage, campaign: string | null): Html {
   return html`${runBarHtml(page, campaign)}
     <main>
       <section id="top" aria-label="Verdict">${topHtml(page)}</section>
-      <div class="below${timeline ? '' : ' no-timeline'}${timeline && isOfPrograms(page) ? ' of-programs' : ''}">
+      <div
+        class="below${timeline ? '' : ' no-timeline'}${timeline && isOfPrograms(page) ? ' of-programs' : ''}"
+      >
         ${
           timeline
             ? html`<section id="timeline" aria-labelledby="timeline-title">

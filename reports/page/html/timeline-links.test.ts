@@ -29,7 +29,7 @@ const runs = fc
     return {
       ...picture,
       stepEvents: steps,
-      story: steps.map((_, i) => ({ ...picture.story[0]!, number: i + 1 })),
+      steps: steps.map((_, i) => ({ ...picture.steps[0]!, number: i + 1 })),
       timeline: {
         ...timeline,
         events: {

@@ -6,7 +6,7 @@ import type { RunPage, WhatIf, WithoutFault } from '../run-page.ts';
 import { inevitableHtml, whatIfHtml } from './what-if-html.ts';
 
 const picture = picturePage();
-const at = (step: number) => picture.story[step - 1]!;
+const at = (step: number) => picture.steps[step - 1]!;
 
 function without(fault: string, changes: Partial<WithoutFault> = {}): WithoutFault {
   return { fault, fromUs: 3_702_000, outcome: 'held', property: null, atUs: null, ...changes };

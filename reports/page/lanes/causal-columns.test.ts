@@ -70,7 +70,7 @@ describe('a long slice', () => {
     expect([earlier, later]).toEqual([340, 0]);
   });
 
-  test('keeps every step of the story, however early', () => {
+  test('keeps every step of the timeline, however early', () => {
     fc.assert(
       fc.property(fc.uniqueArray(fc.nat(299), { minLength: 1, maxLength: 12 }), (some) => {
         const timeline = [...some].sort((a, b) => a - b);

@@ -69,10 +69,7 @@ export function shownSlice(
  * The visible part of a slice. The conflict is the last step of the timeline, or the end of the slice if that
  * step has no host.
  */
-export function shownOf(
-  { stepEvents, timeline: { slice } }: RunPage,
-  all: boolean,
-): ShownSlice {
+export function shownOf({ stepEvents, timeline: { slice } }: RunPage, all: boolean): ShownSlice {
   const last = stepEvents.at(-1) ?? -1;
   return shownSlice(slice, stepEvents, last >= 0 ? last : (slice.at(-1) ?? 0), all);
 }

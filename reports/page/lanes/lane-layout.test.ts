@@ -156,7 +156,7 @@ describe('lanes', () => {
     expect(over.layout.lanes.some(({ kind }) => kind === 'cut')).toBe(false);
   });
 
-  test('with more than nine nodes, those of the story have lanes, and the others share one', () => {
+  test('with more than nine nodes, those of the timeline have lanes, and the others share one', () => {
     const events = [3, 14, 7].map((host, at) => ({ at, host }));
     const { choice, layout } = laid({ servers: 15, hosts: 15, events, stepEvents: [0, 1] });
     expect(choice.nodes).toHaveLength(nodesMax);
@@ -200,7 +200,7 @@ describe('lanes', () => {
     expect(layout.lanes.filter((lane) => lane.kind === 'belief').map((lane) => lane.host)).toEqual([3, 6]);
   });
 
-  test('a key outside the story gets a lane when it is searched for', () => {
+  test('a key outside the timeline gets a lane when it is searched for', () => {
     const key = { name: 'Elsewhere', group: 0, violating: false, values: [] };
     expect(laid({ more: { keys: [key] } }).choice.keys).toEqual([]);
     expect(laid({ more: { keys: [key] } }, ['elsewhere']).choice.keys).toEqual([0]);

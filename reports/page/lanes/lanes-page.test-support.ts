@@ -66,7 +66,7 @@ export function lanesPage(run: TestRun): RunPage {
       details: [],
     },
     pair: null,
-    story: stepEvents.map((event, i) => ({
+    steps: stepEvents.map((event, i) => ({
       number: i + 1,
       seq: event,
       at: events[event]!.at,

@@ -207,7 +207,7 @@ describe('the list', () => {
       text: 'partition of n0 began',
       rule: 'fault',
     } as const;
-    const words = formatCursor({ ...page, story: [reported] }, index, 1, 1);
+    const words = formatCursor({ ...page, steps: [reported] }, index, 1, 1);
     expect(words).toBe('Step 1 of 1: partition of n0 began, 0.004 s');
     expect(formatCursor(page, index, 1, 0)).toContain('n0: deliver append from c0');
   });

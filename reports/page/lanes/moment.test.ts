@@ -13,8 +13,8 @@ function pageOf(times: readonly number[], steps: readonly number[]): RunPage {
   return {
     ...picture,
     stepEvents: steps,
-    story: steps.map((step, i) => ({
-      ...picture.story[0]!,
+    steps: steps.map((step, i) => ({
+      ...picture.steps[0]!,
       number: i + 1,
       seq: place(step) >> 1,
       at: step < 0 ? times[0]! : times[step]!,

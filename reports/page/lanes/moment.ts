@@ -23,10 +23,7 @@ export function openingMoment(page: RunPage): Moment {
 }
 
 /** The event of a step; of one that no host did, the last event before it. */
-export function eventOfStep(
-  { stepEvents, steps, timeline }: RunPage,
-  step: number,
-): number {
+export function eventOfStep({ stepEvents, steps, timeline }: RunPage, step: number): number {
   const event = stepEvents[step - 1] ?? -1;
   if (event >= 0) return event;
   const seq = steps[step - 1]?.seq ?? 0;

@@ -10,10 +10,10 @@ function faultAfterGrant(): RunPage {
   const { timeline } = picture;
   const [lock] = timeline.locks;
   const [held] = lock!.holdings;
-  const steps = [0, 2, 3].map((step, i) => ({ ...picture.story[step]!, number: i + 1 }));
+  const steps = [0, 2, 3].map((step, i) => ({ ...picture.steps[step]!, number: i + 1 }));
   return {
     ...picture,
-    story: steps,
+    steps,
     stepEvents: [0, 2, -1],
     timeline: {
       ...timeline,

@@ -4,6 +4,7 @@
  */
 import { isRoute, shownCall } from '../../../core/text/call-names.ts';
 import type { Observation, ObservationOf } from '../../../core/observe.ts';
+import { FINAL_CHECK_ENDED } from '../../../core/released-names.ts';
 import { idOfCall, idOfCheck } from '../../../core/text/causes.ts';
 import { subprocessIn } from '../../../properties/run/processes.ts';
 import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';
@@ -121,8 +122,8 @@ function ofProgram(record: RunRecord, observation: Observation, atUs: number): S
       return ofTimer(observation as ObservationOf<'timerRan'>);
     case 'dataExpired':
       return ofExpiry(record, observation as ObservationOf<'dataExpired'>, atUs);
-    case 'judged': {
-      const { name, problem } = observation as ObservationOf<'judged'>;
+    case FINAL_CHECK_ENDED: {
+      const { name, problem } = observation as ObservationOf<typeof FINAL_CHECK_ENDED>;
       return { kind: 'check', cause: idOfCheck(name), text: text(), isBad: problem !== null };
     }
     default:

@@ -1,5 +1,6 @@
 /** Finds the strand of each entry, by following its causes up to a call, a check or a timer. */
 import type { ObservationOf } from '../../../core/observe.ts';
+import { FINAL_CHECK_BEGAN } from '../../../core/released-names.ts';
 import { idOfCall, idOfCheck } from '../../../core/text/causes.ts';
 import type { Request } from '../../../properties/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
@@ -29,8 +30,8 @@ export function strandsOf(record: RunRecord, requests: readonly Request[]): (cau
 function ofCallsAndChecks({ observations, steps }: RunRecord): [string, Strand][] {
   const counts = new Map<string, number>();
   return observations.flatMap(({ step, observation }): [string, Strand][] => {
-    if (observation.kind === 'judging') {
-      const key = idOfCheck((observation as ObservationOf<'judging'>).name);
+    if (observation.kind === FINAL_CHECK_BEGAN) {
+      const key = idOfCheck((observation as ObservationOf<typeof FINAL_CHECK_BEGAN>).name);
       return [[key, { key, kind: 'check', call: null }]];
     }
     if (observation.kind !== 'invoked') return [];

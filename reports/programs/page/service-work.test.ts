@@ -27,7 +27,7 @@ function payments(): NonNullable<ReturnType<typeof serviceWork>> {
   return serviceWork(run.record(), [reported])!;
 }
 
-test('the calls of the story are trees of requests', () => {
+test('the calls of the timeline are trees of requests', () => {
   const { calls, changes } = payments();
   expect(calls.map(({ title }) => title)).toEqual(['client: pay order 2']);
   expect(calls[0]!.requests).toMatchObject([

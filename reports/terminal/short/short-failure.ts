@@ -6,6 +6,7 @@ import { keptFaultsSentence } from '../../result/finding-faults.ts';
 import { isOfService, mistakeOf, placesOf, type CodePlace } from '../../result/places.ts';
 import type { ExplainedViolation } from '../../result/tally.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
+import { timelineOf } from '../../result/released-names.ts';
 import {
   fileAndLine,
   isDeciding,
@@ -97,7 +98,8 @@ function causeLines({ finding, explanation }: ExplainedViolation): readonly stri
 
 /** The lines that the cause names say more than that of an assertion, which only sees the damage. */
 function markedPlaces(run: ExplainedViolation, sources: Sources): readonly string[] {
-  const { story: timeline = [], explanation, finding } = run;
+  const { explanation, finding } = run;
+  const timeline = timelineOf(run) ?? [];
   const namedIn = (text = ''): readonly string[] =>
     (text.match(placeInText) ?? []).flatMap((named) => {
       const step = timeline.find(({ place = '' }) => fileAndLine(place) === fileAndLine(named));
@@ -132,7 +134,8 @@ function pendingLines(run: ExplainedViolation, sources: Sources): readonly strin
 
 /** A finding without a timeline, such as a trial of `atomicCalls()`, tells all in its details. */
 function whatHappened(run: ExplainedViolation, room: number): readonly string[] {
-  const { story: timeline = [], finding } = run;
+  const { finding } = run;
+  const timeline = timelineOf(run) ?? [];
   if (timeline.length === 0)
     return (finding.details ?? [])
       .filter((line) => line !== finding.editLine)

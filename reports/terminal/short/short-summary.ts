@@ -1,6 +1,7 @@
 /** The end of a campaign in a few lines: the verdict, what was really tried, and what was left out. */
 import { sum } from 'd3-array';
 import { isRoute } from '../../../core/text/call-names.ts';
+import { CHECKED_SECTION } from '../../../properties/data/released-names.ts';
 import { callsByFunction, failedWithoutFaults } from '../../result/call-counts.ts';
 import { newFindingsOf } from '../../result/findings.ts';
 import { hasNoWorkingCall } from '../../result/idle-baseline.ts';
@@ -85,7 +86,7 @@ function formatWrites({ scenarios }: CampaignTally): string[] {
 function formatNotes(campaign: CampaignTally): string[] {
   const { scenarios } = campaign;
   // Beside a failure, it does not matter which checks had nothing to check.
-  const hidden = verdictOf(campaign) === 'violated' ? { judged: {} } : {};
+  const hidden = verdictOf(campaign) === 'violated' ? { [CHECKED_SECTION]: {} } : {};
   // If no call works, the line `not covered` has the cause, and warnings would only repeat its effects.
   const withWarnings = scenarios.filter((tally) => !hasNoWorkingCall(tally) || idleIn(tally) === null);
   const isMentioned = verdictMentionsWarnings(campaign);

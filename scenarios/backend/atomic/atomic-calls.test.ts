@@ -66,7 +66,7 @@ function shop(name: string, options?: AtomicCallsOptions, more: Partial<Scenario
 }
 
 const run = (world: Scenario, options = {}) =>
-  inMacrotask(() => runSeed(world, 1, { tellStory: false, ...options }));
+  inMacrotask(() => runSeed(world, 1, { withTimeline: false, ...options }));
 
 test('a race at a limit is found, and its own plan shows it again', async () => {
   const world = shop('seat');
@@ -89,7 +89,7 @@ test('a race at a limit is found, and its own plan shows it again', async () => 
   `);
   expect(counters!['atomic-pairs']).toEqual({ 'POST /seat/* + POST /seat/*': 1 });
   const { plan, result } = runs![0]!;
-  const again = await run(world, { plan: JSON.parse(JSON.stringify(plan)), tellStory: true });
+  const again = await run(world, { plan: JSON.parse(JSON.stringify(plan)), withTimeline: true });
   expect(again).toMatchObject({ hash: result.hash, findings });
   expect(JSON.stringify(again.story)).toMatch(/c1x9002.*c1x9003/);
   expect(JSON.stringify(again.story)).not.toContain('c1x9001');

@@ -67,7 +67,7 @@ function planOfWarning({ seed, finding }: HandOver, { scenario }: PlanContext): 
   if (plan.trials === undefined) return undefined;
   const { runs = [] } = runSeed(scenario, seed, {
     plan: asRule(plan),
-    tellStory: false,
+    withTimeline: false,
     onProgress: heartbeat,
   });
   const found = runs.find(({ result }) => result.findings[0]?.subject === finding.subject);
@@ -91,7 +91,7 @@ function testOf(given: ScenarioPlan, task: Task, context: PlanContext): HandedOv
 }
 
 function findingsOf(plan: ScenarioPlan, { scenario }: PlanContext): readonly Finding[] {
-  return runSeed(scenario, plan.world.seed, { plan, tellStory: false, onProgress: heartbeat }).findings;
+  return runSeed(scenario, plan.world.seed, { plan, withTimeline: false, onProgress: heartbeat }).findings;
 }
 
 function resultOf<Result>(plan: ScenarioPlan, { scenario }: PlanContext): Result | undefined {

@@ -66,7 +66,7 @@ function backend(
 }
 
 const run = (world: Scenario, options = {}) =>
-  inMacrotask(() => runSeed(world, 1, { tellStory: false, ...options }));
+  inMacrotask(() => runSeed(world, 1, { withTimeline: false, ...options }));
 
 async function verdictOf(world: Scenario): Promise<string> {
   const { findings, suspicions: warnings = [] } = await run(world);
@@ -81,7 +81,7 @@ test('a crash in a race has a repro, which passes after the fix', async () => {
   const { findings, runs: [found] = [] } = await run(backend('throws', properties));
   expect(findings).toMatchObject([{ property: 'no-crashes', message: expect.stringContaining('duplicate') }]);
   const plan: unknown = JSON.parse(JSON.stringify(found?.plan));
-  const again = await run(backend('throws', properties), { plan, tellStory: true });
+  const again = await run(backend('throws', properties), { plan, withTimeline: true });
   expect(again).toMatchObject({ hash: found?.result.hash, findings });
   expect(await run(backend('throws', properties, ''), { plan })).toMatchObject({
     findings: [],

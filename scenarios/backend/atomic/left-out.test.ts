@@ -40,7 +40,7 @@ async function resultOf(
     workload: withFewCalls(calls(Object.fromEntries(names.map((name) => [name, {}])))),
     properties: [atomicCalls({ skip: ['half-done', 'start-ups', 'bursts'], effort })],
   });
-  const { findings, counters } = await inMacrotask(() => runSeed(shop, 1, { tellStory: false }));
+  const { findings, counters } = await inMacrotask(() => runSeed(shop, 1, { withTimeline: false }));
   return {
     violations: findings.map(({ message }) => message),
     warnings: Object.keys(counters?.['atomic-guessed'] ?? {}),

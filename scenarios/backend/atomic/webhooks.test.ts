@@ -73,7 +73,7 @@ test('only the webhook that credits an event twice is found', async () => {
     ),
     properties: [atomicCalls({ skip: ['half-done'] })],
   });
-  const { findings, counters } = await inMacrotask(() => runSeed(shop, 1, { tellStory: false }));
+  const { findings, counters } = await inMacrotask(() => runSeed(shop, 1, { withTimeline: false }));
   expect(findings.map(({ message }) => message)).toEqual([
     'If the same event is delivered again, POST /careless does its work a second time.',
   ]);

@@ -49,7 +49,7 @@ test('a script of CommonJS has functions, too', () => {
   expect(changed('a.cjs', script(1), script(2))).toEqual(['line 2']);
 });
 
-test('other files are judged by their names', () => {
+test('other files are checked by their names', () => {
   for (const name of ['README.md', 'docs/a.png', 'LICENSE']) expect(changed(name, '', '')).toEqual([]);
   for (const name of ['package-lock.json', '.env', 'config.yaml']) expect(changed(name, '', '')).toBe('all');
   expect(changed('a.ts', 'a()', null)).toBe('all');

@@ -25,12 +25,12 @@ test('trials begin with the first writes, and a later seed finds the race of ano
     workload: discovered({ searchRequests: 3 }),
     properties: [atomicCalls()],
   });
-  const first = await inMacrotask(() => runSeed(world, 1, { tellStory: false }));
+  const first = await inMacrotask(() => runSeed(world, 1, { withTimeline: false }));
   expect(workingWrites(first.counters)).toEqual(['POST /notes']);
   expect(first.findings).toEqual([]);
   expect(await inMacrotask(() => world.plan(1).lastSeed)).toBe(2);
 
-  const second = await inMacrotask(() => runSeed(world, 2, { tellStory: false }));
+  const second = await inMacrotask(() => runSeed(world, 2, { withTimeline: false }));
   expect(second.findings.map(({ message }) => message)).toEqual([
     expect.stringContaining('Two requests PUT /flags at once both get 201'),
   ]);

@@ -87,7 +87,7 @@ function attempt(download: Scenario, plan: ScenarioPlan, staysUpUs: number): Att
   let nowUs = 0;
   const { findings, unserved } = runSeed(watched, SEED, {
     plan,
-    tellStory: false,
+    withTimeline: false,
     onProgress: heartbeat,
     listener: { completed: ({ outcome, value }) => outcome === 'ok' && answers.push(value as never) },
     eachSecond(run) {

@@ -58,7 +58,7 @@ function run(team: string) {
     workload: openApi(`${from}/openapi.json`, { url: 'http://api' }),
     properties: [atomicCalls()],
   });
-  return inMacrotask(() => runSeed(world, 1, { tellStory: false }));
+  return inMacrotask(() => runSeed(world, 1, { withTimeline: false }));
 }
 
 test('routes get the things that they name, so a race about a reference is found', async () => {
@@ -240,7 +240,7 @@ test.each([
     workload: openApi(`${from}/openapi.json`, { url: 'http://api' }),
     properties: [atomicCalls()],
   });
-  const { findings } = await inMacrotask(() => runSeed(world, 1, { tellStory: false }));
+  const { findings } = await inMacrotask(() => runSeed(world, 1, { withTimeline: false }));
   expect(findings.map(({ message }) => message)).toEqual([
     'Two requests POST /courses/{id}/pupils at once both get 201. Neither order of the two gives these responses.',
   ]);

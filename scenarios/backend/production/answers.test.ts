@@ -92,7 +92,7 @@ function shop(way: string, isMended: boolean, fault: Nemesis) {
 async function expectCaught(way: string, fault: Nemesis, inTimeline: RegExp): Promise<void> {
   const careless = shop(way, false, fault);
   const recorder = recorderOf(careless, careless.plan(1));
-  const mistaken = await inMacrotask(() => runSeed(careless, 1, { recorder, tellStory: false }));
+  const mistaken = await inMacrotask(() => runSeed(careless, 1, { recorder, withTimeline: false }));
   const log = faultEntries(recorder.record('shop', 1, careless.plan(1).world));
   expect(mistaken.findings).toMatchObject([{ message: 'an order was made twice' }]);
   expect(log.map(({ text }) => text)).toContainEqual(expect.stringMatching(inTimeline));

@@ -8,6 +8,7 @@ import type { Property } from '../../../properties/property.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { functionOf } from '../../../properties/services/calls.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
+import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { earliestUs } from '../../../sim/targets.ts';
 import type { PlanContext } from '../../programs/schedule/experiments.ts';
 import type {
@@ -120,10 +121,10 @@ export function runUnchecked(
   runSeed(unchecked, BASELINE_SEED, {
     ...options,
     plan,
-    tellStory: false,
+    withTimeline: false,
     onProgress(nowUs) {
       heartbeat();
-      showProgress(`${seconds(nowUs)} of ${seconds(plan.world.phases.weatherUs)} simulated seconds`);
+      showProgress(`${seconds(nowUs)} of ${seconds(faultPhaseUsOf(plan.world.phases))} simulated seconds`);
     },
   });
 }
@@ -139,7 +140,7 @@ function planWith(
       ...world,
       network: { ...world.network, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 },
       episodes: drafts.map((draft, i) => ({ id: i + 1, ...draft })),
-      phases: { ...world.phases, weatherUs: faultPhaseUs, quorumUs: 0, allUs: 0 },
+      phases: { ...world.phases, ...faultPhaseField(faultPhaseUs), quorumUs: 0, allUs: 0 },
     },
     configuration,
     clients,

@@ -76,7 +76,7 @@ function shop(
   );
 }
 
-const firstSeed = (world: Scenario) => inMacrotask(() => runSeed(world, 1, { tellStory: false }));
+const firstSeed = (world: Scenario) => inMacrotask(() => runSeed(world, 1, { withTimeline: false }));
 
 async function goesOn(api: string, options: Options = {}): Promise<boolean> {
   const world = shop(api, { ...options, spec: { faults: [], properties: healthy({ leaks: false }) } });

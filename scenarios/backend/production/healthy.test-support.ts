@@ -99,7 +99,7 @@ export function shop(
 
 /** Seed 2 has no rounds. */
 export const run = (world: Scenario, seed = 2): Promise<SeedResult> =>
-  inMacrotask(() => runSeed(world, seed, { tellStory: false }));
+  inMacrotask(() => runSeed(world, seed, { withTimeline: false }));
 
 export async function found(world: Scenario, seed?: number): Promise<string> {
   return (await run(world, seed)).findings.map(({ property, rule }) => `${property} ${rule}`).join();

@@ -3,6 +3,7 @@ import { inUtc } from '../../../sim/platform/utc.ts';
 import { streamOf } from '../../../sim/random.ts';
 import type { PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
+import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { drawCallOf } from '../../programs/services/single-calls.ts';
 
 /** A workload is drawn for twice the time, at most so often. */
@@ -21,7 +22,7 @@ export function longerLoad(
   isEnough: (operations: readonly PlannedOperation[]) => boolean,
 ): readonly PlannedOperation[] {
   for (let doublings = 2; ; doublings += 1) {
-    const faultPhaseUs = phases.weatherUs;
+    const faultPhaseUs = faultPhaseUsOf(phases);
     const totalUs = (faultPhaseUs + phases.quorumUs + (phases.settlesAfterUs ?? 0)) * (1 << doublings);
     const random = streamOf(seed, `plan/clients/${client}`);
     const common = streamOf(seed, 'plan/load');
@@ -31,7 +32,7 @@ export function longerLoad(
         client,
         clients,
         faultPhaseUs,
-        weatherUs: faultPhaseUs,
+        ...faultPhaseField(faultPhaseUs),
         totalUs,
         random,
         common,

@@ -106,7 +106,7 @@ export function shopWith({ index = '', ...forms }: Mistake, form: 'wrong' | 'rig
 /** @returns the seed and the message of the first violation */
 export async function firstViolation(shop: Scenario, seeds: number): Promise<string | null> {
   for (let seed = 1; seed <= seeds; seed += 1) {
-    const { findings } = await inMacrotask(() => runSeed(shop, seed, { tellStory: false }));
+    const { findings } = await inMacrotask(() => runSeed(shop, seed, { withTimeline: false }));
     if (findings[0] !== undefined) return `seed ${seed}: ${findings[0].message}`;
   }
   return null;

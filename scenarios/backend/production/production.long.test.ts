@@ -25,7 +25,7 @@ test('a run with short delays meets the moment in which a server closes an idle 
       faults: production(),
       properties: [],
     });
-  const { findings } = await inMacrotask(() => runSeed(behindBalancer(''), 1, { tellStory: false }));
+  const { findings } = await inMacrotask(() => runSeed(behindBalancer(''), 1, { withTimeline: false }));
   expect(findings).toMatchObject([{ message: expect.stringContaining('502') }]);
   expect((await inMacrotask(() => runSeed(behindBalancer('1'), 1))).findings).toEqual([]);
 });
@@ -47,7 +47,7 @@ test('the sweep stops a body that comes in parts, and finds a time limit that en
   const seed = await inMacrotask(() =>
     Array.from({ length: world.lastSeed!() }, (_, i) => i + 1).find(stopsBody)!,
   );
-  const { findings } = await inMacrotask(() => runSeed(world, seed, { tellStory: false }));
+  const { findings } = await inMacrotask(() => runSeed(world, seed, { withTimeline: false }));
   expect(findings).toMatchObject([{ property: 'calls-end' }]);
   const { findings: none, touched } = await inMacrotask(() => runSeed(download('./whole-limit.mjs'), seed));
   expect([none, touched['stuck-answer']]).toEqual([[], 1]);

@@ -46,13 +46,13 @@ function shop(MENDED = '', options: ProductionOptions = {}) {
 const [mistaken, mended] = [shop(), shop('1')];
 
 test('the first run of the sweep finds a check that races with the same call, and the mended shop holds', async () => {
-  const found = await inMacrotask(() => runSeed(mistaken, 2, { tellStory: false }));
+  const found = await inMacrotask(() => runSeed(mistaken, 2, { withTimeline: false }));
   expect(found.findings).toMatchObject([{ property: 'mailedOnce', rule: 'assertion-failed' }]);
   expect((await inMacrotask(() => runSeed(mended, 2))).findings).toEqual([]);
 });
 
 test('the pairs name each step with its line, the start included, and ids that are words make no steps', async () => {
-  const { counters } = await inMacrotask(() => runSeed(mistaken, 4, { tellStory: false, untilUs: 1 }));
+  const { counters } = await inMacrotask(() => runSeed(mistaken, 4, { withTimeline: false, untilUs: 1 }));
   expect(
     Object.keys(counters!['pairs']!)
       .filter((pair) => pair.startsWith('crash'))

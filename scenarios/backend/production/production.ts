@@ -17,6 +17,7 @@ import { BadFaultError, withDefaults } from '../../../sim/nemesis/storm.ts';
 import { streamOf } from '../../../sim/random.ts';
 import { confined, earliestUs } from '../../../sim/targets.ts';
 import { addCounters, zeroCounts } from '../../../reports/result/counters.ts';
+import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { Experiment, PlanContext } from '../../programs/schedule/experiments.ts';
 import type { Mix } from '../../programs/schedule/fault-mix.ts';
@@ -175,7 +176,7 @@ function drawContextOf({ world }: ScenarioPlan, { scenario }: PlanContext): Draw
     servers,
     clients,
     services,
-    weatherUs: phases.weatherUs,
+    ...faultPhaseField(faultPhaseUsOf(phases)),
     atlas: [],
     random: streamOf(seed, 'plan/production'),
   };
@@ -196,13 +197,13 @@ function withDrawn(plan: ScenarioPlan, { drafts, bursts = [] }: Drawn): Scenario
   const endsUs = drafts.map(
     ({ fault, when, durationUs }) => earliestUs(when) + (fault === deployment.id ? 0 : durationUs),
   );
-  const faultPhaseUs = Math.max(phases.weatherUs + (bursts.at(-1) ?? 0), ...endsUs);
+  const faultPhaseUs = Math.max(faultPhaseUsOf(phases) + (bursts.at(-1) ?? 0), ...endsUs);
   return withTimeForGrace({
     ...plan,
     world: {
       ...plan.world,
       episodes: [...episodes, ...added],
-      phases: { ...phases, weatherUs: faultPhaseUs },
+      phases: { ...phases, ...faultPhaseField(faultPhaseUs) },
     },
     clients: plan.clients.map((client) => withBursts(client, bursts)),
   });

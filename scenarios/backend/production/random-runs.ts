@@ -4,6 +4,7 @@ import { oneOf } from '../../../sim/distributions.ts';
 import type { DrawContext } from '../../../sim/faults.ts';
 import { slow } from '../../../sim/nemesis/links.ts';
 import { serversNamed } from '../../../sim/nemesis/only.ts';
+import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { hosts } from '../../../sim/targets.ts';
 import { drawFrom } from '../../engine/author/faults.ts';
 import { burstsUs } from './idle-gaps.ts';
@@ -45,7 +46,7 @@ export function delayRun(turn: number, choices: Choices): Drawn {
   const delayed: Draft = {
     fault: slow.id,
     when: { atUs: 1 },
-    durationUs: (bursts.at(-1) ?? 0) + (context.weatherUs >> 1),
+    durationUs: (bursts.at(-1) ?? 0) + (faultPhaseUsOf(context) >> 1),
     target: hosts(...choices.hosts),
     args: { amount: delayUs },
   };
@@ -92,9 +93,9 @@ function draw(name: StormName, isLong: boolean, choices: Choices): readonly Draf
   // A shorter load gets as many faults, closer together.
   const { context } = choices;
   const storm: Storm = storms[name];
-  const faultPhaseUs = Math.max(context.weatherUs, storm.isSteady === true ? 0 : STORM_US);
-  const sooner = (us: number): number => Math.floor(us * (context.weatherUs / faultPhaseUs));
-  return drawFrom(storm.make(targets, isLong), { ...context, weatherUs: faultPhaseUs }).map(
+  const faultPhaseUs = Math.max(faultPhaseUsOf(context), storm.isSteady === true ? 0 : STORM_US);
+  const sooner = (us: number): number => Math.floor(us * (faultPhaseUsOf(context) / faultPhaseUs));
+  return drawFrom(storm.make(targets, isLong), { ...context, ...faultPhaseField(faultPhaseUs) }).map(
     ({ when, ...draft }) => ({
       ...draft,
       when: 'atUs' in when ? { atUs: sooner(when.atUs) } : { ...when, afterUs: sooner(when.afterUs) },

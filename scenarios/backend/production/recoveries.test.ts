@@ -35,7 +35,7 @@ test('a retry and the work of a catch block get a second fault', async () => {
   const { findings, counters } = await inMacrotask(() => {
     const seeds = Array.from({ length: world.lastSeed!() }, (_, i) => i + 1);
     const seed = seeds.find((one) => world.plan(one).world.episodes.some(({ args }) => 'recovery' in args))!;
-    return runSeed(world, seed, { tellStory: false });
+    return runSeed(world, seed, { withTimeline: false });
   });
   expect(
     Object.keys(counters!['pairs']!)

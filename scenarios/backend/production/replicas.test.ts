@@ -32,7 +32,7 @@ test.each<[number, HealthyOptions, string[], string[]]>([
     properties: healthy(options),
   });
   const { suspicions: warnings = [], findings } = await inMacrotask(() =>
-    runSeed(world, 2, { tellStory: false }),
+    runSeed(world, 2, { withTimeline: false }),
   );
   expect(warnings.map(({ finding }) => finding.property)).toEqual(suspected);
   expect(findings.map(({ property }) => property)).toEqual(violated);

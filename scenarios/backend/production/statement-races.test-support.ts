@@ -130,7 +130,7 @@ export function racing(
 export async function failingSeeds(world: Scenario, last: number): Promise<Map<number, string>> {
   const failing = new Map<number, string>();
   for (let seed = 1; seed <= last; seed += 1) {
-    const { findings } = await inMacrotask(() => runSeed(world, seed, { tellStory: false }));
+    const { findings } = await inMacrotask(() => runSeed(world, seed, { withTimeline: false }));
     if (findings.length > 0) failing.set(seed, findings[0]!.message);
   }
   return failing;

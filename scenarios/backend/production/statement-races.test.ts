@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { inMacrotask, runSeed, slowStatements } from '../../index.ts';
 import { racing } from './statement-races.test-support.ts';
 
-test('the first run of the sweep finds a race inside one statement, and its story says why', async () => {
+test('the first run of the sweep finds a race inside one statement, and its timeline says why', async () => {
   const { findings, story: timeline = [] } = await inMacrotask(() => runSeed(racing('seat', false), 2));
   expect(findings.map(({ property }) => property)).toEqual(['nothingIsWrong']);
   const text = timeline.map((step) => step.text).join('\n');

@@ -17,6 +17,7 @@ import { pauses } from '../../../sim/nemesis/pauses.ts';
 import { repeatedCalls } from '../../../sim/nemesis/repeated-calls.ts';
 import { drawUs, drawWhole, startsAt, storm, type Span } from '../../../sim/nemesis/storm.ts';
 import type { Episode } from '../../../sim/plan.ts';
+import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { definitionOf } from '../../../sim/servers/index.ts';
 import { hosts } from '../../../sim/targets.ts';
 
@@ -73,7 +74,7 @@ function steady(fault: Fault, amount: Span): Storm {
       {
         fault: fault.id,
         when: { atUs: 1 },
-        durationUs: context.weatherUs - 1,
+        durationUs: faultPhaseUsOf(context) - 1,
         target: hosts(...serversNamed(context, only)),
         args: { amount: drawWhole(amount, context.random) },
       },

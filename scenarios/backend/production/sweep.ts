@@ -4,6 +4,7 @@
  */
 import assert from 'node:assert';
 import type { DrawContext, ServiceFacts } from '../../../sim/faults.ts';
+import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { PlanContext } from '../../programs/schedule/experiments.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Turn } from '../../programs/schedule/deal.ts';
@@ -53,7 +54,7 @@ export function sweepOf(context: PlanContext, allowed: readonly number[], repeat
     recoveries: recoveriesOf(context, { ...scope, pairs, databases: hostsOf(isDatabase) }),
   };
   const drawn = context.drawn(BASELINE_SEED);
-  const { weatherUs: faultPhaseUs } = drawn.world.phases;
+  const faultPhaseUs = faultPhaseUsOf(drawn.world.phases);
   const timed = dealt(pairs, faultPhaseUs);
   const isStaged = workload !== undefined && mayStage(facts.calls, drawn) && timed.length > TIMED_RUNS_MAX;
   return isStaged ? stagedSweep(listed, facts) : timedSweep(listed, timed, faultPhaseUs);
@@ -93,7 +94,9 @@ function stagedSweep(listed: Listed, facts: BaselineFacts): Sweep {
   return {
     ...listed,
     runs: runs.length,
-    draw(turn, { clients, random, weatherUs: faultPhaseUs }, ownSeed) {
+    draw(turn, context, ownSeed) {
+      const { clients, random } = context;
+      const faultPhaseUs = faultPhaseUsOf(context);
       if (combinesPairs(turn) || clients === 0) return { drafts: combined(pairs, faultPhaseUs, random) };
       const isFirst = turn.pass === 0;
       const dealtRun = runs[turn.index];

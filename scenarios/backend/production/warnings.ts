@@ -112,7 +112,7 @@ function nowAndThen(look: (nowUs: number) => void): (nowUs: number) => void {
  * @throws ScenarioError if an option is unknown or has the wrong type
  */
 export function warnings(options: WarningOptions = {}): readonly Property[] {
-  checkNames('options of suspicions()', options, { halfDone: true, twice: true, amplified: true });
+  checkNames('options of warnings()', options, { halfDone: true, twice: true, amplified: true });
   return (Object.keys(checks) as (keyof WarningOptions)[]).flatMap((option) => {
     const { [option]: given = true } = options;
     return given === false ? [] : [propertyOf(option, checkedRules(option, given))];

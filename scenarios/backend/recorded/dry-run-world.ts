@@ -100,7 +100,7 @@ function answered<T>(asking: Asking<T>, system: System, to: string, isWhole: boo
   const { unserved = 'the run has ended before', refusals = [] } = runSeed(world, SEED, {
     // A program that fails is started again. The seeds check that.
     plan: { ...world.plan(SEED), configuration: { restartMs: RESTART_MS }, ignore: [EVERY_FINDING] },
-    tellStory: false,
+    withTimeline: false,
     onProgress: heartbeat,
     listener: {
       completed({ value }) {

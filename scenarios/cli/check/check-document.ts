@@ -33,7 +33,14 @@ function entryOf(outcome: FileOutcome): object {
     format,
     layout,
     model: { name: model, from: modelFrom, file: modelFile },
-    operations: { total, ok, failed, unknown, processes, notJudged: notChecked },
+    operations: {
+      total,
+      ok,
+      failed,
+      unknown,
+      processes,
+      notJudged: notChecked, // released name
+    },
     ...(initial !== null && { initial: initial.value }),
     ...(streamed !== null && { streamed }),
     ...(cut !== null && { cut }),

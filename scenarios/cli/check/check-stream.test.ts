@@ -95,7 +95,7 @@ describe('a history that comes in', () => {
     });
   });
 
-  test('is judged up to where it is interrupted, in the middle of a line too', async () => {
+  test('is checked up to where it is interrupted, in the middle of a line too', async () => {
     const stop = new AbortController();
     const output = [
       ...lines('w x 1', 'r x 1'),
@@ -113,7 +113,7 @@ describe('a history that comes in', () => {
     });
   });
 
-  test('is judged at its end by a model that has to know all of it, and where it is told in any order', async () => {
+  test('is checked at its end by a model that has to know all of it, and where it is told in any order', async () => {
     const adds = [
       '{"type":"invoke","process":0,"f":"add","value":1}',
       '{"type":"ok","process":0,"value":true}',
@@ -147,7 +147,7 @@ describe('a history that comes in', () => {
     await expect(streamed([other.replace('enqueue', 'vote')], guessed)).rejects.toThrow('it has vote');
   });
 
-  test('is judged by another model if a late answer contradicts the guess', async () => {
+  test('is checked by another model if a late answer contradicts the guess', async () => {
     expect(await streamed(lateVersion, guessed, { keepMax: 1_000 })).toMatchObject({
       model: 'versioned-register',
       result: { verdict: 'ok' },
@@ -155,7 +155,7 @@ describe('a history that comes in', () => {
     await expect(streamed(lateVersion, guessed, { keepMax: 300 })).rejects.toThrow('a versioned-register');
   });
 
-  test('of a queue ends at an early violation, and is judged as a whole if it is long', async () => {
+  test('of a queue ends at an early violation, and is checked as a whole if it is long', async () => {
     const queues = by(modelNamed('queue'));
     const wrong = [...call('enqueue', 1, 1), ...call('dequeue', null, 2)];
     expect(await streamed(wrong, queues, { ends: false })).toMatchObject({ cut: 'violation' });
@@ -200,7 +200,7 @@ describe('a file of more operations than are kept', () => {
   };
   const long = ['w x 1', 'w y 1', 'w x 2', 'r y 1', 'r x 1', 'w y 5', 'r y 5'];
 
-  test('is judged while it is read, and what a violation is about is read again for the reason', () => {
+  test('is checked while it is read, and what a violation is about is read again for the reason', () => {
     const file = written('wrong.jsonl', lines(...long));
     const whole = checkHistoryFile(file, guessed);
     const large = checkHistoryFile(file, guessed, (operations) => operations > 3);

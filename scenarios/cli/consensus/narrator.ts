@@ -88,7 +88,7 @@ export class Narrator {
     this.#print = reported;
   }
 
-  /** Observes the run as a reach. */
+  /** Observes the run as a coverage goal. */
   get goal(): CoverageGoal {
     const order = new LogOrder();
     const on = {

@@ -154,7 +154,7 @@ describe('the cost of checkers', () => {
     const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .map((file) => file.replaceAll('\\', '/'))
       .filter((file) => file.endsWith('.ts') && !/\.(test|test-support)\.ts$/.test(file))
-      // These judge recorded runs, histories and services: no run of the built-in Raft pays for them.
+      // These check recorded runs, histories and services: no run of the built-in Raft pays for them.
       .filter(
         (file) =>
           !/^(run|requests|data|atomic|services|health|notes|card|warnings|raft\/(noted|heard|near-misses|livelocks)|history\/(formats|consistency))\//.test(

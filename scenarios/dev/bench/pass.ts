@@ -1,6 +1,7 @@
 /** Runs a world with several seeds, one after another, and measures how long it takes. */
 import { sum } from 'd3-array';
 import { addHashes, emptyHash } from '../../../reports/result/campaign-hash.ts';
+import { checkMsOf } from '../../../reports/result/released-names.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
@@ -25,7 +26,7 @@ export function runSeeds(world: Scenario, seeds: number): Pass {
   for (let seed = 1; seed <= seeds; seed += 1) results.push(runSeed(world, seed));
   const tookS = (performance.now() - beganMs) / 1e3;
   const { user, system } = process.cpuUsage(cpu);
-  const checkS = sum(results, ({ judgeMs: checkMs }) => checkMs) / 1e3;
+  const checkS = sum(results, checkMsOf) / 1e3;
   return {
     results,
     virtualS: sum(results, ({ virtualUs }) => virtualUs) / 1e6,

@@ -10,7 +10,7 @@ test('a partition gives the election two leaders', () =>
 test('rounds find the vote that is sent before its fsync', () =>
   project.expectAsShown('run votes-rounds --scenario votes.ts --seeds 2000 --fail-fast --workers 1', 1));
 
-test('check judges the history of the page by its model', async () => {
+test('check checks the history of the page by its model', async () => {
   const command = 'check tickets.jsonl --model tickets.ts';
   const { code, out } = await project.run(command);
   const timeless = (text: string): string => text.replace(/ {2}cost .*/, '');

@@ -19,7 +19,7 @@ describe('a primary that replicates its log over connections', () => {
 
   test('loses entries if it treats written data as received', () => {
     const mistaken = replicatedLog(true);
-    const found = seeds.flatMap((seed) => runSeed(mistaken, seed, { tellStory: false }).findings);
+    const found = seeds.flatMap((seed) => runSeed(mistaken, seed, { withTimeline: false }).findings);
     expect(found.length).toBeGreaterThan(0);
     for (const { message } of found)
       expect(message).toMatch(/^Entry \d+ was acknowledged, and host \d never got it/);

@@ -1,5 +1,5 @@
 /**
- * Real processes are killed while they write, and the checkers of simulated runs judge them. A disk whose
+ * Real processes are killed while they write, and the checkers of simulated runs check them. A disk whose
  * fsync does nothing proves that the checkers notice a missing fsync.
  */
 import { mkdtempSync, rmSync } from 'node:fs';

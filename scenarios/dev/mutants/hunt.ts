@@ -26,7 +26,7 @@ function takeHits(): Record<string, number> {
 function run(scenario: string, seed: number): SeedResult {
   post({ kind: 'started', scenario, seed });
   const onProgress = (): void => post({ kind: 'alive' });
-  return runSeed(variedBySeed(scenario), seed, { tellStory: false, onProgress });
+  return runSeed(variedBySeed(scenario), seed, { withTimeline: false, onProgress });
 }
 
 function survey(runs: readonly Run[]): void {

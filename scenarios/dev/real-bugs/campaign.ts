@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { warningsOf } from '../../../reports/result/released-names.ts';
 import type { Verdict } from '../../../reports/result/verdict.ts';
 
 export interface Command {
@@ -38,11 +39,13 @@ interface Result {
   readonly verdict: Verdict;
   readonly scenarios: readonly {
     readonly violations: readonly Seen[];
-    readonly suspicions?: readonly {
-      readonly seed: number;
-      readonly finding: { readonly message: string };
-    }[];
+    readonly suspicions?: readonly Warning[]; // released name
   }[];
+}
+
+interface Warning {
+  readonly seed: number;
+  readonly finding: { readonly message: string };
 }
 
 /** Node tells only a process itself how much CPU time it has used. */
@@ -83,7 +86,9 @@ export async function campaign(
   const result = existsSync(resultFile)
     ? (JSON.parse(readFileSync(resultFile, 'utf8')) as Result)
     : undefined;
-  const { violations = [], suspicions: warnings = [] } = result?.scenarios[0] ?? {};
+  const first = result?.scenarios[0];
+  const violations = first?.violations ?? [];
+  const warnings = (first && warningsOf(first)) ?? [];
   return {
     verdict: result?.verdict ?? 'internal-error',
     violations,

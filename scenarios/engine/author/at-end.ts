@@ -2,6 +2,8 @@
  * Properties that are functions of the clients' module: each runs at the end of a run, and rejects if
  * something is wrong.
  */
+import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../../core/released-names.ts';
+import { CHECKED_SECTION } from '../../../properties/data/released-names.ts';
 import { evidence } from '../../../properties/finding.ts';
 import type { Property } from '../../../properties/property.ts';
 import { checkNames } from './check-names.ts';
@@ -42,13 +44,13 @@ export function atEnd(name: string, options: AtEndOptions = {}): AtEndProperty {
       let state: 'not called' | 'called' | 'ended' = 'not called';
       return {
         on: {
-          judging: (o) => {
+          [FINAL_CHECK_BEGAN]: (o) => {
             if (o.name === name) state = 'called';
           },
-          judged: (o, e) => {
+          [FINAL_CHECK_ENDED]: (o, e) => {
             if (o.name !== name) return;
             state = 'ended';
-            context.count('judged', `${name} final checks`);
+            context.count(CHECKED_SECTION, `${name} final checks`);
             if (o.problem === null) return;
             const { compared, couldNotRun, ...problem } = o.problem;
             if (couldNotRun !== undefined) {

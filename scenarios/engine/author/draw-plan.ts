@@ -22,6 +22,7 @@ import type { Fault, Nemesis } from '../../../sim/faults.ts';
 import { restCutOff } from '../../../sim/nemesis/partitions.ts';
 import type { DelaySpec, Episode, NetworkPlan } from '../../../sim/plan.ts';
 import { streamOf, type Stream } from '../../../sim/random.ts';
+import { faultPhaseField } from '../../../sim/released-names.ts';
 import { selectorOf } from '../../../sim/targets.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { drawClocks, drawNetwork, driftBound } from './conditions.ts';
@@ -114,7 +115,7 @@ export function drawPlan(source: PlanSource, seed: number, streams = 'plan'): Sc
       },
       clocks: drawClocks(servers + clients, drift, conditions, stream('clocks')),
       episodes,
-      phases: { weatherUs: faultPhaseUs, quorumUs, allUs, quorum },
+      phases: { ...faultPhaseField(faultPhaseUs), quorumUs, allUs, quorum },
       ...(atlas.length > 0 && { atlas }),
     },
     configuration,
@@ -137,7 +138,7 @@ function drawLoads(
       ...cluster,
       client,
       faultPhaseUs,
-      weatherUs: faultPhaseUs,
+      ...faultPhaseField(faultPhaseUs),
       totalUs,
       random,
       common: stream('load'),
@@ -250,7 +251,7 @@ function drawEpisodes(
     const context = {
       servers,
       clients,
-      weatherUs: faultPhaseUs,
+      ...faultPhaseField(faultPhaseUs),
       random,
       atlas,
       services: system.services,

@@ -3,6 +3,7 @@ import type { Group } from '../../../core/groups/host.ts';
 import { isBlank, shown } from '../../../core/text/bad-option.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
+import { goalsField } from '../../../reports/result/released-names.ts';
 import { defined } from '../../../sim/defined.ts';
 import type { Fault } from '../../../sim/faults.ts';
 import { builtInFaults } from '../../../sim/nemesis/built-in.ts';
@@ -19,6 +20,7 @@ import type {
   Target,
 } from '../../../sim/plan.ts';
 import { streamOf } from '../../../sim/random.ts';
+import { faultPhaseField } from '../../../sim/released-names.ts';
 import { MATCHED, REQUEST } from '../../../sim/targets.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { isAtEnd } from './at-end.ts';
@@ -258,7 +260,7 @@ class Exactly {
     if (atEnd.length > 0 && allUs > 0) this.#clients = Math.max(1, this.#clients);
     const hosts = servers + this.#clients;
     const all = [...Array(hosts).keys()];
-    const phases = { weatherUs: faultPhaseUs, quorumUs, allUs, quorum: firstHealed ?? all };
+    const phases = { ...faultPhaseField(faultPhaseUs), quorumUs, allUs, quorum: firstHealed ?? all };
     const damaged = faults.filter(({ known }) => known.damages === true);
     const atlas = [...new Set(damaged.flatMap(({ episode: { target } }) => hostsIn(target) ?? all))]
       .filter((host) => host < servers)
@@ -326,7 +328,7 @@ class Exactly {
     return {
       ...this.#scenario,
       minSeeds: neverChecked,
-      reach: [],
+      ...goalsField([]),
       faults: [...used],
       mixed: undefined,
       plan: allUs === 0 ? plan : settling,

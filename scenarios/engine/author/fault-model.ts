@@ -12,6 +12,7 @@ import type { DrawContext, Fault, Nemesis } from '../../../sim/faults.ts';
 import type { Episode, WorldPlan } from '../../../sim/plan.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';
 import { streamOf } from '../../../sim/random.ts';
+import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { aimedObservations, needsRequest } from '../../../sim/targets.ts';
 import { FaultLimits, hostsHitAtOnce, observationsAwaited, turnsOf, type Draft } from './fault-limits.ts';
 import { drawFrom, isMix } from './faults.ts';
@@ -135,11 +136,17 @@ class FaultModel {
     const byHosts = madeAt(this.#limits, source, () => new Map<string, FaultLimits>());
     return madeAt(byHosts, `${servers} ${clients} ${atlas.join()}`, () => {
       const { spec, system } = this.#scenario;
-      const weatherUs = (spec?.durationMs ?? 0) * 1_000;
-      const context = { servers, clients, atlas, weatherUs, services: system.services };
+      const faultPhaseUs = (spec?.durationMs ?? 0) * 1_000;
+      const context = {
+        servers,
+        clients,
+        atlas,
+        ...faultPhaseField(faultPhaseUs),
+        services: system.services,
+      };
       const { item } = source;
       const runs = item === null ? [] : inUtc(() => drawRuns(item, context));
-      return new FaultLimits(runs, servers + clients, weatherUs);
+      return new FaultLimits(runs, servers + clients, faultPhaseUs);
     });
   }
 }
@@ -208,7 +215,7 @@ function distanceUs(earlier: Episode | null, later: Episode): number {
 /** The end of the fault phase may cut any fault short. */
 function keepsLength(limits: FaultLimits, from: Episode, to: Episode, { phases }: WorldPlan): boolean {
   const { least, most } = limits.durationsUs(from);
-  const leftUs = phases.weatherUs - startOf(to);
+  const leftUs = faultPhaseUsOf(phases) - startOf(to);
   return (
     to.durationUs >= Math.min(least, from.durationUs, leftUs) &&
     Math.min(to.durationUs, leftUs) <= Math.max(most, from.durationUs)
@@ -228,7 +235,7 @@ function leastLastedUs(limits: FaultLimits, episode: Episode, world: WorldPlan):
 }
 
 function lastedUs(episode: Episode, { phases }: WorldPlan): number {
-  return Math.min(episode.durationUs, phases.weatherUs - startOf(episode));
+  return Math.min(episode.durationUs, faultPhaseUsOf(phases) - startOf(episode));
 }
 
 /** Without an episode, the later ones of its class come a turn sooner. */

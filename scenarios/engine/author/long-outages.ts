@@ -9,6 +9,7 @@ import type { ReplicaTimings } from '../../../properties/property.ts';
 import { oneOf } from '../../../sim/distributions.ts';
 import { isolated, restCutOff } from '../../../sim/nemesis/partitions.ts';
 import type { Episode, WorldPlan } from '../../../sim/plan.ts';
+import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { faultsOf } from './plan-parts.ts';
 import type { ScenarioPlan } from './scenario.ts';
 
@@ -65,14 +66,14 @@ function withTotalOutage(plan: ScenarioPlan, durationUs: number, random: Random)
   const outage = Array.from({ length: servers - spared }, (_, i) => ({
     id: episodes.length + 1 + i,
     fault: isolated.id,
-    when: { atUs: phases.weatherUs },
+    when: { atUs: faultPhaseUsOf(phases) },
     durationUs,
     target: { hosts: [(first + i) % servers] },
     args: {},
   }));
   return withPhases(
     plan,
-    { ...phases, weatherUs: phases.weatherUs + durationUs },
+    { ...phases, ...faultPhaseField(faultPhaseUsOf(phases) + durationUs) },
     outage,
     LIGHT_LOAD_WAIT_US,
   );
@@ -89,11 +90,11 @@ function withPhases(
   const before = world.phases;
   const cutOff = world.episodes
     .filter(({ fault }) => fault === restCutOff.id)
-    .map((one) => ({ ...one, when: { atUs: phases.weatherUs - 1 }, durationUs: phases.quorumUs + 1 }));
+    .map((one) => ({ ...one, when: { atUs: faultPhaseUsOf(phases) - 1 }, durationUs: phases.quorumUs + 1 }));
   // The operations that were drawn for the usual healing must last through the long one.
-  const restUs = phases.weatherUs + phases.quorumUs + phases.allUs - before.weatherUs;
+  const restUs = faultPhaseUsOf(phases) + phases.quorumUs + phases.allUs - faultPhaseUsOf(before);
   const factor = Math.ceil(restUs / (before.quorumUs + before.allUs));
-  const slowsDown = { fromUs: before.weatherUs, waitUs, factor };
+  const slowsDown = { fromUs: faultPhaseUsOf(before), waitUs, factor };
   return {
     ...plan,
     world: { ...world, phases, episodes: [...faultsOf(plan), ...cutOff, ...added] },

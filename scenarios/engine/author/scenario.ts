@@ -59,6 +59,11 @@ export interface ClientProcess extends Process {
    * @param ended receives the thrown error, or null, and what to do about it. With `obstacle`, such as `db
    *   refused the connection`, the function could not run: it is tried again
    */
+  finalCheck?(
+    name: string,
+    ended: (error: unknown, advice?: readonly string[], obstacle?: string) => void,
+  ): void;
+  /** @deprecated Use `finalCheck`, which wins if both are set. */
   judge?(name: string, ended: (error: unknown, advice?: readonly string[], obstacle?: string) => void): void;
 }
 
@@ -354,7 +359,7 @@ export interface Scenario {
   readonly endsEarly?: boolean;
   /** Set if its result is a report card. @internal */
   readonly card?: CardLayout;
-  readonly reach: readonly CoverageGoal[];
+  readonly reach: readonly CoverageGoal[]; // released name
   readonly progressBoundUs: number;
   /** Bound of the clocks' drift. A plan that exceeds it switches off properties that assume `drift<=rho`. */
   readonly rhoPpm: number;

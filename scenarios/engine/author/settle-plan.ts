@@ -1,6 +1,7 @@
 /** Gives the properties of a scenario time to wait until the system has settled. */
 import type { Property } from '../../../properties/property.ts';
 import { streamOf } from '../../../sim/random.ts';
+import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { withWorld } from './plan-parts.ts';
 import type { ScenarioPlan } from './scenario.ts';
 
@@ -35,7 +36,7 @@ export function withPauses(plan: ScenarioPlan): ScenarioPlan {
   const random = streamOf(seed, 'plan/pauses');
   const length = random.below(2) === 0 ? 0 : random.between(...PAUSES);
   const pausesUs = Array.from({ length }, () =>
-    random.between(Math.ceil(phases.weatherUs / 10), phases.weatherUs),
+    random.between(Math.ceil(faultPhaseUsOf(phases) / 10), faultPhaseUsOf(phases)),
   );
   return withWorld(plan, { phases: { ...phases, pausesUs: pausesUs.sort((a, b) => a - b) } });
 }
@@ -56,6 +57,7 @@ export function withAfterwardsOf(drawn: ScenarioPlan, plan: ScenarioPlan): Scena
 
 /** When the usual load ends, in a plan that settles. Null: it does not settle, or was cut before that. */
 export function settlesFromUs({ world: { phases } }: ScenarioPlan): number | null {
-  const { weatherUs: faultPhaseUs, quorumUs, allUs, settlesAfterUs } = phases;
+  const { quorumUs, allUs, settlesAfterUs } = phases;
+  const faultPhaseUs = faultPhaseUsOf(phases);
   return settlesAfterUs === undefined || allUs === 0 ? null : faultPhaseUs + quorumUs + settlesAfterUs;
 }

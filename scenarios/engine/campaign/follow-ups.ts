@@ -4,6 +4,7 @@
  */
 import { kindOfWarning, requestsIn, type WarningLines } from '../../../properties/finding.ts';
 import { placesOf } from '../../../reports/result/places.ts';
+import { setWarnings, warningsOf } from '../../../reports/result/released-names.ts';
 import type { WarningKind } from '../../../reports/result/warnings.ts';
 import { addLedTo, type ScenarioTally, type ViolationKind } from '../../../reports/result/tally.ts';
 import { defined } from '../../../sim/defined.ts';
@@ -122,10 +123,8 @@ export class FollowUps {
 }
 
 /** The warnings of this seed that no lower one has, and whose lines only stack traces can tell. */
-function unplacedWarnings(
-  { suspicions: warnings = [] }: ScenarioTally,
-  seed: number,
-): readonly WarningKind[] {
+function unplacedWarnings(tally: ScenarioTally, seed: number): readonly WarningKind[] {
+  const warnings = warningsOf(tally) ?? [];
   return warnings.filter(
     (one) =>
       one.seed === seed &&
@@ -142,8 +141,11 @@ function addPlaces(
   places: readonly WarningLines[],
 ): void {
   const kinds = warnings.map(kindOfWarning);
-  tally.suspicions = tally.suspicions?.map((warning) => ({
-    ...warning,
-    finding: { ...warning.finding, ...places[kinds.indexOf(kindOfWarning(warning))] },
-  }));
+  setWarnings(
+    tally,
+    warningsOf(tally)?.map((warning) => ({
+      ...warning,
+      finding: { ...warning.finding, ...places[kinds.indexOf(kindOfWarning(warning))] },
+    })),
+  );
 }

@@ -2,6 +2,7 @@
 import type { Finding } from '../../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
 import { emptyMeasures } from '../../../reports/result/measures.ts';
+import { checkMsField, goalHitsField } from '../../../reports/result/released-names.ts';
 import { noCounts } from '../../../reports/result/tally.ts';
 import { exact } from '../../../reports/words/figures.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
@@ -48,13 +49,13 @@ export function resultUpTo(finding: Finding, ref: ScenarioRef, seed: number, ela
     events: finding.seq,
     virtualUs: finding.at,
     elapsedMs,
-    judgeMs: 0,
+    ...checkMsField(0),
     findings: [finding],
     undecided: [],
     switchedOff: [],
     faults: {},
     touched: {},
-    reach: {},
+    ...goalHitsField({}),
     counts: { ...noCounts, finalTerm: 0, snapshotsInstalled: 0, bytesWritten: 0 },
     measures: emptyMeasures(),
     resolutions: [],

@@ -4,6 +4,7 @@ import { HistoryRecorder } from '../../../properties/history/history.ts';
 import { isLinearizability } from '../../../properties/history/linearizability/linearizable.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { isBuiltIn } from '../../../properties/history/linearizability/models-by-name.ts';
+import { warningsField, warningsOf } from '../../../reports/result/released-names.ts';
 import { defined } from '../../../sim/defined.ts';
 import { withWholeMessages } from '../../../sim/digest.ts';
 import { planLengthUs } from '../../../sim/plan.ts';
@@ -95,7 +96,7 @@ export function replayJob(
   const runOnce = (): SeedResult =>
     printingTo(
       (line) => lines.printed(line),
-      () => run(scenario, seed, { ...options, secondRuns: false, tellStory: !request.trace }),
+      () => run(scenario, seed, { ...options, secondRuns: false, withTimeline: !request.trace }),
     );
   const own = request.isWhole === true ? withWholeMessages(runOnce) : runOnce();
   const linesAfter = isOwnTrace ? lines.linesAfter(own.events, own.virtualUs) : [];
@@ -107,7 +108,7 @@ export function replayJob(
     undecided: own.undecided.filter(
       ({ property }) => undecided?.some((open) => open.property === property) ?? true,
     ),
-    ...(warnings.length > 0 && { suspicions: [...(own.suspicions ?? []), ...warnings] }),
+    ...(warnings.length > 0 && warningsField([...(warningsOf(own) ?? []), ...warnings])),
   };
   const [finding] = ran.findings;
   // The run for the timeline is not traced.
@@ -145,7 +146,7 @@ export function replayJob(
     seedEpoch,
     difference: null,
     // The warnings of a seed's trials come from other runs.
-    suspected: result.suspicions
+    suspected: warningsOf(result)
       ?.slice(0, result.runs === undefined ? warningsToldMax : 0)
       .map((one) => explainSeed(scenario, seed, one.finding, { ...options, findIsolation: false })),
     uncalled: scenario.properties

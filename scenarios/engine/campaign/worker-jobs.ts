@@ -1,4 +1,5 @@
 /** The jobs that a worker does for any scenario. Each loads only the code that it needs. */
+import { warningsOf } from '../../../reports/result/released-names.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import { planOf } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
@@ -30,12 +31,13 @@ export async function testbedJob(
           return { type: 'second-run', nearMisses: {} };
         const options = {
           secondRuns: true,
-          tellStory: false,
+          withTimeline: false,
           onProgress,
           onSecondRun: announcing(worker.send),
         };
-        const { secondRun, suspicions = [], undecided } = runSeed(scenario, request.seed, options);
-        const warnings = suspicions.filter(({ finding }) => finding.rule === NEAR_MISS);
+        const result = runSeed(scenario, request.seed, options);
+        const { secondRun, undecided } = result;
+        const warnings = (warningsOf(result) ?? []).filter(({ finding }) => finding.rule === NEAR_MISS);
         return { type: 'second-run', nearMisses: { secondRun, warnings, undecided } };
       };
     case 'run':
@@ -118,7 +120,7 @@ export function runJob(
   const result = run(scenario, seed, {
     plan,
     secondRuns: true,
-    tellStory: false,
+    withTimeline: false,
     onProgress: beat,
     ...(locate && { onEntering, onSecondRun: announcing(send) }),
   });
@@ -141,7 +143,7 @@ export function runJob(
     // Only a replay compares checkpoints, and only for violations.
     result: violated ? result : { ...result, checkpoints: [] },
     // A client may have changed its arguments.
-    plan: violated || result.suspicions !== undefined ? scenario.plan(seed) : null,
+    plan: violated || warningsOf(result) !== undefined ? scenario.plan(seed) : null,
     seedEpoch,
     difference: verified?.same === false ? verified.message : null,
   };

@@ -2,6 +2,7 @@
 import { mergeCauses } from '../../../reports/result/card/causes.ts';
 import { dropRepeatedWarnings } from '../../../reports/result/findings.ts';
 import { placesOf } from '../../../reports/result/places.ts';
+import { setWarnings, warningsOf } from '../../../reports/result/released-names.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
 import { defined } from '../../../sim/defined.ts';
 import { envFilesRead } from '../../../sim/platform/env-files.ts';
@@ -16,15 +17,18 @@ export function locate(campaign: CampaignTally, scenarios: readonly ScenarioDesc
     dropRepeatedWarnings(tally);
     const { folders } = defined(scenarios[i], 'each tally has its scenario');
     const sources = new SourceFiles(folders);
-    if (tally.kinds.length + (tally.suspicions?.length ?? 0) > 0)
+    if (tally.kinds.length + (warningsOf(tally)?.length ?? 0) > 0)
       tally.folders = folders?.map((folder) => shownPath(folder) || '.');
     if (envFilesRead.all.size > 0)
       tally.envFiles = [...envFilesRead.all.keys()].map((file) => shownPath(file)).sort();
     for (const kind of tally.kinds) kind.identity = identityOf(kind.told, sources);
     mergeCauses(tally);
-    tally.suspicions = tally.suspicions?.map((one) => ({
-      ...one,
-      places: placesOf(one).flatMap((place) => sources.find(place) ?? []),
-    }));
+    setWarnings(
+      tally,
+      warningsOf(tally)?.map((one) => ({
+        ...one,
+        places: placesOf(one).flatMap((place) => sources.find(place) ?? []),
+      })),
+    );
   }
 }

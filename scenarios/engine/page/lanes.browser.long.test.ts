@@ -42,7 +42,7 @@ const run = lanesPage({
     { sent: 4, received: 5 },
     { sent: 4, received: -1, to: 2 },
   ],
-  timelineEvents: [0, 1, 4],
+  stepEvents: [0, 1, 4],
   operations: {
     id: [7],
     host: [3],
@@ -62,7 +62,7 @@ const run = lanesPage({
 /** The same, with 400 events before it on n1. */
 function longSlice(): RunPage {
   const events = Array.from({ length: 400 }, (_, i) => ({ at: 1000 * i, host: 1 }));
-  return lanesPage({ servers: 3, hosts: 4, events, timelineEvents: [399] });
+  return lanesPage({ servers: 3, hosts: 4, events, stepEvents: [399] });
 }
 
 /**
@@ -82,7 +82,7 @@ const crowded = lanesPage({
     { at: 2_000_000, host: 0 },
   ],
   messages: [{ sent: 2, received: -1, to: 2 }],
-  timelineEvents: [1, 2, 3, 5],
+  stepEvents: [1, 2, 3, 5],
   faults: [partition([[0, 1], [2]], 0, 2_000_000)],
   operations: {
     id: [7],
@@ -131,7 +131,7 @@ const unheard = lanesPage({
   hosts: 2,
   events: Array.from({ length: 52 }, (_, i) => ({ at: 1000 * i, host: i < 50 ? 1 : 0 })),
   slice: [50, 51],
-  timelineEvents: [50, 51],
+  stepEvents: [50, 51],
   operations: {
     id: Array.from({ length: 51 }, (_, i) => i),
     host: Array.from({ length: 51 }, () => 1),
@@ -159,7 +159,7 @@ const oneWay = lanesPage({
     { at: 12_000_000, host: 0 },
   ],
   messages: [{ sent: 0, received: -1, to: 2 }],
-  timelineEvents: [0, 3],
+  stepEvents: [0, 3],
   faults: [
     {
       fault: 'partition-one-way',
@@ -200,7 +200,7 @@ beforeAll(() => {
         servers: 14,
         hosts: 14,
         events: [0, 1, 2].map((host) => ({ at: 1000 * host, host })),
-        timelineEvents: [0, 2],
+        stepEvents: [0, 2],
       }),
     ],
     [
@@ -614,7 +614,7 @@ describe(`the lanes${whySkipped}`, () => {
     expect(await lanes.page.locator('.lanes-list').innerText()).toContain('heard by no host');
   });
 
-  it('numbers of the story never cover each other', async () => {
+  it('numbers of the timeline never cover each other', async () => {
     const lanes = await LanesOf.open('crowded');
     await lanes.page.keyboard.press('t');
     const numbers = (await lanes.texts()).filter(({ text, y }) => /^\d$/.test(text) && y < 22);

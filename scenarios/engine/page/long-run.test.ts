@@ -50,14 +50,14 @@ test('outside the window there is nothing but what happened before the violation
   expect(strangers).toEqual([]);
 });
 
-test('operations, roles, faults and the story are of the whole run', () => {
+test('operations, roles, faults and the timeline are of the whole run', () => {
   for (const part of ['roles', 'hostSpans', 'faults', 'operations'] as const)
     expect(bounded.timeline[part]).toEqual(whole.timeline[part]);
   expect(bounded.timeline.operations.id.length).toBeGreaterThan(2_000);
   expect(bounded.stepEvents.every((event, i) => event >= 0 || bounded.steps[i]!.node === null)).toBe(true);
 });
 
-test('the state at a step of the story is the same, however much is drawn', () => {
+test('the state at a step of the timeline is the same, however much is drawn', () => {
   bounded.stepEvents.forEach((event, i) => {
     if (event < 0) return;
     const state = stateAt(bounded, event, -1);

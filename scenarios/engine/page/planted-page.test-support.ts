@@ -97,7 +97,7 @@ export function plainPage(name: string, seed: number): RunPage {
   const catalogue = catalogued(name);
   const plan = catalogue.plan(seed);
   const recorder = recorderOf(catalogue, plan);
-  const { hash } = runSeed({ ...catalogue, properties: [] }, seed, { plan, recorder, judgeHistory: false });
+  const { hash } = runSeed({ ...catalogue, properties: [] }, seed, { plan, recorder, checkHistory: false });
   const record = recorder.record(name, seed, plan.world);
   const nothing = { finding: null, timeline: [], rule: null, linearizability: null, whatIf: null };
   return runPageOf({ record, about: aboutOf(record, hash), ...nothing });

@@ -40,7 +40,7 @@ function sliceEvents({
 }
 
 describe.each(planted.map(([property]) => property))('the page of a violated %s', (property) => {
-  test('its slice has every step of the story, and little more than sixty', () => {
+  test('its slice has every step of the timeline, and little more than sixty', () => {
     const { page } = pageOf(property);
     const slice = sliceEvents(page);
     for (const { seq, node } of page.steps)
@@ -49,7 +49,7 @@ describe.each(planted.map(([property]) => property))('the page of a violated %s'
     expect(slice.length).toBeGreaterThanOrEqual(Math.min(12, page.steps.length));
   });
 
-  test('a step of the story is the event that it names', () => {
+  test('a step of the timeline is the event that it names', () => {
     const { page } = pageOf(property);
     page.steps.forEach(({ seq, node, at }, i) => {
       const event = page.stepEvents[i]!;
@@ -79,7 +79,7 @@ describe.each(planted.map(([property]) => property))('the page of a violated %s'
 
 /** The place of the last step of the timeline: the violation. */
 function violation({ stepEvents }: RunPage): number {
-  return timelineEvents.findLast((event) => event >= 0)!;
+  return stepEvents.findLast((event) => event >= 0)!;
 }
 
 /** The lock of that name, and the holding of a token. */
@@ -285,7 +285,7 @@ test('a stale read: the value that was due, and when it had been written', () =>
   });
 });
 
-test('every verdict is one line that blames nobody, and each side of a pair is a step of the story', () => {
+test('every verdict is one line that blames nobody, and each side of a pair is a step of the timeline', () => {
   for (const [property] of planted) {
     const { verdict, pair } = pageOf(property).page;
     expect(verdict.sentence).toMatch(/^[nc]\d+(’s)? [^\n]+[^.]$/);

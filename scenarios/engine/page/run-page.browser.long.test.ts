@@ -128,7 +128,7 @@ describe.skipIf(whySkipped !== '')(`the page of a run in Chromium${whySkipped}`,
     await expect.poll(() => page.evaluate('getSelection().toString()')).toBe(picturePage().about.command);
   });
 
-  test('in print the whole story is visible, and the lanes are as wide as the paper', async () => {
+  test('in print the whole timeline is visible, and the lanes are as wide as the paper', async () => {
     const { page } = await browser.openPage(files.get('zombie')!);
     await page.emulateMedia({ media: 'print' });
     await page.setViewportSize({ width: 720, height: 1000 });
@@ -154,7 +154,7 @@ describe.skipIf(whySkipped !== '')(`the page of a run in Chromium${whySkipped}`,
     expect(await edge('.step:not(.current)')).toBe(page0);
   });
 
-  test('in a narrow window buttons large enough for fingers move through the story', async () => {
+  test('in a narrow window buttons large enough for fingers move through the timeline', async () => {
     const { page } = await browser.openPage(files.get('picture')!, { width: 390, height: 844 });
     const before = page.getByRole('button', { name: 'Previous step' });
     const box = (await before.boundingBox())!;
@@ -172,7 +172,7 @@ describe.skipIf(whySkipped !== '')(`the page of a run in Chromium${whySkipped}`,
     expect(await violationsOf(page)).toEqual([expect.stringMatching(/^html-has-lang/)]);
   });
 
-  test('without scripts and styles the text has verdict, command and story in this order', async () => {
+  test('without scripts and styles the text has verdict, command and timeline in this order', async () => {
     const bare = readFileSync(files.get('zombie')!, 'utf8').replace(/<style>[\s\S]*?<\/style>/g, '');
     const file = join(browser.folder, 'bare.html');
     writeFileSync(file, bare);

@@ -28,7 +28,7 @@ describe.skipIf(whySkipped !== '')(`the page of a run in Chromium${whySkipped}`,
     expect(complaints).toEqual([]);
   });
 
-  test('it opens at the violation; keys move through the story and its events, and the address follows', async () => {
+  test('it opens at the violation; keys move through the timeline and its events, and the address follows', async () => {
     const { page } = await browser.openPage(files.get('picture')!);
     expect(await shown(page)).toEqual({ step: '10', hash: '' });
     const walk = [

@@ -6,6 +6,7 @@ import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { runPageOf } from '../../../reports/page/data/run-page-of.ts';
 import type { PlacedHistory, RunAbout, RunPage } from '../../../reports/page/run-page.ts';
 import { placesOf } from '../../../reports/result/places.ts';
+import { timelineOf } from '../../../reports/result/released-names.ts';
 import type { Timeline } from '../../../reports/timeline/step.ts';
 import { buildTimeline } from '../../../reports/timeline/timeline.ts';
 import { traitsOf } from '../author/runtime-of.ts';
@@ -111,8 +112,13 @@ export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildTi
   return { page, whatIf: askWhatIf(facts) };
 }
 
-function timelineOfFinding({ result, record }: RecordedRun, finding: Finding, tell: typeof buildTimeline): Timeline {
-  return finding === result.findings[0] && result.story !== undefined ? result.story : tell(record, finding);
+function timelineOfFinding(
+  { result, record }: RecordedRun,
+  finding: Finding,
+  tell: typeof buildTimeline,
+): Timeline {
+  const known = finding === result.findings[0] ? timelineOf(result) : undefined;
+  return known ?? tell(record, finding);
 }
 
 /** The history of clients, checked again in a run that goes to its end. */

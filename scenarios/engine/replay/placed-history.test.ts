@@ -39,7 +39,7 @@ test('a run of several groups that holds shows its busiest object', () => {
   isInOrder(placed.placed);
 });
 
-test('models that did not judge the run are ignored', () => {
+test('models that did not check the run are ignored', () => {
   const scenario = catalogued('zombie-holder');
   const ids = scenario.properties.map((one) => one.id);
   expect(placedHistory(scenario, 1, null, ids)).toBeNull();

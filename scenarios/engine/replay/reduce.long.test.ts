@@ -25,7 +25,7 @@ describe('reduce', () => {
   test('reduces a violating run to a small part', () => {
     const planted = plant(catalogued('crash-during-fsync'), voteNotPersisted);
     const fails = (plan: ScenarioPlan): boolean =>
-      runSeed(planted, 1, { plan, judgeHistory: false }).findings.some((one) => one.property === 'vote-once');
+      runSeed(planted, 1, { plan, checkHistory: false }).findings.some((one) => one.property === 'vote-once');
     const plan = planted.plan(1);
     expect(fails(plan)).toBe(true);
     const smallest = sizeOf(shrink(plan, fails, 400));

@@ -15,6 +15,7 @@
  */
 import { restCutOff } from '../../../sim/nemesis/partitions.ts';
 import type { ClockPlan, DelaySpec, Episode, PhasePlan } from '../../../sim/plan.ts';
+import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { isMinority } from '../author/draw-plan.ts';
 import { constant } from '../author/exactly.ts';
 import { faultModelOf } from '../author/fault-model.ts';
@@ -60,7 +61,7 @@ export function sizeOf(plan: ScenarioPlan): {
     clients,
     episodes: faultsOf(plan).length,
     operations: plan.clients.reduce((sum, client) => sum + client.operations.length, 0),
-    virtualUs: phases.weatherUs + phases.quorumUs + phases.allUs,
+    virtualUs: faultPhaseUsOf(phases) + phases.quorumUs + phases.allUs,
   };
 }
 
@@ -214,17 +215,18 @@ export function withPhases(plan: ScenarioPlan, change: Partial<PhasePlan>): Scen
   const episodes = plan.world.episodes.flatMap((episode): readonly Episode[] => {
     if (episode.fault === restCutOff.id) {
       if (phases.quorumUs === 0) return [];
-      return [{ ...episode, when: { atUs: phases.weatherUs - 1 }, durationUs: phases.quorumUs + 1 }];
+      return [{ ...episode, when: { atUs: faultPhaseUsOf(phases) - 1 }, durationUs: phases.quorumUs + 1 }];
     }
-    return startOf(episode) < phases.weatherUs ? [episode] : [];
+    return startOf(episode) < faultPhaseUsOf(phases) ? [episode] : [];
   });
   return withWorld(plan, { phases, episodes });
 }
 
 function* shorter(plan: ScenarioPlan): Generator<ScenarioPlan> {
   const { phases, episodes } = plan.world;
-  for (const faultPhaseUs of [Math.floor(phases.weatherUs / 4), Math.floor(phases.weatherUs / 2)]) {
-    if (faultPhaseUs >= shortestFaultPhaseUs) yield withPhases(plan, { weatherUs: faultPhaseUs });
+  const wholeUs = faultPhaseUsOf(phases);
+  for (const faultPhaseUs of [Math.floor(wholeUs / 4), Math.floor(wholeUs / 2)]) {
+    if (faultPhaseUs >= shortestFaultPhaseUs) yield withPhases(plan, faultPhaseField(faultPhaseUs));
   }
   if (phases.allUs > 0) yield withPhases(plan, { allUs: 0 });
   if (phases.quorumUs > 0) yield withPhases(plan, { quorumUs: 0 });

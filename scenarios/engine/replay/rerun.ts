@@ -31,7 +31,7 @@ export function rerun(
   isSought: (finding: Finding) => boolean,
   watchers: Pick<RunOptions, 'recorder' | 'listener' | 'onProgress' | 'onSend'>,
 ): Rerun {
-  const options = { ...inputs, ...watchers, tellStory: false };
+  const options = { ...inputs, ...watchers, withTimeline: false };
   try {
     return checked(runSeed(scenario, inputs.plan.world.seed, options), isSought);
   } catch (error) {

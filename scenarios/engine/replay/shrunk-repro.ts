@@ -1,6 +1,7 @@
 /** The repro of a shrunk run, and what reports tell of it. */
 import { basename } from 'node:path';
 import { hostName, hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
+import { timelineField, timelineOf } from '../../../reports/result/released-names.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import type { ExplainedViolation } from '../../../reports/result/tally.ts';
 import type { Explained } from '../../../reports/timeline/explanation.ts';
@@ -78,20 +79,12 @@ export function shrunkViolation(
 
 /** Collects what a run itself tells of a violation. The timeline is that of the first one. */
 export function violationOf(
-  {
-    scenario,
-    seed,
-    findings,
-    inForce,
-    lastEvents,
-    story: timeline,
-    isolation,
-    explanation,
-    secondRun,
-  }: SeedResult,
+  result: SeedResult,
   run: RunHosts,
-  finding = defined(findings[0], 'the run has a violation'),
+  finding = defined(result.findings[0], 'the run has a violation'),
 ): Omit<ExplainedViolation, 'repro' | 'file'> {
+  const { scenario, seed, findings, inForce, lastEvents, isolation, explanation, secondRun } = result;
+  const timeline = timelineOf(result);
   const reported = {
     scenario,
     seed,
@@ -101,5 +94,7 @@ export function violationOf(
     lastEvents,
     nearMiss: secondRun?.nearMiss,
   };
-  return finding === findings[0] ? { ...reported, story: timeline, isolation, explanation } : reported;
+  return finding === findings[0]
+    ? { ...reported, ...timelineField(timeline), isolation, explanation }
+    : reported;
 }

@@ -60,7 +60,7 @@ describe('a stale vote that is counted', () => {
     });
   });
 
-  test('is reseeded at ten ascending instants, which include the steps of the story', () => {
+  test('is reseeded at ten ascending instants, which include the steps of the timeline', () => {
     const { instants } = question;
     expect(instants).toHaveLength(10);
     expect(
@@ -108,7 +108,7 @@ describe('a server that does not catch up, and does nothing any more', () => {
 test('a reseeded run has the checkpoints of the run up to its instant', () => {
   const { scenario, facts } = violating('linearizable-register', 'read-by-role', 'follower-reads', 2);
   const { seed, checkpoints } = facts.result;
-  const options = { plan: facts.plan, tellStory: false, untilUs: 5_000_000, judgeHistory: false };
+  const options = { plan: facts.plan, withTimeline: false, untilUs: 5_000_000, checkHistory: false };
   const again = runSeed(scenario, seed, { ...options, reseedAt: { seq: 5_500, salt: 3 } });
   expect(again.checkpoints.slice(0, 5)).toEqual(checkpoints.slice(0, 5));
   expect(again.checkpoints[5]).not.toBe(checkpoints[5]);
@@ -169,7 +169,7 @@ describe('bounds', () => {
   test('a run that held is refused', () => {
     const held = catalogued('leader-crash');
     const plan = held.plan(1);
-    const result = runSeed(held, 1, { judgeHistory: false });
+    const result = runSeed(held, 1, { checkHistory: false });
     expect(() =>
       askWhatIf({ plan, result, timeline: [], steps: { seq: [], at: [] }, progressBoundUs: 0 }),
     ).toThrow('this run passed');

@@ -29,6 +29,7 @@ import { calmFrom, faultsOf, strikeOf } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { faultOnHosts } from '../../../reports/words/fault-words.ts';
+import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { rerun, throwUnlessUnsupported, withoutFaults, type RunInputs } from './rerun.ts';
 
 /**
@@ -139,7 +140,8 @@ export function askWhatIf(
   const conflict = atEnd || ofHistory || isShownWhole ? reported : finding;
   const foundUs = ofHistory ? conflict.at : finding.at;
   // The functions at the end may run much later in another run.
-  const { weatherUs: faultPhaseUs, settlesAfterUs } = plan.world.phases;
+  const { settlesAfterUs } = plan.world.phases;
+  const faultPhaseUs = faultPhaseUsOf(plan.world.phases);
   const hasSettled = settlesAfterUs !== undefined && finding.at > faultPhaseUs;
   const checkedLast = hasSettled || plan.atEnd?.includes(finding.property) === true;
   // So may a stage of the load.

@@ -6,6 +6,7 @@ import { max, range } from 'd3-array';
 import type { DrawContext, EpisodeDraft, Fault, FaultControl } from '../../../sim/faults.ts';
 import type { Episode } from '../../../sim/plan.ts';
 import { streamOf } from '../../../sim/random.ts';
+import { faultPhaseField } from '../../../sim/released-names.ts';
 import type { AllowedRestarts } from '../../../sim/rounds/round.ts';
 import { selectorOf } from '../../../sim/targets.ts';
 import { awayLimits, drawFrom } from '../author/faults.ts';
@@ -55,7 +56,7 @@ function crashesOf({ faults, system }: Scenario, spec: ScenarioSpec, { servers, 
   const context = {
     servers,
     clients,
-    weatherUs: spec.durationMs * 1_000,
+    ...faultPhaseField(spec.durationMs * 1_000),
     atlas: [],
     services: system.services,
   };

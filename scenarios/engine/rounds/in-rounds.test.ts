@@ -147,7 +147,7 @@ describe('a short run', () => {
     { when: 'settled' },
   );
 
-  test.each([progress, recovered])('waits for $id as long as progress would, and then judges it', (one) => {
+  test.each([progress, recovered])('waits for $id as long as progress would, and then checks it', (one) => {
     expect(verdictsOf(9_000_000, [one])).toEqual(new Set());
     expect(verdictsOf(Infinity, [one])).toEqual(new Set([one.id]));
   });

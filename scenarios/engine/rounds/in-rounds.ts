@@ -2,6 +2,7 @@
 import { shown } from '../../../core/text/bad-option.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
 import type { Property } from '../../../properties/property.ts';
+import { withoutGoals } from '../../../reports/result/released-names.ts';
 import type { Nemesis } from '../../../sim/faults.ts';
 import { count } from '../../../sim/nemesis/number-rules.ts';
 import { streamOf } from '../../../sim/random.ts';
@@ -67,7 +68,7 @@ export function inRounds(usual: Scenario, options: RoundsOptions = {}): Scenario
   const pace = (): Pace => (known ??= paceOfRounds(measuredPace(usual), timeoutMs));
   const restarts = allowedRestarts(usual, spec, { servers: fewest, clients: [usual.clients].flat()[0] ?? 0 });
   const mayRestart = restarts.mayCrash.length + restarts.mayLosePower.length > 0;
-  const { coverageGoals: _goals, reach: _reach, ...kept } = spec;
+  const { coverageGoals: _goals, ...kept } = withoutGoals(spec);
   const short: ScenarioSpec = {
     ...kept,
     name,

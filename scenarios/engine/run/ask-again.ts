@@ -5,6 +5,7 @@
  */
 import { progress } from '../../../properties/progress.ts';
 import { raftSafety } from '../../../properties/raft/groups.ts';
+import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import type { SeedResult } from './run-contract.ts';
 import { optionsOfSecondRun, withViolation } from './second-runs.ts';
@@ -43,7 +44,7 @@ function withAddedClient(plan: ScenarioPlan, probes: readonly unknown[]): Scenar
   const { world } = plan;
   const { phases, hostNames } = world;
   const host = world.servers + world.clients;
-  const healings = [phases.weatherUs, phases.weatherUs + phases.quorumUs];
+  const healings = [faultPhaseUsOf(phases), faultPhaseUsOf(phases) + phases.quorumUs];
   const operations = healings.flatMap((atUs) =>
     probes.map((op) => ({ waitUs: 0, notBeforeUs: atUs + AFTER_HEALING_US, op })),
   );

@@ -8,6 +8,12 @@ import { isLinearizability } from '../../../properties/history/linearizability/l
 import { perGroup, routed } from '../../../properties/per-group.ts';
 import type { Handlers, Property } from '../../../properties/property.ts';
 import { Watchers, type RunFacts } from '../../../properties/watchers.ts';
+import {
+  checkMsField,
+  goalHitsField,
+  goalsOf,
+  warningsField,
+} from '../../../reports/result/released-names.ts';
 import type { FaultData } from '../../../reports/result/tally.ts';
 import { defined } from '../../../sim/defined.ts';
 import { restCutOff } from '../../../sim/nemesis/partitions.ts';
@@ -19,6 +25,7 @@ import { findData } from './dump-data.ts';
 import { headlineFirst } from './headline-first.ts';
 import { noteCounter } from './note-counter.ts';
 import type { ChosenProperties } from './properties-for.ts';
+import { SEARCH_STREAM } from './released-names.ts';
 import type { SeedResult } from './run-contract.ts';
 import { RunMeasures } from './run-measures.ts';
 import { countsOf, faultsAround, Tally } from './run-tally.ts';
@@ -124,15 +131,15 @@ export class Checkers {
       events: world.events,
       virtualUs: world.nowUs,
       elapsedMs: performance.now() - this.#startedAt,
-      judgeMs: this.#checkMs,
+      ...checkMsField(this.#checkMs),
       findings,
-      ...(warnings.length > 0 && { suspicions: warnings }),
+      ...(warnings.length > 0 && warningsField(warnings)),
       ...(counters !== undefined && { counters }),
       undecided: watchers.undecided,
       switchedOff: this.properties.off,
       faults,
       touched: byFault(scenario, world.touched),
-      reach: this.#goalHits,
+      ...goalHitsField(this.#goalHits),
       counts: countsOf(world, watchers, this.tally, faults),
       measures: this.#measures.taken(),
       resolutions: world.resolutions,
@@ -155,7 +162,7 @@ export class Checkers {
       rhoPpm: scenario.rhoPpm,
       timings: scenario.system.timings?.(plan.configuration),
       maxStates: STATES_MAX,
-      searchAnyway: streamOf(seed, 'judge/search').below(SEARCH_EVERY) === 0,
+      searchAnyway: streamOf(seed, SEARCH_STREAM).below(SEARCH_EVERY) === 0,
       onProgress: () => options.onProgress?.(this.#world?.nowUs ?? 0),
       thrown: () => describeThrown(this.#world?.thrown),
       ignore: plan.ignore,
@@ -178,7 +185,7 @@ function byFault(
   return all;
 }
 
-/** @returns how often each reach has happened so far, and the handlers that count it */
+/** @returns how often each coverage goal has happened so far, and the handlers that count it */
 function countGoals(
   scenario: Scenario,
   { groups }: ScenarioPlan,
@@ -186,7 +193,7 @@ function countGoals(
 ): { readonly hits: Record<string, number>; readonly handlers: readonly Handlers[] } {
   // No prototype, so that `__proto__` is an ordinary name.
   const goals = Object.create(null) as Record<string, number>;
-  const handlers = scenario.reach.map((item) => {
+  const handlers = goalsOf(scenario).map((item) => {
     goals[item.name] = 0;
     const hit = (): void => {
       goals[item.name] = defined(goals[item.name], 'each goal has a count') + 1;

@@ -7,12 +7,15 @@
 import assert, { type AssertionError } from 'node:assert';
 import type { ObservationOf } from '../../../core/observe.ts';
 import type { Ports, Process } from '../../../core/ports.ts';
+import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../../core/released-names.ts';
 import { formatError, valuesOf } from '../../../core/text/errors.ts';
+import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { supervisorOf } from '../../../sim/supervisor.ts';
 import type { World } from '../../../sim/world.ts';
 import type { ClientProcess, ScenarioPlan } from '../author/scenario.ts';
 import { FINAL_CALLS_TIMER } from './load-timer.ts';
 import type { Load } from './load-driver.ts';
+import { finalCheckOf } from './released-names.ts';
 
 /** How often to check whether the clients are done. */
 const LOOK_US = 50_000;
@@ -53,7 +56,8 @@ export class FinalCalls {
   ) {
     this.#framesOf = framesOf;
     this.#loadIsOver = loadIsOver;
-    const { weatherUs: faultPhaseUs, quorumUs, allUs } = plan.world.phases;
+    const { quorumUs, allUs } = plan.world.phases;
+    const faultPhaseUs = faultPhaseUsOf(plan.world.phases);
     this.#names = names;
     this.#loads = loads;
     this.#world = world;
@@ -109,9 +113,10 @@ export class FinalCalls {
       return;
     }
     const beganUs = this.#world().nowUs;
-    ports.emit({ kind: 'judging', name });
-    assert(client.judge !== undefined, 'a client that has final calls can make them');
-    client.judge(name, (error, advice = [], obstacle) => {
+    ports.emit({ kind: FINAL_CHECK_BEGAN, name });
+    const finalCheck = finalCheckOf(client);
+    assert(finalCheck !== undefined, 'a client that has final calls can make them');
+    finalCheck(name, (error, advice = [], obstacle) => {
       const pauseUs = obstacle === undefined ? null : this.#pauseUs(tries, beganUs);
       if (pauseUs !== null) return again({ i, tries: tries + 1 }, pauseUs);
       const couldNotRun = obstacle === undefined ? {} : { couldNotRun: { tries, obstacle } };
@@ -119,7 +124,7 @@ export class FinalCalls {
         error === null
           ? null
           : { ...problemOf(error, [...this.#framesOf(error), ...advice]), ...couldNotRun };
-      ports.emit({ kind: 'judged', name, problem });
+      ports.emit({ kind: FINAL_CHECK_ENDED, name, problem });
       this.#call(ports, client, { i: i + 1, tries: 1 }, again);
     });
   }
@@ -136,7 +141,10 @@ export class FinalCalls {
  * Assertion messages can be long: the first lines become the message, a comparison of long values goes below
  * it.
  */
-function problemOf(error: unknown, details: readonly string[]): ObservationOf<'judged'>['problem'] {
+function problemOf(
+  error: unknown,
+  details: readonly string[],
+): ObservationOf<typeof FINAL_CHECK_ENDED>['problem'] {
   const { message: text } = formatError(error);
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   const isShort = lines.length <= 2;
@@ -153,7 +161,9 @@ function problemOf(error: unknown, details: readonly string[]): ObservationOf<'j
 /**
  * The values that `assert.equal` or `assert.strictEqual` compared, if a report can show them in a few words.
  */
-function comparedBy(error: unknown): NonNullable<ObservationOf<'judged'>['problem']>['compared'] {
+function comparedBy(
+  error: unknown,
+): NonNullable<ObservationOf<typeof FINAL_CHECK_ENDED>['problem']>['compared'] {
   const { operator, expected, actual } = (error ?? {}) as Partial<AssertionError>;
   const isShown = (value: unknown): value is string | number =>
     typeof value === 'string' || typeof value === 'number';

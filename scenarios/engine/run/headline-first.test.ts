@@ -55,7 +55,7 @@ describe('a run that a violation ends', () => {
   };
   const run = (scenario: Scenario, ids: readonly string[]) => {
     const properties = [...scenario.properties.filter(({ id }) => ids.includes(id)), late];
-    return runSeed({ ...scenario, properties }, 1, { tellStory: false });
+    return runSeed({ ...scenario, properties }, 1, { withTimeline: false });
   };
   const correct = catalogued('lock-storm', failedTryStaysQueued);
 

@@ -32,7 +32,7 @@ interface Case {
 
 function verdict({ own = twoVotes, synced = [], lost = loss, isOfSeed = true, more }: Case): SeedResult {
   return withLostFolders(
-    { scenario, seed: 1, plan: { ...plan, ...more }, options: { tellStory: false } },
+    { scenario, seed: 1, plan: { ...plan, ...more }, options: { withTimeline: false } },
     {
       isOfSeed,
       explain: () => expect.unreachable(),

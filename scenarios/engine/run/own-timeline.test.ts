@@ -20,7 +20,7 @@ function firstTimeline(one: Scenario, servers: number): string[] {
   throw new Error('nothing was violated');
 }
 
-describe('the story of a lease whose renewal is lost', () => {
+describe('the timeline of a lease whose renewal is lost', () => {
   const leaseUs = 500_000;
   const server = ({ clock, transport }: Ports): Process => {
     let lease = { owner: -1, untilUs: 0 };
@@ -76,7 +76,7 @@ describe('the story of a lease whose renewal is lost', () => {
   });
 });
 
-describe('the story of a leader that never checks whether it still leads', () => {
+describe('the timeline of a leader that never checks whether it still leads', () => {
   const everyUs = 100_000;
   const registry = ({ clock, transport }: Ports): Process => {
     let leader = { node: -1, heardUs: 0 };

@@ -38,7 +38,9 @@ export interface RunOptions {
   readonly secondRuns?: boolean;
   /** Called before each second run. @internal */
   readonly onSecondRun?: (plan: ScenarioPlan) => void;
-  /** Run a seed again after a violation, to tell what led to it; default true. */
+  /** Run a seed again after a violation, to make the timeline of what led to it; default true. */
+  readonly withTimeline?: boolean;
+  /** @deprecated Use `withTimeline`, which wins if both are set. */
   readonly tellStory?: boolean;
   /**
    * With the timeline: run the seed up to three times more, to find out whether transactions that overlap are
@@ -72,6 +74,8 @@ export interface RunOptions {
   /** Records the run with its causality. Costs time and memory. */
   readonly recorder?: RunRecorder;
   /** Gets the record from which the timeline of a violation is made. @internal */
+  readonly onTimelineRecord?: (record: RunRecord) => void;
+  /** @deprecated Use `onTimelineRecord`. @internal */
   readonly onStoryRecord?: (record: RunRecord) => void;
   /** Looks at a run that follows a schedule, and receives its observations. @internal */
   readonly scout?: Scout & Pick<RunRecorder, 'observe'>;
@@ -84,6 +88,8 @@ export interface RunOptions {
   /** With `until`: called right before that event is handled. */
   readonly onBeforeLast?: () => void;
   /** Check the history after the run (linearizability); default true. */
+  readonly checkHistory?: boolean;
+  /** @deprecated Use `checkHistory`, which wins if both are set. */
   readonly judgeHistory?: boolean;
 }
 
@@ -101,7 +107,7 @@ export interface SeedResult extends SeedOutcome {
   /** Rolling hash every 1,000 events, hex. A replay must match all of them. */
   readonly checkpoints: readonly string[];
   /** Part of `elapsedMs`: checking the history. */
-  readonly judgeMs: number;
+  readonly judgeMs: number; // released name
   readonly counts: RunCounts;
   readonly resolutions: readonly Resolution[];
   readonly lastEvents: readonly TracedEvent[];

@@ -13,7 +13,7 @@ describe('the record of a real run', () => {
   const result = runSeed(scenario, 3, {
     plan,
     recorder,
-    judgeHistory: false,
+    checkHistory: false,
     onEvent: (event) => events.push(event),
   });
   const { servers, clients } = plan.world;
@@ -21,7 +21,7 @@ describe('the record of a real run', () => {
   const { steps, messages } = record;
 
   test('does not change the run', () => {
-    expect(runSeed(scenario, 3, { plan, judgeHistory: false }).hash).toBe(result.hash);
+    expect(runSeed(scenario, 3, { plan, checkHistory: false }).hash).toBe(result.hash);
   });
 
   test('has a step for each event of a host, and for each host that a fault affected', () => {

@@ -29,7 +29,7 @@ describe('a run', () => {
     const again = runSeed(crashDuringFsync, 4, {
       onEvent: (event) => events.push(event),
       onProgress: (us) => seconds.push(us),
-      judgeHistory: false,
+      checkHistory: false,
     });
     expect(again.hash).toBe(first.hash);
     expect(again.checkpoints).toEqual(first.checkpoints);
@@ -113,7 +113,7 @@ describe('a run', () => {
     expect(verifySeed(crashDuringFsync, 6)).toEqual({ same: true });
   });
 
-  test('reports progress while it is repeated for a story or a verification', () => {
+  test('reports progress while it is repeated for a timeline or a verification', () => {
     const late = scenario({
       name: 'test/late',
       nodes: 3,

@@ -13,6 +13,7 @@ import { isolated } from './leak-detector.ts';
 import { withLostFolders } from './lost-folders.ts';
 import { makeWorld } from './make-world.ts';
 import { propertiesFor } from './properties-for.ts';
+import { timelineOptions, wantsTimeline, withReleasedOptions } from './released-names.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
 import { runToEnd } from './run-to-end.ts';
 import { hasSecondRuns, withSecondRuns } from './second-runs.ts';
@@ -46,7 +47,7 @@ function runForVerdict(run: Run): SeedResult {
 
 /** Other options mean one particular run. Their caller could make no sense of the finding of another one. */
 function asksOnlyForVerdict(options: RunOptions): boolean {
-  const ofVerdict = ['tellStory', 'findIsolation', 'onProgress', 'eachSecond'];
+  const ofVerdict = [...timelineOptions, 'findIsolation', 'onProgress', 'eachSecond'];
   return Object.entries(options).every(([name, value]) => value === undefined || ofVerdict.includes(name));
 }
 
@@ -54,7 +55,7 @@ function runOnce(run: Run): SeedResult {
   const { scenario, options } = run;
   // Ordinary Node programs bring a runtime. Synchronous processes, such as the Raft core, need none.
   const runtime = runtimeOf(scenario.system);
-  if (runtime !== undefined) return runtime.run(run);
+  if (runtime !== undefined) return runtime.run(withReleasedOptions(run));
 
   // In `isolated`, the time zone is UTC, and a process that leaves a real timer or a promise behind fails.
   return isolated(() => {
@@ -65,7 +66,7 @@ function runOnce(run: Run): SeedResult {
 
     // A campaign asks for timelines later, and only for the violations that it shows.
     const [violation] = result.findings;
-    if (violation === undefined || options.tellStory === false) return result;
+    if (violation === undefined || !wantsTimeline(options)) return result;
     return { ...result, ...whatLedTo(run, violation) };
   });
 }
@@ -84,5 +85,8 @@ export function explainSeed(
 }
 
 function explain(run: Run, finding: Finding): LedTo {
-  return runtimeOf(run.scenario.system)?.explain(run, finding) ?? isolated(() => whatLedTo(run, finding));
+  return (
+    runtimeOf(run.scenario.system)?.explain(withReleasedOptions(run), finding) ??
+    isolated(() => whatLedTo(run, finding))
+  );
 }

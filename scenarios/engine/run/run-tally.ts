@@ -2,6 +2,7 @@
 import type { Handlers } from '../../../properties/property.ts';
 import type { Watchers } from '../../../properties/watchers.ts';
 import { JUST_ENDED_US } from '../../../reports/result/finding-faults.ts';
+import { checkedOperationsField } from '../../../reports/result/released-names.ts';
 import type { FaultData } from '../../../reports/result/tally.ts';
 import { partitionFaults } from '../../../sim/nemesis/partitions.ts';
 import type { World } from '../../../sim/world.ts';
@@ -83,7 +84,7 @@ export function countsOf(
     operationsInfo: tally.counts.info,
     operationsOpen: tally.counts.open,
     operationsShown: watchers.shownOperations,
-    operationsJudged: watchers.judgedOperations,
+    ...checkedOperationsField(watchers.checkedOperations),
     messagesSent: stats.messagesSent,
     messagesLost: stats.messagesLost,
     crashes: stats.crashes,

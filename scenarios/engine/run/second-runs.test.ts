@@ -10,7 +10,7 @@ import { runSeed } from './run-seed.ts';
 const figure8 = plantedScenario('commit-prior-term-by-count');
 /** Its first run has a near miss. */
 const seed = 5;
-const quiet = { tellStory: false };
+const quiet = { withTimeline: false };
 
 describe('a seed of figure 8 that passes', () => {
   const first = runSeed(figure8, seed, { ...quiet, secondRuns: false });

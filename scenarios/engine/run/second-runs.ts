@@ -1,6 +1,6 @@
 /**
  * Gives a seed of Raft a second run if its first run passes, but comes near a violation. The second run is an
- * ordinary plan that the scenario's checkers judge. It depends on the first run alone, so neither workers nor
+ * ordinary plan that the scenario's checkers watch. It depends on the first run alone, so neither workers nor
  * shards change it.
  */
 import type { Finding, Warning } from '../../../properties/finding.ts';
@@ -14,13 +14,21 @@ import type { NearMiss } from '../../../properties/raft/near-misses/near-miss.ts
 import { NearMisses } from '../../../properties/raft/near-misses/near-misses.ts';
 import { stateMachineSafety } from '../../../properties/raft/state-machine-safety.ts';
 import { addCounters, type Counters } from '../../../reports/result/counters.ts';
+import {
+  timelineField,
+  timelineOf,
+  warningsField,
+  warningsOf,
+} from '../../../reports/result/released-names.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { mayCutPower } from '../../../sim/nemesis/crashes.ts';
 import { partitionFaults } from '../../../sim/nemesis/partitions.ts';
+import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { canFinish } from '../author/faults.ts';
 import { isHandWritten } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { finishingPlans } from './finishing-plans.ts';
+import { wantsTimeline } from './released-names.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
 import type { Run } from './system-runtime.ts';
 
@@ -85,8 +93,9 @@ export function withSecondRuns(run: Run, runOnce: RunOnce): SeedResult {
 
 /** Leaves out those who listen to the first run, because they could not tell a second one from it. */
 export function optionsOfSecondRun(options: RunOptions): RunOptions {
-  const { tellStory: withTimeline, findIsolation, onProgress, eachSecond, onEntering } = options;
-  return { tellStory: withTimeline, findIsolation, onProgress, eachSecond, onEntering } as RunOptions;
+  const { findIsolation, onProgress, eachSecond, onEntering } = options;
+  const withTimeline = wantsTimeline(options);
+  return { withTimeline, findIsolation, onProgress, eachSecond, onEntering } as RunOptions;
 }
 
 function watched(run: Run, { property }: NearMisses, runOnce: RunOnce): SeedResult {
@@ -115,7 +124,7 @@ function triesFor(
   { resolutions }: SeedResult,
   electionUs: number,
 ): readonly Try[] {
-  const { weatherUs: faultPhaseUs } = plan.world.phases;
+  const faultPhaseUs = faultPhaseUsOf(plan.world.phases);
   const moreUs = Math.max(MORE_US_MIN, Math.min(ELECTIONS * electionUs, faultPhaseUs));
   const rankOf = (miss: NearMiss): number => misses.filter(({ kind }) => kind === miss.kind).indexOf(miss);
   // A plan cannot start faults once the healing has begun.
@@ -172,13 +181,14 @@ export function withViolation(
   plan: ScenarioPlan,
   second: SeedResult,
 ): SeedResult {
-  const { hash, inForce, lastEvents, story: timeline, calls } = second;
+  const { hash, inForce, lastEvents, calls } = second;
+  const timeline = timelineOf(second);
   return {
     ...first,
     findings: second.findings.slice(0, 1),
     inForce,
     lastEvents,
-    ...(timeline !== undefined && { story: timeline, calls }),
+    ...(timeline !== undefined && { ...timelineField(timeline), calls }),
     runs: [{ plan, result: second }],
     secondRun: { nearMiss, plan, hash },
   };
@@ -191,7 +201,7 @@ function withWarnings(result: SeedResult, all: readonly Warning[], ignore: reado
   );
   return firsts.reduce((sum, warning): SeedResult => {
     const [text] = textsIn(warning.finding, ignore);
-    if (text === undefined) return { ...sum, suspicions: [...(sum.suspicions ?? []), warning] };
+    if (text === undefined) return { ...sum, ...warningsField([...(warningsOf(sum) ?? []), warning]) };
     return counted(sum, { ignored: { [text]: 1 } });
   }, result);
 }

@@ -86,7 +86,7 @@ function expectSteps(timeline: Timeline, servers: number, sentences: readonly Re
   }
 }
 
-describe('the story of a planted bug has the decisive steps', () => {
+describe('the timeline of a planted bug has the decisive steps', () => {
   test.each([
     {
       bug: ['vote-once', 'vote-not-persisted', 'crash-during-fsync', 2],
@@ -178,7 +178,7 @@ describe('the story of a planted bug has the decisive steps', () => {
   });
 });
 
-describe('where nothing went on, the story tells what was sent, refused and voted', () => {
+describe('where nothing went on, the timeline shows what was sent, refused and voted', () => {
   test.each([
     {
       bug: ['inflight-bytes-leak', 'slow-follower', 1],
@@ -225,6 +225,6 @@ describe('where nothing went on, the story tells what was sent, refused and vote
   });
 });
 
-test('a run that holds has no story', () => {
-  expect(runSeed(catalogued('leader-crash'), 1, { judgeHistory: false })).not.toHaveProperty('story');
+test('a run that holds has no timeline', () => {
+  expect(runSeed(catalogued('leader-crash'), 1, { checkHistory: false })).not.toHaveProperty('story');
 });

@@ -8,6 +8,7 @@ import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { settlesFromUs } from '../author/settle-plan.ts';
 import { isolated } from './leak-detector.ts';
 import { makeWorld } from './make-world.ts';
+import { checkedHashField, checkedHashOf } from './released-names.ts';
 import type { RunOptions } from './run-contract.ts';
 import type { Run } from './system-runtime.ts';
 
@@ -39,7 +40,7 @@ export function verifyRun(
 ): Verification {
   if ((scenario.system.addons ?? []).length > 0) return { same: true };
   const run = { scenario, seed: plan.world.seed, plan, options: choices };
-  const options = { onProgress, judged: checked, events, heartbeat };
+  const options = { onProgress, ...checkedHashField(checked), events, heartbeat };
   return (
     runtimeOf(scenario.system)?.verify(run, options) ?? isolated(() => runTwice(run, options, makeWorld))
   );
@@ -48,7 +49,7 @@ export function verifyRun(
 /** The parameters of `verifyRun`, as it hands them to a runtime. */
 export interface VerifyOptions {
   readonly onProgress: ((virtualUs: number) => void) | undefined;
-  readonly judged: string | null;
+  readonly judged: string | null; // released name
   readonly events: number | undefined;
   /** A runtime may come from another installation, whose own heartbeat reaches no worker. */
   readonly heartbeat: () => void;
@@ -57,10 +58,12 @@ export interface VerifyOptions {
 /** Makes two worlds of the run. @param compare runs them, and returns their first difference */
 export function runTwice(
   run: Run,
-  { onProgress, judged: checked, events, heartbeat }: VerifyOptions,
+  options: VerifyOptions,
   build: typeof makeWorld,
-  compare = (make: () => World): Divergence | null => lockstep(make, make, onProgress),
+  compare = (make: () => World): Divergence | null => lockstep(make, make, options.onProgress),
 ): Verification {
+  const { events, heartbeat } = options;
+  const checked = checkedHashOf(options);
   const settles = settlesFromUs(run.plan) !== null;
   let twin!: World;
   const divergence = compare(() => {

@@ -25,7 +25,7 @@ export function aimedKills(
   const instants = new Set<number>();
   runSeed(scenario, plan.world.seed, {
     plan: withFaults(plan, []),
-    tellStory: false,
+    withTimeline: false,
     untilUs: wasUs + (wasUs - fromUs) + 100_000,
     onEntering: (seq, atUs, node) =>
       void (seq > 0 && node === host && atUs > fromUs && instants.add(atUs + 1)),

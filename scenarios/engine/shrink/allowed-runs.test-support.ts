@@ -244,7 +244,7 @@ export function shrinkRandomPlans(
     const all: Made[] = [];
     const tried = scenarioOf(nemesisOf(name, options), one, (made) => all.push(made));
     const plan = tried.plan(one.seed);
-    const [finding] = runSeed(tried, one.seed, { plan, tellStory: false }).findings;
+    const [finding] = runSeed(tried, one.seed, { plan, withTimeline: false }).findings;
     if (finding === undefined) continue;
     const shown = tryRun(tried, soughtOf(finding), { plan, decisions: [], resolutions: [] }, () => {});
     if (!isShown(shown)) throw new Error('the run holds when it is repeated');

@@ -24,7 +24,7 @@ export function frozen(scenario: Scenario, { plan, decisions, resolutions }: Pin
   runSeed(scenario, plan.world.seed, {
     plan,
     decisions,
-    tellStory: false,
+    withTimeline: false,
     ...(resolutions.length > 0 && { resolutions }),
     onSend: ({ from, to, number: n, copies, delayUs }) => {
       const link = `${from}>${to}`;

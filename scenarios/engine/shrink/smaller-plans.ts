@@ -2,6 +2,7 @@
 import { defined } from '../../../sim/defined.ts';
 import { restCutOff } from '../../../sim/nemesis/partitions.ts';
 import type { Episode, Resolution } from '../../../sim/plan.ts';
+import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { needsRequest, selectorOf } from '../../../sim/targets.ts';
 import { calmNetwork, constant } from '../author/exactly.ts';
 import type { FaultModel } from '../author/fault-model.ts';
@@ -36,7 +37,7 @@ export function plainFaults(
 
 /** The run ends at this instant, without healed phases. */
 export function endingAt(plan: ScenarioPlan, untilUs: number): ScenarioPlan {
-  const phases = { ...plan.world.phases, weatherUs: untilUs, quorumUs: 0, allUs: 0 };
+  const phases = { ...plan.world.phases, ...faultPhaseField(untilUs), quorumUs: 0, allUs: 0 };
   return withWorld(plan, { phases, episodes: faultsOf(plan).filter((fault) => startOf(fault) < untilUs) });
 }
 
@@ -267,6 +268,9 @@ export function sooner(shown: Shown, fromUs: number, lessUs: number): ScenarioPl
   const moved = (instantUs: number): number => (instantUs < fromUs ? instantUs : instantUs - lessUs);
   const episodes = movedFaults(plan.world.episodes, moved);
   const { phases } = plan.world;
-  const earlier = withWorld(plan, { episodes, phases: { ...phases, weatherUs: phases.weatherUs - lessUs } });
+  const earlier = withWorld(plan, {
+    episodes,
+    phases: { ...phases, ...faultPhaseField(faultPhaseUsOf(phases) - lessUs) },
+  });
   return withOperations(earlier, shown, operationsOf(shown), moved);
 }

@@ -2,6 +2,7 @@
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import { LOST_FOLDER } from '../../../properties/raft/lost-folder.ts';
+import { goalsField } from '../../../reports/result/released-names.ts';
 import type { SentMessage } from '../../../sim/world.ts';
 import { traitsOf } from '../author/runtime-of.ts';
 import type { Scenario } from '../author/scenario.ts';
@@ -73,8 +74,12 @@ export function tryRun(
 /** The scenario with one property. */
 export function watching(scenario: Scenario, property: string): Scenario {
   // A lost folder has no checker of its own. Any of the others may see its consequence.
-  if (property === LOST_FOLDER) return { ...scenario, reach: [] };
-  return { ...scenario, properties: scenario.properties.filter(({ id }) => id === property), reach: [] };
+  if (property === LOST_FOLDER) return { ...scenario, ...goalsField([]) };
+  return {
+    ...scenario,
+    properties: scenario.properties.filter(({ id }) => id === property),
+    ...goalsField([]),
+  };
 }
 
 function checked(

@@ -6,6 +6,7 @@ import { wallJump } from '../../../sim/nemesis/clocks.ts';
 import { down } from '../../../sim/nemesis/crashes.ts';
 import { pausing } from '../../../sim/nemesis/pauses.ts';
 import { onEachHost } from '../../../sim/nemesis/storm.ts';
+import { degradeLink } from '../../../sim/released-names.ts';
 import type { Setting } from './setting.ts';
 
 type OnLink = (control: FaultControl, host: number, other: number) => void;
@@ -53,7 +54,7 @@ function holding(on: boolean): (control: FaultControl, host: number) => void {
 function slowing(sign: number): Fault['start'] {
   return (control, hosts, { args }) => {
     const change = { delayUs: sign * Number(args['amount']) };
-    for (const from of hosts) for (const to of hosts) if (from !== to) control.weather(from, to, change);
+    for (const from of hosts) for (const to of hosts) if (from !== to) degradeLink(control, from, to, change);
   };
 }
 

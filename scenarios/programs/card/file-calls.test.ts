@@ -20,7 +20,7 @@ test('a timeline has the flags of open, and the failures for which Node throws n
   const texts: string[] = [];
   await inMacrotask(() =>
     runSeed(card, 1, {
-      onStoryRecord: (record) => texts.push(...fileCallEntries(record).map(({ text }) => text)),
+      onTimelineRecord: (record) => texts.push(...fileCallEntries(record).map(({ text }) => text)),
     }),
   );
   for (const call of [

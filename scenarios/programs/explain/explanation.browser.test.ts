@@ -74,7 +74,7 @@ describe.skipIf(whySkipped !== '')(`the page of explained programs in Chromium${
     { width: 1440, dark: true },
     { width: 390, dark: false },
   ])(
-    '%o: the runs stand side by side, a failing step leads to the story, axe-core finds nothing',
+    '%o: the runs stand side by side, a failing step leads to the timeline, axe-core finds nothing',
     async (opening) => {
       const { page } = await browser.openPage(fileOf(explainedPage()), opening);
       const left = (await page.locator('.failing').boundingBox())!;
@@ -96,7 +96,7 @@ describe.skipIf(whySkipped !== '')(`the page of explained programs in Chromium${
     const beside = { ...explanation.beside!, change: text, failing: steps, holding: steps };
     const waits = [{ ...explanation.waits[0]!, text, dropped: { seq: 1, at: 1, text } }];
     const hostile = { ...explanation, condition: text, also: [text], beside, waits };
-    const file = fileOf({ ...explainedPage(), story: steps, explanation: hostile, goOn: text });
+    const file = fileOf({ ...explainedPage(), steps, explanation: hostile, goOn: text });
     const { page, complaints } = await browser.openPage(file);
     expect([await page.evaluate('globalThis.hacked'), complaints]).toEqual([undefined, []]);
     expect(await page.locator('main img').count()).toBe(0);

@@ -2,6 +2,7 @@
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { HeldBack } from '../../../sim/held-back.ts';
 import type { Decision, Episode } from '../../../sim/plan.ts';
+import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { ServerOverrides } from '../../../sim/servers/index.ts';
 import { needsRequest } from '../../../sim/targets.ts';
 import { faultsOf, withWorld } from '../../engine/author/plan-parts.ts';
@@ -34,7 +35,8 @@ export function setupOf(plan: ScenarioPlan, decisions: readonly Decision[], reco
     const last = client.operations.findLastIndex((_, position) => begun.has(plannedId(i, position)));
     return { ...client, operations: client.operations.slice(0, last + 1) };
   });
-  const { weatherUs: faultPhaseUs, quorumUs, allUs } = plan.world.phases;
+  const { quorumUs, allUs } = plan.world.phases;
+  const faultPhaseUs = faultPhaseUsOf(plan.world.phases);
   const own = faultsOf(plan);
   const episodes = plan.world.episodes.flatMap((episode): readonly Episode[] => {
     if (!own.includes(episode)) return [episode];
@@ -53,14 +55,18 @@ export function setupOf(plan: ScenarioPlan, decisions: readonly Decision[], reco
 
 /** Whether this instant lies in the extra time of an experiment, beyond the usual drift. */
 export function isInSlack({ plan }: Setup, atUs: number): boolean {
-  const { weatherUs: faultPhaseUs, quorumUs, allUs } = plan.world.phases;
+  const { quorumUs, allUs } = plan.world.phases;
+  const faultPhaseUs = faultPhaseUsOf(plan.world.phases);
   return quorumUs + allUs === 0 && atUs > faultPhaseUs - slackUs + driftUs;
 }
 
 /** Healing and the final checks come later, so that what was moved still has its time. */
 export function longer(setup: Setup, byUs: number): Setup {
   if (byUs <= 0) return setup;
-  return { ...setup, plan: withPhases(setup.plan, { weatherUs: setup.plan.world.phases.weatherUs + byUs }) };
+  return {
+    ...setup,
+    plan: withPhases(setup.plan, faultPhaseField(faultPhaseUsOf(setup.plan.world.phases) + byUs)),
+  };
 }
 
 /** The same calls, faults and random numbers of programs. @param variant from 1; 0: the same delays */

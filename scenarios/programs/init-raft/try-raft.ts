@@ -116,7 +116,7 @@ function run(order: RaftTry, machines: Machines): SeenRaft {
       kernel.service.life.hasEnded ? (processes[host] ?? []) : processesOf(kernel, from),
     );
   };
-  const runOnce = (): SeedResult => runSeed(exactly(base, plan), 1, { eachSecond, tellStory: false });
+  const runOnce = (): SeedResult => runSeed(exactly(base, plan), 1, { eachSecond, withTimeline: false });
   // Packages of Go often probe for a feature. Without a client, nothing shows yet whether they need it.
   const { findings, events } = system.goFolders && prober === null ? leavingRefusals(runOnce) : runOnce();
   const [crash] = findings;

@@ -44,7 +44,7 @@ async function errorOfShop(withoutOrder: number) {
       },
     },
   });
-  const { findings, runs } = await inMacrotask(() => runOfCampaign(shop, 1, { tellStory: false }, true));
+  const { findings, runs } = await inMacrotask(() => runOfCampaign(shop, 1, { withTimeline: false }, true));
   return [/got (\d+)/.exec(findings[0]!.message)![1], runs![0]!.plan.seeks!.functions];
 }
 

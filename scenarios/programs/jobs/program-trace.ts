@@ -2,6 +2,7 @@
 import { inspect } from 'node:util';
 import type { KnownObservation, Observation, ObservationOf } from '../../../core/observe.ts';
 import type { Codec } from '../../../core/ports.ts';
+import { FINAL_CHECK_BEGAN } from '../../../core/released-names.ts';
 import { protocolWords } from '../../../core/text/protocol-words.ts';
 import { bySubprocess } from '../../../core/text/subprocess.ts';
 import { duration } from '../../../reports/words/figures.ts';
@@ -71,7 +72,7 @@ export class ProgramTrace extends TraceLines {
         return { kind: 'call', text: this.#calls.get(o.id)! };
       case 'completed':
         return { kind: 'call-end', text: `${this.#calls.get(o.id)} ${formatOutcome(o)}` };
-      case 'judging':
+      case FINAL_CHECK_BEGAN:
         return { kind: 'check', text: `${o.name}()` };
       case 'exited':
         return { kind: 'exited', text: `with code ${o.code}` };

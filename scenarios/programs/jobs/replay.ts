@@ -43,7 +43,7 @@ export async function replayOfPrograms(
       lines,
       run(_, seed, options) {
         const run = (): SeedResult =>
-          runSeed(scenario, seed, { ...options, onStoryRecord: (record) => (ofTimeline = record) });
+          runSeed(scenario, seed, { ...options, onTimelineRecord: (record) => (ofTimeline = record) });
         const result = request.trace ? watchingTimers((timer) => trace?.timerRan(timer), run) : run();
         notPrinted = printing?.end();
         return result;
@@ -76,6 +76,6 @@ function recordForPage(
   const recorder = recorderOf(scenario, options.plan);
   // Without a timeline, a page names no line.
   if (finding === undefined) recorder.stacks = 'none';
-  runSeed(scenario, seed, { ...options, recorder, tellStory: false });
+  runSeed(scenario, seed, { ...options, recorder, withTimeline: false });
   return recorder.record(scenario.name, seed, options.plan.world);
 }

@@ -38,7 +38,7 @@ async function checkedBy(name: string): Promise<Finding> {
       process: services({ shop: './shop.mjs' }, { from, client: './client.mjs' }),
       workload: calls({ pay: { order: 7 } }),
     });
-    return (await inMacrotask(() => runSeed(shop, 1, { tellStory: false }))).findings[0]!;
+    return (await inMacrotask(() => runSeed(shop, 1, { withTimeline: false }))).findings[0]!;
   } finally {
     rmSync(from, { recursive: true });
   }

@@ -5,6 +5,7 @@
  */
 import type { CustomObservation, Envelope, Observation } from '../../../core/observe.ts';
 import { Calls } from '../../../properties/services/calls.ts';
+import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { World } from '../../../sim/world.ts';
 import { startOf } from '../../engine/author/plan-parts.ts';
 import type { LoadStage, ScenarioPlan } from '../../engine/author/scenario.ts';
@@ -37,7 +38,7 @@ export class LoadStages {
     this.#firstClient = plan.servers;
     this.#plannedFaults = new Set(plan.episodes.map(({ id }) => id));
     this.#ofStart = new Set(plan.episodes.flatMap((one) => (startOf(one) === 0 ? one.id : [])));
-    this.#healedAtUs = plan.phases.weatherUs;
+    this.#healedAtUs = faultPhaseUsOf(plan.phases);
     this.#reached = Array<number>(plan.clients).fill(0);
     this.#called = Array<number>(plan.clients).fill(-1);
   }

@@ -62,7 +62,7 @@ test('an atEnd function may wait for minutes', async () => {
   expect(await outcomeOf(worker([atEnd('endless', { settleMs: 100_000 })]))).toEqual([162, 'no-end']);
 });
 
-test('a run that is cut before the healing does not judge the end', async () => {
+test('a run that is cut before the healing does not check the end', async () => {
   const world = worker([isDone(600_000)]);
   const plan = withPhases(world.plan(1), { allUs: 0 });
   const result = await inMacrotask(() => runSeed(world, 1, { plan }));

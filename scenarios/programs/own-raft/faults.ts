@@ -1,6 +1,7 @@
 /** The faults of `raftScenario()`: those of `raftFaults()`, on the replicas only, after a calm beginning. */
 import type { EpisodeDraft, Nemesis } from '../../../sim/faults.ts';
 import { aimedRaftFaults, type Aim } from '../../../sim/nemesis/raft-faults.ts';
+import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { atElection, confined } from '../../../sim/targets.ts';
 
 /**
@@ -26,10 +27,10 @@ export function usualFaults({ replicas, aim, ...options }: Settings): readonly N
   return aimedRaftFaults(options, aim).map((nemesis) => ({
     ...nemesis,
     drawEpisodes(context) {
-      const faultPhaseUs = Math.max(1, context.weatherUs - calmUs);
+      const faultPhaseUs = Math.max(1, faultPhaseUsOf(context) - calmUs);
       const atlas = context.atlas.filter((host) => host < replicas);
       return nemesis
-        .drawEpisodes({ ...context, servers: replicas, atlas, weatherUs: faultPhaseUs })
+        .drawEpisodes({ ...context, servers: replicas, atlas, ...faultPhaseField(faultPhaseUs) })
         .map((draft) => delayed(draft, calmUs, leadsUs))
         .map((draft) => amongReplicas(draft, replicas, context.servers - replicas));
     },

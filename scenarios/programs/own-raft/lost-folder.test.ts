@@ -32,7 +32,7 @@ function run(seed: number, env: Record<string, string>): Promise<SeedResult> {
     durationMs: 3_000,
     crashes: true,
   };
-  return inMacrotask(() => runSeed(raftScenario(options), seed, { tellStory: false }));
+  return inMacrotask(() => runSeed(raftScenario(options), seed, { withTimeline: false }));
 }
 
 const SEED = 9;
@@ -58,6 +58,6 @@ test('another bug keeps its own finding in a seed that also loses a folder', asy
 });
 
 test('a warning about the Raft is dropped if it follows from the loss', async () => {
-  const { findings, suspicions, hasSyncedFolders } = await run(3, {});
-  expect([findings, suspicions, hasSyncedFolders]).toEqual([[], undefined, true]);
+  const { findings, suspicions: warnings, hasSyncedFolders } = await run(3, {});
+  expect([findings, warnings, hasSyncedFolders]).toEqual([[], undefined, true]);
 });

@@ -6,8 +6,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Finding } from '../../../properties/finding.ts';
 import { barrierNotEarly } from '../../../properties/raft/coordination/barrier-not-early.ts';
+import { warningsOf } from '../../../reports/result/released-names.ts';
 import { planLengthUs } from '../../../sim/plan.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
+import { wantsTimeline } from '../../engine/run/released-names.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import type { Run } from '../../engine/run/system-runtime.ts';
 import { installationOf } from './around-plan.ts';
@@ -23,12 +25,12 @@ export function endingAtEarlyRelease(
   runOnce: (run: Run) => SeedResult,
 ): SeedResult {
   const { scenario, plan, options } = run;
-  const warnings = (result.suspicions ?? []).map(({ finding }) => finding);
+  const warnings = (warningsOf(result) ?? []).map(({ finding }) => finding);
   // A replay that stops at an event gets no final check, and so no warning.
   const { until } = options;
   if (until === undefined && ![...result.findings, ...warnings].some(isOfBarrier)) return result;
   if (installationOf(scenario.system).canNote?.('barrier.arrived') !== true) return result;
-  const again = { ...repeating(options), goesOn: options.goesOn === true, tellStory: false };
+  const again = { ...repeating(options), goesOn: options.goesOn === true, withTimeline: false };
   const atOnce = { ...again, expectsEarlyNotes: true, ...(until !== undefined && { until }) };
   const short = runOnce({ ...run, options: atOnce });
   const release = short.findings.find(isOfBarrier);
@@ -44,8 +46,9 @@ export function endingAtEarlyRelease(
     proves(result) ||
     (endsSoon && proves(runOnce({ ...run, plan: longer, options: { ...again, untilUs: Infinity } })));
   if (!isProved) return result;
-  const told =
-    options.tellStory === false ? short : runOnce({ ...run, options: { ...atOnce, tellStory: true } });
+  const told = wantsTimeline(options)
+    ? runOnce({ ...run, options: { ...atOnce, withTimeline: true } })
+    : short;
   // Only the first run has the state at the event that the caller has asked for.
   return until === undefined ? told : { ...result, findings: told.findings };
 }

@@ -1,4 +1,5 @@
 /** Lets a run go on past its findings: to list all of them, or to reach the one of its repro. */
+import { FINAL_CHECK_BEGAN } from '../../../core/released-names.ts';
 import { namesTypeScript } from '../../../properties/data/former-lines.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
@@ -65,7 +66,7 @@ export class AllFindings {
     this.#endingAt = endingAt;
   }
 
-  readonly on: Handlers = { judging: () => void (this.#isInFinalChecks = true) };
+  readonly on: Handlers = { [FINAL_CHECK_BEGAN]: () => void (this.#isInFinalChecks = true) };
 
   readonly add = (found: Finding): true => {
     const finding = withId(this.#scenario, found);

@@ -3,7 +3,9 @@ import assert from 'node:assert';
 import type { Finding } from '../../../properties/finding.ts';
 import { textsIn } from '../../../properties/former-messages.ts';
 import { addCounters } from '../../../reports/result/counters.ts';
+import { warningsField, warningsOf } from '../../../reports/result/released-names.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
+import { isUnchecked, wantsTimeline } from '../../engine/run/released-names.ts';
 import type { RunOptions, SeedResult } from '../../engine/run/run-contract.ts';
 import { explainSeed, runSeed } from '../../engine/run/run-seed.ts';
 import type { Run } from '../../engine/run/system-runtime.ts';
@@ -19,24 +21,24 @@ export function runPrograms(run: Run): SeedResult {
   const { plan } = run;
   const result =
     plan.trials === undefined ? endingAtEarlyRelease(run, runOnce(run), runOnce) : runTrials(run);
-  if (plan.isUnjudged !== true) checkRefusalsOf(run, result);
+  if (!isUnchecked(plan)) checkRefusalsOf(run, result);
   return plan.unserved === undefined ? result : { ...result, unserved: plan.unserved };
 }
 
 function runOnce(run: Run): SeedResult {
   const explain = (finding: Finding): LedTo => explainPrograms(run, finding);
-  return aroundPlan(run, () => checkedRun(run, run.options.tellStory === false ? undefined : explain));
+  return aroundPlan(run, () => checkedRun(run, wantsTimeline(run.options) ? explain : undefined));
 }
 
 function checkRefusalsOf({ scenario, plan, options }: Run, result: SeedResult): void {
   const isWhole = options.until === undefined && options.untilUs === undefined;
-  const own = { ...signsOfLife(options), tellStory: false };
+  const own = { ...signsOfLife(options), withTimeline: false };
   checkRefusals(scenario, plan, result, isWhole, (other) =>
     runOnce({ scenario, seed: other.world.seed, plan: other, options: own }),
   );
 }
 
-/** Runs a plan with `trials` once, and leaves the judging to the caller. */
+/** Runs a plan with `trials` once, and leaves the checks to the caller. */
 export function runSteered(
   scenario: Scenario,
   seed: number,
@@ -44,7 +46,7 @@ export function runSteered(
   options: RunOptions,
 ): SteeredRun {
   const made: SteeredWorld[] = [];
-  const own = { ...options, tellStory: false, onSteered: (one: SteeredWorld) => made.push(one) };
+  const own = { ...options, withTimeline: false, onSteered: (one: SteeredWorld) => made.push(one) };
   const result = runOnce({ scenario, seed, plan, options: own });
   const [steered] = made;
   assert(steered !== undefined, 'a plan with trials has a steered world');
@@ -80,7 +82,7 @@ function runTrials(run: Run): SeedResult {
     }),
   );
   const [finding] = result.findings;
-  if (finding === undefined || result.runs !== undefined || options.tellStory === false) return result;
+  if (finding === undefined || result.runs !== undefined || !wantsTimeline(options)) return result;
   return { ...result, ...explainSeed(scenario, seed, finding, { ...options, plan, findIsolation: false }) };
 }
 
@@ -96,16 +98,16 @@ export function shownPlan(scenario: Scenario, seed: number, options: RunOptions 
 /** Trials get their findings after their runs, so the checkers could not leave the ignored ones out. */
 function withoutIgnored(result: SeedResult, texts: readonly string[] = []): SeedResult {
   if (texts.length === 0) return result;
-  const all = [...result.findings, ...(result.suspicions ?? []).map(({ finding }) => finding)];
+  const all = [...result.findings, ...(warningsOf(result) ?? []).map(({ finding }) => finding)];
   const isKept = (finding: Finding): boolean => textsIn(finding, texts).length === 0;
   const ignored = Object.fromEntries(
     texts.map((text) => [text, all.filter((one) => textsIn(one, [text]).length > 0).length]),
   );
-  const warnings = result.suspicions?.filter(({ finding }) => isKept(finding));
+  const warnings = warningsOf(result)?.filter(({ finding }) => isKept(finding));
   return {
     ...result,
     findings: result.findings.filter(isKept),
-    suspicions: warnings?.length === 0 ? undefined : warnings,
+    ...warningsField(warnings?.length === 0 ? undefined : warnings),
     ...(result.runs && { runs: result.runs.filter((run) => run.result.findings.every(isKept)) }),
     counters: addCounters(result.counters, { ignored }),
   };

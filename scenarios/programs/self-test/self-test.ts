@@ -19,7 +19,7 @@ export async function selfTest(): Promise<string | null> {
   let lastLine = '';
   const listener = { printed: ({ text }: { readonly text?: unknown }) => void (lastLine = String(text)) };
   try {
-    const { findings, hash } = await inMacrotask(() => runSeed(world, 1, { listener, tellStory: false }));
+    const { findings, hash } = await inMacrotask(() => runSeed(world, 1, { listener, withTimeline: false }));
     if (lastLine !== 'passed') return findings[0]?.message.replace(/\.$/, '') ?? 'its program did not end';
     return hash === HASH ? null : `its run has the hash ${hash}, not ${HASH}`;
   } catch (error) {

@@ -19,7 +19,7 @@ export async function ranOf(world: Scenario, seed = 1) {
   const calls: EndedCall[] = [];
   const result: SeedResult = await inMacrotask(() =>
     runSeed(world, seed, {
-      tellStory: false,
+      withTimeline: false,
       listener: {
         invoked: ({ id, op }) => names.set(id, (op as { f: string }).f),
         completed: ({ id, outcome, value }) => calls.push({ name: names.get(id)!, outcome, value }),

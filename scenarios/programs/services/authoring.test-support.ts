@@ -60,4 +60,4 @@ export const shop = (spec: Partial<ScenarioSpec> = {}) =>
     ...spec,
   });
 export const run = (world: ReturnType<typeof shop>, seed = 1) =>
-  inMacrotask(() => runSeed(world, seed, { tellStory: false }));
+  inMacrotask(() => runSeed(world, seed, { withTimeline: false }));

@@ -49,7 +49,7 @@ test('a misspelt host gets the names that exist', async () => {
   expect(unserved).toBe(reported);
 });
 
-test('models judge the results of calls', async () => {
+test('models check the results of calls', async () => {
   const properties = [linearizable('counter')];
   const workload = calls({ count: { f: 'addAndGet', value: 1 } });
   const held = await run(shop({ workload, properties }));

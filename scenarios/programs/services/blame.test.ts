@@ -47,7 +47,7 @@ async function outcomeOf(text: string, { files, hosts, app, options }: Case = {}
     workload: calls({ ask: () => ({}) }),
     properties: [atEnd('answers')],
   });
-  return inMacrotask(() => runSeed(world, 1, { tellStory: false })).then(
+  return inMacrotask(() => runSeed(world, 1, { withTimeline: false })).then(
     ({ findings }) => findings[0]?.property ?? 'held',
     ({ code, message, next }) => `${code} ${message} ${next}`.replaceAll(`${from}/`, ''),
   );

@@ -68,7 +68,9 @@ async function runOf(check: string, power?: 0 | 1) {
   });
   let tries = 0;
   const listener = { judging: () => void (tries += 1) };
-  const { findings, undecided } = await inMacrotask(() => runSeed(shop, 1, { tellStory: false, listener }));
+  const { findings, undecided } = await inMacrotask(() =>
+    runSeed(shop, 1, { withTimeline: false, listener }),
+  );
   expect(undecided).toEqual([]);
   return { finding: findings[0], tries };
 }

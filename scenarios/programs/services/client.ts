@@ -101,7 +101,7 @@ export function clientOf(
         );
       });
     },
-    judge(name: string, ended: (error: unknown, advice?: readonly string[], obstacle?: string) => void) {
+    finalCheck(name: string, ended: (error: unknown, advice?: readonly string[], obstacle?: string) => void) {
       traffic.begin();
       const earlier = new Set(kernel.endpoints.connections.filter((one) => one.awaitsReply));
       const leftOpen = (): boolean =>

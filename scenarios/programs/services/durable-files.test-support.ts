@@ -119,7 +119,7 @@ export async function violating(
     },
   });
   for (const seed of seeds) {
-    const { findings } = await inMacrotask(() => runSeed(world, seed, { tellStory: false }));
+    const { findings } = await inMacrotask(() => runSeed(world, seed, { withTimeline: false }));
     if (findings.length > 0) return seed;
   }
   return null;

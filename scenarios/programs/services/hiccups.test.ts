@@ -22,7 +22,7 @@ function worldOf(app: string, spec: Partial<Parameters<typeof scenario>[0]> = {}
 }
 
 test.each(['Date.now()', '+new Date()', 'performance.now()', 'Number(process.hrtime.bigint()) / 1e6'])(
-  'a deadline passes between two looks with %s, and the story names the line',
+  'a deadline passes between two looks with %s, and the timeline names the line',
   async (now) => {
     const app = (second: string): string => `setInterval(() => {
       const now = ${now};

@@ -12,7 +12,7 @@ function worldOf(...texts: string[]) {
 
 function runOf(...texts: string[]) {
   const world = worldOf(...texts);
-  return inMacrotask(() => runSeed(world, 1, { tellStory: false }));
+  return inMacrotask(() => runSeed(world, 1, { withTimeline: false }));
 }
 
 test('a change that a program makes later is undone after the run; a violation of other hosts is then in doubt', async () => {

@@ -12,7 +12,7 @@ function barrierWith(lastNote: string, durationMs: number, options = {}) {
     'b.js': program(`await sleep(300); ${lastNote}('x', { parties: 2 })`),
   };
   const world = noting(programs, barrierProperties, { durationMs });
-  return inMacrotask(() => runSeed(world, 1, { tellStory: false, ...options }));
+  return inMacrotask(() => runSeed(world, 1, { withTimeline: false, ...options }));
 }
 
 test.each([2_000, 150])('in a run of %i ms, the last note decides about a release', async (durationMs) => {

@@ -87,7 +87,7 @@ function counters(WAYS: string, isWatched = true) {
 
 async function run(WAYS: string, isWatched = true) {
   const world = counters(WAYS, isWatched);
-  const { findings, hash, counts } = await inMacrotask(() => runSeed(world, 1, { tellStory: false }));
+  const { findings, hash, counts } = await inMacrotask(() => runSeed(world, 1, { withTimeline: false }));
   expect(counts.operationsOk).toBeGreaterThan(0);
   return {
     hash,

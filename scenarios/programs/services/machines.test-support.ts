@@ -11,7 +11,7 @@ export async function observedRun(scenario: Scenario, seed = 1, plan: ScenarioPl
   const result = await inMacrotask(() =>
     runSeed(scenario, seed, {
       plan,
-      tellStory: false,
+      withTimeline: false,
       onObservation: (observation, { node, at }) =>
         all.push({ ...observation, host: node, atMs: at / 1_000 }),
     }),

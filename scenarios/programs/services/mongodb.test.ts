@@ -39,7 +39,7 @@ function run(
   );
 }
 
-test('an upsert that gives way makes a second document, and the story says why', async () => {
+test('an upsert that gives way makes a second document, and the timeline says why', async () => {
   const faults = [
     { atMs: 1, forMs: 400, fault: 'slow-statement', on: { event: 'statement', text: 'pages.updateOne' } },
   ] as const;

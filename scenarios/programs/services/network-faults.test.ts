@@ -40,7 +40,7 @@ function scenarioWith(fault: s.Nemesis): s.Scenario {
 
 const only = 'bank';
 
-describe('a story tells', () => {
+describe('a timeline shows', () => {
   test.each([
     ['connection 1 from shop to bank was reset by the network', s.resets({ only })],
     ['connection 1 from shop to bank went silent', s.silentConnections({ only, stuck: 0 })],

@@ -38,7 +38,7 @@ function api(
   });
 }
 
-const run = (world: Scenario, seed = 1) => inMacrotask(() => runSeed(world, seed, { tellStory: false }));
+const run = (world: Scenario, seed = 1) => inMacrotask(() => runSeed(world, seed, { withTimeline: false }));
 
 async function summaryOf(world: Scenario): Promise<string> {
   const { counters } = await run(world);

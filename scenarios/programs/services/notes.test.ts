@@ -72,7 +72,7 @@ test('a bundle records in the simulation, and does nothing on Node', async () =>
   expect(notes.map(({ fields }) => fields)).toEqual([{ job: 1 }]);
 });
 
-test('a story shows notes with their lines', async () => {
+test('a timeline shows notes with their lines', async () => {
   const program = `record('done', { job: 7 });
     await sleep(10); sometimes('it came again');
     record('done', { job: '7' });`;

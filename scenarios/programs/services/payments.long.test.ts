@@ -42,7 +42,7 @@ async function twice(bank: Service, shop: Service, faults: readonly Nemesis[]): 
     workload: calls({ pay: ({ random }) => ({ order: `order-${random.below(1_000_000)}` }) }),
   });
   for (const seed of [1, 2, 3, 4]) {
-    const { findings } = await inMacrotask(() => runSeed(world, seed, { tellStory: false }));
+    const { findings } = await inMacrotask(() => runSeed(world, seed, { withTimeline: false }));
     expect(findings.every(({ property }) => property === 'nobodyPaysTwice')).toBe(true);
     if (findings.length > 0) return true;
   }

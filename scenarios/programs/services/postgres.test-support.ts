@@ -100,6 +100,6 @@ export function bank(
 }
 
 export const messagesOf = async (world: Scenario): Promise<string[]> => {
-  const { findings } = await inMacrotask(() => runSeed(world, 1, { tellStory: false }));
+  const { findings } = await inMacrotask(() => runSeed(world, 1, { withTimeline: false }));
   return findings.map(({ message }) => message);
 };

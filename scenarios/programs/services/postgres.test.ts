@@ -37,7 +37,7 @@ test('a statement whose client has gone still counts as a part of its open trans
   expect(states).toEqual([true, true, true]);
 });
 
-test('the story of a lost update has all its steps, with the lines of the program', async () => {
+test('the timeline of a lost update has all its steps, with the lines of the program', async () => {
   // The first transaction commits only when the second one has read, and waits for its lock.
   const run = exactly(bank('overwriting-slowly', [], [lostUpdates()]), {
     servers: 1,

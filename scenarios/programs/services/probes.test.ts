@@ -51,7 +51,7 @@ function worldOf(app: string, spec: Partial<ScenarioSpec>, job?: string) {
 /** The details of the violation, or the code and the message of the error. */
 function outcomeOf(app: string, spec: Partial<ScenarioSpec> = {}, job?: string): Promise<string> {
   const world = worldOf(app, spec, job);
-  return inMacrotask(() => runSeed(world, 1, { tellStory: false })).then(
+  return inMacrotask(() => runSeed(world, 1, { withTimeline: false })).then(
     ({ findings: [found] }) => `${found?.message} ${found?.details?.join(' ')}`,
     ({ code, message }) => `${code} ${message}`,
   );

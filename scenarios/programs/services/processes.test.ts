@@ -75,7 +75,7 @@ describe('a cluster whose workers are killed', () => {
       properties: [atEnd('chargedOnce')],
     });
 
-  test('charges an order twice, and the story tells why', async () => {
+  test('charges an order twice, and the timeline shows why', async () => {
     const world = worldOf({});
     const { story: timeline = [] } = await inMacrotask(() => runSeed(world, SEED));
     const text = timeline.map((step) => timelineSentence(step, world.plan(SEED).world)).join('\n');

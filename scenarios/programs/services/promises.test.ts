@@ -21,11 +21,11 @@ async function run(property: Property, programs: Programs, faults?: readonly Exa
   return resultOf(faults === undefined ? world : exactly(world, { servers: 2, untilMs: 5_000, faults }));
 }
 
-/** The rule that was broken, or `held`, `undecided` or `unjudged`. */
+/** The rule that was broken, or `held`, `undecided` or `unchecked`. */
 async function verdict(...given: Parameters<typeof run>): Promise<string | undefined> {
   const result = await run(...given);
   if (result.undecided.length > 0) return 'undecided';
-  return result.findings[0]?.rule ?? (uncheckedIn(result).length > 0 ? 'unjudged' : 'held');
+  return result.findings[0]?.rule ?? (uncheckedIn(result).length > 0 ? 'unchecked' : 'held');
 }
 
 describe('allDone', () => {
@@ -53,7 +53,7 @@ describe('allDone', () => {
 
   test.each([
     ['done comes first', `record('done', { id: 1 }); record('accepted', { id: 1 });`, 'held'],
-    ['no note comes', ``, 'unjudged'],
+    ['no note comes', ``, 'unchecked'],
     [
       'a note names no job',
       `record('accepted', { job: 1 }); record('done', { order: 1, by: 2 });`,
@@ -133,7 +133,7 @@ test.each([
   ['4, 5, 4', {}, 'twice'],
   ['4, 5, 4, 6', { repeats: true }, 'held'],
   ['4, 3', {}, 'out-of-order'],
-  ['4', {}, 'unjudged'],
+  ['4', {}, 'unchecked'],
 ])('inSequence: %s %o', async (numbers, options, expected) => {
   const program = `for (const n of [${numbers}]) for (const key of 'xy') record('received', { key, n });`;
   expect(await verdict(inSequence(options), { 'a.js': program, 'b.js': program })).toBe(expected);
@@ -179,7 +179,7 @@ describe('nothingLost', () => {
     expect(
       await verdict(nothingLost(), store(`sleep(500).then(() => fs.appendFileSync('ids', ' ' + id));`)),
     ).toBe('lost');
-    expect(await verdict(nothingLost(), store(`record('removing', { id });`))).toBe('unjudged');
+    expect(await verdict(nothingLost(), store(`record('removing', { id });`))).toBe('unchecked');
   });
 
   test('a power cut may be excused, also one of a host that is down', async () => {
@@ -189,7 +189,7 @@ describe('nothingLost', () => {
       { fault: 'power-cut', hosts: ['a'], atMs: 60, forMs: 500 },
     ];
     expect(await verdict(nothingLost(), programs, faults)).toBe('lost-after-power-cut');
-    expect(await verdict(nothingLost({ exceptPowerCuts: true }), programs, faults)).toBe('unjudged');
+    expect(await verdict(nothingLost({ exceptPowerCuts: true }), programs, faults)).toBe('unchecked');
   });
 
   test.each([

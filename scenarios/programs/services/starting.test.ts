@@ -132,7 +132,7 @@ describe('exports', () => {
     expect(results(ran)).toEqual(['fail null', 'ok ["queue-2",2]']);
   });
 
-  test('they can assert, and judge the end', async () => {
+  test('they can assert, and check the end', async () => {
     expect((await ranOf(worldOf(files, { queue }, { 'queue-1.lie': {} }))).messages).toEqual([
       expect.stringMatching(/^queue-1 failed an assertion.*the queue is empty/),
     ]);

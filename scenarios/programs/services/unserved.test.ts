@@ -24,7 +24,7 @@ test.each([
   expect([unserved, findings]).toEqual([why, []]);
   await expect(expectHolds(shop(file), { seeds: 2 })).rejects.toThrow(`operations succeeded: ${why}`);
   const checked = shop(file, { properties: [atEnd('pay')] });
-  const [finding] = (await inMacrotask(() => runSeed(checked, 1, { tellStory: false }))).findings;
+  const [finding] = (await inMacrotask(() => runSeed(checked, 1, { withTimeline: false }))).findings;
   expect(finding!.details).toContain(`${why}.`);
 });
 

@@ -1,7 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import type { Scenario, ScenarioPlan, Service, SuspicionOptions, WrittenSpec } from '../../index.ts';
+import type {
+  Scenario,
+  ScenarioPlan,
+  Service,
+  SuspicionOptions as WarningOptions,
+  WrittenSpec,
+} from '../../index.ts';
 import { calls, crashes, inMacrotask, postgres, redis, repeatedCalls, runSeed } from '../../index.ts';
-import { scenario, services, stub, suspicions } from '../../index.ts';
+import { scenario, services, stub, suspicions as warnings } from '../../index.ts';
 import { folderWith } from '../files.test-support.ts';
 
 const serve = (body: string, before = ''): string => `
@@ -85,13 +91,15 @@ function shop(
     durationMs: 2_000,
     process: services({ shop: own, ...others }, { from, client: './client.mjs' }),
     workload: calls({ order: ({ unique }) => ({ id: unique() }) }, { thinkMs: 50 }),
-    properties: suspicions(),
+    properties: warnings(),
     ...more,
   });
 }
 
 async function suspected(world: Scenario): Promise<readonly string[]> {
-  const { findings, suspicions: all = [] } = await inMacrotask(() => runSeed(world, 1, { tellStory: false }));
+  const { findings, suspicions: all = [] } = await inMacrotask(() =>
+    runSeed(world, 1, { withTimeline: false }),
+  );
   return [
     ...findings.map(({ rule }) => `violates ${rule}`),
     ...all.map(({ finding, subject }) => `${finding.rule}: ${subject}`),
@@ -142,8 +150,8 @@ describe('twice', () => {
   });
 
   test('one line makes it a rule or silences it, and the plan has all that was learnt', async () => {
-    const world = (twice: NonNullable<SuspicionOptions['twice']>): Scenario =>
-      shop('one-row', '', schema, { faults, properties: suspicions({ twice }) });
+    const world = (twice: NonNullable<WarningOptions['twice']>): Scenario =>
+      shop('one-row', '', schema, { faults, properties: warnings({ twice }) });
     expect(await suspected(world({ except: ['INSERT INTO orders'] }))).toEqual([]);
     const strict = world({ rule: ['ord*'] });
     const plan = JSON.parse(JSON.stringify(await inMacrotask(() => strict.plan(1)))) as ScenarioPlan;
@@ -170,7 +178,7 @@ test.each([
 });
 
 test('wrong options are refused', () => {
-  expect(() => suspicions({ halfdone: false } as never)).toThrow('halfdone');
-  expect(() => suspicions({ twice: { except: 'orders' } } as never)).toThrow('lists of texts');
-  expect(suspicions({ twice: false }).map(({ id }) => id)).toEqual(['half-done', 'amplified']);
+  expect(() => warnings({ halfdone: false } as never)).toThrow('halfdone');
+  expect(() => warnings({ twice: { except: 'orders' } } as never)).toThrow('lists of texts');
+  expect(warnings({ twice: false }).map(({ id }) => id)).toEqual(['half-done', 'amplified']);
 });

@@ -67,7 +67,7 @@ function dataAfter(order: SetUpOrder, guard: (run: () => void) => void): Done {
     if (wasDone) data = hosts.save();
   };
   const plan = { ...drawn, world: { ...drawn.world, clocks } };
-  const result = leavingRefusals(() => runSeed(world, SEED, { plan, eachSecond, tellStory: false }));
+  const result = leavingRefusals(() => runSeed(world, SEED, { plan, eachSecond, withTimeline: false }));
   const {
     findings: [finding],
     refusals = [],

@@ -55,7 +55,9 @@ test('among thousands of notes, a timeline keeps the write, its fsync, the power
     properties: [nothingLost()],
   });
   const records: RunRecord[] = [];
-  const { story: timeline = [] } = await firstFailing(journal, { onStoryRecord: (one) => records.push(one) });
+  const { story: timeline = [] } = await firstFailing(journal, {
+    onTimelineRecord: (one) => records.push(one),
+  });
   expect(timeline.map(({ text, place }) => `${text} ${place}`).join('\n')).toMatch(
     /wrote 3 bytes to \/journal: one store.mjs:5\nfinished an fsync of \/journal store.mjs:6\nrecorded stored.*lost power.*the power cut removed \/journal: its folder was not synced.*recorded listed/s,
   );
@@ -105,7 +107,7 @@ test('a run is cut at its wrong read, and then shrinks although chance chooses t
     faults: [partitions()],
     properties: [linearizable('cas-register')],
   });
-  const { seed, findings } = await firstFailing(register, { tellStory: false });
+  const { seed, findings } = await firstFailing(register, { withTimeline: false });
   const smaller: SmallerRun[] = [];
   const isSmall = ({ after }: SmallerRun): boolean => after.operations <= 6 && after.faults === 1;
   const answer = await inMacrotask(() =>

@@ -107,7 +107,7 @@ export async function shrunk(
   const answer = await inMacrotask(() => {
     for (let seed = 1; ; seed += 1) {
       const plan = tried.plan(seed);
-      const [finding] = runSeed(tried, seed, { plan, tellStory: false }).findings;
+      const [finding] = runSeed(tried, seed, { plan, withTimeline: false }).findings;
       if (finding !== undefined)
         return shrinkRepro(tried, { plan, decisions: [], resolutions: [] }, finding, options);
     }

@@ -21,7 +21,7 @@ test('two calls and one service are left of many, and idle time at the end is le
   expect(runs).toBeLessThan(150);
 });
 
-test('the calls that the story is about are tried first, also at once when it begins', async () => {
+test('the calls that the timeline is about are tried first, also at once when it begins', async () => {
   const waits: number[][] = [];
   const calls = { ids: [plannedId(0, 20), plannedId(1, 25)], fromUs: 1_500_000, beside: [], kills: [] };
   const onSmaller = ({ run }: SmallerRun): void =>

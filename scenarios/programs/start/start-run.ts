@@ -1,7 +1,9 @@
 /** The first run of a campaign. It has no faults, and ends as soon as the system has shown that it works. */
 import { processAlive } from '../../../properties/process-alive.ts';
 import { functionOf } from '../../../properties/services/calls.ts';
+import { goalsField } from '../../../reports/result/released-names.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
+import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { ClientPlan, Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { listening } from '../runtime/listening.ts';
@@ -34,7 +36,7 @@ export function withoutFaults(plan: ScenarioPlan): ScenarioPlan {
 }
 
 export function lasting(plan: ScenarioPlan, faultPhaseUs: number): ScenarioPlan {
-  return withWorld(plan, { phases: { weatherUs: faultPhaseUs, quorumUs: 0, allUs: 0, quorum: [] } });
+  return withWorld(plan, { phases: { ...faultPhaseField(faultPhaseUs), quorumUs: 0, allUs: 0, quorum: [] } });
 }
 
 export function startPlanOf({ world, clients }: ScenarioPlan, later = firstOfEachFunction): ScenarioPlan {
@@ -43,7 +45,7 @@ export function startPlanOf({ world, clients }: ScenarioPlan, later = firstOfEac
     return { mode, operations: [...firstOfEachFunction(operations), ...second] };
   };
   const plan = { world, configuration: { restartMs: RESTART_MS }, clients: clients.map(inTwoRounds) };
-  return lasting(withoutFaults(plan), START_US + world.phases.weatherUs);
+  return lasting(withoutFaults(plan), START_US + faultPhaseUsOf(world.phases));
 }
 
 function firstOfEachFunction(operations: ClientPlan['operations']): ClientPlan['operations'] {
@@ -87,11 +89,16 @@ function runStart(scenario: Scenario, plan: ScenarioPlan): Start {
   };
   let isOver = false;
   const { system } = watch;
-  const watched = { ...scenario, system, properties: [processAlive, watch.property, counting], reach: [] };
+  const watched = {
+    ...scenario,
+    system,
+    properties: [processAlive, watch.property, counting],
+    ...goalsField([]),
+  };
   const { unserved, refusals = [] } = leavingRefusals(() =>
     runSeed(watched, plan.world.seed, {
       plan: { ...plan, ignore: [EVERY_FINDING] },
-      tellStory: false,
+      withTimeline: false,
       onProgress: heartbeat,
       eachSecond(run) {
         if (isOver) return;

@@ -80,7 +80,7 @@ function crashIn(hosts: TriedHosts): Omit<Failure, 'program'> | null {
   };
   const [crash] = watchingVariables(
     (name) => hosts.reads(name),
-    () => leavingRefusals(() => runSeed(world, 1, { eachSecond, tellStory: false })),
+    () => leavingRefusals(() => runSeed(world, 1, { eachSecond, withTimeline: false })),
   ).findings;
   return crash === undefined ? null : { lines: [crash.message, ...(crash.details ?? [])], isRefusal: false };
 }

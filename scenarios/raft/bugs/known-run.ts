@@ -26,7 +26,7 @@ export function knownRun(bug: PlantedBug): KnownRun {
   const scenario = plantWhereKnown(bug);
   for (let seed = first; seed < first + seedsMax; seed += 1) {
     const plan = scenario.plan(seed);
-    const { findings, resolutions } = runSeed(scenario, seed, { plan, tellStory: false });
+    const { findings, resolutions } = runSeed(scenario, seed, { plan, withTimeline: false });
     const [finding] = findings;
     if (finding !== undefined) return { scenario, seed, plan, resolutions, finding };
   }

@@ -19,7 +19,9 @@ test('the catalogue has it only if it is named, and a repro finds it again', asy
   const loaded = await planted('planted/no-fence', 'planted/no-fence');
   expect(loaded).toHaveLength(1);
   const { ref } = loaded[0]!;
-  expect(runSeed(await loadRef(ref), 1, { tellStory: false }).findings[0]?.property).toBe('no-stale-write');
+  expect(runSeed(await loadRef(ref), 1, { withTimeline: false }).findings[0]?.property).toBe(
+    'no-stale-write',
+  );
   expect(scenarioImport(ref, '.').expression).toBe("plantedScenario('no-fence')");
 });
 

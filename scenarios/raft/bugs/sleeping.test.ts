@@ -8,6 +8,6 @@ test.each([
   [sleepsThroughLossOfHost, 2],
   [sleepsBehind, 4],
 ])('$id is caught', (bug, seed) => {
-  const { findings, undecided, hash } = runSeed(plant(manyGroups(40), bug), seed, { tellStory: false });
+  const { findings, undecided, hash } = runSeed(plant(manyGroups(40), bug), seed, { withTimeline: false });
   expect(bug.breaks, `run ${hash}, undecided: ${JSON.stringify(undecided)}`).toContain(findings[0]?.property);
 });

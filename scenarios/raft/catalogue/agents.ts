@@ -8,6 +8,7 @@ import { crashes, majorityRestarts } from '../../../sim/nemesis/crashes.ts';
 import { lossyLinks } from '../../../sim/nemesis/links.ts';
 import { isolated, partition, partitions } from '../../../sim/nemesis/partitions.ts';
 import { startsAt, storm } from '../../../sim/nemesis/storm.ts';
+import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { hosts } from '../../../sim/targets.ts';
 import type { Scenario, Workload } from '../../engine/author/scenario.ts';
 import { agents } from '../replica/agent-system.ts';
@@ -36,7 +37,9 @@ const atTimesQuiet = (workload: Workload): Workload => withQuietClients(workload
 /** Cuts each server off for about as long as a session lives. A restart would begin their times anew. */
 const longOutage: Nemesis = {
   faults: [isolated],
-  drawEpisodes({ servers, weatherUs: faultPhaseUs, random }) {
+  drawEpisodes(context) {
+    const { servers, random } = context;
+    const faultPhaseUs = faultPhaseUsOf(context);
     const when = { atUs: random.between(0, Math.floor(faultPhaseUs / 2)) };
     const durationUs = random.between(9_000_000, 13_000_000);
     return Array.from({ length: servers }, (_, host) => ({

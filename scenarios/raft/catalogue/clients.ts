@@ -14,6 +14,7 @@ import { clientFaults } from '../../../sim/nemesis/clients.ts';
 import { connectionsCut, resets, silentConnections } from '../../../sim/nemesis/connections.ts';
 import { crashes } from '../../../sim/nemesis/crashes.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
+import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { selected } from '../../../sim/targets.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { busy } from '../replica/connected/busy-workload.ts';
@@ -34,8 +35,10 @@ const properties = [
 /** The leader goes on leading, so its clients must come back to it. One cut precedes all other faults. */
 const cutsAtLeader: Nemesis = {
   faults: [connectionsCut],
-  drawEpisodes: ({ random, weatherUs: faultPhaseUs }) =>
-    [random.between(700_000, 1_500_000), random.between(8_000_000, 16_000_000)]
+  drawEpisodes: (context) => {
+    const { random } = context;
+    const faultPhaseUs = faultPhaseUsOf(context);
+    return [random.between(700_000, 1_500_000), random.between(8_000_000, 16_000_000)]
       .filter((atUs) => atUs < faultPhaseUs)
       .map((atUs) => ({
         fault: connectionsCut.id,
@@ -43,7 +46,8 @@ const cutsAtLeader: Nemesis = {
         durationUs: random.between(100_000, 1_500_000),
         target: selected('leader'),
         args: {},
-      })),
+      }));
+  },
 };
 
 const rareExtraFaults = extraFaults.map((one) => ({ ...one, percent: Math.ceil(one.percent / 12) }));

@@ -10,6 +10,7 @@ import { crash, powerCut } from '../../../sim/nemesis/crashes.ts';
 import { isolated } from '../../../sim/nemesis/partitions.ts';
 import { pause } from '../../../sim/nemesis/pauses.ts';
 import type { Pattern } from '../../../sim/plan.ts';
+import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { matched } from '../../../sim/targets.ts';
 
 /** All that a replica can report. The type makes sure that no kind is missing. */
@@ -101,8 +102,10 @@ const blows = [crash, powerCut, powerCut, pause, isolated];
 function blowAt(
   match: Pattern,
   nth: number,
-  { random, weatherUs: faultPhaseUs }: DrawContext,
+  context: DrawContext,
 ): EpisodeDraft & { readonly fault: string } {
+  const { random } = context;
+  const faultPhaseUs = faultPhaseUsOf(context);
   return {
     fault: oneOf(blows, random).id,
     when: {

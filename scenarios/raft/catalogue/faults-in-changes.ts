@@ -7,6 +7,7 @@ import type { DrawContext, EpisodeDraft, Nemesis } from '../../../sim/faults.ts'
 import { crash, powerCut } from '../../../sim/nemesis/crashes.ts';
 import { partitionOneWay } from '../../../sim/nemesis/partitions.ts';
 import type { Pattern } from '../../../sim/plan.ts';
+import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { atChange, selected } from '../../../sim/targets.ts';
 
 type Draft = EpisodeDraft & { readonly fault: string };
@@ -29,7 +30,8 @@ function interruption(afterUs: number, { random }: DrawContext): readonly Draft[
 export const faultsInChanges: Nemesis = {
   faults: [partitionOneWay, crash, powerCut],
   drawEpisodes(context) {
-    const { random, weatherUs: faultPhaseUs } = context;
+    const { random } = context;
+    const faultPhaseUs = faultPhaseUsOf(context);
     const drafts: Draft[] = [];
     for (let afterUs = 0; afterUs < faultPhaseUs; afterUs += random.between(900_000, 1_400_000))
       drafts.push(...interruption(afterUs, context));

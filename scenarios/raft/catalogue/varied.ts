@@ -7,6 +7,7 @@ import { clientCrash, clientPause } from '../../../sim/nemesis/clients.ts';
 import { minorityRestart } from '../../../sim/nemesis/crashes.ts';
 import { bridge, majoritiesRing, partitionFaults, restCutOff } from '../../../sim/nemesis/partitions.ts';
 import { streamOf } from '../../../sim/random.ts';
+import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { scenario } from '../../engine/author/define.ts';
 import { drawFrom } from '../../engine/author/faults.ts';
@@ -69,7 +70,7 @@ function whyTooShort(varied: Scenario, spec: ScenarioSpec, named: Variation['fau
   const context = {
     servers: most(varied.nodes),
     clients: most(varied.clients),
-    weatherUs: durationMs * 1_000,
+    ...faultPhaseField(durationMs * 1_000),
     random: streamOf(1, 'variation'),
     atlas: [0],
   };
@@ -79,7 +80,7 @@ function whyTooShort(varied: Scenario, spec: ScenarioSpec, named: Variation['fau
   const late = starts.indexOf(false);
   if (late < 0 || (named === undefined && starts.includes(true))) return undefined;
   return [
-    `${named?.[late] ?? 'its faults'} would not start within ${duration(context.weatherUs)}`,
+    `${named?.[late] ?? 'its faults'} would not start within ${duration(faultPhaseUsOf(context))}`,
     'a longer --duration, or --faults none',
   ];
 }

@@ -1,5 +1,6 @@
 /** Clients that end their sessions while other requests are under way, or that leave them idle. */
 import { oneOf } from '../../../sim/distributions.ts';
+import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { PlannedOperation, Range, Workload } from '../../engine/author/scenario.ts';
 import { drawRange } from '../../engine/author/workload.ts';
 
@@ -42,7 +43,8 @@ export function withQuietClients(
   return {
     ...workload,
     draw(context) {
-      const { client, random, weatherUs: faultPhaseUs } = context;
+      const { client, random } = context;
+      const faultPhaseUs = faultPhaseUsOf(context);
       const plan = workload.draw(context);
       if (client === 0 || random.below(5) >= 2) return plan;
       const lastUs = drawRange(lastMs, random) * 1_000;

@@ -160,7 +160,7 @@ const timelines: { readonly [timeline: string]: readonly string[] } = {
 
 test.skipIf(missing !== null).each(Object.entries(timelines))(
   '%s, as in the real Redis',
-  async (_story, steps) => {
+  async (_title, steps) => {
     const port = servers.ourPort();
     expect(await heard(port, ['z: FLUSHALL', ...steps])).toEqual(
       await heard(servers.real().port, ['z: FLUSHALL', ...steps]),

@@ -286,7 +286,7 @@ describe('a barrier', () => {
     expect(verdict([...two, [1, of('b', 2).register('p3'), wrong, 1, 2]])).toBe('ok');
   });
 
-  test('may answer with limits and lost sessions at any time, because these are not judged', () => {
+  test('may answer with limits and lost sessions at any time, because these are not checked', () => {
     const error = { error: 'TOO_MANY_PARTICIPANTS', barrier: 'b', limit: 256 };
     expect(verdict([...two, [1, b.register('p3'), error, 1, 2]])).toBe('ok');
     expect(verdict([...two, [1, b.arrive('p1', 1), { error: 'SESSION_NOT_OPEN' }, 1, 2]])).toBe('ok');
@@ -478,7 +478,7 @@ describe('a tree of barriers', () => {
     expect(then(1, create('e', { parent: 'e' }), { error: 'PARENT_SELF', barrier: 'e' })).toBe('ok');
   });
 
-  test('is judged separately from other trees', () => {
+  test('is checked separately from other trees', () => {
     const other = of('x', 2);
     expect(
       check([

@@ -43,7 +43,7 @@ describe('a compare-and-set register', () => {
     expect(verdictOf(casRegister, history.toSpliced(1, 1)).verdict).toBe('violation');
   });
 
-  test('judges keys separately, whatever their names', () => {
+  test('checks keys separately, whatever their names', () => {
     const at = (key: string, op: object) => ({ ...op, key });
     const history = ['__proto__', 'constructor', '1'].map((key) => [at(key, write(key)), null] as const);
     expect(verdict(casRegister, ...history, [at('__proto__', read), '__proto__'], [read, null])).toBe('ok');

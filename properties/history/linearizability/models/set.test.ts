@@ -29,14 +29,14 @@ describe('a set', () => {
     expect(verdict(set, [add(1), null], [read, [1, 1]])).toBe('violation');
   });
 
-  test('judges whether an add or a remove changed it, if the answer says so', () => {
+  test('checks whether an add or a remove changed it, if the answer says so', () => {
     expect(verdict(set, [add(1), true], [add(1), false], [remove(2), false], [contains(1), true])).toBe('ok');
     expect(verdict(set, [add(1), true], [add(1), true])).toBe('violation');
     expect(verdict(set, [add(1), true], [add(1), null])).toBe('ok');
     expect(verdict(set, [contains(1), true])).toBe('violation');
   });
 
-  test('is judged by element if no operation reads the whole set, and as one object otherwise', () => {
+  test('is checked by element if no operation reads the whole set, and as one object otherwise', () => {
     const alone = verdictOf(set, [
       operation(0, 1, 2, add('a'), null),
       operation(1, 3, 4, contains('a'), false),
@@ -61,7 +61,7 @@ describe('a set', () => {
     );
   });
 
-  test('that only grows is judged as a count: 4,000 adds of 20 clients and three reads take under 40 steps an operation', () => {
+  test('that only grows is checked as a count: 4,000 adds of 20 clients and three reads take under 40 steps an operation', () => {
     const history: Operation[] = [];
     const elements: number[] = [];
     for (let n = 0; n < 4_000; n += 1) {

@@ -29,7 +29,7 @@ async function renamed(program: string, style: Style): Promise<{ mistaken: Scena
 async function tried(world: Scenario) {
   withFewCalls(world.workload!);
   const results = await inMacrotask(() =>
-    world.seedsOfTrials!().map((seed) => runSeed(world, seed, { tellStory: false })),
+    world.seedsOfTrials!().map((seed) => runSeed(world, seed, { withTimeline: false })),
   );
   const pairs = results.map(({ counters }) => counters).reduce(addCounters)!['atomic-pairs']!;
   return {

@@ -134,10 +134,10 @@ test('in a run, the unique indexes of the database decide the order, and a race 
   ]);
 
   // A repro has only the earlier calls that its trial needs, and shows the race again.
-  const { runs } = await inMacrotask(() => runSeed(world, 1, { tellStory: false }));
+  const { runs } = await inMacrotask(() => runSeed(world, 1, { withTimeline: false }));
   expect(runs!.map(({ result }) => routeIn(result.findings[0]!.message))).toEqual(['signUp']);
   const { plan, result } = runs![0]!;
   expect(JSON.stringify((taskOf(plan) as TaskOf<'trial'>).walk)).not.toContain('addTag');
-  const again = await inMacrotask(() => runSeed(world, 1, { plan, tellStory: false }));
+  const again = await inMacrotask(() => runSeed(world, 1, { plan, withTimeline: false }));
   expect(again).toMatchObject({ hash: result.hash, findings: result.findings });
 });

@@ -51,7 +51,7 @@ async function writesOf(call: string, options = {}): Promise<readonly string[]> 
     workload: withFewCalls(calls({ [call]: ({ unique }) => ({ name: unique() }) })),
     properties: [atomicCalls({ skip: ['race', 'half-done'] })],
   });
-  const { counters } = await inMacrotask(() => runSeed(world, 1, { tellStory: false }));
+  const { counters } = await inMacrotask(() => runSeed(world, 1, { withTimeline: false }));
   return Object.keys(counters?.['writes'] ?? {}).sort();
 }
 

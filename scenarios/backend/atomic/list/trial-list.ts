@@ -1,4 +1,5 @@
 /** Holds the ranked race tests of `atomicCalls()`, and decides which batch of them each seed runs. */
+import { CHECKED_SECTION } from '../../../../properties/data/released-names.ts';
 import { NEVER_SUCCEEDED, type Counters } from '../../../../reports/result/counters.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { Only } from '../../../programs/schedule/selection.ts';
@@ -121,7 +122,7 @@ export class TrialList {
       'atomic-untried': zeros([...refused, ...untried]),
       ...countersOfWrites(this.#survey, this.#surveyor.workload.counters),
       ...this.#surveyor.counters,
-      judged: zeros([`${ID} trials`]),
+      [CHECKED_SECTION]: zeros([`${ID} trials`]),
     };
   }
 

@@ -3,6 +3,7 @@ import { keyOfMistake, type Described } from '../../../../properties/atomic/find
 import { withEditLine } from '../../../../properties/data/edit-line.ts';
 import type { Finding, Warning } from '../../../../properties/finding.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
+import { warningsField } from '../../../../reports/result/released-names.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
 import type { Settings } from '../plan/options.ts';
 import { ID } from '../plan/task.ts';
@@ -37,7 +38,7 @@ export function withFound(
     toRule: optionLine('rule', name),
     toSilence: toAccept,
   };
-  return { ...result, suspicions: [warning] };
+  return { ...result, ...warningsField([warning]) };
 }
 
 export function optionLine(option: 'except' | 'rule', text: string): string {

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { onOwnWork } from '../../../../sim/heartbeat.ts';
 import { TrialHarness } from './harness.ts';
 
-test('the time in which a script judges does not count as a hang of a program', () => {
+test('the time in which a script checks does not count as a hang of a program', () => {
   let isOwnWork = false;
   onTestFinished(onOwnWork((isAtWork) => (isOwnWork = isAtWork)));
   const world = { nowUs: 0, isStopped: false, stop: () => {} };

@@ -2,6 +2,7 @@
 import assert from 'node:assert';
 import { group, mean, rollup, sum } from 'd3-array';
 import { functionOf } from '../../../../properties/services/calls.ts';
+import { faultPhaseField, faultPhaseUsOf } from '../../../../sim/released-names.ts';
 import { withWorld } from '../../../engine/author/plan-parts.ts';
 import type { LoadStage, PlannedOperation, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
 import { LOOK_US } from '../../../programs/load/load-stages.ts';
@@ -31,7 +32,10 @@ export function stagedPlan(plan: ScenarioPlan, workload: Workload | undefined, s
   const { episodes: own, phases } = plan.world;
   const slowerUs = slowerUsOf(plan);
   const likelyUs = sum(staged.stages, (stage) => stage.likelyUs + LOOK_US + 2 * slowerUs);
-  const faultPhaseUs = Math.max(phases.weatherUs, likelyUs * (staged.isBusyAtRest ? SLACK.busy : SLACK.idle));
+  const faultPhaseUs = Math.max(
+    faultPhaseUsOf(phases),
+    likelyUs * (staged.isBusyAtRest ? SLACK.busy : SLACK.idle),
+  );
   const episodes = [...own];
   const stages = staged.stages.map(({ faults, isCheck, isStart }): LoadStage => {
     const afterUs = isStart === true ? 0 : faultPhaseUs;
@@ -53,7 +57,7 @@ export function stagedPlan(plan: ScenarioPlan, workload: Workload | undefined, s
     ),
   );
   return {
-    ...withWorld(plan, { episodes, phases: { ...phases, weatherUs: faultPhaseUs } }),
+    ...withWorld(plan, { episodes, phases: { ...phases, ...faultPhaseField(faultPhaseUs) } }),
     clients: loads.map(({ operations }) => ({ mode: 'closed', operations })),
     stages,
     pickedFrom: { seed: staged.seed, calls: loads.map(({ used }) => used) },
@@ -104,7 +108,8 @@ function pick(
 
 /** As many as the drawn plan has. */
 function callsAfterHealing({ world, clients }: ScenarioPlan, client: number): number {
-  const { weatherUs: faultPhaseUs, quorumUs, allUs, settlesAfterUs = allUs } = world.phases;
+  const { quorumUs, allUs, settlesAfterUs = allUs } = world.phases;
+  const faultPhaseUs = faultPhaseUsOf(world.phases);
   const healedUs = quorumUs + settlesAfterUs;
   return Math.ceil(((clients[client]?.operations.length ?? 0) * healedUs) / (faultPhaseUs + healedUs));
 }

@@ -95,7 +95,7 @@ test('no two calls of a run have the same id, also after the healing', () => {
 test('a later fault cannot mend what an earlier one broke, and the run shrinks to an ordinary plan', async () => {
   const stuck = withBaseline(shopWith({ STUCK: '1' }));
   const shrunk = await inMacrotask(() => {
-    const { findings, resolutions } = runSeed(stuck, 2, { tellStory: false });
+    const { findings, resolutions } = runSeed(stuck, 2, { withTimeline: false });
     expect(findings).toMatchObject([{ property: 'calls-recover', message: expect.stringMatching(/^c\(\)/) }]);
     const options = { eventsMax: 5_000_000, isNew: true, onSmaller() {}, onProgress() {} };
     return shrinkRepro(stuck, { plan: stuck.plan(2), decisions: [], resolutions }, findings[0]!, options);
@@ -106,7 +106,7 @@ test('a later fault cannot mend what an earlier one broke, and the run shrinks t
 
 test('a frequent step loses so many responses that a leak uses up its pool', async () => {
   const leaking = withBaseline(shopWith({ LEAKS: '1' }));
-  const { findings } = await inMacrotask(() => runSeed(leaking, 2, { tellStory: false }));
+  const { findings } = await inMacrotask(() => runSeed(leaking, 2, { withTimeline: false }));
   expect(findings).toMatchObject([{ property: 'calls-recover', message: expect.stringMatching(/^a\(\)/) }]);
 });
 

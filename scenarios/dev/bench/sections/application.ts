@@ -87,7 +87,7 @@ function orders(): Scenario {
 
 function measureSeed(world: Scenario, seed: number): Seed {
   const before = process.cpuUsage();
-  const result = runSeed(world, seed, { tellStory: false });
+  const result = runSeed(world, seed, { withTimeline: false });
   const { user, system } = process.cpuUsage(before);
   return { result, cpuS: (user + system) / 1e6, residentMb: process.memoryUsage.rss() / 1048576 };
 }

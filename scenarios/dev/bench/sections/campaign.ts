@@ -3,6 +3,7 @@
  * the time that the same requests take on plain Node with real servers.
  */
 import { randomUUID } from 'node:crypto';
+import { CHECKED_SECTION } from '../../../../properties/data/released-names.ts';
 import { atomicCalls } from '../../../backend/atomic/atomic-calls.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 import { FUNCTIONS, market, timed } from '../market.ts';
@@ -61,9 +62,9 @@ async function runCampaign(measuring: Measuring): Promise<Campaign> {
   const sum = { cpuUs: learningUs, trials: 0, findings: 0 };
   for (let seed = 1; seed <= sized(measuring, lastSeed); seed += 1) {
     await breathe(measuring.stop);
-    const [result, cpuUs] = await timed(() => runSeed(scenario, seed, { tellStory: false }));
+    const [result, cpuUs] = await timed(() => runSeed(scenario, seed, { withTimeline: false }));
     sum.cpuUs += cpuUs;
-    sum.trials += result.counters?.['judged']?.['atomic-calls trials'] ?? 0;
+    sum.trials += result.counters?.[CHECKED_SECTION]?.['atomic-calls trials'] ?? 0;
     sum.findings += result.findings.length;
   }
   return sum;

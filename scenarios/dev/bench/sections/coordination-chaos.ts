@@ -2,6 +2,7 @@
  * The world of catalogue/coordination-chaos.ts, with the seeds and lengths of standard-chaos. The figures are
  * void if it did too little.
  */
+import { goalHitsOf } from '../../../../reports/result/released-names.ts';
 import { coordinationChaosLasting } from '../../../raft/catalogue/coordination-chaos.ts';
 import { perVirtualSecond, runSeeds, violationsOf } from '../pass.ts';
 import { repeated, sized } from '../section.ts';
@@ -31,7 +32,7 @@ export async function measure(measuring: Measuring): Promise<Measured> {
   const rates = Object.entries(least).map(([goal, min]) => ({
     goal,
     min,
-    rate: perVirtualSecond(pass, (result) => result.reach[goal] ?? 0) / REPLICAS,
+    rate: perVirtualSecond(pass, (result) => goalHitsOf(result)[goal] ?? 0) / REPLICAS,
   }));
   return {
     figures: chaosFigures(passes),

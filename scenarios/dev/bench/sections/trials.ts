@@ -1,6 +1,7 @@
 /** The cost of a trial of `atomicCalls()`, beside that of its two requests. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { CHECKED_SECTION } from '../../../../properties/data/released-names.ts';
 import { atomicCalls } from '../../../backend/atomic/atomic-calls.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 import { market, timed } from '../market.ts';
@@ -30,13 +31,15 @@ export async function measure(measuring: Measuring): Promise<Measured> {
     const samples = await repeated(measuring, label, async () => {
       let requests = 0;
       const [, ordinaryUs] = await timed(() =>
-        runSeed(ordinary, 1, { tellStory: false, listener: { completed: () => void (requests += 1) } }),
+        runSeed(ordinary, 1, { withTimeline: false, listener: { completed: () => void (requests += 1) } }),
       );
-      const [{ counters, findings }, atomicUs] = await timed(() => runSeed(atomic, 1, { tellStory: false }));
+      const [{ counters, findings }, atomicUs] = await timed(() =>
+        runSeed(atomic, 1, { withTimeline: false }),
+      );
       if (findings.length > 0) violations.add(`${label}: the mended market has no race`);
       return {
         pairUs: (2 * ordinaryUs) / requests,
-        trialUs: atomicUs / counters!['judged']!['atomic-calls trials']!,
+        trialUs: atomicUs / counters![CHECKED_SECTION]!['atomic-calls trials']!,
       };
     });
     figures.push(

@@ -25,7 +25,7 @@ test.each([
   ...['chat', 'orders', 'prices', 'notes', 'renders'],
   ...['checkout', 'accounts', 'uploads'],
 ])(
-  'no violation and no suspicion: %s',
+  'no violation and no warning: %s',
   async (name) => {
     const words = ['run', name, '--scenario', scenarios, '--seeds', `${seeds}`, '--workers', '1'];
     const { code, out, err } = await runCommand(withCache(folderWith({})), [

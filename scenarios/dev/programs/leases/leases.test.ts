@@ -1,4 +1,4 @@
-/** A typical replicated lease service, judged by a model. */
+/** A typical replicated lease service, checked by a model. */
 import { expect, test } from 'vitest';
 import { calls, leasedLockOf, linearizable, scenario, services } from '../../../index.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
@@ -7,7 +7,7 @@ import { runSeed } from '../../../engine/run/run-seed.ts';
 // Clocks drift, so half a second of a server may be a little less.
 const lease = leasedLockOf({ leaseUs: 490_000, acquireRenews: true });
 
-test('the story names the line of the timer that ends a renewed lease too early', async () => {
+test('the timeline names the line of the timer that ends a renewed lease too early', async () => {
   const leases = scenario({
     name: 'leases',
     clients: 2,

@@ -120,7 +120,7 @@ export function expectVerdicts(renamed: Tried, verdicts: readonly string[]): voi
   ).toEqual({ mistaken: verdicts.toSorted(), mended: [], left: [] });
 }
 
-/** Declares a test for each style. They share one run with the original names, which `check` judges. */
+/** Declares a test for each style. They share one run with the original names, which `check` checks. */
 export function testRenamings(given: Case, check: (original: Tried) => void): void {
   const name = `${given.folder} ${given.program}`;
   let shared: Tried | undefined;

@@ -26,10 +26,10 @@ export async function compareWithTrace(
   const trace = new Trace();
   const { onSend, onEvent } = trace;
   const traced = await inMacrotask(() =>
-    runSeed(scenario, seed, { ...options, onSend, onEvent, tellStory: false }),
+    runSeed(scenario, seed, { ...options, onSend, onEvent, withTimeline: false }),
   );
   const records: RunRecord[] = [];
-  const told = { ...options, findIsolation: false, onStoryRecord: (one: RunRecord) => records.push(one) };
+  const told = { ...options, findIsolation: false, onTimelineRecord: (one: RunRecord) => records.push(one) };
   // A run that holds gets the timeline of a finding at its last event.
   const finding: Finding = traced.findings[0] ?? {
     property: 'none',

@@ -60,7 +60,7 @@ export function learnScenes(
 
 function play(scenario: Scenario, plan: ScenarioPlan): Omit<LearntScene, 'scene' | 'seed'> {
   const recorder = recorderOf(scenario, plan);
-  const options = { plan, recorder, goesOn: true, tellStory: false, onProgress: heartbeat };
+  const options = { plan, recorder, goesOn: true, withTimeline: false, onProgress: heartbeat };
   // The seeds report what Stormglass does not simulate.
   const { findings } = leavingRefusals(() => runSeed(scenario, plan.world.seed, options));
   const record = recorder.record(scenario.name, plan.world.seed, plan.world);

@@ -51,7 +51,7 @@ const plain = (text = '') => text.replaceAll(/\d+\.\d{3} s/g, 'T');
 function waitsOf(failed: ReturnType<typeof failing>, runsMax = 10) {
   return inMacrotask(() => {
     const plan = failed.plan(1);
-    const { findings, resolutions } = runSeed(failed, 1, { plan, tellStory: false });
+    const { findings, resolutions } = runSeed(failed, 1, { plan, withTimeline: false });
     const options = { runsMax, onProgress() {} };
     const found = findWaits(failed, { plan, decisions: [], resolutions }, findings[0]!, options);
     const texts = found.waits.map(({ node, text }) => plain(`${plan.world.hostNames![node]} ${text}`));
@@ -185,7 +185,7 @@ test('says what a process waited for when it crashed', async () => {
 test('watching changes no hash', async () => {
   const failed = forgets();
   const hashes: string[] = [];
-  const run = () => hashes.push(runSeed(failed, 1, { tellStory: false }).hash);
+  const run = () => hashes.push(runSeed(failed, 1, { withTimeline: false }).hash);
   await inMacrotask(() => [run(), new WaitWatch().during(run)]);
   expect(hashes[1]).toBe(hashes[0]);
 });

@@ -31,7 +31,7 @@ export function repeaterOf(scenario: Scenario, run: Pinned, onProgress: () => vo
   const same = {
     plan,
     decisions,
-    tellStory: false,
+    withTimeline: false,
     onProgress,
     ...(resolutions.length > 0 && { resolutions }),
   };

@@ -21,7 +21,7 @@ function runWith(parts: ReplicaParts): { readonly rules: unknown[]; readonly com
   });
   const completions: unknown[] = [];
   const { findings } = runSeed(inspected, 1, {
-    tellStory: false,
+    withTimeline: false,
     onObservation(o, { at }) {
       if (o.kind === 'completed') completions.push({ ...o, at });
     },

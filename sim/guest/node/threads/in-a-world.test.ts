@@ -1,4 +1,4 @@
-/** Threads where Node cannot be the judge: races, faults and refusals. */
+/** Threads where Node cannot be the reference: races, faults and refusals. */
 import { expect, test } from 'vitest';
 import { crash, powerCut } from '../../../nemesis/crashes.ts';
 import { runProgram } from '../../harness.test-support.ts';

@@ -1,4 +1,4 @@
-/** The functions that a script and its rehearsal share, so that both judge alike. */
+/** The functions that a script and its rehearsal share, so that both check alike. */
 
 export type Values = { readonly [name: string]: string };
 export type Place = string | readonly [before: string, after: string];
