@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import tseslint from 'typescript-eslint';
 import { createNodeResolver, importX } from 'eslint-plugin-import-x';
 import { entries, forbiddenFor, lowerLayers } from './build/layers.mjs';
+import { plainWords } from './build/plain-words.mjs';
 import { serverNames } from './build/server-names.mjs';
 
 /**
@@ -116,6 +117,7 @@ const observations = [
   'core/observe-requests.ts',
   'core/observe-traffic.ts',
   'core/fault-excuse.ts',
+  'core/released-names.ts',
   'core/released-protocols.ts',
 ];
 
@@ -129,6 +131,7 @@ const allowed = {
     'core/observe-card.ts',
     'core/observe-requests.ts',
     'core/fault-excuse.ts',
+    'core/released-names.ts',
     'core/text',
   ],
   properties: [...observations, 'core/text', statedFacts],
@@ -341,6 +344,7 @@ export default tseslint.config(
     ],
   },
   ...tseslint.configs.recommended,
+  { plugins: { stormglass: { rules: { 'plain-words': plainWords, 'server-names': serverNames } } } },
   { rules: { 'no-restricted-syntax': ['error', spreadLiteral] } },
   {
     // The formatter wraps code, but not comments. The hashes of test programs depend on their line numbers.
@@ -430,8 +434,19 @@ export default tseslint.config(
       'scenarios/backend/discovered/watch/{adapters,observed,request/standard-names}.ts',
       'scenarios/backend/discovered/watch/validators/{mongoose,shapes}.ts',
     ],
-    plugins: { stormglass: { rules: { 'server-names': serverNames } } },
     rules: { 'stormglass/server-names': 'error' },
+  },
+  {
+    files: ['**/*.ts'],
+    ignores: [
+      // These translate released names, or read and write stored files.
+      '**/released-names.ts',
+      'properties/{checked-count,former-messages}.ts',
+      'reports/result/{json,repro,result}.ts',
+      // The files of earlier releases with their tests, and programs that stand for users' code.
+      'scenarios/dev/{released,real-bugs/programs}/**',
+    ],
+    rules: { 'stormglass/plain-words': 'error' },
   },
   // An editor shows cycles at once. `npm run check` turns this slow rule off, because knip finds them there.
   {
