@@ -1,6 +1,6 @@
 /**
  * A property that checked nothing has not passed, so each one counts what it checks. `WatchContext` was
- * released with an older word for "check", and only this file uses its two members of that name.
+ * released with an older word for "check", and only this file calls its two members of that name.
  */
 import type { CheckedCount, WatchContext } from './property.ts';
 
@@ -20,13 +20,6 @@ export function checkedCount(context: WatchContext, things: string): CheckedCoun
  */
 export function countCheckedOperations(context: WatchContext, checked: number, shown: number): void {
   context.judged?.(checked, shown);
-}
-
-/** The members of a context through which the two functions above count. */
-export type Counting = Pick<WatchContext, 'judges' | 'judged'>;
-
-export function counting(start: Counting['judges'], operations: Counting['judged']): Required<Counting> {
-  return { judges: start, judged: operations };
 }
 
 /** For a property that runs inside another one, which does the counting itself. */

@@ -1,6 +1,5 @@
 /** Checks the properties of one run. */
 import type { CustomObservation, Envelope, Observation } from '../core/observe.ts';
-import { counting, type Counting } from './checked-count.ts';
 import { RunCounters } from './counters.ts';
 import { kindOfWarning, referenceTo, violationOf } from './finding.ts';
 import { textsIn } from './former-messages.ts';
@@ -19,7 +18,7 @@ import {
 /** The facts about the watched run. */
 export interface RunFacts extends Omit<
   WatchContext,
-  'shared' | 'fail' | 'suspect' | 'count' | 'undecided' | keyof Counting
+  'shared' | 'fail' | 'suspect' | 'count' | 'undecided' | 'judges' | 'judged' // released name
 > {
   /** Findings with one of these texts are only counted. */
   readonly ignore?: readonly string[] | undefined;
@@ -238,15 +237,15 @@ export class Watchers {
       suspect: (violation, advice) => this.suspect({ ...advice, finding: this.findingOf(owner, violation) }),
       count: this.counters.count,
       undecided: (message) => this.undecided.push({ property: id, message }),
-      ...counting(
-        (things) => this.counters.checks(id, things),
-        (operations, shown) => {
-          this.shownOperations += shown;
-          this.checkedOperations += operations;
-        },
-      ),
+      judges: (things) => this.counters.checks(id, things), // released name
+      judged: (checked, shown) => this.countOperations(checked, shown), // released name
     };
     return context;
+  }
+
+  private countOperations(checked: number, shown: number): void {
+    this.shownOperations += shown;
+    this.checkedOperations += checked;
   }
 
   private report(owner: number, violation: Violation): void {

@@ -71,8 +71,6 @@ export function withoutGoals<Spec extends { readonly reach?: unknown }>({
   return rest;
 }
 
-export type GoalHitsKey = 'reach';
-
 /** How often each coverage goal was met, by its name. */
 type GoalHits = { [name: string]: number };
 

@@ -31,7 +31,6 @@ import {
   timelineOf,
   warningsField,
   warningsOf,
-  type GoalHitsKey,
   type TimelineKey,
 } from './released-names.ts';
 import { uncheckedGroups, unnotedRoles } from './unchecked.ts';
@@ -80,7 +79,7 @@ export const noCounts = {
 export type CountData = Readonly<typeof noCounts>;
 
 export interface SeedOutcome extends Readonly<
-  Pick<ScenarioTally, 'events' | 'virtualUs' | 'elapsedMs' | 'faults' | 'touched' | GoalHitsKey | 'measures'>
+  Pick<ScenarioTally, 'events' | 'virtualUs' | 'elapsedMs' | 'faults' | 'touched' | 'reach' | 'measures'> // released name
 > {
   readonly seed: number;
   /** Null where the run has none: an event never ended. */

@@ -1,4 +1,4 @@
-/** Real Node is the reference: it runs the same program as the simulated world, and both must print the same. */
+/** Real Node is the reference: it runs the same program as the simulated world, and must print the same. */
 import { spawnSync } from 'node:child_process';
 import { expect } from 'vitest';
 import { waitMs } from '../../build/time-limits.ts';

@@ -57,5 +57,5 @@ export function noting(
 }
 
 export function resultOf(world: Scenario, withTimeline = false): Promise<SeedResult> {
-  return inMacrotask(() => runSeed(world, 1, { withTimeline: withTimeline }));
+  return inMacrotask(() => runSeed(world, 1, { withTimeline }));
 }
