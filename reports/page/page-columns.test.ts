@@ -169,7 +169,9 @@ test('columns of any numbers survive encoding, even if they contradict each othe
 
 test('data of another version, or truncated data, is refused', async () => {
   const bytes = pageBytes(pageWith(hostile.slice(0, 4)));
-  const json = Buffer.from(bytes).toString('latin1').replace('"schema":1', '"schema":9');
+  const json = Buffer.from(bytes)
+    .toString('latin1')
+    .replace(/"schema":\d+/, '"schema":9');
   const other = deflateRawSync(Buffer.from(json, 'latin1')).toString('base64');
   await expect(decodePage(other)).rejects.toThrow('version 9');
   const long = pageBytes(pageWith(Array.from({ length: 40 }, (_, i) => `k${i}`)));

@@ -28,8 +28,8 @@ test('measures histories that get their known verdicts', () => {
 });
 
 test('fails if a history gets another verdict', () => {
-  expect(() => measured(history('a'), false)).toThrow('one.txt: judged ok, but it is not linearizable.');
-  expect(() => measured(history('b'), true)).toThrow('one.txt: judged violation, but it is linearizable.');
+  expect(() => measured(history('a'), false)).toThrow('one.txt: checked ok, but it is not linearizable.');
+  expect(() => measured(history('b'), true)).toThrow('one.txt: checked violation, but it is linearizable.');
 });
 
 test("fails if Porcupine's text is not written as it was read", () => {

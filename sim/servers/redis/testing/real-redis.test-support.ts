@@ -14,7 +14,7 @@ const attemptsMax = 3;
 export function redisMissing(): string | null {
   const { error } = spawnSync('redis-server', ['--version'], { stdio: 'ignore' });
   if (error === undefined) return null;
-  return 'redis-server is not installed: install it (Debian: apt-get install redis-server) to judge a real system.';
+  return 'redis-server is not installed: install it (Debian: apt-get install redis-server) to check a real system.';
 }
 
 export class RedisServer {
