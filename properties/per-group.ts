@@ -1,5 +1,5 @@
 /**
- * Runs with several groups. Each group has its own instance of every property and reach, which receives the
+ * Runs with several groups. Each group has its own instance of every property and goal, which receives the
  * observations of its group and of the world. Findings name their group.
  *
  * Observations of a member contain its group. Observations of the world about a host (`crashed`, `started`,

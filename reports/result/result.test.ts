@@ -44,7 +44,7 @@ test('so does a timeline, with advice and all that its steps can have', () => {
   expect(JSON.stringify(document)).toContain(isolation);
 });
 
-test('faults and reaches keep their counts whatever their names, and hold only counts by name', () => {
+test('faults and coverage goals keep their counts whatever their names, and hold only counts by name', () => {
   const document = toRunDocument(campaign([outcome(1)]));
   const read = (goals: unknown) =>
     readResult(

@@ -367,7 +367,7 @@ export interface UnseenFinding {
   readonly state: 'gone' | 'still-fails' | 'not-seen';
 }
 
-/** The tally of a scenario of which nothing was run yet; faults and reaches stand there with 0. */
+/** The tally of a scenario of which nothing was run yet. Its faults and coverage goals are listed with 0. */
 export function emptyTally(about: ScenarioAbout, firstSeed: number, planned: number): ScenarioTally {
   return {
     about,
@@ -699,7 +699,7 @@ export function missedNotes(tally: ScenarioTally): readonly string[] {
   ];
 }
 
-/** Untried faults and reaches, and runs that checked nothing, if there were enough seeds to say so. */
+/** Untried faults and coverage goals, and runs that checked nothing, if there were enough seeds to say so. */
 export function missedIn(tally: ScenarioTally): readonly string[] {
   const idle = idlenessChecked(tally) ? idleIn(tally) : null;
   return [

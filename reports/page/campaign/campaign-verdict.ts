@@ -145,7 +145,7 @@ function leading(tally: CampaignTally, sentence: string): string {
   return sentence;
 }
 
-/** Scenarios whose runs say nothing, the first few: no table of faults and reaches shows that. */
+/** Scenarios whose runs say nothing, the first few: no table of faults and coverage goals shows that. */
 function idleNotes(scenarios: readonly ScenarioTally[]): readonly string[] {
   return scenarios
     .map((one) => ({ name: one.about.name, why: idleIn(one) }))

@@ -29,6 +29,8 @@ const noOptions = [
   // Parts of the simulator and of the core, which get their numbers from a plan or from a replica.
   /^(World|Stream|streamOf|drawDelay|drawExponential|runBareLoop|hostName)\./,
   /^(RaftNode|GroupHost|Deadlines|createMachine|isVoter|majorityOf|quorumIndexOf|voteResult|votersOf)\./,
+  // A fault or a property calls these during a run, in place of a member of its context.
+  /^(faultPhaseUsOf|degradeLink|checkedCount|countCheckedOperations)\./,
   // Internal: the package's types do not have these.
   /^(expectLinearizable|howFar|checkLinearizable)\.2\.faults\./,
   /^scenario\.0\.extraFaults\./,
