@@ -18,7 +18,7 @@ import {
 /** The facts about the watched run. */
 export interface RunFacts extends Omit<
   WatchContext,
-  'shared' | 'fail' | 'suspect' | 'count' | 'undecided' | 'judges' | 'judged'
+  'shared' | 'fail' | 'suspect' | 'count' | 'undecided' | 'judges' | 'judged' // released name
 > {
   /** Findings with one of these texts are only counted. */
   readonly ignore?: readonly string[] | undefined;
@@ -43,7 +43,7 @@ export class Watchers {
   /** The first violation of each property, in order of detection. */
   readonly findings: Finding[] = [];
   /** The first warning of each kind, in order of detection. @internal */
-  readonly suspicions = new Map<string, Warning>();
+  readonly warnings = new Map<string, Warning>();
   /** @internal */
   readonly counters = new RunCounters();
   /** Verdicts that stayed open, with the reason. */
@@ -55,7 +55,7 @@ export class Watchers {
    * each property.
    */
   shownOperations = 0;
-  judgedOperations = 0;
+  checkedOperations = 0;
 
   private readonly properties: readonly Property[];
   private readonly facts: RunFacts;
@@ -75,6 +75,16 @@ export class Watchers {
   private readonly watches: Watch[] = [];
   private shown: Observation | null = null;
   private now: Envelope = { at: 0, node: 0, group: 0, boot: 0, seq: 0 };
+
+  /** @deprecated Use `warnings`. @internal */
+  get suspicions(): Map<string, Warning> {
+    return this.warnings;
+  }
+
+  /** @deprecated Use `checkedOperations`. */
+  get judgedOperations(): number {
+    return this.checkedOperations;
+  }
 
   /**
    * @param properties must have unique ids
@@ -227,13 +237,15 @@ export class Watchers {
       suspect: (violation, advice) => this.suspect({ ...advice, finding: this.findingOf(owner, violation) }),
       count: this.counters.count,
       undecided: (message) => this.undecided.push({ property: id, message }),
-      judges: (things) => this.counters.checks(id, things),
-      judged: (operations, shown) => {
-        this.shownOperations += shown;
-        this.judgedOperations += operations;
-      },
+      judges: (things) => this.counters.checks(id, things), // released name
+      judged: (checked, shown) => this.countOperations(checked, shown), // released name
     };
     return context;
+  }
+
+  private countOperations(checked: number, shown: number): void {
+    this.shownOperations += shown;
+    this.checkedOperations += checked;
   }
 
   private report(owner: number, violation: Violation): void {
@@ -255,7 +267,7 @@ export class Watchers {
 
   private suspect(warning: Warning): void {
     const kind = kindOfWarning(warning);
-    if (!this.suspicions.has(kind) && !this.ignores(warning.finding)) this.suspicions.set(kind, warning);
+    if (!this.warnings.has(kind) && !this.ignores(warning.finding)) this.warnings.set(kind, warning);
   }
 
   /** Also counts the texts that the finding has. */

@@ -3,6 +3,7 @@ import { sum } from 'd3-array';
 import { notesToAdd } from '../../terminal/unchecked-lines.ts';
 import { comparisonsOf } from '../../result/card/comparison.ts';
 import { shownCard } from '../../result/card/shown-card.ts';
+import { goalHitsOf, goalSentencesOf } from '../../result/released-names.ts';
 import { seedCommand, shellWord } from '../../words/commands.ts';
 import { counted, duration, exact, short } from '../../words/figures.ts';
 import { campaignHash, coverageChecked, missedNotes, slowestOf } from '../../result/tally.ts';
@@ -45,7 +46,7 @@ export function campaignPageOf(
   const kinds = kindsOf(tally, pages);
   const matrix = matrixOf(tally, kinds, links);
   const verdict = campaignVerdict(tally, matrix);
-  const [faults, goals] = [areCards(scenarios) ? [] : faultsOf(scenarios), goalsOf(scenarios)];
+  const [faults, goals] = [areCards(scenarios) ? [] : faultsOf(scenarios), goalTotalsOf(scenarios)];
   const troubles = [
     ...tally.nondeterminism.map((one) => shownTrouble(one, 'is not deterministic', '--verify 1/1')),
     ...tally.failures.map((one) => shownTrouble(one, 'could not be run', '--debug')),
@@ -61,7 +62,7 @@ export function campaignPageOf(
     comparisons: comparisonsOf(scenarios),
     hasOnlyCards: areCards(scenarios),
     matrix,
-    judged: checkedTotals(
+    checked: checkedTotals(
       scenarios,
       matrix.families.flatMap(({ columns }) => columns).flatMap(({ properties }) => properties),
     ),
@@ -73,7 +74,7 @@ export function campaignPageOf(
     kindsLeft: kinds.left,
     distributions: distributionsOf(tally),
     faults,
-    reaches: goals,
+    goals,
     slowest: slowestRuns(scenarios),
   };
 }
@@ -172,15 +173,13 @@ function faultsOf(scenarios: readonly ScenarioTally[]): readonly FaultTotal[] {
 }
 
 /** Unmet ones first, then those that came most often. */
-function goalsOf(scenarios: readonly ScenarioTally[]): readonly GoalTotal[] {
+function goalTotalsOf(scenarios: readonly ScenarioTally[]): readonly GoalTotal[] {
   const sentences = new Map(
-    scenarios.flatMap(({ about }) =>
-      (about.reachSentences ?? []).map((one) => [one.name, one.sentence] as const),
-    ),
+    scenarios.flatMap(({ about }) => goalSentencesOf(about).map((one) => [one.name, one.sentence] as const)),
   );
   const totals = new Map<string, { hits: number; missedIn: string[] }>();
   for (const tally of scenarios) {
-    for (const [name, hits] of Object.entries(tally.reach)) {
+    for (const [name, hits] of Object.entries(goalHitsOf(tally))) {
       const total = totals.get(name) ?? { hits: 0, missedIn: [] };
       if (hits === 0 && coverageChecked(tally)) total.missedIn.push(tally.about.name);
       totals.set(name, { ...total, hits: total.hits + hits });

@@ -12,9 +12,9 @@ function pageOf(times: readonly number[], steps: readonly number[]): RunPage {
   const place = (step: number): number => (step < 0 ? 0 : step);
   return {
     ...picture,
-    storyEvents: steps,
-    story: steps.map((step, i) => ({
-      ...picture.story[0]!,
+    stepEvents: steps,
+    steps: steps.map((step, i) => ({
+      ...picture.steps[0]!,
       number: i + 1,
       seq: place(step) >> 1,
       at: step < 0 ? times[0]! : times[step]!,

@@ -1,6 +1,7 @@
 /** The end of a campaign in a few lines: the verdict, what was really tried, and what was left out. */
 import { sum } from 'd3-array';
 import { isRoute } from '../../../core/text/call-names.ts';
+import { CHECKED_SECTION } from '../../../properties/data/released-names.ts';
 import { callsByFunction, failedWithoutFaults } from '../../result/call-counts.ts';
 import { newFindingsOf } from '../../result/findings.ts';
 import { hasNoWorkingCall } from '../../result/idle-baseline.ts';
@@ -13,7 +14,7 @@ import { counted, duration, exact } from '../../words/figures.ts';
 import type { Style } from '../../words/style.ts';
 import { busiestSentences } from '../computed-lines.ts';
 import { workingWrites } from '../../result/writes.ts';
-import { indentOf, warningsOf, writeLinesOf } from '../counter-lines.ts';
+import { indentOf, warningLinesOf, writeLinesOf } from '../counter-lines.ts';
 import { injectedFaults } from '../injected-faults.ts';
 import { raftRuleLines } from '../raft-lines.ts';
 import { formatSelections } from '../selection-lines.ts';
@@ -85,12 +86,12 @@ function formatWrites({ scenarios }: CampaignTally): string[] {
 function formatNotes(campaign: CampaignTally): string[] {
   const { scenarios } = campaign;
   // Beside a failure, it does not matter which checks had nothing to check.
-  const hidden = verdictOf(campaign) === 'violated' ? { judged: {} } : {};
+  const hidden = verdictOf(campaign) === 'violated' ? { [CHECKED_SECTION]: {} } : {};
   // If no call works, the line `not covered` has the cause, and warnings would only repeat its effects.
   const withWarnings = scenarios.filter((tally) => !hasNoWorkingCall(tally) || idleIn(tally) === null);
   const isMentioned = verdictMentionsWarnings(campaign);
   const notes = (isMentioned ? scenarios : withWarnings).flatMap((tally) =>
-    warningsOf({ ...tally, counters: { ...tally.counters, ...hidden } })
+    warningLinesOf({ ...tally, counters: { ...tally.counters, ...hidden } })
       // The summary already counts what a list would show, so its heading is usually left out.
       .flatMap(([, text, withoutList]) =>
         withoutList === undefined ? [text] : isMentioned ? [withoutList] : [],

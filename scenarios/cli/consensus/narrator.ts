@@ -88,8 +88,8 @@ export class Narrator {
     this.#print = reported;
   }
 
-  /** Observes the run as a reach. */
-  get reach(): CoverageGoal {
+  /** Observes the run as a coverage goal. */
+  get goal(): CoverageGoal {
     const order = new LogOrder();
     const on = {
       ...this.#handlers({ ...this.#raft(), ...this.#clients() }, () => true),

@@ -8,6 +8,12 @@ import { isLinearizability } from '../../../properties/history/linearizability/l
 import { perGroup, routed } from '../../../properties/per-group.ts';
 import type { Handlers, Property } from '../../../properties/property.ts';
 import { Watchers, type RunFacts } from '../../../properties/watchers.ts';
+import {
+  checkMsField,
+  goalHitsField,
+  goalsOf,
+  warningsField,
+} from '../../../reports/result/released-names.ts';
 import type { FaultData } from '../../../reports/result/tally.ts';
 import { defined } from '../../../sim/defined.ts';
 import { restCutOff } from '../../../sim/nemesis/partitions.ts';
@@ -19,6 +25,7 @@ import { findData } from './dump-data.ts';
 import { headlineFirst } from './headline-first.ts';
 import { noteCounter } from './note-counter.ts';
 import type { ChosenProperties } from './properties-for.ts';
+import { SEARCH_STREAM } from './released-names.ts';
 import type { SeedResult } from './run-contract.ts';
 import { RunMeasures } from './run-measures.ts';
 import { countsOf, faultsAround, Tally } from './run-tally.ts';
@@ -41,7 +48,7 @@ export class Checkers {
   readonly tally: Tally;
   readonly #run: Run;
   readonly #measures = new RunMeasures();
-  readonly #reach: Record<string, number>;
+  readonly #goalHits: Record<string, number>;
   readonly #startedAt = performance.now();
   #checkMs = 0;
   /** Null until `watch()`. The checkers come first, because the world needs their `observe`. */
@@ -54,7 +61,7 @@ export class Checkers {
     this.properties = properties;
     this.tally = new Tally(plan.world.clients > 0 ? plan.world.servers : 0);
     const goals = countGoals(scenario, plan, () => defined(this.#world, 'the run has begun').stats);
-    this.#reach = goals.reach;
+    this.#goalHits = goals.hits;
     this.watchers = new Watchers(
       plan.groups === undefined ? properties.on : properties.on.map(perGroup),
       { ...this.#factsOf(run), ...facts },
@@ -114,7 +121,7 @@ export class Checkers {
     const { scenario, seed, options } = this.#run;
     const { watchers } = this;
     const faults = byFault(scenario, world.fired);
-    const warnings = [...watchers.suspicions.values()];
+    const warnings = [...watchers.warnings.values()];
     const counters = watchers.counters.taken();
     return {
       scenario: scenario.name,
@@ -124,15 +131,15 @@ export class Checkers {
       events: world.events,
       virtualUs: world.nowUs,
       elapsedMs: performance.now() - this.#startedAt,
-      judgeMs: this.#checkMs,
+      ...checkMsField(this.#checkMs),
       findings,
-      ...(warnings.length > 0 && { suspicions: warnings }),
+      ...(warnings.length > 0 && warningsField(warnings)),
       ...(counters !== undefined && { counters }),
       undecided: watchers.undecided,
       switchedOff: this.properties.off,
       faults,
       touched: byFault(scenario, world.touched),
-      reach: this.#reach,
+      ...goalHitsField(this.#goalHits),
       counts: countsOf(world, watchers, this.tally, faults),
       measures: this.#measures.taken(),
       resolutions: world.resolutions,
@@ -155,7 +162,7 @@ export class Checkers {
       rhoPpm: scenario.rhoPpm,
       timings: scenario.system.timings?.(plan.configuration),
       maxStates: STATES_MAX,
-      searchAnyway: streamOf(seed, 'judge/search').below(SEARCH_EVERY) === 0,
+      searchAnyway: streamOf(seed, SEARCH_STREAM).below(SEARCH_EVERY) === 0,
       onProgress: () => options.onProgress?.(this.#world?.nowUs ?? 0),
       thrown: () => describeThrown(this.#world?.thrown),
       ignore: plan.ignore,
@@ -178,15 +185,15 @@ function byFault(
   return all;
 }
 
-/** @returns how often each reach has happened so far, and the handlers that count it */
+/** @returns how often each coverage goal has happened so far, and the handlers that count it */
 function countGoals(
   scenario: Scenario,
   { groups }: ScenarioPlan,
   stats: () => WorldStats,
-): { readonly reach: Record<string, number>; readonly handlers: readonly Handlers[] } {
+): { readonly hits: Record<string, number>; readonly handlers: readonly Handlers[] } {
   // No prototype, so that `__proto__` is an ordinary name.
   const goals = Object.create(null) as Record<string, number>;
-  const handlers = scenario.reach.map((item) => {
+  const handlers = goalsOf(scenario).map((item) => {
     goals[item.name] = 0;
     const hit = (): void => {
       goals[item.name] = defined(goals[item.name], 'each goal has a count') + 1;
@@ -194,5 +201,5 @@ function countGoals(
     const watch = (): Handlers => item.watch(hit, stats).on as Handlers;
     return groups !== undefined && item.acrossGroups !== true ? routed(groups, watch) : watch();
   });
-  return { reach: goals, handlers };
+  return { hits: goals, handlers };
 }

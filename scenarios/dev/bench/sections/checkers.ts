@@ -9,6 +9,7 @@
  *   than the total.
  */
 import { processAlive } from '../../../../properties/index.ts';
+import { goalsField } from '../../../../reports/result/released-names.ts';
 import { coordinationChaosLasting } from '../../../raft/catalogue/coordination-chaos.ts';
 import { runSeeds, violationsOf } from '../pass.ts';
 import { sharesOf } from '../profile.ts';
@@ -18,7 +19,7 @@ import type { Measured, Measuring } from '../section.ts';
 
 export const name = 'checkers';
 export const about =
-  'coordination-chaos, the same seeds without checkers and with all, including the judgement after a run. The shares of groups come from a profile. Garbage collection and ' +
+  'coordination-chaos, the same seeds without checkers and with all, including the check after a run. The shares of groups come from a profile. Garbage collection and ' +
   'cache misses are not included, so they add up to less than the total.';
 
 const SEEDS = 4;
@@ -27,7 +28,7 @@ const LASTING_MS = 30_000;
 /** @throws Error if checkers changed the run of a world */
 export async function measure(measuring: Measuring): Promise<Measured> {
   // Reaches are not checkers, so they are left out.
-  const all = { ...coordinationChaosLasting(sized(measuring, LASTING_MS)), reach: [] };
+  const all = { ...coordinationChaosLasting(sized(measuring, LASTING_MS)), ...goalsField([]) };
   const none = { ...all, properties: all.properties.filter((one) => one === processAlive) };
   // Alternates between both, so that a temporarily slow machine affects both.
   const rounds = await repeated(measuring, 'off and on', () => ({
