@@ -10,7 +10,8 @@ import { recordedSought, soughtOf, type FoundViolation } from '../run/same-viola
 import { verifyRun } from '../run/verify-run.ts';
 import { isLong, needsTimeline } from './excerpts.ts';
 import { runSize, sizeWithOptions } from './run-size.ts';
-import { shrinkRun, type ShrinkLimit, type ShrinkOptions } from './shrink-run.ts';
+import type { ShrinkLimit, ShrinkOptions } from './search.ts';
+import { shrinkRun } from './shrink-run.ts';
 import { isShown, tryRun, watching } from './try-run.ts';
 
 /** A smaller run with the same violation. */

@@ -1,7 +1,7 @@
 import type { Scenario } from '../author/scenario.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { soughtOf } from '../run/same-violation.ts';
-import type { Shrunk } from './shrink-run.ts';
+import type { Shrunk } from './search.ts';
 import { shrinkRun } from './shrink-run.ts';
 import { isShown, tryRun } from './try-run.ts';
 
