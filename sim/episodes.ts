@@ -77,6 +77,8 @@ export class Episodes {
   observationsCountFromUs = Infinity;
   /** While it is set, an episode that is due comes to nothing. */
   isPaused = false;
+  /** The triggers that wait for an SQL statement, by ascending `afterUs` (`statement-triggers.ts`). */
+  readonly onStatements: Trigger[] = [];
 
   private readonly plan: WorldPlan;
   private readonly streams: Streams;
@@ -95,7 +97,6 @@ export class Episodes {
   private readonly onRenames: Trigger[] = [];
   private readonly onFsyncs: Trigger[] = [];
   private readonly onRequests: Trigger[] = [];
-  private readonly onStatements: Trigger[] = [];
   private readonly onObservations = new Map<string, Trigger[]>();
   /** The episodes with `until` that have been set off or have started. */
   private readonly ending = new Set<Running>();
@@ -197,23 +198,6 @@ export class Episodes {
   /** A request fires at most one trigger, because the first fault on its response would hide the others. */
   answered(request: AnsweredRequest, nowUs: number): void {
     this.fireOne(this.onRequests, request, nowUs, (match) => matchesRequest(match, request));
-  }
-
-  /** Lets a statement stop for the newest trigger. An older one may wait for a row that never comes. */
-  statementTaken(statement: AnsweredRequest, nowUs: number): void {
-    const trigger = this.onStatements.findLast(
-      ({ afterUs, match, running }) =>
-        afterUs <= nowUs &&
-        matchesRequest(match, statement) &&
-        mayHitRequest(running.episode.target, statement),
-    );
-    if (trigger === undefined) return;
-    this.effects.host(statement.server).statements.stopAt(statement.request, trigger.match.row ?? 1);
-  }
-
-  statementStopped(statement: AnsweredRequest, row: number, nowUs: number): void {
-    const fits = (match: Pattern): boolean => (match.row ?? 1) === row && matchesRequest(match, statement);
-    this.fireOne(this.onStatements, statement, nowUs, fits);
   }
 
   /** Starts a round in the next event. It has no time, hosts or effects until then. */
@@ -406,7 +390,8 @@ export class Episodes {
     }
   }
 
-  private fireOne(
+  /** Counts a request for the triggers of a list that it fits, and fires the first that is then due. */
+  fireOne(
     triggers: Trigger[],
     request: AnsweredRequest,
     nowUs: number,

@@ -3,7 +3,8 @@
  *
  * @module stormglass/sim
  */
-export { World, EVENTS_PER_INSTANT_MAX } from './world.ts';
+export { World } from './exported-world.ts';
+export { EVENTS_PER_INSTANT_MAX } from './world.ts';
 export type {
   DeliveredMessage,
   RecordedEvent,

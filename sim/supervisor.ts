@@ -3,9 +3,8 @@
  * how far a deployment has come. This outlives crashes. The kernel of the host takes the steps
  * (guest/kernel/replacement.ts).
  */
-import type { Ports } from '../core/ports.ts';
+import type { Ports, Process } from '../core/ports.ts';
 import { defined } from './defined.ts';
-import type { Store } from './store.ts';
 
 /** How a deployment replaces each program. */
 export interface Deployment {
@@ -144,14 +143,14 @@ export class Fleet {
 
   /** The time of the world. */
   readonly nowUs: () => number;
-  /** As in `World`. */
-  readonly storeOf: (host: number) => Store | null;
+  /** The process that runs on a host now; null if there is none. */
+  readonly processOf: (host: number) => Process | null;
 
   readonly conditions: Conditions;
 
-  constructor(hosts: number, nowUs = () => 0, storeOf: Fleet['storeOf'] = () => null, conditions = calm) {
+  constructor(hosts: number, nowUs = () => 0, processOf: Fleet['processOf'] = () => null, conditions = calm) {
     this.conditions = conditions;
-    this.storeOf = storeOf;
+    this.processOf = processOf;
     this.nowUs = nowUs;
     this.#all = Array.from({ length: hosts }, () => new Supervisor(this));
   }

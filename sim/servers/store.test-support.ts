@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import type { Host, RunOptions } from '../guest/harness.test-support.ts';
 import { projectWith, runHosts } from '../guest/harness.test-support.ts';
+import { storeOf } from '../server-data.ts';
 import type { Change, Store } from '../store.ts';
 import type { World } from '../world.ts';
 
@@ -63,7 +64,7 @@ export async function drive(
         world,
         ask,
         get store() {
-          return world.storeOf(SERVER)!;
+          return storeOf(world, SERVER)!;
         },
         restart() {
           world.cutPower(SERVER);

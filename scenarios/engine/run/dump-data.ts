@@ -1,4 +1,5 @@
 /** `replay --dump 'cache:jobs:*'`: the keys, tables or requests of a built-in server that match a pattern. */
+import { listData } from '../../../sim/server-data.ts';
 import type { World } from '../../../sim/world.ts';
 
 export interface DataPattern {
@@ -23,7 +24,7 @@ export function findData({ host, pattern }: DataPattern, world: World): FoundDat
     .replaceAll(/\*+/g, '.*');
   const wanted = new RegExp(`^${source}$`, 's');
   const others = new Set<string>();
-  const rows = world.listData(host, (name) => {
+  const rows = listData(world, host, (name) => {
     if (wanted.test(name)) return true;
     if (others.size < OTHERS_MAX) others.add(name);
     return false;

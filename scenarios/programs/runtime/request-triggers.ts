@@ -2,6 +2,7 @@
 import type { Envelope, KnownObservation, Observation } from '../../../core/observe.ts';
 import { serviceNameAt } from '../../../properties/services/service-at.ts';
 import { Steps } from '../../../properties/services/steps.ts';
+import { statementStopped, statementTaken } from '../../../sim/statement-triggers.ts';
 import { waitsForRequest } from '../../../sim/targets.ts';
 import type { World } from '../../../sim/world.ts';
 import type { ScenarioPlan, System } from '../../engine/author/scenario.ts';
@@ -29,7 +30,7 @@ export function requestTriggers(
     if (!wantsStatements || (note.kind !== 'requestTaken' && note.kind !== 'statementPaused')) return;
     const statement = steps.underWay(note.request);
     if (statement === null) return;
-    if (note.kind === 'requestTaken') world().statementTaken(statement);
-    else if (note.row !== undefined) world().statementStopped(statement, note.row);
+    if (note.kind === 'requestTaken') statementTaken(world(), statement);
+    else if (note.row !== undefined) statementStopped(world(), statement, note.row);
   };
 }

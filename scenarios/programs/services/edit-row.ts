@@ -1,6 +1,7 @@
 /** Lets a client change a row of a database without a request, as an operator would. */
 import type { Guest } from '../../../sim/guest/index.ts';
 import { afterEvent } from '../../../sim/guest/index.ts';
+import { storeOfProcess } from '../../../sim/server-data.ts';
 import type { EditResult, Json, RowEdit, Store } from '../../../sim/store.ts';
 import { supervisorOf } from '../../../sim/supervisor.ts';
 
@@ -29,7 +30,8 @@ export function editRow(client: Guest, hostName: string, edit: ClientEdit): Prom
   let result: EditResult = { error: hosts.length === 0 ? 'there is no such host' : 'its server is down' };
   // The server's program cannot run inside the client's: their promises could not be told apart.
   afterEvent(() => {
-    const store = hosts.map((host) => fleet?.storeOf(host)).find((one) => one?.isReplica?.() === false);
+    const stores = hosts.map((host) => storeOfProcess(() => fleet?.processOf(host) ?? null, hostName));
+    const store = stores.find((one) => one?.isReplica?.() === false);
     if (store?.edit !== undefined) result = written(store, edit);
   });
   return new Promise((resolve, reject) => {

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { storeOf } from '../../server-data.ts';
 import { attachServer, serverProgram } from '../index.ts';
 import type { Driver } from '../store.test-support.ts';
 import { checkStore, drive } from '../store.test-support.ts';
@@ -136,8 +137,8 @@ test('an open transaction and a replica are refused; a replica follows the resto
     ask('one.discard()');
     state.restore();
     expect(ask(`sleep(100).then(() => connect('replica').get('a'))`)).toBe('saved');
-    expect(world.storeOf(2)!.obstacle()).toMatch(/^it is a replica/);
-    expect(world.storeOf(1)).toBeNull();
+    expect(storeOf(world, 2)!.obstacle()).toMatch(/^it is a replica/);
+    expect(storeOf(world, 1)).toBeNull();
   };
   await drive(redis(), begin, work, { others });
 });

@@ -7,6 +7,7 @@ import type { DataChange } from '../../../../properties/atomic/outcome.ts';
 import { FIRST_SERIAL, SERIALS_APART } from '../../../../properties/atomic/tokens.ts';
 import { addAt } from '../../../../properties/map-entries.ts';
 import type { ServiceFacts } from '../../../../sim/faults.ts';
+import { listData, storeOf } from '../../../../sim/server-data.ts';
 import { definitionOf } from '../../../../sim/servers/index.ts';
 import type { Change, SavedState, Store, Table, UniqueIndex, SchemaLine } from '../../../../sim/store.ts';
 import type { World } from '../../../../sim/world.ts';
@@ -83,13 +84,13 @@ export class ServerData {
     return this.#hosts.services.flatMap(({ hosts: [host = 0] }) => {
       const world = this.#world();
       const ofKeys = (text: string): SchemaLine => ({ place: '', kind: 'setting', text });
-      return world.storeOf(host)?.schema?.() ?? world.listData(host)?.map(ofKeys) ?? [];
+      return storeOf(world, host)?.schema?.() ?? listData(world, host)?.map(ofKeys) ?? [];
     });
   }
 
   /** There must be no obstacle. @returns why it cannot be built; null: it was */
   addUniqueIndex(host: number, index: UniqueIndex): string | null {
-    const store = this.#world().storeOf(host);
+    const store = storeOf(this.#world(), host);
     return store?.addUniqueIndex === undefined ? 'its server does not run' : store.addUniqueIndex(index);
   }
 
@@ -125,7 +126,7 @@ export class ServerData {
   #servers(): readonly Server[] {
     return this.#hosts.services.flatMap((service) =>
       service.hosts.flatMap((host) => {
-        const store = this.#world().storeOf(host);
+        const store = storeOf(this.#world(), host);
         return store === null || store.isReplica?.() === true ? [] : [{ service, store }];
       }),
     );

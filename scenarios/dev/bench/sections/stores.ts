@@ -1,4 +1,5 @@
 /** The cost of a trial in each store, which must follow what changed and not what is stored. */
+import { storeOf } from '../../../../sim/server-data.ts';
 import type { World } from '../../../../sim/world.ts';
 import { aroundPlan } from '../../../programs/runtime/around-plan.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
@@ -65,7 +66,7 @@ function samplesOf(kind: Kind, rows: number, measuring: Measuring): Sample[] {
     });
     const write = (): void => {
       isDone = false;
-      while (!isDone || world.storeOf(STORE_HOST)!.obstacle() !== null)
+      while (!isDone || storeOf(world, STORE_HOST)!.obstacle() !== null)
         if (!world.step()) throw new Error(`The writer of ${kind} has ended.`, { cause: world.thrown });
     };
     write();
@@ -79,7 +80,7 @@ function sampleOf(world: World, write: () => void, trials: number): Sample {
   let writingUs = 0;
   let isRight = true;
   for (let trial = 0; trial < trials; trial += 1) {
-    const state = world.storeOf(STORE_HOST)!.save();
+    const state = storeOf(world, STORE_HOST)!.save();
     const savedUs = cpuUs();
     write();
     writingUs += cpuUs() - savedUs;
