@@ -21,7 +21,13 @@ const goal = {
 };
 
 const MARK = 'released name';
-const members = ['TSPropertySignature', 'TSMethodSignature', 'PropertyDefinition', 'MethodDefinition', 'Property'];
+const members = [
+  'TSPropertySignature',
+  'TSMethodSignature',
+  'PropertyDefinition',
+  'MethodDefinition',
+  'Property',
+];
 
 /** The first old word of a text or of a name in any style: `tellStory` has one, and `history` has none. */
 function oldWordIn(text) {
@@ -76,16 +82,21 @@ export const plainWords = {
   create({ filename, sourceCode, report }) {
     const isTest = /\.test(-support)?\.ts$/.test(filename);
     const comments = sourceCode.getAllComments();
-    const markedLines = comments.filter(({ value }) => value.trim() === MARK).map(({ loc }) => loc.start.line);
+    const markedLines = comments
+      .filter(({ value }) => value.trim() === MARK)
+      .map(({ loc }) => loc.start.line);
 
     function declaresReleasedName(node) {
       const { parent } = node;
-      if (parent.type === 'ExportSpecifier') return parent.exported === node && parent.local.name !== node.name;
+      if (parent.type === 'ExportSpecifier')
+        return parent.exported === node && parent.local.name !== node.name;
       const isMarked = markedLines.includes(node.loc.start.line);
       if (parent.type === 'TSLiteralType') return isMarked;
       if (!members.includes(parent.type) || parent.key !== node) return false;
       if (parent.parent.type === 'ObjectPattern') return false;
-      return isMarked || sourceCode.getCommentsBefore(parent).some(({ value }) => value.includes('@deprecated'));
+      return (
+        isMarked || sourceCode.getCommentsBefore(parent).some(({ value }) => value.includes('@deprecated'))
+      );
     }
 
     function refuse({ loc }, found) {

@@ -105,6 +105,7 @@ export type { RaftFaultsOptions } from '../sim/nemesis/raft-faults.ts';
 export { pauses } from '../sim/nemesis/pauses.ts';
 export { storm } from '../sim/nemesis/storm.ts';
 export type { Span, StormKind } from '../sim/nemesis/storm.ts';
+export { faultPhaseUsOf } from '../sim/released-names.ts';
 export { hosts, matched, selected } from '../sim/targets.ts';
 
 /* The testbed: properties. */
@@ -272,11 +273,9 @@ export { atomicCalls } from './backend/atomic/atomic-calls.ts';
 export type { AtomicCallsOptions } from './backend/atomic/plan/options.ts';
 export { healthy } from './backend/production/healthy.ts';
 export type { HealthCheckOption, HealthyOptions } from './backend/production/healthy.ts';
-export { warnings as suspicions } from './backend/production/warnings.ts';
-export type {
-  WarningOptions as SuspicionOptions,
-  WarningRules as SuspicionRules,
-} from './backend/production/warnings.ts';
+export { warnings } from './backend/production/warnings.ts';
+export type { WarningOptions, WarningRules } from './backend/production/warnings.ts';
+export * from './backend/released-names.ts';
 export { production } from './backend/production/production.ts';
 export type { ProductionOptions } from './backend/production/production.ts';
 export { openApi } from './backend/open-api/open-api.ts';

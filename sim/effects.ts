@@ -14,6 +14,7 @@ import type { HiccupCause } from './hiccups.ts';
 import type { Host } from './host.ts';
 import type { Network } from './network.ts';
 import type { WorldPlan } from './plan.ts';
+import { faultPhaseUsOf } from './released-names.ts';
 import type { AnsweredRequest } from './request-match.ts';
 import { ConnectionFaults } from './streams/connection-faults.ts';
 import { Rollout } from './supervisor.ts';
@@ -163,10 +164,11 @@ export class EpisodeControl implements FaultControl {
     this.effects.onLink(from, to, (network) => network.mend(from, to));
     this.effects.network.forgetTouch(from, to, this.besides);
   }
+  /** @deprecated Faults call it through `degradeLink`. */
   weather(from: number, to: number, change: LinkQuality): void {
     this.hasActed = true;
     const { network } = this.effects;
-    this.effects.onLink(from, to, () => network.addWeather(from, to, change));
+    this.effects.onLink(from, to, () => network.degrade(from, to, change));
     const { lossPpm = 0, duplicationPpm = 0, reorderPpm = 0, delayUs = 0 } = change;
     if (Math.max(lossPpm, duplicationPpm, reorderPpm, delayUs) > 0)
       network.awaitTouch(from, to, this.besides, change);
@@ -276,7 +278,7 @@ export class EpisodeControl implements FaultControl {
   }
   stallDisk(number: number, durationUs: number): void {
     // Healing cannot wake a call that hangs already.
-    const untilUs = Math.min(this.nowUs() + durationUs, this.effects.plan.phases.weatherUs);
+    const untilUs = Math.min(this.nowUs() + durationUs, faultPhaseUsOf(this.effects.plan.phases));
     this.effects.on(number, ({ disk }) => disk.ioFaults.hang(this.cause, untilUs));
     this.stallFsync(number, untilUs - this.nowUs());
   }

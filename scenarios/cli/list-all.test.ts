@@ -4,7 +4,7 @@ import { nameTables, formatTables } from './list-all.ts';
 
 const tables = nameTables();
 
-test('every fault, property and reach of the catalogue is listed with a sentence', () => {
+test('every fault, property and coverage goal of the catalogue is listed with a sentence', () => {
   const scenarios = catalogue.map(({ scenario }) => scenario);
   const names = (rows: readonly { readonly name: string }[]): string[] => rows.map(({ name }) => name);
   expect(names(tables.faults)).toEqual(

@@ -1,4 +1,5 @@
 /** `stormglass list`: prints one line for each scenario, with its name and the start of its summary. */
+import { goalsField } from '../../reports/result/released-names.ts';
 import { seedCommand } from '../../reports/words/commands.ts';
 import { counted, hanging } from '../../reports/words/figures.ts';
 import { oneLine } from '../../reports/words/visible-text.ts';
@@ -51,7 +52,16 @@ function toDocument({
   goals,
   ref,
 }: ScenarioDescription): object {
-  return { name, summary, minSeeds, properties, faults, reach: goals, from: ref.from, file: ref.file };
+  return {
+    name,
+    summary,
+    minSeeds,
+    properties,
+    faults,
+    ...goalsField(goals),
+    from: ref.from,
+    file: ref.file,
+  };
 }
 
 /** Columns of the list where it does not go to a terminal. */

@@ -61,7 +61,7 @@ export const sources: readonly Source[] = [
   })),
   { name: 'atomicCalls()', checkers: [atomicCalls()] },
   { name: 'healthy()', checkers: healthy() },
-  { name: 'suspicions()', checkers: warnings() },
+  { name: 'warnings()', checkers: warnings() },
   ofScenario('raftScenario()', raftScenario(ownRaft)),
   ofScenario('lockScenario()', lockScenario({ ...card, ttlMs: 2_000 })),
   ofScenario('electionScenario()', electionScenario({ ...card, ttlMs: 2_000 })),

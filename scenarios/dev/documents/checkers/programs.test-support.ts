@@ -308,7 +308,7 @@ export const health: Section = {
 export const warnings: Section = {
   title: 'Warnings about a backend',
   introduction:
-    'The remaining checkers of `healthy()` report behaviour that looks wrong but may be intended, so they print a [warning](docs/backends/checks.md#hangs-crashes-and-leaks) and do not fail the run. Most of them compare the run with a _baseline run_, which has no faults. The option that turns a warning off can also make it a violation, as in `healthy({ twice: { rule: true } })`. `suspicions()` returns only the first three checkers.',
+    'The remaining checkers of `healthy()` report behaviour that looks wrong but may be intended, so they print a [warning](docs/backends/checks.md#hangs-crashes-and-leaks) and do not fail the run. Most of them compare the run with a _baseline run_, which has no faults. The option that turns a warning off can also make it a violation, as in `healthy({ twice: { rule: true } })`. `warnings()` returns only the first three checkers.',
   entries: [
     {
       id: 'half-done',

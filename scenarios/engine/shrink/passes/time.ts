@@ -1,6 +1,6 @@
 /** The passes that make a run shorter in virtual time. */
+import { faultPhaseField, faultPhaseUsOf } from '../../../../sim/released-names.ts';
 import { faultsOf, startOf } from '../../author/plan-parts.ts';
-import type { ScenarioPlan } from '../../author/scenario.ts';
 import { withPhases } from '../../replay/reduce.ts';
 import { checksLast, cutAtViolation } from '../cut.ts';
 import { searchExcerpts } from '../excerpt-search.ts';
@@ -10,10 +10,6 @@ import { endingAt, freeSince, lastOperationUs, operationsOf, sooner } from '../s
 import { fewerFaults } from './faults.ts';
 import { fewerOperations } from './operations.ts';
 import { brief, withEffort } from './pass.ts';
-
-function faultPhaseUsOf({ world }: ScenarioPlan): number {
-  return world.phases.weatherUs;
-}
 
 /** Removes the faults and operations that begin after the violation. */
 export function cutAfterViolation(search: Search): void {
@@ -49,8 +45,8 @@ const AFTER_VIOLATION_US = [1_000, 500_000];
 export function endSooner(search: Search): void {
   const { plan } = search;
   const { finding, result } = search.best;
-  if (checksLast(plan) && finding.at > faultPhaseUsOf(plan)) return healSooner(search);
-  const endUs = faultPhaseUsOf(plan) + plan.world.phases.quorumUs + plan.world.phases.allUs;
+  if (checksLast(plan) && finding.at > faultPhaseUsOf(plan.world.phases)) return healSooner(search);
+  const endUs = faultPhaseUsOf(plan.world.phases) + plan.world.phases.quorumUs + plan.world.phases.allUs;
   // A finding made after the run is about its evidence.
   const happenedUs = finding.seq < result.events ? finding.at : (finding.evidence.at(-1)?.at ?? finding.at);
   for (const afterUs of AFTER_VIOLATION_US) {
@@ -70,8 +66,8 @@ function healSooner(search: Search): void {
   const lastUs = lastOperationUs(search.best);
   const leastUs = search.model.leastFaultPhaseUs(plan);
   for (const faultPhaseUs of new Set(AFTER_OPERATIONS_US.map((us) => Math.max(leastUs, lastUs + us)))) {
-    const isSooner = faultPhaseUs < faultPhaseUsOf(plan) - LEAST_GAIN_US;
-    if (isSooner && search.keeps(withPhases(plan, { weatherUs: faultPhaseUs }), 0)) return;
+    const isSooner = faultPhaseUs < faultPhaseUsOf(plan.world.phases) - LEAST_GAIN_US;
+    if (isSooner && search.keeps(withPhases(plan, faultPhaseField(faultPhaseUs)), 0)) return;
   }
 }
 
@@ -94,6 +90,6 @@ export function shorterIdleTimes(search: Search): void {
 /** When the operations and the faults of the fault phase begin. */
 function startsLatestFirst({ best, plan }: Search): readonly number[] {
   return [...operationsOf(best).map(({ fromUs }) => fromUs), ...faultsOf(plan).map(startOf)]
-    .filter((atUs) => atUs < faultPhaseUsOf(plan))
+    .filter((atUs) => atUs < faultPhaseUsOf(plan.world.phases))
     .sort((a, b) => b - a);
 }
