@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import tseslint from 'typescript-eslint';
 import { createNodeResolver, importX } from 'eslint-plugin-import-x';
-import { entries, forbiddenFor, lowerLayers } from './build/layers.mjs';
-import { plainWords } from './build/plain-words.mjs';
-import { serverNames } from './build/server-names.mjs';
+import { entries, forbiddenFor, lowerLayers } from './dev/build/layers.mjs';
+import { plainWords } from './dev/build/plain-words.mjs';
+import { serverNames } from './dev/build/server-names.mjs';
 
 /**
  * Sources of nondeterminism, banned in everything that can reach a trace hash (ARCHITECTURE.md,
@@ -57,7 +57,7 @@ const spreadLiteral = {
   message: 'Write its fields directly, so that TypeScript finds unknown ones.',
 };
 
-/** A number that is written out, and is less than the limit of a long test (build/time-limits.ts). */
+/** A number that is written out, and is less than the limit of a long test (dev/build/time-limits.ts). */
 const shortTime = 'Literal[raw=/^[1-9]/][value<1200000]';
 const testOrHook = '/^(test|it|describe|(before|after)(All|Each)|onTestFinished)$/';
 /** Where that name is in `test()`, `test.only()`, `test.each()()` and `test.skipIf().each()()`. */
@@ -73,11 +73,11 @@ const shortTimeouts = [
   },
   {
     selector: `:matches(Property[key.name='timeout'], ${callOfWait}) > ${shortTime}`,
-    message: 'Remove this timeout, or use a limit of build/time-limits.ts.',
+    message: 'Remove this timeout, or use a limit of dev/build/time-limits.ts.',
   },
   {
     selector: `${callOfWait}[arguments.length=1]`,
-    message: 'This gives up after one second. Use expect.poll, or pass waitMs of build/time-limits.ts.',
+    message: 'This gives up after one second. Use expect.poll, or pass waitMs of dev/build/time-limits.ts.',
   },
 ];
 
@@ -320,7 +320,7 @@ function importsOf(layer, files) {
   const zones = forbiddenFor(layer).map((path) => ({
     target: './',
     from: `./${path}`,
-    message: `This file belongs to the layer "${layer}", which must not know ${path} (build/layers.mjs).`,
+    message: `This file belongs to the layer "${layer}", which must not know ${path} (dev/build/layers.mjs).`,
   }));
   return {
     files,
@@ -348,7 +348,7 @@ export default tseslint.config(
   { rules: { 'no-restricted-syntax': ['error', spreadLiteral] } },
   {
     // The formatter wraps code, but not comments. The hashes of test programs depend on their line numbers.
-    ignores: ['scenarios/dev/{real-bugs/programs,released,programs}/**'],
+    ignores: ['dev/{real-bugs/programs,released,programs}/**'],
     rules: {
       'max-len': [
         'error',
@@ -366,7 +366,7 @@ export default tseslint.config(
     rules: {
       'import-x/no-restricted-paths': ['error', { zones: folderZones }],
       'import-x/no-self-import': 'error',
-      // The build copies exports between chunks (build/one-function.mjs).
+      // The build copies exports between chunks (dev/build/one-function.mjs).
       'import-x/no-mutable-exports': 'error',
       '@typescript-eslint/consistent-type-imports': 'error',
       '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_' }],
@@ -415,7 +415,7 @@ export default tseslint.config(
     files: ['{core,sim,properties,reports,scenarios}/**/*.ts'],
     ignores: [
       '**/*.{test,test-support}.ts',
-      'scenarios/dev/**',
+      'dev/**',
       // The list of servers, and the exports.
       'sim/servers/list.ts',
       'scenarios/index.ts',
@@ -444,7 +444,7 @@ export default tseslint.config(
       'properties/{checked-count,former-messages}.ts',
       'reports/result/{json,repro,result}.ts',
       // The files of earlier releases with their tests, and programs that stand for users' code.
-      'scenarios/dev/{released,real-bugs/programs}/**',
+      'dev/{released,real-bugs/programs}/**',
     ],
     rules: { 'stormglass/plain-words': 'error' },
   },
@@ -472,17 +472,17 @@ export default tseslint.config(
     files: [
       'scenarios/cli/**',
       'scenarios/engine/output/**',
-      'scenarios/dev/bench/**',
-      'scenarios/dev/{coverage,golden,mutants,real-bugs}/main.ts',
-      'scenarios/dev/real-bugs/programs/**',
-      'scenarios/dev/programs/found/*/*',
+      'dev/bench/**',
+      'dev/{coverage,golden,mutants,real-bugs}/main.ts',
+      'dev/real-bugs/programs/**',
+      'dev/programs/found/*/*',
       'docs/recipes/**',
     ],
     rules: { 'no-console': 'off' },
   },
   {
     // Decorators read the types of parameters at run time.
-    files: ['scenarios/dev/bench/application/**'],
+    files: ['dev/bench/application/**'],
     rules: { '@typescript-eslint/consistent-type-imports': 'off' },
   },
 );

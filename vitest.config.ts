@@ -1,10 +1,10 @@
 import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
 import type { TestUserConfig } from 'vitest/config';
-import { compiledSources } from './build/compiled-sources.ts';
-import { SlowFirst } from './build/slow-first.ts';
-import { longTestMs, testMs, waitMs } from './build/time-limits.ts';
-import { fewThreads, forShortTests, forSweeps } from './build/v8-flags.ts';
+import { compiledSources } from './dev/build/compiled-sources.ts';
+import { SlowFirst } from './dev/build/slow-first.ts';
+import { longTestMs, testMs, waitMs } from './dev/build/time-limits.ts';
+import { fewThreads, forShortTests, forSweeps } from './dev/build/v8-flags.ts';
 
 /** Tests that change their process: its working directory, its standard output, or the library of Node. */
 const changeProcess = [
@@ -22,7 +22,7 @@ const changeProcess = [
  * that process.
  */
 const runPrograms = [
-  '{sim/guest,sim/servers,scenarios/dev/programs}/**/*.test.ts',
+  '{sim/guest,sim/servers,dev/programs}/**/*.test.ts',
   'scenarios/backend/{production,atomic,discovered,open-api}/**/*.test.ts',
   'scenarios/programs/{services,explain,print,load,shrink}/**/*.test.ts',
   'scenarios/programs/jobs/fewer-calls.test.ts',
@@ -54,7 +54,7 @@ function project(name: string, include: string[], exclude: string[], more: TestU
       testTimeout: testMs,
       hookTimeout: testMs,
       expect: { poll: { timeout: waitMs, interval: 10 } },
-      setupFiles: ['build/equal-bytes.ts'],
+      setupFiles: ['dev/build/equal-bytes.ts'],
       pool: 'forks',
       isolate: false,
       server: { deps: { external: [/\/dist-test\//] } },

@@ -289,5 +289,5 @@ export type { RecordedOptions } from './backend/recorded/recorded.ts';
 export { expectAtomic } from './testing/expect-atomic.ts';
 export { serveScenario } from './serve/scenario.ts';
 
-/* The build marks all others as deprecated in this entry (build/moved-exports.mjs). */
+/* The build marks all others as deprecated in this entry (dev/build/moved-exports.mjs). */
 export * from '../properties/index.ts';

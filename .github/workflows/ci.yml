@@ -64,7 +64,7 @@ jobs:
           cache: npm
       # This also builds.
       - run: npm ci --no-audit --no-fund
-      - run: node dist/scenarios/dev/golden/main.js
+      - run: node dist/dev/golden/main.js
       - name: The example of init services, with the installed package
         run: |
           mkdir ../example

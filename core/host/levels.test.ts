@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { waitMs } from '../../build/time-limits.ts';
+import { waitMs } from '../../dev/build/time-limits.ts';
 import type { ClientMessage } from '../client-messages.ts';
 import { refusalToSend } from '../client/unsendable.ts';
 import { foundersOf } from '../raft/members.ts';

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { waitMs } from '../../build/time-limits.ts';
+import { waitMs } from '../../dev/build/time-limits.ts';
 import { HostNames } from './name-lookup.ts';
 
 test('a name is looked up again, once at a time, and keeps its addresses while the resolver fails', async () => {

@@ -5,7 +5,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { expect, vi } from 'vitest';
-import { waitMs } from '../../build/time-limits.ts';
+import { waitMs } from '../../dev/build/time-limits.ts';
 import type { KnownObservation } from '../observe.ts';
 import { GroupClient, joinGroup, startReplica } from './index.ts';
 import type { ConnectOptions, HostOptions, RunningReplica } from './index.ts';

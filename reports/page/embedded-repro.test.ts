@@ -5,7 +5,7 @@ import type { Repro } from '../result/repro.ts';
 import { embeddedRepro, looksLikePage, pageBytesMax, readPageRepro } from './embedded-repro.ts';
 
 const recorded = JSON.parse(
-  readFileSync(new URL('../../scenarios/dev/corpus/failing-disks-328.json', import.meta.url), 'utf8'),
+  readFileSync(new URL('../../dev/corpus/failing-disks-328.json', import.meta.url), 'utf8'),
 ) as { [field: string]: unknown };
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runDocument } from '../../reports/result/result.ts';
-import { freePorts } from '../dev/bench/host/free-ports.ts';
+import { freePorts } from '../../dev/bench/host/free-ports.ts';
 import { installPackage, program, runCommand, runNode, runWarm } from './installed-package.test-support.ts';
 import type { Ran } from './installed-package.test-support.ts';
 import { layOut } from './own-scenarios.test-support.ts';

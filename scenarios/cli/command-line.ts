@@ -66,8 +66,8 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>, caller: Cal
   consensus: async ({ seed = '1', plant, json, color }) =>
     (await import('./consensus.ts')).consensus(oneSeed(seed), plant, json, new Outlet(color, json)),
   async 'consensus-bench'(args) {
-    const { runSections } = await import('../dev/bench/run-sections.ts');
-    const { coreSections } = await import('../dev/bench/core-sections.ts');
+    const { runSections } = await import('../../dev/bench/run-sections.ts');
+    const { coreSections } = await import('../../dev/bench/core-sections.ts');
     return runSections(coreSections, args, 'npx stormglass consensus-bench');
   },
   async init(args) {

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { InputError } from '../engine/input/input-error.ts';
-import { sectionsNamed } from '../dev/bench/run-sections.ts';
-import { coreSections } from '../dev/bench/core-sections.ts';
+import { sectionsNamed } from '../../dev/bench/run-sections.ts';
+import { coreSections } from '../../dev/bench/core-sections.ts';
 import { runCommand } from './installed-package.test-support.ts';
 
 /** The folder for temporary files. */

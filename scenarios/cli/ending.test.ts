@@ -5,7 +5,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { freePorts } from '../dev/bench/host/free-ports.ts';
+import { freePorts } from '../../dev/bench/host/free-ports.ts';
 import { program } from './installed-package.test-support.ts';
 
 let folder = '';

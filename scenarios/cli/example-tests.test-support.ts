@@ -1,7 +1,7 @@
 /** Runs the tests that `init` writes, or that the manual shows, in a process of Vitest. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { waitMs } from '../../build/time-limits.ts';
+import { waitMs } from '../../dev/build/time-limits.ts';
 import { root, runNode, type Ran } from './installed-package.test-support.ts';
 
 /** Those tests have timeouts that suit a user's machine, and are too short for a busy one. */

@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inject } from 'vitest';
-import { optimizeLess } from '../../build/v8-flags.ts';
+import { optimizeLess } from '../../dev/build/v8-flags.ts';
 
 /** The folder of this repository. */
 export const root = fileURLToPath(new URL('../..', import.meta.url));

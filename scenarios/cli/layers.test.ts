@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
-import { layerOf } from '../../build/layers.mjs';
+import { layerOf } from '../../dev/build/layers.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const cwd = mkdtempSync(join(tmpdir(), 'stormglass-layers-'));
@@ -38,7 +38,7 @@ function sourcesLoadedBy(...args: string[]): string[] {
 test.each([
   [['run', 'leader-crash', '--seeds', '1'], 'core/raft/state.ts'],
   [
-    ['check', join(root, 'scenarios/dev/released/queue.jsonl')],
+    ['check', join(root, 'dev/released/queue.jsonl')],
     'properties/history/linearizability/check.ts',
   ],
 ])('%j loads nothing of the lower layers', (args, needed) => {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { typeProblems } from '../dev/documents/type-check.test-support.ts';
+import { typeProblems } from '../../dev/documents/type-check.test-support.ts';
 import { installPackage, runCommand } from './installed-package.test-support.ts';
 import { importsAll } from './public-entries.test-support.ts';
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { keepUrl } from '../../build/import-meta.mjs';
+import { keepUrl } from '../../dev/build/import-meta.mjs';
 import { installPackage, runCommand, runNode } from './installed-package.test-support.ts';
 import { importsAll } from './public-entries.test-support.ts';
 

@@ -1,5 +1,5 @@
 /**
- * Starts the command line from one file with V8's code cache (`build/command-line-bundle.mjs` makes that
+ * Starts the command line from one file with V8's code cache (`dev/build/command-line-bundle.mjs` makes that
  * file). Node needs a millisecond for each ES module, and Node 20 cannot cache their compiled code. So
  * loading would take most of the time of a short command.
  */

@@ -1,7 +1,7 @@
 /** A shrunk run contains the bug, so it passes after the correct fix. `npm test` builds first. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { releasedProject } from '../dev/released/project.test-support.ts';
+import { releasedProject } from '../../dev/released/project.test-support.ts';
 import { program, runNode, type Ran } from './installed-package.test-support.ts';
 
 /** Its `secret.ts` has `crashes({ downMax: 1 })`, and a server that loses its secret in a restart. */

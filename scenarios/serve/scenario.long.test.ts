@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { folderWith } from '../../sim/guest/harness.test-support.ts';
 import { program, programOfCheckout, root, runNode } from '../cli/installed-package.test-support.ts';
-import { projectOf, recipe } from '../dev/documents/manual.test-support.ts';
+import { projectOf, recipe } from '../../dev/documents/manual.test-support.ts';
 
 const project = projectOf([recipe('replicated-service')], []);
 

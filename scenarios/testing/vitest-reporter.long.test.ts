@@ -6,7 +6,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { waitMs } from '../../build/time-limits.ts';
+import { waitMs } from '../../dev/build/time-limits.ts';
 import { readResult } from '../../reports/result/result.ts';
 import { layOut } from '../cli/own-scenarios.test-support.ts';
 import { installPackage, root, runCommand, runNode } from '../cli/installed-package.test-support.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
-import { waitMs } from '../../build/time-limits.ts';
-import primaryBackup from '../dev/examples/primary-backup.ts';
+import { waitMs } from '../../dev/build/time-limits.ts';
+import primaryBackup from '../../dev/examples/primary-backup.ts';
 import { expectHolds, seedsToRun } from './vitest.ts';
 
 /** By default, a protocol is shrunk for two seconds, in which a busy machine may find no smaller run. */

@@ -1,7 +1,7 @@
 /** Real Node is the reference: it runs the same program as the simulated world, and must print the same. */
 import { spawnSync } from 'node:child_process';
 import { expect } from 'vitest';
-import { waitMs } from '../../build/time-limits.ts';
+import { waitMs } from '../../dev/build/time-limits.ts';
 import { projectWith, runHosts } from './harness.test-support.ts';
 import type { Files } from './harness.test-support.ts';
 

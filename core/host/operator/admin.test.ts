@@ -1,6 +1,6 @@
 /** Real replicas, as their operator sees them. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { waitMs } from '../../../build/time-limits.ts';
+import { waitMs } from '../../../dev/build/time-limits.ts';
 import { createMachine } from '../../machine/machine.ts';
 import { machineRules } from '../../machine/rules.ts';
 import type { HostOptions, RunningReplica } from '../index.ts';

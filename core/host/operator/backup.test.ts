@@ -1,7 +1,7 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { waitMs } from '../../../build/time-limits.ts';
+import { waitMs } from '../../../dev/build/time-limits.ts';
 import { joinGroup, restoreGroup } from '../index.ts';
 import type { GroupClient, RestoreOptions } from '../index.ts';
 import { freePorts, RealGroup, timingsUnderLoad } from '../real-group.test-support.ts';

@@ -64,7 +64,7 @@ function withMongoDb(files: Files): Files {
 const example = Object.fromEntries(
   ['package.json', '.env.example', 'server.js', 'migrations/001-members.sql'].map((path) => [
     path,
-    readFileSync(join(root, 'scenarios/dev/examples/club', path), 'utf8'),
+    readFileSync(join(root, 'dev/examples/club', path), 'utf8'),
   ]),
 );
 

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
 import { programOfCheckout, root, runNode, withCache, type Ran } from '../installed-package.test-support.ts';
 
-const scenarios = join(root, 'scenarios/dev/programs/parties/scenarios.mjs');
+const scenarios = join(root, 'dev/programs/parties/scenarios.mjs');
 
 /** Finds the mistake of one of the small services. */
 export function found(program: string) {

@@ -25,7 +25,7 @@ const change = (from: string, to: string): void =>
   writeFileSync(club, readFileSync(club, 'utf8').replace(from, to));
 
 test('one run lists each mistake once, those that spoil data first', () => {
-  cpSync(join(root, 'scenarios/dev/programs/six'), folder, { recursive: true });
+  cpSync(join(root, 'dev/programs/six'), folder, { recursive: true });
   installPackage(folder, 'express', 'ioredis', 'pg', '@electric-sql');
   expect(run('--until-covered').fresh).toEqual(
     [

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import type { RunDocument } from '../../../reports/result/result.ts';
 import { programOfCheckout, runNode } from '../installed-package.test-support.ts';
 
-export const shop = join(import.meta.dirname, '../../dev/programs/layers');
+export const shop = join(import.meta.dirname, '../../../dev/programs/layers');
 
 export function stormglass(folder: string, command: string): ReturnType<typeof runNode> {
   const scenario = ['--scenario', join(shop, 'scenarios.mjs'), '--workers', '1', '--no-shrink'];

@@ -3,7 +3,7 @@ import type { RunDocument } from '../../../reports/result/result.ts';
 import { folderWith } from '../../../sim/guest/harness.test-support.ts';
 import { programOfCheckout, runNode, withCache } from '../installed-package.test-support.ts';
 
-const scenario = join(import.meta.dirname, '../../dev/programs/fixes/scenarios.mjs');
+const scenario = join(import.meta.dirname, '../../../dev/programs/fixes/scenarios.mjs');
 
 /** Runs one of those programs. @returns the fixes of its worst finding, and a way to give further commands */
 export function runProgram(program: string, flag = '--shrink-time=10m') {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { certifiedId } from '../../../core/host/tls/credentials.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
-import { tlsFilesOf } from '../../dev/machines/served.ts';
+import { tlsFilesOf } from '../../../dev/machines/served.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { certs } from './certs.ts';
 

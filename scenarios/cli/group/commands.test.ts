@@ -1,6 +1,6 @@
 /** The commands for operators and scripts, against a real group. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { waitMs } from '../../../build/time-limits.ts';
+import { waitMs } from '../../../dev/build/time-limits.ts';
 import { RealGroup } from '../../../core/host/real-group.test-support.ts';
 import { TestAuthority } from '../../../core/host/tls/authority.test-support.ts';
 import { runCommand } from '../installed-package.test-support.ts';

@@ -34,7 +34,7 @@ import { traitsOf } from './runtime-of.ts';
 import type { ClientPlan, Range, ScenarioPlan, System, Workload } from './scenario.ts';
 import { drawRange } from './workload.ts';
 
-/** Increase this whenever a seed draws another plan than before. scenarios/dev/golden/plans.txt guards it. */
+/** Increase this whenever a seed draws another plan than before. dev/golden/plans.txt guards it. */
 export const seedEpoch = 12;
 
 /** The checked and complete fields of a scenario from which a plan is drawn. */

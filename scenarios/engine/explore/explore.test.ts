@@ -5,7 +5,7 @@ import { scenario } from '../author/define.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { plant } from '../../raft/bugs/bug.ts';
 import { voteNotPersisted } from '../../raft/bugs/elections.ts';
-import primaryBackup from '../../dev/examples/primary-backup.ts';
+import primaryBackup from '../../../dev/examples/primary-backup.ts';
 import { replica } from '../../raft/replica/replica-system.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { boundsFor } from './bounds.ts';

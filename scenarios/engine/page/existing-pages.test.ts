@@ -10,7 +10,7 @@ import { existingPages } from './existing-pages.ts';
 import { runPageName } from './page-names.ts';
 
 const recorded = JSON.parse(
-  readFileSync(new URL('../../dev/corpus/failing-disks-328.json', import.meta.url), 'utf8'),
+  readFileSync(new URL('../../../dev/corpus/failing-disks-328.json', import.meta.url), 'utf8'),
 ) as { commit: string; seed: number; violation: { property: string; message: string } };
 const { commit, seed, violation } = recorded;
 

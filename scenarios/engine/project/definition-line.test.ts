@@ -18,7 +18,7 @@ describe('the line on which a scenario is defined', () => {
   };
 
   test('is the line of its name', () => {
-    const file = fileURLToPath(new URL('../../dev/examples/primary-backup.ts', import.meta.url));
+    const file = fileURLToPath(new URL('../../../dev/examples/primary-backup.ts', import.meta.url));
     const line = definitionLine({ file, name: 'examples/primary-backup', exportName: 'default' });
     expect(line).toBeGreaterThan(1);
     const text = "// name: 'kv/other'\nexport default scenario({\n  nodes: 3, name: 'kv/split',\n});\n";

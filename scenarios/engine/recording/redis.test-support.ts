@@ -1,5 +1,5 @@
 import { createClient } from '@redis/client';
-import { waitMs } from '../../../build/time-limits.ts';
+import { waitMs } from '../../../dev/build/time-limits.ts';
 
 /**
  * A client as applications use it, with three settings that a recorder depends on: it connects again after a

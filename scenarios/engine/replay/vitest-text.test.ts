@@ -6,12 +6,12 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { waitMs } from '../../../build/time-limits.ts';
+import { waitMs } from '../../../dev/build/time-limits.ts';
 import { layOut } from '../../cli/own-scenarios.test-support.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { installPackage, root } from '../../cli/installed-package.test-support.ts';
 import { vitestText } from './vitest-text.ts';
-import { typeProblems } from '../../dev/documents/type-check.test-support.ts';
+import { typeProblems } from '../../../dev/documents/type-check.test-support.ts';
 
 let folder = '';
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { projectOf } from '../../dev/documents/manual.test-support.ts';
+import { projectOf } from '../../../dev/documents/manual.test-support.ts';
 import { barrierScenario, electionScenario, lockScenario, redis, sentinel } from '../../index.ts';
 
 const adapter = './options.ts';
@@ -83,7 +83,7 @@ describe('on files', () => {
   });
 
   test('two bugs are two findings, and accept splits the one entry that 0.8.0 had for both', async () => {
-    const twoBugs = join(import.meta.dirname, '../../dev/programs/cards/second-cause-hidden.mjs');
+    const twoBugs = join(import.meta.dirname, '../../../dev/programs/cards/second-cause-hidden.mjs');
     write('lock', 'ttlMs: 2_000', '');
     project.write('adapter.mjs', readFileSync(twoBugs, 'utf8'));
     const found = await run('--seeds 18');

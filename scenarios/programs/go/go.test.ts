@@ -1,7 +1,7 @@
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { projectOf } from '../../dev/documents/manual.test-support.ts';
+import { projectOf } from '../../../dev/documents/manual.test-support.ts';
 import { needGo } from './go.test-support.ts';
 
 needGo();

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { projectOf } from '../../dev/documents/manual.test-support.ts';
+import { projectOf } from '../../../dev/documents/manual.test-support.ts';
 import { converges, exactly, scenario, services } from '../../index.ts';
 
 test('about half of the seeds pause, and a written run never does', () => {

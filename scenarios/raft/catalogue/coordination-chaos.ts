@@ -15,7 +15,7 @@ import { coordinationSafety } from './standards.ts';
  * barriers with deadlines, and two write conflicting values. Every 5–15 s a client pauses or dies for 0.5–6
  * s, mostly one that holds a lock. Nothing is healed at the end. A run counts if each virtual second has on
  * average at least one grant, 0.1 expiries, 0.3 trips, 0.05 broken generations and one conflict
- * (scenarios/dev/bench/sections/coordination-chaos.ts).
+ * (dev/bench/sections/coordination-chaos.ts).
  *
  * @param durationMs length of a run, in ms of virtual time: 300,000 in the benchmark
  */

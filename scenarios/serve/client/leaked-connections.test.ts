@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { waitMs } from '../../../build/time-limits.ts';
+import { waitMs } from '../../../dev/build/time-limits.ts';
 import { RealGroup } from '../../../core/host/real-group.test-support.ts';
 import { requireNoLeakedConnections } from './leaked-connections.ts';
 

@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, onTestFinished, test } from 'vitest';
-import { waitMs } from '../../../build/time-limits.ts';
+import { waitMs } from '../../../dev/build/time-limits.ts';
 import { connectionReset, connectionSilent, writesSplit } from '../../nemesis/connections.ts';
 import { newAddress } from '../../nemesis/names.ts';
 import type { PlannedFault } from '../harness.test-support.ts';

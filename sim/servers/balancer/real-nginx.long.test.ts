@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { promisify } from 'node:util';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { waitMs } from '../../../build/time-limits.ts';
+import { waitMs } from '../../../dev/build/time-limits.ts';
 import { folderWith } from '../../guest/harness.test-support.ts';
 import { freePort } from '../redis/testing/free-port.test-support.ts';
 import { clientOf, linesOf, oneReplica, REPLICA, twoReplicas } from './resending.test-support.ts';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { MongoClient } from 'mongodb';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { waitMs } from '../../../build/time-limits.ts';
+import { waitMs } from '../../../dev/build/time-limits.ts';
 import { freePort } from '../redis/testing/free-port.test-support.ts';
 import { answers, casesFile } from './testing/cases.test-support.ts';
 

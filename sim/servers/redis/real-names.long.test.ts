@@ -1,7 +1,7 @@
 /** Whatever a real Redis or Sentinel offers by name is simulated, or refused by that name. */
 import { execFileSync, spawn } from 'node:child_process';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { waitMs } from '../../../build/time-limits.ts';
+import { waitMs } from '../../../dev/build/time-limits.ts';
 import { folderWith } from '../../guest/harness.test-support.ts';
 import { commandsOf } from '../sentinel/commands.ts';
 import type { Commands } from './command.ts';

@@ -7,7 +7,7 @@
  * as many with a changed answer. It never lowers the usual numbers.
  */
 import { describe, expect, test } from 'vitest';
-import { longTestMs } from '../../../../build/time-limits.ts';
+import { longTestMs } from '../../../../dev/build/time-limits.ts';
 import type { Operation } from '../../history.ts';
 import type { Relation } from '../brute-force.test-support.ts';
 import { isLinearizableByBruteForce } from '../brute-force.test-support.ts';

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, vi } from 'vitest';
-import { waitMs } from '../../../../build/time-limits.ts';
+import { waitMs } from '../../../../dev/build/time-limits.ts';
 import { freePort } from '../../redis/testing/free-port.test-support.ts';
 
 /** Debian keeps these programs out of the PATH. */

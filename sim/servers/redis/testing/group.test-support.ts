@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createClient } from '@redis/client';
-import { waitMs } from '../../../../build/time-limits.ts';
+import { waitMs } from '../../../../dev/build/time-limits.ts';
 import { listen } from '../listen.ts';
 import { listen as listenAsSentinel } from '../../sentinel/listen.ts';
 import { freePort } from './free-port.test-support.ts';

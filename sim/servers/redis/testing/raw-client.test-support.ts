@@ -1,6 +1,6 @@
 /** Sends commands to a server on loopback, and returns the bytes of each answer. */
 import { connect } from 'node:net';
-import { waitMs } from '../../../../build/time-limits.ts';
+import { waitMs } from '../../../../dev/build/time-limits.ts';
 import { requestOf } from '../requests.ts';
 
 /** These end a transaction and subscriptions, so the server then answers any command. */

@@ -4,7 +4,7 @@
  */
 import { spawn, spawnSync } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
-import { waitMs } from '../../../../build/time-limits.ts';
+import { waitMs } from '../../../../dev/build/time-limits.ts';
 import { freePort } from './free-port.test-support.ts';
 
 /** Another process may take a free port before the server listens on it. */

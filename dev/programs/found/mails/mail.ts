@@ -1,0 +1,5 @@
+import type { Answers } from '../../../../scenarios/index.ts';
+
+export default {
+  'POST /messages': ({ requests }) => ({ id: requests.length + 1 }),
+} satisfies Answers;

@@ -1,0 +1,5 @@
+import type { Answers } from '../../../../scenarios/index.ts';
+
+export default {
+  'POST /parcels': ({ requests }) => ({ parcel: requests.length + 1 }),
+} satisfies Answers;

@@ -1,0 +1,60 @@
+import { cpSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { installPackage, runCommand } from '../../../scenarios/cli/installed-package.test-support.ts';
+import { projectWith } from '../../../scenarios/programs/files.test-support.ts';
+
+function projectOf(program: string, env: object = {}): string {
+  const folder = projectWith({
+    'package.json': '{ "type": "module" }',
+    'raft.scenario.mjs': `
+      import { raftScenario } from 'stormglass';
+      const replica = (ID) => ({ run: './${program}', port: 7000, env: { ID, ...${JSON.stringify(env)} } });
+      export default raftScenario({
+        replicas: { 'raft-1': replica('1'), 'raft-2': replica('2'), 'raft-3': replica('3') },
+        write: 'PUT /kv/$key/$value',
+        electionMs: 300,
+        durationMs: 4_000,
+        crashes: false,
+      });`,
+  });
+  cpSync(import.meta.dirname, folder, { recursive: true, filter: (path) => !path.endsWith('.ts') });
+  installPackage(folder, 'ws', '@grpc', 'socket.io', 'socket.io-client');
+  return folder;
+}
+
+async function run(folder: string): Promise<readonly unknown[]> {
+  const words = 'run --scenario raft.scenario.mjs --seeds 1 --workers 1 --no-shrink'.split(' ');
+  const { code, out } = await runCommand(folder, words);
+  return [code, out.replaceAll(/\s+/g, ' ')];
+}
+
+test('a correct Raft whose commands are Buffers of Socket.IO passes', async () => {
+  expect(await run(projectOf('socket-io.mjs'))).toEqual([
+    0,
+    expect.stringContaining('log-matching (entries'),
+  ]);
+});
+
+test('two correct groups at two paths pass', async () => {
+  expect(await run(projectOf('ws.mjs'))).toEqual([0, expect.stringContaining('checked each one alone')]);
+});
+
+test('a mistake is found in entries that have a well-known type', async () => {
+  const folder = projectOf('grpc.mjs', { BUG: '1' });
+  expect(await run(folder)).toEqual([1, expect.stringContaining('leader-completeness')]);
+});
+
+test('the summary counts the messages that could not be decoded, and shows one', async () => {
+  const folder = projectOf('grpc.mjs');
+  // Stormglass does not look for services in hidden folders.
+  mkdirSync(join(folder, '.hidden'));
+  renameSync(join(folder, 'raft.proto'), join(folder, '.hidden/raft.proto'));
+  writeFileSync(join(folder, 'raft.proto'), 'syntax = "proto3"; import ".hidden/raft.proto";');
+  expect(await run(folder)).toEqual([
+    4,
+    expect.stringMatching(
+      /could not decode \d+ messages.* because no \.proto file .* over gRPC .* bytes: 08/,
+    ),
+  ]);
+});

@@ -1,5 +1,0 @@
-import type { Answers } from '../../../../index.ts';
-
-export default {
-  'GET /customers/:id': ({ params }) => ({ id: params['id'], city: 'Bremen' }),
-} satisfies Answers;

@@ -1,5 +1,0 @@
-import type { Answers } from '../../../../index.ts';
-
-export default {
-  'POST /messages': ({ requests }) => ({ id: requests.length + 1 }),
-} satisfies Answers;
