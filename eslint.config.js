@@ -83,14 +83,14 @@ const shortTimeouts = [
 
 /** The folders whose source keeps to `plainSyntax`. Add a folder when you have cleaned it. */
 const plainFolders = [
-  'properties/atomic',
-  'properties/health',
-  'properties/warnings',
-  'scenarios/backend/atomic',
-  'scenarios/backend/discovered',
-  'scenarios/backend/open-api',
-  'scenarios/backend/production',
-  'scenarios/backend/recorded',
+  'properties/backends/atomic',
+  'properties/backends/health',
+  'properties/backends/warnings',
+  'scenarios/backends/atomic',
+  'scenarios/backends/discovered',
+  'scenarios/backends/open-api',
+  'scenarios/backends/production',
+  'scenarios/backends/recorded',
   'scenarios/programs/services',
   'scenarios/programs/schedule',
 ];
@@ -106,7 +106,7 @@ const plainSyntax = [
 ];
 
 /** Tests of checkers and timelines get the servers' real facts for their notes from here. */
-const statedFacts = 'sim/servers/notes.test-support.ts';
+const statedFacts = 'sim/programs/servers/notes.test-support.ts';
 
 /** The package exports the types of the first file. Those of the others may still change. */
 const observations = [
@@ -139,7 +139,7 @@ const allowed = {
     ...observations,
     'core/text',
     'properties/data',
-    'properties/requests',
+    'properties/programs/requests',
     'properties/run',
     'properties/finding.ts',
     'properties/map-entries.ts',
@@ -173,7 +173,7 @@ const basicSubjects = [['handles', 'time', 'url'], ['fs'], ['net', 'process'], [
  * own line. Tests may import any.
  */
 const orders = {
-  'sim/guest': [
+  'sim/programs': [
     ['linux', 'checkout', 'network', 'monkey-patches'],
     ['program'],
     ['engine'],
@@ -186,9 +186,9 @@ const orders = {
     ['blame'],
     ['kernel'],
   ],
-  'sim/guest/node': [
+  'sim/programs/node': [
     ...basicSubjects,
-    foldersIn('sim/guest/node').filter((subject) => !basicSubjects.flat().includes(subject)),
+    foldersIn('sim/programs/node').filter((subject) => !basicSubjects.flat().includes(subject)),
   ],
   properties: [
     ['data'],
@@ -231,7 +231,7 @@ const orders = {
     ['try-start', 'own-raft', 'card'],
     ['init-raft'],
   ],
-  'scenarios/backend': [
+  'scenarios/backends': [
     ['changed'],
     ['production', 'recorded'],
     ['atomic'],
@@ -239,7 +239,7 @@ const orders = {
     ['open-api'],
     ['init-app'],
   ],
-  'scenarios/backend/atomic': [
+  'scenarios/backends/atomic': [
     ['plan'],
     ['requests'],
     ['world'],
@@ -251,9 +251,9 @@ const orders = {
   ],
   'scenarios/raft': [['coverage-goals'], ['replica'], ['catalogue'], ['bugs']],
 };
-for (const name of foldersIn('sim/guest'))
-  if (!orders['sim/guest'].flat().includes(name))
-    throw new Error(`sim/guest/${name}/ has no place. Add it to \`orders\` in eslint.config.js.`);
+for (const name of foldersIn('sim/programs'))
+  if (!orders['sim/programs'].flat().includes(name))
+    throw new Error(`sim/programs/${name}/ has no place. Add it to \`orders\` in eslint.config.js.`);
 
 const orderZones = Object.entries(orders)
   .flatMap(([folder, lines]) =>
@@ -271,42 +271,42 @@ const orderZones = Object.entries(orders)
   )
   .filter(({ from }) => from.length > 0);
 
-const inGuest = (names) => names.map((name) => `./sim/guest/${name}`);
-const guestFolders = orders['sim/guest'].flat();
+const inGuest = (names) => names.map((name) => `./sim/programs/${name}`);
+const guestFolders = orders['sim/programs'].flat();
 const entryZones = [
   {
-    target: './scenarios/backend/atomic/*/**',
-    from: './scenarios/backend/atomic/*.ts',
+    target: './scenarios/backends/atomic/*/**',
+    from: './scenarios/backends/atomic/*.ts',
     message: 'These files join the layers of atomic/, and are above all of them.',
   },
   {
-    target: ['./scenarios', './sim/servers'],
-    from: './sim/guest',
+    target: ['./scenarios', './sim/programs/servers'],
+    from: './sim/programs',
     except: ['./index.ts'],
-    message: 'Import sim/guest/index.ts.',
+    message: 'Import sim/programs/index.ts.',
   },
   {
     target: ['./scenarios/*.ts', './scenarios/!(programs)/**', './scenarios/programs/!(servers)/**'],
-    from: './sim/servers',
+    from: './sim/programs/servers',
     except: ['./index.ts'],
-    message: "Import sim/servers/index.ts. Only a server's file of options imports from its folder.",
+    message: "Import sim/programs/servers/index.ts. Only a server's file of options imports from its folder.",
   },
   {
     target: inGuest(guestFolders),
-    from: ['./sim/guest/index.ts', './sim/servers'],
-    message: 'They are above all layers of sim/guest/.',
+    from: ['./sim/programs/index.ts', './sim/programs/servers'],
+    message: 'They are above all layers of sim/programs/.',
   },
   {
     target: [
       './sim/*.ts',
       `./sim/{${foldersIn('sim').filter((name) => !['guest', 'servers'].includes(name))}}/**`,
     ],
-    from: ['./sim/guest/**', './sim/servers/**'],
+    from: ['./sim/programs/**', './sim/programs/servers/**'],
     message: 'The world knows nothing of programs.',
   },
   {
     target: inGuest(guestFolders.filter((name) => name !== 'engine')),
-    from: './sim/guest/engine/internals.ts',
+    from: './sim/programs/engine/internals.ts',
     message: "Only engine/ reads Node's private parts. Add a typed function to engine/private-parts.ts.",
   },
 ];
@@ -397,8 +397,8 @@ export default tseslint.config(
     rules: { 'no-restricted-syntax': ['error', spreadLiteral, ...shortTimeouts] },
   },
   {
-    files: ['sim/guest/**/*.ts'],
-    ignores: ['sim/guest/engine/**', '**/*.test.ts', '**/*.test-support.ts'],
+    files: ['sim/programs/**/*.ts'],
+    ignores: ['sim/programs/engine/**', '**/*.test.ts', '**/*.test-support.ts'],
     rules: {
       'no-restricted-syntax': [
         'error',
@@ -417,7 +417,7 @@ export default tseslint.config(
       '**/*.{test,test-support}.ts',
       'dev/**',
       // The list of servers, and the exports.
-      'sim/servers/list.ts',
+      'sim/programs/servers/list.ts',
       'scenarios/index.ts',
       'core/released-protocols.ts',
       // The texts of the examples of `init services` and `init lock`.
@@ -426,13 +426,13 @@ export default tseslint.config(
       'scenarios/programs/servers/{postgres-schema,migration-folder,prisma-tables}.ts',
       // Prisma names its providers, and the stand-in for its engine is a client of PostgreSQL.
       'scenarios/{backend/init-app/prisma,programs/services/prisma-schema}.ts',
-      'sim/guest/node/prisma/**',
-      'sim/wire/postgres-messages.ts',
+      'sim/programs/node/prisma/**',
+      'sim/programs/wire/postgres-messages.ts',
       // A list of servers, and the names of Drizzle's drivers.
       'scenarios/{programs/servers/detected,backend/init-app/orm-tables}.ts',
       // These name packages of the application and their members, and no server.
-      'scenarios/backend/discovered/watch/{adapters,observed,request/standard-names}.ts',
-      'scenarios/backend/discovered/watch/validators/{mongoose,shapes}.ts',
+      'scenarios/backends/discovered/watch/{adapters,observed,request/standard-names}.ts',
+      'scenarios/backends/discovered/watch/validators/{mongoose,shapes}.ts',
     ],
     rules: { 'stormglass/server-names': 'error' },
   },

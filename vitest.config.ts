@@ -12,9 +12,9 @@ const changeProcess = [
   // This test finds what is left in its process.
   'scenarios/engine/run/leak-detector.test.ts',
   // This test needs built-in classes that no program of another test has changed.
-  'sim/guest/load/tables.test.ts',
-  'sim/guest/names/names.test.ts',
-  'sim/guest/engine/changed-node.test.ts',
+  'sim/programs/load/tables.test.ts',
+  'sim/programs/names/names.test.ts',
+  'sim/programs/engine/changed-node.test.ts',
 ];
 
 /**
@@ -22,8 +22,8 @@ const changeProcess = [
  * that process.
  */
 const runPrograms = [
-  '{sim/guest,sim/servers,dev/programs}/**/*.test.ts',
-  'scenarios/backend/{production,atomic,discovered,open-api}/**/*.test.ts',
+  '{sim/programs,sim/programs/servers,dev/programs}/**/*.test.ts',
+  'scenarios/backends/{production,atomic,discovered,open-api}/**/*.test.ts',
   'scenarios/programs/{services,explain,print,load,shrink}/**/*.test.ts',
   'scenarios/programs/jobs/fewer-calls.test.ts',
   'scenarios/testing/vitest-failure.test.ts',

@@ -1,6 +1,6 @@
 /**
  * The sizes and limits that no option of a replica or a client sets. A simulated run is too short to fill a
- * page of half a million characters, so seeds shrink these (scenarios/raft/replica/size-knobs.ts). Real hosts
+ * page of half a million characters, so seeds shrink these (scenarios/replica/size-knobs.ts). Real hosts
  * always have the usual ones. Add a new size here, and not as a constant beside its code.
  */
 import { limits } from './errors.ts';

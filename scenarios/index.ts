@@ -51,20 +51,20 @@ export { expectHolds } from './testing/vitest.ts';
 export type { ExpectHoldsOptions } from './testing/vitest.ts';
 
 /* The testbed: the built-in Raft. */
-export { catalogue } from './raft/catalogue/index.ts';
-export { variedScenario } from './raft/catalogue/varied.ts';
+export { catalogue } from './catalogue/index.ts';
+export { variedScenario } from './catalogue/varied.ts';
 export type { Variation } from './engine/project/variation.ts';
-export { plantedScenario } from './raft/bugs/planted-scenario.ts';
-export type { CatalogueEntry } from './raft/catalogue/index.ts';
-export { standardChaosLasting } from './raft/catalogue/standard-chaos.ts';
-export { builtInGoals as builtInReaches } from './raft/coverage-goals/built-in.ts';
-export { memberChanges } from './raft/replica/member-changes.ts';
-export type { MemberChangesOptions } from './raft/replica/member-changes.ts';
-export { replicaGroups } from './raft/replica/replica-groups-system.ts';
-export type { GroupDraws } from './raft/replica/replica-groups-system.ts';
-export { replica } from './raft/replica/replica-system.ts';
-export type { ReplicaConfiguration, ReplicaDraws } from './raft/replica/replica-configuration.ts';
-export type { ReplicaParts, ReplicaSystem } from './raft/replica/replica-system.ts';
+export { plantedScenario } from './bugs/planted-scenario.ts';
+export type { CatalogueEntry } from './catalogue/index.ts';
+export { standardChaosLasting } from './catalogue/standard-chaos.ts';
+export { builtInGoals as builtInReaches } from './coverage-goals/built-in.ts';
+export { memberChanges } from './replica/member-changes.ts';
+export type { MemberChangesOptions } from './replica/member-changes.ts';
+export { replicaGroups } from './replica/replica-groups-system.ts';
+export type { GroupDraws } from './replica/replica-groups-system.ts';
+export { replica } from './replica/replica-system.ts';
+export type { ReplicaConfiguration, ReplicaDraws } from './replica/replica-configuration.ts';
+export type { ReplicaParts, ReplicaSystem } from './replica/replica-system.ts';
 export type { Group } from '../core/groups/host.ts';
 
 /* The testbed: faults. */
@@ -266,28 +266,28 @@ export type {
   SetupJob,
 } from './programs/services/services.ts';
 export type { ComputeHeaders, HeadersOption, OutgoingRequest } from './programs/services/signing.ts';
-export type { CommandAnswer, CommandCall, CommandStub } from '../sim/guest/index.ts';
+export type { CommandAnswer, CommandCall, CommandStub } from '../sim/programs/index.ts';
 
 /* Backends, which are tested without assertions. */
-export { atomicCalls } from './backend/atomic/atomic-calls.ts';
-export type { AtomicCallsOptions } from './backend/atomic/plan/options.ts';
-export { healthy } from './backend/production/healthy.ts';
-export type { HealthCheckOption, HealthyOptions } from './backend/production/healthy.ts';
-export { warnings } from './backend/production/warnings.ts';
-export type { WarningOptions, WarningRules } from './backend/production/warnings.ts';
-export * from './backend/released-names.ts';
-export { production } from './backend/production/production.ts';
-export type { ProductionOptions } from './backend/production/production.ts';
-export { openApi } from './backend/open-api/open-api.ts';
-export type { OpenApiOptions } from './backend/open-api/open-api.ts';
-export { discovered } from './backend/discovered/discovered.ts';
-export { fromResponse } from './backend/discovered/given-values.ts';
-export type { RouteValues } from './backend/discovered/given-values.ts';
-export type { DiscoveredOptions } from './backend/discovered/options.ts';
-export { recorded } from './backend/recorded/recorded.ts';
-export type { RecordedOptions } from './backend/recorded/recorded.ts';
+export { atomicCalls } from './backends/atomic/atomic-calls.ts';
+export type { AtomicCallsOptions } from './backends/atomic/plan/options.ts';
+export { healthy } from './backends/production/healthy.ts';
+export type { HealthCheckOption, HealthyOptions } from './backends/production/healthy.ts';
+export { warnings } from './backends/production/warnings.ts';
+export type { WarningOptions, WarningRules } from './backends/production/warnings.ts';
+export * from './backends/released-names.ts';
+export { production } from './backends/production/production.ts';
+export type { ProductionOptions } from './backends/production/production.ts';
+export { openApi } from './backends/open-api/open-api.ts';
+export type { OpenApiOptions } from './backends/open-api/open-api.ts';
+export { discovered } from './backends/discovered/discovered.ts';
+export { fromResponse } from './backends/discovered/given-values.ts';
+export type { RouteValues } from './backends/discovered/given-values.ts';
+export type { DiscoveredOptions } from './backends/discovered/options.ts';
+export { recorded } from './backends/recorded/recorded.ts';
+export type { RecordedOptions } from './backends/recorded/recorded.ts';
 export { expectAtomic } from './testing/expect-atomic.ts';
-export { serveScenario } from './serve/scenario.ts';
+export { serveScenario } from './backends/serve/scenario.ts';
 
 /* The build marks all others as deprecated in this entry (dev/build/moved-exports.mjs). */
 export * from '../properties/index.ts';

@@ -24,5 +24,5 @@ export { partitions } from '../sim/nemesis/partitions.ts';
 export { pauses } from '../sim/nemesis/pauses.ts';
 export { hosts, matched, selected } from '../sim/targets.ts';
 export { linearizable } from '../properties/history/linearizability/linearizable.ts';
-export { progress } from '../properties/progress.ts';
+export { progress } from '../properties/liveness/progress.ts';
 export { property } from '../properties/fold.ts';

@@ -1,8 +1,8 @@
 /** The groups in which the cost of checkers is reported: families of properties, and what they share. */
 import { waitsEnd } from '../../properties/liveness/waits-end.ts';
-import { deadWaiterPassedOver } from '../../properties/raft/coordination/dead-waiter-passed-over.ts';
-import { sessionKept } from '../../properties/raft/coordination/session-kept.ts';
-import { coordinationSafety } from '../../scenarios/raft/catalogue/standards.ts';
+import { deadWaiterPassedOver } from '../../properties/locks/dead-waiter-passed-over.ts';
+import { sessionKept } from '../../properties/sessions/session-kept.ts';
+import { coordinationSafety } from '../../scenarios/catalogue/standards.ts';
 
 interface PropertyGroup {
   /** Never changes. */

@@ -49,20 +49,20 @@ const programs = [
   'scenarios/programs/self-test/main',
   'scenarios/programs/set-up/main',
   'scenarios/programs/init-raft/worker',
-  'scenarios/backend/init-app/tries/worker',
-  'scenarios/serve/client/main',
+  'scenarios/backends/init-app/tries/worker',
+  'scenarios/backends/serve/client/main',
   'dev/bench/own-process-main',
   ...coreSections,
 ];
 /** Files that share no code with others: programs that run inside the simulation, and a small thread. */
 const single = [
-  ...inFolder('sim/servers')
+  ...inFolder('sim/programs/servers')
     .map((folder) => `${folder}/main`)
     .filter((name) => existsSync(join(root, `${name}.ts`))),
   'scenarios/cli/npm-watch',
 ];
 /** These are among the single files. */
-const largeServers = ['mongodb', 'postgres', 'redis', 'sentinel'].map((name) => `sim/servers/${name}`);
+const largeServers = ['mongodb', 'postgres', 'redis', 'sentinel'].map((name) => `sim/programs/servers/${name}`);
 /** The package leaves out the next two lists, and the chunks that only they import. */
 const devPrograms = [
   ...['golden', 'real-bugs', 'kill', 'machines', 'bench'].map((folder) => `dev/${folder}/main`),
@@ -71,7 +71,7 @@ const devPrograms = [
   'dev/bench/host/replica',
   ...inFolder('dev/bench/checker'),
   ...inFolder('dev/bench/sections').filter((name) => !coreSections.includes(name)),
-  'scenarios/raft/catalogue/thousand-groups',
+  'scenarios/catalogue/thousand-groups',
 ];
 /** `npm start`, `npm run coverage`, `npm run mutants` and tests run these in processes of their own. */
 const devSingle = [
@@ -128,10 +128,10 @@ const scriptParts = {
   name: 'script-parts',
   setup({ onLoad }) {
     onLoad({ filter: /[\\/]script[\\/]read-part\.ts$/ }, () => {
-      const ofServers = inFolder('sim/servers').flatMap((folder) =>
+      const ofServers = inFolder('sim/programs/servers').flatMap((folder) =>
         ['proxy', 'query'].map((part) => `${folder}/script-${part}.mjs`),
       );
-      const texts = [...inFolder('scenarios/backend/atomic/script/parts'), ...ofServers]
+      const texts = [...inFolder('scenarios/backends/atomic/script/parts'), ...ofServers]
         .filter((file) => file.endsWith('.mjs') && existsSync(join(root, file)))
         .map((file) => [file, readFileSync(join(root, file), 'utf8')]);
       const contents = `const texts = new Map(${JSON.stringify(texts)});`;

@@ -12,12 +12,12 @@ const ordinaryWords = ['stub', 'balancer'];
 /** A Sentinel is a mode of Redis, so each may name the other. */
 const partners = { redis: 'sentinel', sentinel: 'redis' };
 
-const servers = readdirSync(`${root}sim/servers`).filter(
-  (name) => existsSync(`${root}sim/servers/${name}/definition.ts`) && !ordinaryWords.includes(name),
+const servers = readdirSync(`${root}sim/programs/servers`).filter(
+  (name) => existsSync(`${root}sim/programs/servers/${name}/definition.ts`) && !ordinaryWords.includes(name),
 );
 
 const belongsTo = (server, file) =>
-  file.startsWith(`sim/servers/${server}/`) || file === `scenarios/programs/servers/${server}.ts`;
+  file.startsWith(`sim/programs/servers/${server}/`) || file === `scenarios/programs/servers/${server}.ts`;
 
 export const serverNames = {
   meta: { type: 'problem', schema: [] },
@@ -33,7 +33,7 @@ export const serverNames = {
           ))
             report({
               loc: sourceCode.getLocFromIndex(index),
-              message: `Only sim/servers/${name}/ and its file of options may name this server. State a fact in its definition, and ask for that.`,
+              message: `Only sim/programs/servers/${name}/ and its file of options may name this server. State a fact in its definition, and ask for that.`,
             });
         }
       },

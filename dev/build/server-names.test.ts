@@ -16,9 +16,9 @@ const problemsIn = (file: string, code: string) =>
 test.each([
   ['properties/a.ts', "if (protocol === 'redis') skip();", 1],
   ['reports/a.ts', '// As in PostgreSQL.', 1],
-  ['sim/servers/redis/a.ts', 'const isMongo = true;', 1],
-  ['sim/servers/redis/a.ts', "const name = 'redis';", 0],
-  ['sim/servers/sentinel/a.ts', "import '../redis/server.ts';", 0],
+  ['sim/programs/servers/redis/a.ts', 'const isMongo = true;', 1],
+  ['sim/programs/servers/redis/a.ts', "const name = 'redis';", 0],
+  ['sim/programs/servers/sentinel/a.ts', "import '../redis/server.ts';", 0],
   ['scenarios/programs/servers/mongodb.ts', 'export function mongodb() {}', 0],
 ])('%s: %s', (file, code, problems) => {
   expect(problemsIn(file, code)).toBe(problems);

@@ -29,7 +29,7 @@ export const dearTests = [
   'scenarios/engine/replay/what-if.test.ts',
   'scenarios/engine/run/timeline.test.ts',
   'scenarios/engine/shrink/allowed-runs.test.ts',
-  'scenarios/raft/replica/journal.test.ts',
+  'scenarios/replica/journal.test.ts',
   // Most tests of commands start processes, and many run programs.
   'scenarios/cli/',
 ];

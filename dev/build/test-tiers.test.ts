@@ -12,10 +12,10 @@ test('each test file is in exactly one tier', () => {
 test.each([
   ['core/raft/new.test.ts', 'test'],
   ['dev/golden/hashes.test.ts', 'test'],
-  ['scenarios/raft/bugs/proof.test.ts', 'test'],
+  ['scenarios/bugs/proof.test.ts', 'test'],
   ['core/host/tls/tls.test.ts', 'test:integration'],
-  ['sim/guest/new.test.ts', 'test:integration'],
-  ['scenarios/backend/new.test.ts', 'test:integration'],
+  ['sim/programs/new.test.ts', 'test:integration'],
+  ['scenarios/backends/new.test.ts', 'test:integration'],
   ['dev/golden/hashes.long.test.ts', 'test:long'],
 ])('%s runs in %s', (file, tier) => {
   expect(tiersOf(file)).toEqual([tier]);

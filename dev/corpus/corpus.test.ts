@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { catalogue } from '../../scenarios/raft/catalogue/index.ts';
+import { catalogue } from '../../scenarios/catalogue/index.ts';
 import { openRepro } from '../../scenarios/engine/replay/open-repro.ts';
 import { pinnedOf } from '../../scenarios/engine/replay/repro-file.ts';
 import { runSeed } from '../../scenarios/engine/run/run-seed.ts';

@@ -1,4 +1,4 @@
-/** ARCHITECTURE.md names files that exist, and the example in scenarios/raft/README.md works. */
+/** ARCHITECTURE.md names files that exist, and the example in scenarios/catalogue/add-a-scenario.md works. */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
@@ -7,14 +7,14 @@ import type { Scenario } from '../../scenarios/engine/author/scenario.ts';
 import { root } from '../../scenarios/cli/installed-package.test-support.ts';
 import { expectHolds } from '../../scenarios/testing/vitest.ts';
 
-const text = ['ARCHITECTURE.md', 'scenarios/raft/README.md']
+const text = ['ARCHITECTURE.md', 'scenarios/catalogue/add-a-scenario.md']
   .map((file) => readFileSync(join(root, file), 'utf8'))
   .join('');
 /** The example's files, by the path in their first line. */
 const example = new Map(
   [...text.matchAll(/```ts\n\/\/ (\S+)\n(.*?)```/gs)].map((match) => [match[1]!, match[2]!] as const),
 );
-const scenarioFile = 'scenarios/raft/catalogue/overloaded.ts';
+const scenarioFile = 'scenarios/catalogue/overloaded.ts';
 
 let folder: string;
 beforeAll(() => {

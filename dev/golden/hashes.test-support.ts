@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { catalogue } from '../../scenarios/raft/catalogue/index.ts';
+import { catalogue } from '../../scenarios/catalogue/index.ts';
 import { runSeed } from '../../scenarios/engine/run/run-seed.ts';
 
 export const committed = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');

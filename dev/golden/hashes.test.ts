@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { catalogue } from '../../scenarios/raft/catalogue/index.ts';
+import { catalogue } from '../../scenarios/catalogue/index.ts';
 import { committed, committedRuns, testCommittedRuns } from './hashes.test-support.ts';
 import { differences, planHashes } from './hashes.ts';
 

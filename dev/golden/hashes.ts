@@ -4,7 +4,7 @@
  * every supported version of Node, on any machine.
  */
 import { createHash } from 'node:crypto';
-import { catalogue } from '../../scenarios/raft/catalogue/index.ts';
+import { catalogue } from '../../scenarios/catalogue/index.ts';
 import { seedEpoch } from '../../scenarios/engine/author/draw-plan.ts';
 import type { Scenario } from '../../scenarios/engine/author/scenario.ts';
 import type { SeedResult } from '../../scenarios/engine/run/run-contract.ts';

@@ -2,8 +2,8 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import type { SeedResult } from '../../scenarios/engine/run/run-contract.ts';
 import { runSeed } from '../../scenarios/engine/run/run-seed.ts';
-import { variedBySeed } from '../../scenarios/raft/bugs/catch.ts';
-import { catalogue } from '../../scenarios/raft/catalogue/index.ts';
+import { variedBySeed } from '../../scenarios/bugs/catch.ts';
+import { catalogue } from '../../scenarios/catalogue/index.ts';
 import { cpuSeconds, type HuntMessage, type Run, type Task } from './job.ts';
 import { nextTurn, type Surveyed, type Turn } from './turns.ts';
 

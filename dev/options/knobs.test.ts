@@ -1,11 +1,11 @@
-/** A new option of the replica or the client needs a knob (scenarios/raft/replica/knobs.ts), or a reason. */
+/** A new option of the replica or the client needs a knob (scenarios/replica/knobs.ts), or a reason. */
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
 import { scenario } from '../../scenarios/engine/author/define.ts';
-import { clientOptionsOf, optionsOf } from '../../scenarios/raft/replica/replica-configuration.ts';
-import type { ReplicaConfiguration } from '../../scenarios/raft/replica/replica-configuration.ts';
-import { replica } from '../../scenarios/raft/replica/replica-system.ts';
+import { clientOptionsOf, optionsOf } from '../../scenarios/replica/replica-configuration.ts';
+import type { ReplicaConfiguration } from '../../scenarios/replica/replica-configuration.ts';
+import { replica } from '../../scenarios/replica/replica-system.ts';
 
 const exempt = {
   'It replaces code, to plant a bug.': [

@@ -8,9 +8,9 @@ import { expect, test } from 'vitest';
 import { limits } from '../../core/errors.ts';
 import { usualSizes } from '../../core/sizes.ts';
 import { scenario } from '../../scenarios/engine/author/define.ts';
-import { optionsOf, sizesOf } from '../../scenarios/raft/replica/replica-configuration.ts';
-import type { ReplicaConfiguration } from '../../scenarios/raft/replica/replica-configuration.ts';
-import { replica } from '../../scenarios/raft/replica/replica-system.ts';
+import { optionsOf, sizesOf } from '../../scenarios/replica/replica-configuration.ts';
+import type { ReplicaConfiguration } from '../../scenarios/replica/replica-configuration.ts';
+import { replica } from '../../scenarios/replica/replica-system.ts';
 
 const fixedLimits = {
   'Seeds lower it through `valueBytesMax`, and with the request `setLimits`.': ['valueBytes'],

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import { longTestMs } from '../build/time-limits.ts';
-import { freePort } from '../../sim/servers/redis/testing/free-port.test-support.ts';
+import { freePort } from '../../sim/programs/servers/redis/testing/free-port.test-support.ts';
 
 export interface Application {
   readonly file: string;

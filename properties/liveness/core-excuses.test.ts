@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { progress } from '../progress.ts';
+import { progress } from './progress.ts';
 import { defaultTimings } from '../raft/timings.ts';
 import {
   answered,

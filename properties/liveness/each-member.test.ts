@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Observation } from '../../core/observe.ts';
 import { ObservedRun } from '../observed-run.test-support.ts';
-import { progress } from '../progress.ts';
+import { progress } from './progress.ts';
 import type { Property } from '../property.ts';
 
 const timings = {

@@ -1,7 +1,7 @@
 /** The sessions that have ended in the log, and since when their clients know that. */
 import type { ObservationOf } from '../../core/observe.ts';
 import type { Handlers, WatchContext } from '../property.ts';
-import { SessionClients } from '../raft/coordination/session-clients.ts';
+import { SessionClients } from '../sessions/session-clients.ts';
 import { errorOf, type OpenOperation } from './excuses.ts';
 
 interface LostSession {

@@ -4,8 +4,8 @@
  */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import type { Handlers, Watch, WatchContext } from '../property.ts';
-import { LogOrder } from '../raft/coordination/log-order.ts';
-import { seen, type SeenKind } from '../raft/coordination/seen.ts';
+import { LogOrder } from '../log-order.ts';
+import { seen, type SeenKind } from '../seen.ts';
 
 export interface Wait {
   readonly start: SeenKind<'lockQueued' | 'barrierArrived'>;

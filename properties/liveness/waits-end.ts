@@ -7,8 +7,8 @@ import type { Envelope, ObservationOf, OfBarrier } from '../../core/observe.ts';
 import { checkedCount } from '../checked-count.ts';
 import { evidence, side, type About, type Evidence, type Violation } from '../finding.ts';
 import type { Handlers, Property, WatchContext } from '../property.ts';
-import { LogOrder } from '../raft/coordination/log-order.ts';
-import { SessionClients } from '../raft/coordination/session-clients.ts';
+import { LogOrder } from '../log-order.ts';
+import { SessionClients } from '../sessions/session-clients.ts';
 import { reportedAtEndOfOldRepros } from '../raft/reported-at-end.ts';
 import { awaitedBy, WaitBook, type Wait } from './wait-book.ts';
 

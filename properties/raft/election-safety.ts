@@ -9,7 +9,7 @@ import type { Property } from '../property.ts';
 import { noMajority, twoLeaders } from './election-findings.ts';
 import { followElections, type Election } from './elections.ts';
 import { Members } from './members.ts';
-import { inGroup } from './noted/notes.ts';
+import { inGroup } from '../from-notes/notes.ts';
 
 /** Checks that a term has one leader, elected by a majority. */
 export const electionSafety: Property = {

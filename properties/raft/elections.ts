@@ -4,8 +4,8 @@
  */
 import { evidence, type Evidence } from '../finding.ts';
 import type { Watch, WatchContext } from '../property.ts';
-import { followRaft, type Fail } from './heard/follow-raft.ts';
-import { noteEvidence } from './noted/notes.ts';
+import { followRaft, type Fail } from './from-messages/follow-raft.ts';
+import { noteEvidence } from '../from-notes/notes.ts';
 
 /** A server has become the leader of a term. A note and a message may show the same election twice. */
 export interface Election {

@@ -10,10 +10,10 @@ import { contentWords } from '../../core/text/protocol-words.ts';
 import { evidence, side, type Violation } from '../finding.ts';
 import { checkedCount } from '../checked-count.ts';
 import { hostNamer } from '../words.ts';
-import { followRaft } from './heard/follow-raft.ts';
+import { followRaft } from './from-messages/follow-raft.ts';
 import { LogBook } from './log-book.ts';
-import { followCommits, type LostCommit } from './noted/commits.ts';
-import { noteEvidence } from './noted/notes.ts';
+import { followCommits, type LostCommit } from './from-notes/commits.ts';
+import { noteEvidence } from '../from-notes/notes.ts';
 import type { Property } from '../property.ts';
 
 function lostCommit({ applied, election, append }: LostCommit, nameOf: (host: number) => string): Violation {

@@ -11,11 +11,11 @@ import { checkedCount } from '../checked-count.ts';
 import { firstOfEach } from '../map-entries.ts';
 import { hostNamer } from '../words.ts';
 import { FirstEntries, type SeenEntry } from './first-entries.ts';
-import { followRaft } from './heard/follow-raft.ts';
+import { followRaft } from './from-messages/follow-raft.ts';
 import { LogBook } from './log-book.ts';
-import { firstDifference, followLogs, type NotedEntry } from './noted/logs.ts';
-import { noteEvidence, withHint } from './noted/notes.ts';
-import type { DifferenceOf } from './noted/same-command.ts';
+import { firstDifference, followLogs, type NotedEntry } from './from-notes/logs.ts';
+import { noteEvidence, withHint } from '../from-notes/notes.ts';
+import type { DifferenceOf } from './from-notes/same-command.ts';
 import type { Property } from '../property.ts';
 
 const VALUE_MAX = 60;

@@ -4,7 +4,7 @@ import { checkedCount } from '../checked-count.ts';
 import { evidence, side } from '../finding.ts';
 import type { Property } from '../property.ts';
 import { hostNamer } from '../words.ts';
-import { LogOrder } from './coordination/log-order.ts';
+import { LogOrder } from '../log-order.ts';
 
 interface Asked {
   readonly f: string;

@@ -14,9 +14,9 @@ import { float64Table, float64With, int32Table, int32With } from '../growing-tab
 import { checkedCount } from '../checked-count.ts';
 import { madeAt } from '../map-entries.ts';
 import { hostNamer } from '../words.ts';
-import { followRaft } from './heard/follow-raft.ts';
+import { followRaft } from './from-messages/follow-raft.ts';
 import { LogBook } from './log-book.ts';
-import { inGroup, noteEvidence, type Noted } from './noted/notes.ts';
+import { inGroup, noteEvidence, type Noted } from '../from-notes/notes.ts';
 import type { Property } from '../property.ts';
 
 /** By rule: the beginning of a sentence that ends with the index. */

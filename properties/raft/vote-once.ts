@@ -6,9 +6,9 @@
 import { evidence, side, type Evidence, type Violation } from '../finding.ts';
 import { checkedCount } from '../checked-count.ts';
 import { hostNamer } from '../words.ts';
-import { followRaft } from './heard/follow-raft.ts';
-import { noteEvidence, type Noted } from './noted/notes.ts';
-import { followVotes } from './noted/votes.ts';
+import { followRaft } from './from-messages/follow-raft.ts';
+import { noteEvidence, type Noted } from '../from-notes/notes.ts';
+import { followVotes } from './from-notes/votes.ts';
 import type { Property } from '../property.ts';
 
 interface Vote {

@@ -1,6 +1,6 @@
 /** Which requests change data, and which concern the same data. */
-import { accessesOf, overlap, type Access } from '../../properties/requests/data-access.ts';
-import { commitsConnection, type Request } from '../../properties/requests/requests.ts';
+import { accessesOf, overlap, type Access } from '../../properties/programs/requests/data-access.ts';
+import { commitsConnection, type Request } from '../../properties/programs/requests/requests.ts';
 
 const known = new WeakMap<Request, readonly Access[]>();
 

@@ -3,7 +3,7 @@
  * data, and the faults that touched that work. This is a choice of what to show, not a claim about the cause.
  */
 import type { Finding } from '../../properties/finding.ts';
-import type { Request } from '../../properties/requests/requests.ts';
+import type { Request } from '../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import { changesData, conflicts, sharesData } from './data.ts';
 import type { Line } from './log/line.ts';

@@ -1,5 +1,5 @@
 /** Says what a request has written, and which of the written keys belong to a lock. */
-import type { Request } from '../../properties/requests/requests.ts';
+import type { Request } from '../../properties/programs/requests/requests.ts';
 import { dataOf } from './data.ts';
 
 /** A key, a file, or rows of a table. It has no server, because a lock may move in a failover. */

@@ -5,7 +5,7 @@
  */
 import { group } from 'd3-array';
 import type { Finding } from '../../properties/finding.ts';
-import type { Request } from '../../properties/requests/requests.ts';
+import type { Request } from '../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import { changesData } from './data.ts';
 import { foldAlike, foldRepeats } from './fold.ts';

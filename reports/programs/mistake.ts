@@ -1,9 +1,9 @@
 /** Finds the lines to change, for the findings whose checks have seen no stack traces. */
 import type { ObservationOf } from '../../core/observe.ts';
-import { decidingLines, nearestCallersOf } from '../../properties/requests/deciding-lines.ts';
-import { wayTo } from '../../properties/requests/plumbing.ts';
+import { decidingLines, nearestCallersOf } from '../../properties/programs/requests/deciding-lines.ts';
+import { wayTo } from '../../properties/programs/requests/plumbing.ts';
 import { citesRaftMessages, type Finding } from '../../properties/finding.ts';
-import { plumbingOf, requestsOf, type Request } from '../../properties/requests/requests.ts';
+import { plumbingOf, requestsOf, type Request } from '../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import type { PlacedMistake } from '../timeline/step.ts';
 import { inSource } from './log/asking-lines.ts';

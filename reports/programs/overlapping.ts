@@ -1,10 +1,10 @@
 /** The transactions of a timeline that overlap, and how their mistake is told. */
 import type { ObservationOf } from '../../core/observe.ts';
 import { hostName } from '../../properties/run/hosts.ts';
-import type { Request } from '../../properties/requests/requests.ts';
-import { requestsOf } from '../../properties/requests/requests.ts';
+import type { Request } from '../../properties/programs/requests/requests.ts';
+import { requestsOf } from '../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
-import { transactionsOf, type Transaction } from '../../properties/requests/transactions.ts';
+import { transactionsOf, type Transaction } from '../../properties/programs/requests/transactions.ts';
 import type { Timeline } from '../timeline/step.ts';
 import { requestWords } from './request-words.ts';
 

@@ -5,7 +5,7 @@ import type { Evidence, Finding } from '../../properties/finding.ts';
 import { evidence } from '../../properties/finding.ts';
 import { RecordBuilder } from '../../properties/run/run-record.test-support.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
-import { statingFacts } from '../../sim/servers/notes.test-support.ts';
+import { statingFacts } from '../../sim/programs/servers/notes.test-support.ts';
 
 export interface RequestOptions {
   /** The id of the request, call or check that led to it; default: the program's own loop. */

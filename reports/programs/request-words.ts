@@ -1,5 +1,5 @@
 /** Requests of programs and their answers in words. */
-import type { Request } from '../../properties/requests/requests.ts';
+import type { Request } from '../../properties/programs/requests/requests.ts';
 import { deliveryOf } from '../words/event-text.ts';
 import { oneLine } from '../words/observation-words.ts';
 import { shortRequest } from './log/shorten.ts';

@@ -1,7 +1,7 @@
 /** Finds the requests of programs that a timeline tells. */
-import type { Request } from '../../properties/requests/requests.ts';
+import type { Request } from '../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
-import type { Task } from '../../properties/requests/tasks.ts';
+import type { Task } from '../../properties/programs/requests/tasks.ts';
 import type { Timeline } from '../timeline/step.ts';
 import { requestWords } from './request-words.ts';
 

@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { folderWith } from '../backend/init-app/project.test-support.ts';
+import { folderWith } from '../backends/init-app/project.test-support.ts';
 import { root } from './installed-package.test-support.ts';
 import { step, text } from './action.test-support.ts';
 

@@ -5,10 +5,10 @@
  */
 import { median } from 'd3-array';
 import { tuneEngine } from '../engine/campaign/engine.ts';
-import { bugs as planted } from '../raft/bugs/all.ts';
-import type { PlantedBug } from '../raft/bugs/bug.ts';
-import { catchBug, withoutBug, type Catch } from '../raft/bugs/catch.ts';
-import { bugNamed } from '../raft/bugs/planted-scenario.ts';
+import { bugs as planted } from '../bugs/all.ts';
+import type { PlantedBug } from '../bugs/bug.ts';
+import { catchBug, withoutBug, type Catch } from '../bugs/catch.ts';
+import { bugNamed } from '../bugs/planted-scenario.ts';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
 import { seedRange } from './arguments.ts';

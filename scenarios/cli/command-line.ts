@@ -50,7 +50,7 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>, caller: Cal
   list: async (args) => (await import('./list.ts')).list(args),
   run: async (args) => (await import('./run.ts')).run(args),
   record: async (args, { givenCommand, environment }) =>
-    (await import('./backend/record.ts')).record(args, givenCommand, environment),
+    (await import('./backends/record.ts')).record(args, givenCommand, environment),
   show: async (args) => (await import('./findings/index.ts')).show(args),
   accept: async (args) => (await import('./findings/index.ts')).accept(args),
   explore: async (args) => (await import('./explore.ts')).explore(args),
@@ -82,7 +82,7 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>, caller: Cal
         ["try: npx stormglass init raft --node 'PORT=7101 node server.js' --node …"],
       );
     if (example === 'app')
-      return (await import('./backend/init-app.ts')).initApp(
+      return (await import('./backends/init-app.ts')).initApp(
         dir,
         { compose, service, entry, agents, member, start, addons },
         outlet,
@@ -90,7 +90,7 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>, caller: Cal
     const isOfApp = [member, service, entry].some((one) => one !== undefined) || agents || !start;
     const isOfProject = compose !== undefined || addons !== undefined;
     if (!isOfApp && example === 'raft' && (isOwnRaft || isOfProject))
-      return (await import('./init-raft.ts')).initRaft(
+      return (await import('./programs/init-raft.ts')).initRaft(
         dir,
         { node, compose, write, read, client, addons, modules },
         outlet,

@@ -2,8 +2,8 @@
 import { columns, counted, wrap } from '../../reports/words/figures.ts';
 import type { Style } from '../../reports/words/style.ts';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
-import { plant } from '../raft/bugs/bug.ts';
-import { bugNamed } from '../raft/bugs/planted-scenario.ts';
+import { plant } from '../bugs/bug.ts';
+import { bugNamed } from '../bugs/planted-scenario.ts';
 import { Narrator, type Heading, type Line } from './consensus/narrator.ts';
 import { demonstration } from './consensus/script.ts';
 import { runSeed } from '../engine/run/run-seed.ts';

@@ -8,7 +8,7 @@ import { describeSources } from '../engine/campaign/describe-sources.ts';
 import { defaultWatchdogMs } from '../engine/campaign/replies.ts';
 import { acquireWorker, stopReleasedWorkers } from '../engine/campaign/worker-thread.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
-import { variedBySeed } from '../raft/bugs/catch.ts';
+import { variedBySeed } from '../bugs/catch.ts';
 
 export const DETECTION_SECONDS_MAX = 60;
 

@@ -1,7 +1,7 @@
 /** `stormglass init`: writes an example and its test into the user's project, ready to run. */
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { hanging } from '../../reports/words/figures.ts';
-import { serverDependency } from '../backend/init-app/backends.ts';
+import { serverDependency } from '../backends/init-app/backends.ts';
 import { projectNode, type ProjectNode } from '../programs/project/project-node.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { exitCodes } from '../../reports/result/exit-codes.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { catalogue } from '../raft/catalogue/index.ts';
+import { catalogue } from '../catalogue/index.ts';
 import { nameTables, formatTables } from './list-all.ts';
 
 const tables = nameTables();

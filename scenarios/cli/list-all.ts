@@ -7,11 +7,11 @@ import { columns, hanging, wrap } from '../../reports/words/figures.ts';
 import { builtInFaults } from '../../sim/nemesis/built-in.ts';
 import { connectionsCut } from '../../sim/nemesis/connections.ts';
 import { restCutOff } from '../../sim/nemesis/partitions.ts';
-import { bugs } from '../raft/bugs/all.ts';
-import { catalogue } from '../raft/catalogue/index.ts';
-import { builtInGoals } from '../raft/coverage-goals/built-in.ts';
-import { coordinationSelectors } from '../raft/replica/coordination-selectors.ts';
-import { raftSelectors } from '../raft/replica/raft-selectors.ts';
+import { bugs } from '../bugs/all.ts';
+import { catalogue } from '../catalogue/index.ts';
+import { builtInGoals } from '../coverage-goals/built-in.ts';
+import { coordinationSelectors } from '../replica/coordination-selectors.ts';
+import { raftSelectors } from '../replica/raft-selectors.ts';
 
 interface Named {
   readonly name: string;

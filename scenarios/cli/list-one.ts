@@ -5,8 +5,8 @@ import type { Range } from '../engine/author/scenario.ts';
 import { shownPath } from '../engine/input/shown-path.ts';
 import { plantedId, type ScenarioDescription } from '../engine/project/scenario-ref.ts';
 import { noFaults, splitName } from '../engine/project/variation.ts';
-import { knownSeedOf } from '../raft/bugs/known-seeds.ts';
-import { namedFaults } from '../raft/catalogue/named-faults.ts';
+import { knownSeedOf } from '../bugs/known-seeds.ts';
+import { namedFaults } from '../catalogue/named-faults.ts';
 import { goalsIntroduction, table } from './list-all.ts';
 
 const rangeWords = (range: Range): string =>

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderWith } from '../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../sim/programs/harness.test-support.ts';
 import { onlyRaces, teamsApi } from './findings/teams.test-support.ts';
 import { installPackage, runWarm } from './installed-package.test-support.ts';
 

@@ -1,9 +1,9 @@
 /** A file with a merge conflict gets a message that says so. `npm test` builds first. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { appOf, folderWith } from '../backend/init-app/project.test-support.ts';
-import { ApiDocument } from '../backend/open-api/document.ts';
-import { readHar } from '../backend/recorded/har.ts';
+import { appOf, folderWith } from '../backends/init-app/project.test-support.ts';
+import { ApiDocument } from '../backends/open-api/document.ts';
+import { readHar } from '../backends/recorded/har.ts';
 import { runCommand } from './installed-package.test-support.ts';
 
 const conflict = (ours: string, theirs: string): string =>

@@ -40,7 +40,7 @@ import {
   wallTime,
   workerCount,
 } from './arguments.ts';
-import type { Select } from './backend/changed.ts';
+import type { Select } from './backends/changed.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { eventLimitOf, withEventLimit } from './event-limit.ts';
 import { Progress } from './progress.ts';
@@ -244,7 +244,7 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   const changed =
     args.changed === undefined
       ? undefined
-      : (await import('./backend/changed.ts')).selectorOfChanges(args.changed, out);
+      : (await import('./backends/changed.ts')).selectorOfChanges(args.changed, out);
   const { json, color } = args;
   // The header needs the scenarios, and those of a large application take seconds to load.
   const outlet = wordsOutlet({ reporters, json, color });

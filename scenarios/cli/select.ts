@@ -28,7 +28,7 @@ export async function selectScenarios(
   const known = await describeSources(sources, acquire, watchdogMs);
   if (names.every((name) => known.some((scenario) => scenario.name === name))) return pick(names, known);
   // Only the advice for an unknown name needs the planted bugs.
-  const { plantedNames } = await import('../raft/bugs/planted-scenario.ts');
+  const { plantedNames } = await import('../bugs/planted-scenario.ts');
   return pick(names, known, plantedNames());
 }
 

@@ -29,7 +29,7 @@ import { checkedRef } from './checked-ref.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { emitTarget } from './emit-target.ts';
 import { emitTest } from './emit-test.ts';
-import { emitTrial } from './backend/emit-trial.ts';
+import { emitTrial } from './backends/emit-trial.ts';
 import { eventLimitOf, withEventLimit } from './event-limit.ts';
 
 /** Processor time of the search, unless the user gives a limit. */

@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { installPackage, runNode } from '../cli/installed-package.test-support.ts';
 import { holds, planArbitrary } from './fast-check.ts';
-import { catalogued } from '../raft/bugs/catch.ts';
+import { catalogued } from '../bugs/catch.ts';
 
 const crashDuringFsync = catalogued('crash-during-fsync');
 

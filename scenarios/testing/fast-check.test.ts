@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { property } from '../../properties/fold.ts';
 import { crashes } from '../../sim/nemesis/crashes.ts';
 import { mix, raftSafety, replica } from '../index.ts';
-import { plant } from '../raft/bugs/bug.ts';
-import { voteNotPersisted } from '../raft/bugs/elections.ts';
+import { plant } from '../bugs/bug.ts';
+import { voteNotPersisted } from '../bugs/elections.ts';
 import { scenario } from '../programs/scenario.ts';
 import { holds, planArbitrary, sizeOf } from './fast-check.ts';
-import { catalogued } from '../raft/bugs/catch.ts';
+import { catalogued } from '../bugs/catch.ts';
 
 const crashDuringFsync = catalogued('crash-during-fsync');
 

@@ -47,8 +47,8 @@ export async function loadRef(ref: ScenarioRef): Promise<Scenario> {
 }
 
 async function withBug(scenario: Scenario, id: string): Promise<Scenario> {
-  const { plant } = await import('../raft/bugs/bug.ts');
-  const { bugNamed } = await import('../raft/bugs/planted-scenario.ts');
+  const { plant } = await import('../bugs/bug.ts');
+  const { bugNamed } = await import('../bugs/planted-scenario.ts');
   return plant(scenario, bugNamed(id));
 }
 
@@ -64,7 +64,7 @@ async function loadCatalogue(names: readonly string[] = []): Promise<LoadedScena
 
 /** @throws InputError BAD_VARIATION */
 async function loadVaried({ ref, scenario }: LoadedScenario, name: string): Promise<LoadedScenario> {
-  const { variedScenario } = await import('../raft/catalogue/varied.ts');
+  const { variedScenario } = await import('../catalogue/varied.ts');
   try {
     return { ref: { ...ref, name }, scenario: variedScenario(scenario, splitName(name).variation) };
   } catch (error) {
@@ -74,7 +74,7 @@ async function loadVaried({ ref, scenario }: LoadedScenario, name: string): Prom
 }
 
 async function loadBuiltIn(names: readonly string[]): Promise<LoadedScenario[]> {
-  const { catalogue } = await import('../raft/catalogue/index.ts');
+  const { catalogue } = await import('../catalogue/index.ts');
   const all = catalogue.map<LoadedScenario>((entry) => ({
     ref: {
       from: 'catalogue',
@@ -91,7 +91,7 @@ async function loadBuiltIn(names: readonly string[]): Promise<LoadedScenario[]> 
 
 /** Leaves out unknown ids, because a scenario of the user may have such a name. */
 async function loadPlanted(ids: readonly string[]): Promise<LoadedScenario[]> {
-  const { findBug, plantedScenario } = await import('../raft/bugs/planted-scenario.ts');
+  const { findBug, plantedScenario } = await import('../bugs/planted-scenario.ts');
   const file = 'scenarios/raft/bugs/planted-scenario.js';
   return ids
     .filter((id) => findBug(id) !== undefined)
@@ -106,7 +106,7 @@ async function loadPlanted(ids: readonly string[]): Promise<LoadedScenario[]> {
 let serve: Promise<LoadedScenario> | undefined;
 
 async function loadServe(): Promise<LoadedScenario> {
-  const { serveScenario } = await import('../serve/scenario.ts');
+  const { serveScenario } = await import('../backends/serve/scenario.ts');
   const file = 'scenarios/serve/scenario.js';
   return {
     ref: { from: 'catalogue', name: serveName, file, exportName: 'default' },

@@ -10,7 +10,7 @@ import type { Request } from '../engine/campaign/worker-messages.ts';
 import type { Prepare, Work, WorkerTools } from '../engine/campaign/worker-service.ts';
 import { describeScenario, type LoadedScenario } from '../engine/project/load-scenario.ts';
 import { serveName, sourceOf, type ScenarioRef, type Source } from '../engine/project/scenario-ref.ts';
-import type * as Backend from '../backend/jobs.ts';
+import type * as Backend from '../backends/jobs.ts';
 import { checkFit } from '../engine/replay/repro-fit.ts';
 import { ignoring } from '../engine/run/ignoring.ts';
 import { loadRef, loadSource } from './load.ts';
@@ -27,7 +27,7 @@ export function allJobs({ reads, load = loadRef }: JobOptions = {}): Prepare {
   let backend: typeof Backend | undefined;
   const lowerLayers = async (worker: WorkerTools): Promise<typeof Backend> => {
     if (backend !== undefined) return backend;
-    backend = await worker.loading(() => import('../backend/jobs.ts'));
+    backend = await worker.loading(() => import('../backends/jobs.ts'));
     if (reads !== undefined) backend.setUpWorker(reads);
     return backend;
   };

@@ -6,7 +6,7 @@ import { isMainThread } from 'node:worker_threads';
 const samples = [0, 1_704_067_200_000, 1_719_792_000_000];
 
 /**
- * A worker thread cannot change its zone, so there `Date` has to be emulated. `sim/guest/` sets `emulate`
+ * A worker thread cannot change its zone, so there `Date` has to be emulated. `sim/programs/` sets `emulate`
  * when it loads, which every scenario of a user makes it do. The scenarios of the Raft core use no dates.
  */
 export const utcOfRuns: { isActive: boolean; emulate?: () => void } = { isActive: false };

@@ -9,8 +9,8 @@ import type { Property } from '../../../properties/property.ts';
 import { scenario } from '../../../scenarios/programs/scenario.ts';
 import { LAST_CREATION, LAST_GENERATION } from '../../../scenarios/engine/author/last-read.ts';
 import { mix } from '../../../scenarios/engine/author/workload.ts';
-import { lockTurns } from '../../../scenarios/raft/replica/lock-workload.ts';
-import { replica } from '../../../scenarios/raft/replica/replica-system.ts';
+import { lockTurns } from '../../../scenarios/replica/lock-workload.ts';
+import { replica } from '../../../scenarios/replica/replica-system.ts';
 import { runSeed } from '../../../scenarios/engine/run/run-seed.ts';
 import type { PlannedOperation, Workload } from '../../../scenarios/engine/author/scenario.ts';
 

@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { CHECKED_SECTION } from '../../../properties/data/released-names.ts';
-import { atomicCalls } from '../../../scenarios/backend/atomic/atomic-calls.ts';
+import { atomicCalls } from '../../../scenarios/backends/atomic/atomic-calls.ts';
 import { runSeed } from '../../../scenarios/engine/run/run-seed.ts';
 import { FUNCTIONS, market, timed } from '../market.ts';
 import { hasRealServers, withPlainMarket, type PlainMarket } from '../plain-market.ts';

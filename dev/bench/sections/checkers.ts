@@ -10,7 +10,7 @@
  */
 import { processAlive } from '../../../properties/index.ts';
 import { goalsField } from '../../../reports/result/released-names.ts';
-import { coordinationChaosLasting } from '../../../scenarios/raft/catalogue/coordination-chaos.ts';
+import { coordinationChaosLasting } from '../../../scenarios/catalogue/coordination-chaos.ts';
 import { runSeeds, violationsOf } from '../pass.ts';
 import { sharesOf } from '../profile.ts';
 import { groupOf, propertyGroups } from '../property-groups.ts';

@@ -3,7 +3,7 @@
  * void if it did too little.
  */
 import { goalHitsOf } from '../../../reports/result/released-names.ts';
-import { coordinationChaosLasting } from '../../../scenarios/raft/catalogue/coordination-chaos.ts';
+import { coordinationChaosLasting } from '../../../scenarios/catalogue/coordination-chaos.ts';
 import { perVirtualSecond, runSeeds, violationsOf } from '../pass.ts';
 import { repeated, sized } from '../section.ts';
 import type { Measured, Measuring } from '../section.ts';

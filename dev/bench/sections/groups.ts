@@ -1,9 +1,9 @@
 /** Many Raft groups on the same hosts, most of them idle. */
 import { scenario } from '../../../scenarios/engine/author/define.ts';
 import type { Scenario } from '../../../scenarios/engine/author/scenario.ts';
-import { steadyReplica, steadyWorld } from '../../../scenarios/raft/catalogue/standard-chaos.ts';
-import { safety } from '../../../scenarios/raft/catalogue/standards.ts';
-import { replicaGroups } from '../../../scenarios/raft/replica/replica-groups-system.ts';
+import { steadyReplica, steadyWorld } from '../../../scenarios/catalogue/standard-chaos.ts';
+import { safety } from '../../../scenarios/catalogue/standards.ts';
+import { replicaGroups } from '../../../scenarios/replica/replica-groups-system.ts';
 import { runSeed } from '../../../scenarios/engine/run/run-seed.ts';
 import { figure, repeated, sized } from '../section.ts';
 import type { Measured, Measuring } from '../section.ts';

@@ -1,5 +1,5 @@
 /** Many short worlds in one process. */
-import { standardChaosLasting } from '../../../scenarios/raft/catalogue/standard-chaos.ts';
+import { standardChaosLasting } from '../../../scenarios/catalogue/standard-chaos.ts';
 import { heapFlags, runManyWorlds } from '../live-heap.ts';
 import type { Measured, Measuring } from '../section.ts';
 

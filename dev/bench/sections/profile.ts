@@ -1,5 +1,5 @@
 /** The functions of standard-chaos that take most time. */
-import { standardChaosLasting } from '../../../scenarios/raft/catalogue/standard-chaos.ts';
+import { standardChaosLasting } from '../../../scenarios/catalogue/standard-chaos.ts';
 import { runSeeds } from '../pass.ts';
 import type { Pass } from '../pass.ts';
 import { profileOf } from '../profile.ts';

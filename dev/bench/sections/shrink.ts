@@ -1,9 +1,9 @@
 /** Shrinks a run of each planted bug, as `stormglass shrink` does. */
 import { counted } from '../../../reports/words/figures.ts';
 import { shareOf } from '../../../reports/words/shrunk-words.ts';
-import { bugs } from '../../../scenarios/raft/bugs/all.ts';
-import type { PlantedBug } from '../../../scenarios/raft/bugs/bug.ts';
-import { knownRun } from '../../../scenarios/raft/bugs/known-run.ts';
+import { bugs } from '../../../scenarios/bugs/all.ts';
+import type { PlantedBug } from '../../../scenarios/bugs/bug.ts';
+import { knownRun } from '../../../scenarios/bugs/known-run.ts';
 import { shrinkRepro } from '../../../scenarios/engine/shrink/shrink-repro.ts';
 import type { SmallerRun } from '../../../scenarios/engine/shrink/shrink-repro.ts';
 import { thoroughEventsMax } from '../../../scenarios/engine/shrink/limits.ts';

@@ -1,6 +1,6 @@
 /** Measures what the simulator costs without a system: for each event, and for each world. */
 import { runBareLoop } from '../../../sim/bare-loop.ts';
-import { standardChaosLasting } from '../../../scenarios/raft/catalogue/standard-chaos.ts';
+import { standardChaosLasting } from '../../../scenarios/catalogue/standard-chaos.ts';
 import { runSeeds } from '../pass.ts';
 import { figuresOf, ratePerSecond, sized } from '../section.ts';
 import type { Measured, Measuring } from '../section.ts';

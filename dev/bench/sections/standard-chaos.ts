@@ -10,7 +10,7 @@
 import { readFileSync } from 'node:fs';
 import { sum } from 'd3-array';
 import { largeFromTheBeginning } from '../../../scenarios/engine/campaign/engine.ts';
-import { standardChaosLasting } from '../../../scenarios/raft/catalogue/standard-chaos.ts';
+import { standardChaosLasting } from '../../../scenarios/catalogue/standard-chaos.ts';
 import { perVirtualSecond, runSeeds, speedOf, violationsOf } from '../pass.ts';
 import type { Pass } from '../pass.ts';
 import { figure, repeated, sized } from '../section.ts';

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CHECKED_SECTION } from '../../../properties/data/released-names.ts';
-import { atomicCalls } from '../../../scenarios/backend/atomic/atomic-calls.ts';
+import { atomicCalls } from '../../../scenarios/backends/atomic/atomic-calls.ts';
 import { runSeed } from '../../../scenarios/engine/run/run-seed.ts';
 import { market, timed } from '../market.ts';
 import type { Figure, Measured, Measuring } from '../section.ts';

@@ -4,10 +4,10 @@
  */
 import { scenario } from '../../../scenarios/engine/author/define.ts';
 import type { Scenario } from '../../../scenarios/engine/author/scenario.ts';
-import { coordinationChaosLasting } from '../../../scenarios/raft/catalogue/coordination-chaos.ts';
-import { standardChaosLasting } from '../../../scenarios/raft/catalogue/standard-chaos.ts';
-import { safety } from '../../../scenarios/raft/catalogue/standards.ts';
-import { replica } from '../../../scenarios/raft/replica/replica-system.ts';
+import { coordinationChaosLasting } from '../../../scenarios/catalogue/coordination-chaos.ts';
+import { standardChaosLasting } from '../../../scenarios/catalogue/standard-chaos.ts';
+import { safety } from '../../../scenarios/catalogue/standards.ts';
+import { replica } from '../../../scenarios/replica/replica-system.ts';
 import { runSeeds, speedOf, violationsOf } from '../pass.ts';
 import { figuresOf, sized } from '../section.ts';
 import type { Measure, Measured, Measuring } from '../section.ts';

@@ -3,16 +3,16 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as exported from '../../../properties/index.ts';
 import type { Property } from '../../../properties/property.ts';
-import { atomicCalls } from '../../../scenarios/backend/atomic/atomic-calls.ts';
-import { healthy } from '../../../scenarios/backend/production/healthy.ts';
-import { warnings } from '../../../scenarios/backend/production/warnings.ts';
+import { atomicCalls } from '../../../scenarios/backends/atomic/atomic-calls.ts';
+import { healthy } from '../../../scenarios/backends/production/healthy.ts';
+import { warnings } from '../../../scenarios/backends/production/warnings.ts';
 import { root } from '../../../scenarios/cli/installed-package.test-support.ts';
 import type { Scenario } from '../../../scenarios/engine/author/scenario.ts';
 import { barrierScenario, electionScenario, lockScenario } from '../../../scenarios/programs/card/card-scenario.ts';
 import { folderWith } from '../../../scenarios/programs/files.test-support.ts';
 import { raftScenario } from '../../../scenarios/programs/own-raft/raft-scenario.ts';
-import { catalogue } from '../../../scenarios/raft/catalogue/index.ts';
-import { serveScenario } from '../../../scenarios/serve/scenario.ts';
+import { catalogue } from '../../../scenarios/catalogue/index.ts';
+import { serveScenario } from '../../../scenarios/backends/serve/scenario.ts';
 
 /** Something that a user writes in a scenario, such as `raftSafety`, and the checkers that it adds. */
 interface Source {

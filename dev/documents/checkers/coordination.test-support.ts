@@ -1,5 +1,5 @@
 /** The checkers of the core's state machine: locks, barriers, limits, concurrent writes and watches. */
-import { mergeLaws } from '../../../properties/raft/coordination/merge-laws.ts';
+import { mergeLaws } from '../../../properties/keys/merge-laws.ts';
 import {
   apply,
   c0,

@@ -1,7 +1,7 @@
 /** The types of the texts in docs/reference/checkers.md, and the steps that act out their histories. */
 import type { ObservedRun } from '../../../properties/observed-run.test-support.ts';
 import type { Property } from '../../../properties/property.ts';
-import type { HealthyOptions } from '../../../scenarios/backend/production/healthy.ts';
+import type { HealthyOptions } from '../../../scenarios/backends/production/healthy.ts';
 
 /** Shows observations to the checker, or lets time pass. */
 export type Step = (run: ObservedRun) => unknown;

@@ -1,7 +1,7 @@
 /** `atomicCalls()` must accuse none of these services. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { programOfCheckout, runNode, withCache } from '../../../scenarios/cli/installed-package.test-support.ts';
 
 const scenarios = join(import.meta.dirname, 'atomic.mjs');

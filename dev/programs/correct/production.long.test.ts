@@ -1,7 +1,7 @@
 /** `healthy()` must accuse none of these services under `production()`. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import {
   program,
   programOfCheckout,

@@ -5,8 +5,8 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { describe, expect, test } from 'vitest';
-import { missing } from '../../../sim/servers/redis/testing/both-servers.test-support.ts';
-import { Group } from '../../../sim/servers/redis/testing/group.test-support.ts';
+import { missing } from '../../../sim/programs/servers/redis/testing/both-servers.test-support.ts';
+import { Group } from '../../../sim/programs/servers/redis/testing/group.test-support.ts';
 import { inMacrotask, verifySeed } from '../../../scenarios/index.ts';
 import { folder, recorded, SENTINELS, simulated, worldOf } from './failover.test-support.ts';
 

@@ -3,9 +3,9 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import type { RunDocument } from '../../../reports/result/result.ts';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { installPackage, program, runNode } from '../../../scenarios/cli/installed-package.test-support.ts';
-import { commit } from '../../../scenarios/backend/changed/repository.test-support.ts';
+import { commit } from '../../../scenarios/backends/changed/repository.test-support.ts';
 
 let folder: string;
 const original = (name: string): string => readFileSync(join(import.meta.dirname, name), 'utf8');

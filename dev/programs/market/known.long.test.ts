@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { findingsOf, fingerprintsOf, newFindingsOf } from '../../../reports/result/findings.ts';
 import { fromRunDocument } from '../../../reports/result/json.ts';
 import type { RunDocument } from '../../../reports/result/result.ts';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { installPackage, program, runNode } from '../../../scenarios/cli/installed-package.test-support.ts';
 import { setKnownAside } from '../../../scenarios/engine/findings/apply-known.ts';
 

@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { withRealServer } from '../../../sim/servers/postgres/testing/real-server.test-support.ts';
-import { redisMissing, RedisServer } from '../../../sim/servers/redis/testing/real-redis.test-support.ts';
+import { withRealServer } from '../../../sim/programs/servers/postgres/testing/real-server.test-support.ts';
+import { redisMissing, RedisServer } from '../../../sim/programs/servers/redis/testing/real-redis.test-support.ts';
 import { programOfCheckout, runNode, withCache } from '../../../scenarios/cli/installed-package.test-support.ts';
 import { scriptRunner } from '../real-servers.test-support.ts';
 

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { linesOnNode } from '../../../sim/guest/same-as-node.test-support.ts';
+import { linesOnNode } from '../../../sim/programs/same-as-node.test-support.ts';
 import { folder, runProgram } from './worlds.ts';
 
 /**

@@ -3,7 +3,7 @@ import { cpSync, rmSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { RunDocument } from '../../../reports/result/result.ts';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { programOfCheckout, root, runNode, withCache } from '../../../scenarios/cli/installed-package.test-support.ts';
 import { filesOf, newNamesOf } from './rename.test-support.ts';
 import type { Style } from './rename.test-support.ts';

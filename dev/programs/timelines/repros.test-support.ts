@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import type { Scenario } from '../../../scenarios/engine/author/scenario.ts';
 import { openRepro } from '../../../scenarios/engine/replay/open-repro.ts';
 import { pinnedOf } from '../../../scenarios/engine/replay/repro-file.ts';
-import { catalogue } from '../../../scenarios/raft/catalogue/index.ts';
+import { catalogue } from '../../../scenarios/catalogue/index.ts';
 import { compareWithTrace, type Comparison } from './compare.test-support.ts';
 import { projectWith } from './project.test-support.ts';
 

@@ -1,6 +1,6 @@
 /**
  * Reads the network traffic of a run from the same two callbacks as `replay --trace`. Timelines are made
- * from the notes of `sim/guest/trace/`, and this file uses none of them, so it cannot share their mistakes.
+ * from the notes of `sim/programs/trace/`, and this file uses none of them, so it cannot share their mistakes.
  */
 import { madeAt } from '../../../properties/map-entries.ts';
 import { isSegment, type Segment } from '../../../sim/streams/segment.ts';

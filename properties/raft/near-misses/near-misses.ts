@@ -2,8 +2,8 @@
 import { madeAt } from '../../map-entries.ts';
 import type { Handlers, Property, WatchContext } from '../../property.ts';
 import { hostNamer } from '../../words.ts';
-import { heard } from '../heard/follow-raft.ts';
-import { notedIn, type Noted } from '../noted/notes.ts';
+import { heard } from '../from-messages/follow-raft.ts';
+import { notedIn, type Noted } from '../../from-notes/notes.ts';
 import { CoreLogs } from './core-logs.ts';
 import type { NearMiss } from './near-miss.ts';
 import { ProgramLogs } from './program-logs.ts';

@@ -6,7 +6,7 @@
 import type { RaftMessage } from '../../../core/observe-messages.ts';
 import type { Evidence } from '../../finding.ts';
 import { madeAt } from '../../map-entries.ts';
-import { noteEvidence, type Noted } from '../noted/notes.ts';
+import { noteEvidence, type Noted } from '../../from-notes/notes.ts';
 import { entryKey } from '../sparse-log.ts';
 import { couldWinWords, sideThatCouldWin, type Entry, type Replicas } from './could-win.ts';
 import { KnownLog } from './known-log.ts';

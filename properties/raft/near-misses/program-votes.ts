@@ -5,8 +5,8 @@
 import type { RaftMessage } from '../../../core/observe-messages.ts';
 import { madeAt } from '../../map-entries.ts';
 import { listed } from '../../listed.ts';
-import { LATE_US } from '../noted/lateness.ts';
-import { noteEvidence, type Noted } from '../noted/notes.ts';
+import { LATE_US } from '../../from-notes/lateness.ts';
+import { noteEvidence, type Noted } from '../../from-notes/notes.ts';
 import type { NearMiss } from './near-miss.ts';
 
 interface Campaign {

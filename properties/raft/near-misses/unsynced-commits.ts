@@ -6,7 +6,7 @@
 import type { DiskWrites } from '../../../core/observe-messages.ts';
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { madeAt } from '../../map-entries.ts';
-import type { Noted } from '../noted/notes.ts';
+import type { Noted } from '../../from-notes/notes.ts';
 import { isAnother, type NearMiss } from './near-miss.ts';
 
 /** One term of one leader. */

@@ -1,7 +1,7 @@
 /** In words, the faults that are aimed at an answer, a statement or a call. */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { requestsOf, type Request } from '../../../properties/requests/requests.ts';
+import { requestsOf, type Request } from '../../../properties/programs/requests/requests.ts';
 import type { RecordedFault, RunRecord } from '../../../properties/run/run-record.ts';
 import { fileAndLine } from '../../timeline/step.ts';
 import { requestWords } from '../request-words.ts';

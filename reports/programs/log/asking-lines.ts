@@ -1,8 +1,8 @@
 /** Gives the steps of a timeline the lines that have asked for them, in the files that people wrote. */
 import type { CallStack } from '../../../core/observe-requests.ts';
-import { isOwn, type Frame, type Plumbing } from '../../../properties/requests/plumbing.ts';
+import { isOwn, type Frame, type Plumbing } from '../../../properties/programs/requests/plumbing.ts';
 import type { Finding } from '../../../properties/finding.ts';
-import { plumbingOf } from '../../../properties/requests/requests.ts';
+import { plumbingOf } from '../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { Draft } from './line.ts';
 

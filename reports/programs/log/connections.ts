@@ -1,11 +1,11 @@
 /** Connections that were opened, refused or ended. */
 import { causeWithId, isBoot } from '../../../core/text/causes.ts';
 import { processName } from '../../../core/text/subprocess.ts';
-import type { Change, Connection, HttpMessage } from '../../../properties/requests/connections.ts';
-import { connectionsOf, firstAt, isComplete, isUpgrade } from '../../../properties/requests/connections.ts';
+import type { Change, Connection, HttpMessage } from '../../../properties/programs/requests/connections.ts';
+import { connectionsOf, firstAt, isComplete, isUpgrade } from '../../../properties/programs/requests/connections.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import type { Request } from '../../../properties/requests/requests.ts';
-import { requestsOf } from '../../../properties/requests/requests.ts';
+import type { Request } from '../../../properties/programs/requests/requests.ts';
+import { requestsOf } from '../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { exact, instant } from '../../words/figures.ts';
 import { oneLine } from '../../words/observation-words.ts';

@@ -1,8 +1,8 @@
 /** Errors that programs threw, and who caught them last. */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { isBoot } from '../../../core/text/causes.ts';
-import type { Noted } from '../../../properties/requests/connections.ts';
-import { requestsOf } from '../../../properties/requests/requests.ts';
+import type { Noted } from '../../../properties/programs/requests/connections.ts';
+import { requestsOf } from '../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { instant, preciseDuration } from '../../words/figures.ts';
 import { oneLine } from '../../words/observation-words.ts';

@@ -1,6 +1,6 @@
 /** Whether the changes of files were durable: truncations, fsyncs, and what a power cut has changed. */
 import { hostName } from '../../../properties/run/hosts.ts';
-import type { Request } from '../../../properties/requests/requests.ts';
+import type { Request } from '../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { fileLossWords } from '../../words/file-loss-words.ts';
 import { formatObservation, oneLine, shortValue } from '../../words/observation-words.ts';

@@ -1,5 +1,5 @@
 /** The log of a run: its entries, each with the work that it belongs to, and a name that other runs share. */
-import type { Request } from '../../../properties/requests/requests.ts';
+import type { Request } from '../../../properties/programs/requests/requests.ts';
 import type { StepArrow } from '../../timeline/step.ts';
 import type { Entry } from './entry.ts';
 

@@ -1,8 +1,8 @@
 /** Puts the log of a recorded run together from its sources. */
 import type { Finding } from '../../../properties/finding.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import type { Request } from '../../../properties/requests/requests.ts';
-import { requestsOf, wholeText } from '../../../properties/requests/requests.ts';
+import type { Request } from '../../../properties/programs/requests/requests.ts';
+import { requestsOf, wholeText } from '../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { type ConflictStep, conflictOf, stepsOfEvidence } from '../../timeline/conflict.ts';
 import { askingLinesOf } from './asking-lines.ts';

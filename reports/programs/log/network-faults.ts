@@ -1,6 +1,6 @@
 /** The faults of connections, addresses and names in plain words. */
 import type { Observation, ObservationOf } from '../../../core/observe.ts';
-import { connectionsOf } from '../../../properties/requests/connections.ts';
+import { connectionsOf } from '../../../properties/programs/requests/connections.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { RecordedFault, RunRecord } from '../../../properties/run/run-record.ts';
 import { exact } from '../../words/figures.ts';

@@ -1,5 +1,5 @@
 /** Facts about a request that its text does not show. They blame nothing: only experiments find a cause. */
-import { wholeText, type DataUse, type Request } from '../../../properties/requests/requests.ts';
+import { wholeText, type DataUse, type Request } from '../../../properties/programs/requests/requests.ts';
 import { shortValue, shortValues } from '../../words/observation-words.ts';
 import { changesData } from '../data.ts';
 

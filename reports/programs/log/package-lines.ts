@@ -1,5 +1,5 @@
 /** Chooses the lines of packages that steps name. */
-import type { Request } from '../../../properties/requests/requests.ts';
+import type { Request } from '../../../properties/programs/requests/requests.ts';
 import type { Line } from './line.ts';
 
 /**

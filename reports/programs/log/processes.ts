@@ -2,7 +2,7 @@
 import { processName } from '../../../core/text/subprocess.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { startsOf, subprocessIn } from '../../../properties/run/processes.ts';
-import type { Request } from '../../../properties/requests/requests.ts';
+import type { Request } from '../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { Draft, Line } from './line.ts';
 

@@ -2,7 +2,7 @@
 import type { ObservationOf } from '../../../core/observe.ts';
 import { isBinary } from '../../../core/text/is-binary.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { commitsConnection, type Request } from '../../../properties/requests/requests.ts';
+import { commitsConnection, type Request } from '../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { instant, preciseDuration } from '../../words/figures.ts';
 import { oneLine } from '../../words/observation-words.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { factsOf } from '../../../sim/servers/notes.test-support.ts';
+import { factsOf } from '../../../sim/programs/servers/notes.test-support.ts';
 import { shortRequest } from './shorten.ts';
 
 const columns = ['id', 'name', 'harbour', 'colour', 'description'];

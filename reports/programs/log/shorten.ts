@@ -1,6 +1,6 @@
 /** Requests and texts in one short line. What tells them apart stays: tables, conditions, short values. */
 import { ellipsized } from '../../../core/text/cut-apart.ts';
-import { type Request, wholeText } from '../../../properties/requests/requests.ts';
+import { type Request, wholeText } from '../../../properties/programs/requests/requests.ts';
 import { oneLine } from '../../words/observation-words.ts';
 import { shortSql } from './short-sql.ts';
 

@@ -1,7 +1,7 @@
 /** Statements that did not run at one moment: when each began, and what it missed from then on. */
 import type { PauseWords } from '../../../core/observe-requests.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import type { Request } from '../../../properties/requests/requests.ts';
+import type { Request } from '../../../properties/programs/requests/requests.ts';
 import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';
 import { instant } from '../../words/figures.ts';
 import { changesData, sharesData } from '../data.ts';

@@ -2,7 +2,7 @@
 import type { ObservationOf } from '../../../core/observe.ts';
 import { FINAL_CHECK_BEGAN } from '../../../core/released-names.ts';
 import { idOfCall, idOfCheck } from '../../../core/text/causes.ts';
-import type { Request } from '../../../properties/requests/requests.ts';
+import type { Request } from '../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { Strand } from './line.ts';
 

@@ -1,13 +1,13 @@
 /** Traffic that is no request: WebSocket frames, chunks of TCP, messages that servers push. */
 import { processName } from '../../../core/text/subprocess.ts';
-import type { Connection, Flow, HttpMessage, Sent } from '../../../properties/requests/connections.ts';
+import type { Connection, Flow, HttpMessage, Sent } from '../../../properties/programs/requests/connections.ts';
 import {
   connectionsOf,
   firstAt,
   isComplete,
   isStreamed,
   isUpgrade,
-} from '../../../properties/requests/connections.ts';
+} from '../../../properties/programs/requests/connections.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { instant } from '../../words/figures.ts';

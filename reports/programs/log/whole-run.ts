@@ -2,8 +2,8 @@
  * A record may end before its run does: a second grant of a lock is reported only when the first holder shows
  * that it still held the lock. Before a step says that something never happened, it looks at the whole run.
  */
-import { connectionsOf, type Connection } from '../../../properties/requests/connections.ts';
-import { requestsOf, type Request } from '../../../properties/requests/requests.ts';
+import { connectionsOf, type Connection } from '../../../properties/programs/requests/connections.ts';
+import { requestsOf, type Request } from '../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 
 /** The steps of a record have the same indexes in this one. */

@@ -1,10 +1,10 @@
 /** Keys, files and rows that programs changed, with their values before and after. */
-import { rowOf, sum, type Row } from '../../../properties/requests/rows.ts';
-import { accessesOf } from '../../../properties/requests/data-access.ts';
+import { rowOf, sum, type Row } from '../../../properties/programs/requests/rows.ts';
+import { accessesOf } from '../../../properties/programs/requests/data-access.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import type { Request } from '../../../properties/requests/requests.ts';
+import type { Request } from '../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import type { Task } from '../../../properties/requests/tasks.ts';
+import type { Task } from '../../../properties/programs/requests/tasks.ts';
 import type { ServiceWork } from '../../page/run-page.ts';
 
 type Change = Pick<ServiceWork['changes'][number], 'key' | 'before' | 'after'>;

@@ -5,9 +5,9 @@
 import type { ObservationOf } from '../../../core/observe.ts';
 import { idOfCall } from '../../../core/text/causes.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import type { Request } from '../../../properties/requests/requests.ts';
+import type { Request } from '../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { tasksOf, type Task } from '../../../properties/requests/tasks.ts';
+import { tasksOf, type Task } from '../../../properties/programs/requests/tasks.ts';
 import { answerOf, requestWords } from '../request-words.ts';
 import { toldRequests } from '../timeline-requests.ts';
 import type { Timeline } from '../../timeline/step.ts';

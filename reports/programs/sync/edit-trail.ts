@@ -3,13 +3,13 @@
  */
 import { hasId, syncNotes } from '../../../properties/data/sync-notes.ts';
 import type { StuckEdit } from '../../../properties/finding.ts';
-import { connectionsOf, firstAt, type Connection } from '../../../properties/requests/connections.ts';
+import { connectionsOf, firstAt, type Connection } from '../../../properties/programs/requests/connections.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { notedIn } from '../log/noted.ts';
 
 export type FollowedEdit = Required<Pick<StuckEdit, 'replica' | 'edit'>>;
 
-/** A record keeps so much of each message (`sim/wire/format.ts`). */
+/** A record keeps so much of each message (`sim/programs/wire/format.ts`). */
 const TEXT_BYTES_MAX = 2_000;
 
 /** A message of a WebSocket, a part of one of HTTP, or one write. */

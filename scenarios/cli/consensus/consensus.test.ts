@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Observation } from '../../../core/observe.ts';
-import { bugs } from '../../raft/bugs/all.ts';
-import { plant } from '../../raft/bugs/bug.ts';
+import { bugs } from '../../bugs/all.ts';
+import { plant } from '../../bugs/bug.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { Narrator } from './narrator.ts';

@@ -6,10 +6,10 @@ import { holderPause } from '../../../sim/nemesis/clients.ts';
 import { leaderCrash, outage } from '../../../sim/nemesis/crashes.ts';
 import type { Nemesis } from '../../../sim/faults.ts';
 import { selected } from '../../../sim/targets.ts';
-import { coordinationSafety } from '../../raft/catalogue/standards.ts';
+import { coordinationSafety } from '../../catalogue/standards.ts';
 import { scenario } from '../../engine/author/define.ts';
 import { LAST_CREATION, LAST_GENERATION, LAST_TOKEN } from '../../engine/author/last-read.ts';
-import { replica } from '../../raft/replica/replica-system.ts';
+import { replica } from '../../replica/replica-system.ts';
 import type { ClientPlan, PlannedOperation, Scenario } from '../../engine/author/scenario.ts';
 import type { CoverageGoal } from '../../engine/author/coverage-goal.ts';
 

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { found } from './emit-finding.test-support.ts';
-import { expected } from '../../backend/atomic/kinds/kinds.test-support.ts';
+import { expected } from '../../backends/atomic/kinds/kinds.test-support.ts';
 
 test.each([
   ['callback', true],

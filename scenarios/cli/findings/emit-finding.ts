@@ -10,7 +10,7 @@ import { openRepro } from '../../engine/replay/open-repro.ts';
 import { pinnedOf } from '../../engine/replay/repro-file.ts';
 import { checkedRef } from '../checked-ref.ts';
 import { emitTarget } from '../emit-target.ts';
-import { emitTrial, type EmittedTrial } from '../backend/emit-trial.ts';
+import { emitTrial, type EmittedTrial } from '../backends/emit-trial.ts';
 import { eventLimitOf } from '../event-limit.ts';
 import { selectScenarios } from '../select.ts';
 

@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { folderWith } from '../../backend/init-app/project.test-support.ts';
+import { folderWith } from '../../backends/init-app/project.test-support.ts';
 import { installPackage, program, root, runWarm } from '../installed-package.test-support.ts';
 import { onlyRaces, teamsApi } from './teams.test-support.ts';
 

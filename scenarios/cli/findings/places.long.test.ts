@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
 import type { RunDocument } from '../../../reports/result/result.ts';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { installPackage, program, runNode, withCache } from '../installed-package.test-support.ts';
 import { listed, shop, stormglass } from './places.test-support.ts';
 

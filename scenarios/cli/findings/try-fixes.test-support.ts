@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { RunDocument } from '../../../reports/result/result.ts';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { programOfCheckout, runNode, withCache } from '../installed-package.test-support.ts';
 
 const scenario = join(import.meta.dirname, '../../../dev/programs/fixes/scenarios.mjs');

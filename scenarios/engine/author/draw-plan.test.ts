@@ -4,7 +4,7 @@ import type { Fault } from '../../../sim/faults.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
 import { scenario } from '../../programs/scenario.ts';
 import type { ScenarioSpec } from './scenario.ts';
-import { replica } from '../../raft/replica/replica-system.ts';
+import { replica } from '../../replica/replica-system.ts';
 import { mix } from './workload.ts';
 
 const base: ScenarioSpec = {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { raftSafety } from '../../../properties/index.ts';
-import { replica } from '../../raft/replica/replica-system.ts';
+import { replica } from '../../replica/replica-system.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { scenario } from './define.ts';
 import { exactly } from './exactly.ts';

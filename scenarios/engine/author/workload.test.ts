@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { streamOf } from '../../../sim/random.ts';
-import { lockTurns } from '../../raft/replica/lock-workload.ts';
+import { lockTurns } from '../../replica/lock-workload.ts';
 import type { PlannedOperation, Workload } from './scenario.ts';
 import { acrossGroups, mix } from './workload.ts';
 

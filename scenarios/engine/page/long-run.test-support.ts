@@ -7,7 +7,7 @@ import type { RunPageInput } from '../../../reports/page/data/run-page-of.ts';
 import { crashes } from '../../../sim/nemesis/crashes.ts';
 import { partitions } from '../../../sim/nemesis/partitions.ts';
 import { scenario } from '../author/define.ts';
-import { replica } from '../../raft/replica/replica-system.ts';
+import { replica } from '../../replica/replica-system.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { recorderOf } from '../run/what-led-to.ts';
 import type { Scenario } from '../author/scenario.ts';

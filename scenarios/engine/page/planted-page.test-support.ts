@@ -5,9 +5,9 @@ import { runPageOf } from '../../../reports/page/data/run-page-of.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { isReferredTo } from '../../../properties/finding.ts';
 import type { Finding } from '../../../properties/finding.ts';
-import { plant } from '../../raft/bugs/bug.ts';
-import { catalogued } from '../../raft/bugs/catch.ts';
-import { bugs } from '../../raft/bugs/all.ts';
+import { plant } from '../../bugs/bug.ts';
+import { catalogued } from '../../bugs/catch.ts';
+import { bugs } from '../../bugs/all.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { recorderOf } from '../run/what-led-to.ts';
 

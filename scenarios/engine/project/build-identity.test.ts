@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { digestOfBuild, digestsOfParts } from './build-identity.ts';
 
 test('the identity changes with a service, its imports and its packages', () => {

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import type { PlacedHistory, PlacedOperation } from '../../../reports/page/run-page.ts';
-import { plant } from '../../raft/bugs/bug.ts';
-import { catalogued } from '../../raft/bugs/catch.ts';
-import { bugs } from '../../raft/bugs/all.ts';
+import { plant } from '../../bugs/bug.ts';
+import { catalogued } from '../../bugs/catch.ts';
+import { bugs } from '../../bugs/all.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { placedHistory } from './placed-history.ts';
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { HistoryRecorder } from '../../../properties/history/history.ts';
 import { linearizable } from '../../../properties/index.ts';
-import { catalogued } from '../../raft/bugs/catch.ts';
+import { catalogued } from '../../bugs/catch.ts';
 import { placedHistory } from './placed-history.ts';
 import { placedRun, isInOrder, isViolated } from './placed-history.test-support.ts';
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { catalogue } from '../../raft/catalogue/index.ts';
-import { plant } from '../../raft/bugs/bug.ts';
-import { voteNotPersisted } from '../../raft/bugs/elections.ts';
+import { catalogue } from '../../catalogue/index.ts';
+import { plant } from '../../bugs/bug.ts';
+import { voteNotPersisted } from '../../bugs/elections.ts';
 import { sizeOf } from './reduce.ts';
 import { runSeed } from '../run/run-seed.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
-import { catalogued } from '../../raft/bugs/catch.ts';
+import { catalogued } from '../../bugs/catch.ts';
 import { kindsOfSteps, shrink, smallerByKind } from './reduce.test-support.ts';
 
 describe('reduce', () => {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { scenario } from '../author/define.ts';
 import { reduce, sizeOf } from './reduce.ts';
-import { replica } from '../../raft/replica/replica-system.ts';
+import { replica } from '../../replica/replica-system.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
-import { catalogued } from '../../raft/bugs/catch.ts';
+import { catalogued } from '../../bugs/catch.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { kindsOfSteps, shrink, smallerByKind } from './reduce.test-support.ts';
 

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { allJobs } from '../../worker/prepare.ts';
 import { scenario } from '../author/define.ts';
 import { misfit } from './repro-fit.ts';
-import { replica } from '../../raft/replica/replica-system.ts';
+import { replica } from '../../replica/replica-system.ts';
 import type { Pinned } from './repro-fit.ts';
 import { WorkerService } from '../campaign/worker-service.ts';
-import { catalogued } from '../../raft/bugs/catch.ts';
+import { catalogued } from '../../bugs/catch.ts';
 
 const crashDuringFsync = catalogued('crash-during-fsync');
 

@@ -1,9 +1,9 @@
 /** For tests of what-if questions: violating runs with planted bugs, and the answers without workers. */
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { WhatIf } from '../../../reports/page/run-page.ts';
-import { plant } from '../../raft/bugs/bug.ts';
-import { catalogued } from '../../raft/bugs/catch.ts';
-import { bugs } from '../../raft/bugs/all.ts';
+import { plant } from '../../bugs/bug.ts';
+import { catalogued } from '../../bugs/catch.ts';
+import { bugs } from '../../bugs/all.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { recorderOf } from '../run/what-led-to.ts';
 import type { Scenario } from '../author/scenario.ts';

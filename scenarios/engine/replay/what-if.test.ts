@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { planLengthUs } from '../../../sim/plan.ts';
-import { catalogued } from '../../raft/bugs/catch.ts';
+import { catalogued } from '../../bugs/catch.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { violating, whatIf } from './what-if.test-support.ts';
 import type { WhatIfOutcome } from './what-if.ts';

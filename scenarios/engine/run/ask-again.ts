@@ -3,8 +3,8 @@
  * For example, the only healed client may have spent the whole phase on a transfer to a server that is away.
  * The second run has the same plan, and one more client, which writes and reads right after each healing.
  */
-import { progress } from '../../../properties/progress.ts';
-import { raftSafety } from '../../../properties/raft/groups.ts';
+import { progress } from '../../../properties/liveness/progress.ts';
+import { raftSafety } from '../../../properties/built-in.ts';
 import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import type { SeedResult } from './run-contract.ts';

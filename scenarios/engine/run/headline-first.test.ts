@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Property } from '../../../properties/property.ts';
-import { plant } from '../../raft/bugs/bug.ts';
-import { catalogued } from '../../raft/bugs/catch.ts';
-import { failedTryStaysQueued } from '../../raft/bugs/locks.ts';
+import { plant } from '../../bugs/bug.ts';
+import { catalogued } from '../../bugs/catch.ts';
+import { failedTryStaysQueued } from '../../bugs/locks.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { headlineFirst, withoutNewsOfKnown } from './headline-first.ts';
 import { runSeed } from './run-seed.ts';

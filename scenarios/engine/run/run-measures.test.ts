@@ -6,7 +6,7 @@ import type { Histogram } from '../../../reports/result/histogram.ts';
 import type { Measures } from '../../../reports/result/measures.ts';
 import { RunMeasures } from './run-measures.ts';
 import { runSeed } from './run-seed.ts';
-import { catalogued } from '../../raft/bugs/catch.ts';
+import { catalogued } from '../../bugs/catch.ts';
 
 const lossyAndSlow = catalogued('lossy-and-slow');
 const lockStorm = catalogued('lock-storm');

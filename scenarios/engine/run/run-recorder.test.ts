@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { catalogued } from '../../raft/bugs/catch.ts';
+import { catalogued } from '../../bugs/catch.ts';
 import { RunRecorder } from './run-recorder.ts';
 import { runSeed } from './run-seed.ts';
 import { recorderOf } from './what-led-to.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Property } from '../../../properties/property.ts';
-import { plantedScenario } from '../../raft/bugs/planted-scenario.ts';
-import { catalogued } from '../../raft/bugs/catch.ts';
+import { plantedScenario } from '../../bugs/planted-scenario.ts';
+import { catalogued } from '../../bugs/catch.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { misfit } from '../replay/repro-fit.ts';
 import { ignoring } from './ignoring.ts';

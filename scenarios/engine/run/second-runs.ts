@@ -8,7 +8,7 @@ import { textsIn } from '../../../properties/former-messages.ts';
 import { isLinearizability } from '../../../properties/history/linearizability/linearizable.ts';
 import { processAlive } from '../../../properties/process-alive.ts';
 import { electionSafety } from '../../../properties/raft/election-safety.ts';
-import { raftSafety } from '../../../properties/raft/groups.ts';
+import { raftSafety } from '../../../properties/built-in.ts';
 import { leaderCompleteness } from '../../../properties/raft/leader-completeness.ts';
 import type { NearMiss } from '../../../properties/raft/near-misses/near-miss.ts';
 import { NearMisses } from '../../../properties/raft/near-misses/near-misses.ts';

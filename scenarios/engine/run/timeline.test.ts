@@ -4,9 +4,9 @@ import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { buildTimeline } from '../../../reports/timeline/timeline.ts';
 import { timelineSentence } from '../../../reports/timeline/step.ts';
 import type { Timeline } from '../../../reports/timeline/step.ts';
-import { plant } from '../../raft/bugs/bug.ts';
-import { catalogued } from '../../raft/bugs/catch.ts';
-import { bugs } from '../../raft/bugs/all.ts';
+import { plant } from '../../bugs/bug.ts';
+import { catalogued } from '../../bugs/catch.ts';
+import { bugs } from '../../bugs/all.ts';
 import { runSeed } from './run-seed.ts';
 import { recorderOf } from './what-led-to.ts';
 

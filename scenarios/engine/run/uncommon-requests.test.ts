@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { crashes } from '../../../sim/nemesis/crashes.ts';
-import { lockSafety, siblingSafety } from '../../raft/catalogue/standards.ts';
+import { lockSafety, siblingSafety } from '../../catalogue/standards.ts';
 import { scenario } from '../author/define.ts';
-import { lockTurns } from '../../raft/replica/lock-workload.ts';
-import { replica } from '../../raft/replica/replica-system.ts';
+import { lockTurns } from '../../replica/lock-workload.ts';
+import { replica } from '../../replica/replica-system.ts';
 import { runSeed } from './run-seed.ts';
 import type { Scenario, Workload } from '../author/scenario.ts';
-import { conflicts } from '../../raft/replica/sibling-workload.ts';
+import { conflicts } from '../../replica/sibling-workload.ts';
 
 type Op = { readonly [field: string]: unknown };
 

@@ -1,10 +1,10 @@
 /** These tests take too long for `shrink-run.test.ts`. */
 import { describe, expect, test } from 'vitest';
-import { plant } from '../../raft/bugs/bug.ts';
-import { catalogued } from '../../raft/bugs/catch.ts';
-import { voteNotPersisted } from '../../raft/bugs/elections.ts';
-import { dotReused } from '../../raft/bugs/siblings.ts';
-import conflictingWrites from '../../raft/catalogue/conflicting-writes.ts';
+import { plant } from '../../bugs/bug.ts';
+import { catalogued } from '../../bugs/catch.ts';
+import { voteNotPersisted } from '../../bugs/elections.ts';
+import { dotReused } from '../../bugs/siblings.ts';
+import conflictingWrites from '../../catalogue/conflicting-writes.ts';
 import { faultsOf, startOf } from '../author/plan-parts.ts';
 import { sizeOf } from '../replay/reduce.ts';
 import { runSeed } from '../run/run-seed.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { plant } from '../../raft/bugs/bug.ts';
-import { catalogued } from '../../raft/bugs/catch.ts';
-import { truncateOnMatch } from '../../raft/bugs/replication.ts';
+import { plant } from '../../bugs/bug.ts';
+import { catalogued } from '../../bugs/catch.ts';
+import { truncateOnMatch } from '../../bugs/replication.ts';
 import { sizeOf } from '../replay/reduce.ts';
 import { fewest } from './fewest.ts';
 import { shrink } from './shrink-run.test-support.ts';

@@ -1,6 +1,6 @@
 /** Whole scenarios for somebody's lock, election or barrier. Their result is a report card. */
-import { propertiesOfCard } from '../../../properties/card/properties.ts';
-import type { CardRun } from '../../../properties/card/run-facts.ts';
+import { propertiesOfCard } from '../../../properties/programs/card/properties.ts';
+import type { CardRun } from '../../../properties/programs/card/run-facts.ts';
 import { CARD_RUNS_MIN } from '../../../properties/data/card.ts';
 import type { Property } from '../../../properties/property.ts';
 import { scenario } from '../../engine/author/define.ts';

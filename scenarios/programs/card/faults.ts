@@ -1,6 +1,6 @@
 /** The faults of report cards, each with what it means to the checkers. */
 import type { ProcessHit } from '../../../core/observe-card.ts';
-import type { FaultEffect } from '../../../properties/card/terms.ts';
+import type { FaultEffect } from '../../../properties/programs/card/terms.ts';
 import type { Fault, FaultControl } from '../../../sim/faults.ts';
 import { wallJump } from '../../../sim/nemesis/clocks.ts';
 import { down } from '../../../sim/nemesis/crashes.ts';

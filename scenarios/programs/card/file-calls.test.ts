@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fileCallEntries } from '../../../reports/programs/log/file-calls.ts';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { inMacrotask, lockScenario, runSeed } from '../../index.ts';
 
 test('a timeline has the flags of open, and the failures for which Node throws nothing', async () => {

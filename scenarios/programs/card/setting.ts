@@ -1,6 +1,6 @@
 /** The faults and the calls of a card are scaled to the times of this setting. */
 import type { Random } from '../../../core/ports.ts';
-import type { Terms } from '../../../properties/card/terms.ts';
+import type { Terms } from '../../../properties/programs/card/terms.ts';
 
 export interface Setting extends Terms {
   /** When the first call begins. */

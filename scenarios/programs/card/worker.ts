@@ -4,7 +4,7 @@ import type { CardObservation, StepKind } from '../../../core/observe-card.ts';
 import { idOfCall } from '../../../core/text/causes.ts';
 import { formatError } from '../../../core/text/errors.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import { blameSimulatorFor, workOn, type Guest } from '../../../sim/guest/index.ts';
+import { blameSimulatorFor, workOn, type Guest } from '../../../sim/programs/index.ts';
 import type { Hook } from '../../../sim/notes.ts';
 import type { CardCall } from './load.ts';
 import { DEFAULT_PARTIES, type Stated } from './options.ts';

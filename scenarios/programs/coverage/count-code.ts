@@ -1,7 +1,7 @@
 /** The worker's side of `run --coverage`: lets V8 count which code runs, and hands the counts over. */
 import { Session, type Profiler } from 'node:inspector';
 import { serialize } from 'node:v8';
-import { countWith, type CountedScript, type ScriptWatch } from '../../../sim/guest/index.ts';
+import { countWith, type CountedScript, type ScriptWatch } from '../../../sim/programs/index.ts';
 import { stopStoring } from '../schedule/learning.ts';
 import { usedMs } from '../../engine/run/thread-time.ts';
 import type { Reply } from '../../engine/campaign/worker-messages.ts';

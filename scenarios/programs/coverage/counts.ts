@@ -1,7 +1,7 @@
 /** The sum of what all workers have counted, in the positions of the scripts that ran. */
 import type { Profiler } from 'node:inspector';
 import { createRequire } from 'node:module';
-import type { CountedScript } from '../../../sim/guest/index.ts';
+import type { CountedScript } from '../../../sim/programs/index.ts';
 import type { Taken } from './count-code.ts';
 
 export type Functions = readonly Profiler.FunctionCoverage[];

@@ -5,7 +5,7 @@ import { focusOf, type Focus } from '../../../reports/programs/focus.ts';
 import type { Line } from '../../../reports/programs/log/line.ts';
 import { logOf } from '../../../reports/programs/log/log.ts';
 import { momentsOf, type Moment } from '../../../reports/programs/moments.ts';
-import { withOverrides } from '../../../sim/servers/index.ts';
+import { withOverrides } from '../../../sim/programs/servers/index.ts';
 import type { Stacks } from '../../../sim/steering.ts';
 import { traitsOf } from '../../engine/author/runtime-of.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';

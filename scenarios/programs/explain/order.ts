@@ -1,5 +1,5 @@
 /** Finds the two moments whose order tells failing runs from those that hold. */
-import type { Request } from '../../../properties/requests/requests.ts';
+import type { Request } from '../../../properties/programs/requests/requests.ts';
 import { conflicts, dataOf } from '../../../reports/programs/data.ts';
 import type { Line } from '../../../reports/programs/log/line.ts';
 import type { Moment } from '../../../reports/programs/moments.ts';

@@ -1,5 +1,5 @@
 /** Ways to move a call or a request in time, each by any amount. */
-import type { Request } from '../../../properties/requests/requests.ts';
+import type { Request } from '../../../properties/programs/requests/requests.ts';
 import { callsIn, type CallLines } from '../../../reports/programs/focus.ts';
 import type { Line } from '../../../reports/programs/log/line.ts';
 import { formatMoment } from '../../../reports/programs/moments.ts';

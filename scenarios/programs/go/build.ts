@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } 
 import { basename, join } from 'node:path';
 import { madeAt } from '../../../properties/map-entries.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import type { GoBinary } from '../../../sim/guest/index.ts';
+import type { GoBinary } from '../../../sim/programs/index.ts';
 import { ownWork } from '../../../sim/heartbeat.ts';
 import { withLock } from '../../../sim/platform/once.ts';
 import { isIn, slashed } from '../../../sim/platform/real-paths.ts';

@@ -1,7 +1,7 @@
 /** Turns a Compose file into the hosts of a Raft, with the names by which they find each other there. */
 import { basename, dirname, posix, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { definitions } from '../../../sim/servers/index.ts';
+import { definitions } from '../../../sim/programs/servers/index.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { readCompose, type CommandLine, type Container } from '../project/compose.ts';
 import { noImage, readDockerfile, type Image } from '../project/dockerfile.ts';

@@ -4,7 +4,7 @@
  */
 import { formatError } from '../../../core/text/errors.ts';
 import { firstOfEach } from '../../../properties/map-entries.ts';
-import type { Kernel } from '../../../sim/guest/index.ts';
+import type { Kernel } from '../../../sim/programs/index.ts';
 import { RaftClient, type ClientOptions } from '../own-raft/client.ts';
 import { valueOf } from '../own-raft/raft-scenario.ts';
 import { hasKeys } from '../own-raft/request-template.ts';

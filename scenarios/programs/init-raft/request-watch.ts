@@ -1,7 +1,7 @@
 /** Notes the kinds of request that programs send each other, without knowing what the requests mean. */
 import type { Ports } from '../../../core/ports.ts';
 import { isRecord, jsonIn } from '../../../core/text/plain-data.ts';
-import type { OnRead, SentPayload, Wiretap } from '../../../sim/guest/index.ts';
+import type { OnRead, SentPayload, Wiretap } from '../../../sim/programs/index.ts';
 import type { SeenRequest } from './contract.ts';
 
 /** What a program sends this soon after it has read a message is taken as a reaction to that. */

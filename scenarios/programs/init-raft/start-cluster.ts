@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { greatest } from 'd3-array';
 import { groupBy } from '../../../properties/map-entries.ts';
-import { definitions } from '../../../sim/servers/index.ts';
+import { definitions } from '../../../sim/programs/servers/index.ts';
 import type { RaftReplica } from '../own-raft/options.ts';
 import { literally } from '../project/env-quoting.ts';
 import { detectedServers } from '../servers/detected.ts';

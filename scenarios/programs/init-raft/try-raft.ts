@@ -3,7 +3,7 @@ import { relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { Property } from '../../../properties/property.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import { tapNetwork, type Guest, type Kernel } from '../../../sim/guest/index.ts';
+import { tapNetwork, type Guest, type Kernel } from '../../../sim/programs/index.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import { exactly, type ExactRun } from '../../engine/author/exactly.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';

@@ -1,7 +1,7 @@
 /** Finds the function of a program that takes a large share of a seed's time, with V8's sampling profiler. */
 import { Session, type Profiler, type Runtime } from 'node:inspector';
 import type { BusiestFunction } from '../../../reports/result/tally.ts';
-import { isLoaded, isOwnCode } from '../../../sim/guest/index.ts';
+import { isLoaded, isOwnCode } from '../../../sim/programs/index.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
 import { busyMsSoFar } from '../runtime/long-computations.ts';
 import { usersFile } from '../../engine/run/where-busy.ts';

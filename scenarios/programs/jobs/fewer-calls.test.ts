@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { calls, healthy, scenario, services } from '../../index.ts';
-import { folderWith } from '../../backend/init-app/project.test-support.ts';
+import { folderWith } from '../../backends/init-app/project.test-support.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runOfCampaign } from './run-of-campaign.ts';
 

@@ -1,7 +1,7 @@
 /** Finds the lines of warnings. Their checks see no stack traces, so the run is made again with them. */
 import type { KnownObservation } from '../../../core/observe.ts';
-import { factsOfRequest } from '../../../properties/requests/facts.ts';
-import { isOwn, Plumbing, type Sent } from '../../../properties/requests/plumbing.ts';
+import { factsOfRequest } from '../../../properties/programs/requests/facts.ts';
+import { isOwn, Plumbing, type Sent } from '../../../properties/programs/requests/plumbing.ts';
 import { requestsIn, type Finding, type WarningLines } from '../../../properties/finding.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';

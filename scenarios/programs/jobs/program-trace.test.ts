@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { machineCodec } from '../../../sim/guest/index.ts';
+import { machineCodec } from '../../../sim/programs/index.ts';
 import { ProgramTrace } from './program-trace.ts';
 
 test('a trace decodes WebSocket frames, also when they are lost and sent again', () => {

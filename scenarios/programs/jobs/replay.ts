@@ -1,6 +1,6 @@
 /** Adds to a replay what programs have: their trace, the values of `--print`, and their parts of the page. */
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { watchingTimers } from '../../../sim/guest/index.ts';
+import { watchingTimers } from '../../../sim/programs/index.ts';
 import { isOwnProtocol } from '../../engine/author/own-protocol.ts';
 import { traitsOf } from '../../engine/author/runtime-of.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';

@@ -2,7 +2,7 @@
 import type { Codec } from '../../../core/ports.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
 import { isSegment, type Segment } from '../../../sim/streams/segment.ts';
-import { Splitter } from '../../../sim/wire/splitter.ts';
+import { Splitter } from '../../../sim/programs/wire/splitter.ts';
 import type { SentMessage } from '../../../sim/world.ts';
 
 export interface TracedMessage {

@@ -1,12 +1,12 @@
 /** Runs the calls that clients make after the healing (`later-calls.ts`) in a world. */
 import type { CustomObservation, Envelope, Observation } from '../../../core/observe.ts';
 import type { Ports, Process } from '../../../core/ports.ts';
-import { Calls } from '../../../properties/services/calls.ts';
-import { ErrorLog } from '../../../properties/services/error-log.ts';
-import { Rotations } from '../../../properties/services/rotations.ts';
-import { Streaks } from '../../../properties/services/streaks.ts';
-import { serviceAt } from '../../../properties/services/service-at.ts';
-import { Census } from '../../../sim/guest/index.ts';
+import { Calls } from '../../../properties/programs/services/calls.ts';
+import { ErrorLog } from '../../../properties/programs/services/error-log.ts';
+import { Rotations } from '../../../properties/programs/services/rotations.ts';
+import { Streaks } from '../../../properties/programs/services/streaks.ts';
+import { serviceAt } from '../../../properties/programs/services/service-at.ts';
+import { Census } from '../../../sim/programs/index.ts';
 import { supervisorOf } from '../../../sim/supervisor.ts';
 import type { ScenarioPlan, System } from '../../engine/author/scenario.ts';
 import type { Caller } from '../../engine/run/clients.ts';

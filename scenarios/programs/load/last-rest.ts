@@ -3,13 +3,13 @@
  * work is as in the baseline run. A healthy system hardly has to wait.
  */
 import type { Ports } from '../../../core/ports.ts';
-import { factsOfRequest } from '../../../properties/requests/facts.ts';
+import { factsOfRequest } from '../../../properties/programs/requests/facts.ts';
 import { addAt } from '../../../properties/map-entries.ts';
 import type { Handlers, ProgramsPlan } from '../../../properties/property.ts';
-import { Activity } from '../../../properties/services/activity.ts';
-import { serviceAt } from '../../../properties/services/service-at.ts';
-import { GIVES_UP_US } from '../../../properties/services/streaks.ts';
-import { OpenHandlers, type WaitingHandler } from '../../../sim/guest/index.ts';
+import { Activity } from '../../../properties/programs/services/activity.ts';
+import { serviceAt } from '../../../properties/programs/services/service-at.ts';
+import { GIVES_UP_US } from '../../../properties/programs/services/streaks.ts';
+import { OpenHandlers, type WaitingHandler } from '../../../sim/programs/index.ts';
 import type { Script, Stage } from './later-calls.ts';
 
 const LOOK_US = 500_000;

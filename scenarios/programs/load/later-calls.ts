@@ -2,7 +2,7 @@
  * After the healing, a client calls each function until it works, and then makes rounds of calls and rest.
  * The plan and the outcomes decide this, never a property, so every world of a plan does the same.
  */
-import type { EndedCall } from '../../../properties/services/calls.ts';
+import type { EndedCall } from '../../../properties/programs/services/calls.ts';
 import {
   growsSteadily,
   isLeft,
@@ -11,8 +11,8 @@ import {
   seriesOf,
   type Rest,
   type Series,
-} from '../../../properties/services/growth.ts';
-import { TRIES_MAX } from '../../../properties/services/streaks.ts';
+} from '../../../properties/programs/services/growth.ts';
+import { TRIES_MAX } from '../../../properties/programs/services/streaks.ts';
 import type { Afterwards, PlannedOperation } from '../../engine/author/scenario.ts';
 
 /** The pause before a try grows by this much. All tries together take at least `withinUs`. */

@@ -4,7 +4,7 @@
  * that one broke. The plan and the outcomes decide this, never a property.
  */
 import type { CustomObservation, Envelope, Observation } from '../../../core/observe.ts';
-import { Calls } from '../../../properties/services/calls.ts';
+import { Calls } from '../../../properties/programs/services/calls.ts';
 import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { World } from '../../../sim/world.ts';
 import { startOf } from '../../engine/author/plan-parts.ts';

@@ -1,4 +1,4 @@
-/** Which rule of Raft a finding names (`properties/raft/heard/broken-rule.ts`). */
+/** Which rule of Raft a finding names (`properties/raft/from-messages/broken-rule.ts`). */
 import { describe, expect, test } from 'vitest';
 import { textsIn } from '../../../properties/former-messages.ts';
 import { HeardRun } from './heard-run.test-support.ts';

@@ -6,8 +6,8 @@
  * among them, by the names that they have given in their own field `from`.
  */
 import { addAt, madeAt } from '../../../properties/map-entries.ts';
-import type { OnRead } from '../../../sim/guest/index.ts';
-import type { BrokerCommand } from '../../../sim/wire/broker.ts';
+import type { OnRead } from '../../../sim/programs/index.ts';
+import type { BrokerCommand } from '../../../sim/programs/wire/broker.ts';
 import { messagesIn, type Fields } from './fields.ts';
 
 const senderName = /^(from|src|source|sender)(id)?$/;

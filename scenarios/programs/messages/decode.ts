@@ -1,9 +1,9 @@
 /** Turns the bytes of bodies and messages into JSON values, or says why it cannot. */
 import { isUtf8 } from 'node:buffer';
-import { JsonObjects } from '../../../sim/wire/json-objects.ts';
-import { messagePackIn, taggedMessagePackIn } from '../../../sim/wire/message-pack.ts';
-import type { Payload } from '../../../sim/wire/payload.ts';
-import { FRAMING_MAX } from '../../../sim/wire/payloads.ts';
+import { JsonObjects } from '../../../sim/programs/wire/json-objects.ts';
+import { messagePackIn, taggedMessagePackIn } from '../../../sim/programs/wire/message-pack.ts';
+import type { Payload } from '../../../sim/programs/wire/payload.ts';
+import { FRAMING_MAX } from '../../../sim/programs/wire/payloads.ts';
 import { parsed, type Decoded } from './decoded.ts';
 import type { GoDecoder } from './go-decoder.ts';
 import type { DecodeGrpc } from './protobuf.ts';

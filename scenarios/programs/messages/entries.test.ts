@@ -1,7 +1,7 @@
 import { encode, ExtData } from '@msgpack/msgpack';
 import { describe, expect, test } from 'vitest';
 import type { NoteName } from '../../../core/observe-notes.ts';
-import { protocolNote } from '../../../sim/guest/notes/protocol-notes.ts';
+import { protocolNote } from '../../../sim/programs/notes/protocol-notes.ts';
 import { entriesOf } from './entries.ts';
 import { HeardRun, type Host } from './heard-run.test-support.ts';
 

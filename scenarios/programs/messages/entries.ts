@@ -3,8 +3,8 @@ import { types } from 'node:util';
 import type { CommandFacts } from '../../../core/observe-notes.ts';
 import { isObject, isRecord } from '../../../core/text/plain-data.ts';
 import { isMapOrSet } from '../../../core/text/realms.ts';
-import { anyOf, exactData } from '../../../sim/wire/exact-data.ts';
-import { packedValueIn } from '../../../sim/wire/message-pack.ts';
+import { anyOf, exactData } from '../../../sim/programs/wire/exact-data.ts';
+import { packedValueIn } from '../../../sim/programs/wire/message-pack.ts';
 import { bytesAsText, flat, unwrapped, whole } from './fields.ts';
 
 export interface WireEntry extends Readonly<CommandFacts> {

@@ -2,10 +2,10 @@
 import { basename } from 'node:path';
 import { isObject } from '../../../core/text/plain-data.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
-import { etcdMessageIn } from '../../../sim/wire/etcd-message.ts';
-import { afterLength } from '../../../sim/wire/etcd-streams.ts';
-import { gobIn } from '../../../sim/wire/gob.ts';
-import type { Payload } from '../../../sim/wire/payload.ts';
+import { etcdMessageIn } from '../../../sim/programs/wire/etcd-message.ts';
+import { afterLength } from '../../../sim/programs/wire/etcd-streams.ts';
+import { gobIn } from '../../../sim/programs/wire/gob.ts';
+import type { Payload } from '../../../sim/programs/wire/payload.ts';
 import type { Decoded } from './decoded.ts';
 import { entriesName, flat } from './fields.ts';
 import { descriptorsInFolder } from './go-descriptors.ts';

@@ -4,8 +4,8 @@ import type * as Protobuf from '@bufbuild/protobuf';
 import type * as Reflection from '@bufbuild/protobuf/reflect';
 import type * as WellKnown from '@bufbuild/protobuf/wkt';
 import { madeAt } from '../../../properties/map-entries.ts';
-import { numberOrDigits } from '../../../sim/wire/bytes.ts';
-import type { Payload } from '../../../sim/wire/payload.ts';
+import { numberOrDigits } from '../../../sim/programs/wire/bytes.ts';
+import type { Payload } from '../../../sim/programs/wire/payload.ts';
 import type { Decoded } from './decoded.ts';
 import { unlessItThrows } from './proto-files.ts';
 

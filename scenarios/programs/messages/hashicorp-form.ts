@@ -3,7 +3,7 @@
  * transport. They have nearly the fields of the paper, but some of them prove less than they seem to.
  */
 import { isRecord } from '../../../core/text/plain-data.ts';
-import { packedValueIn } from '../../../sim/wire/message-pack.ts';
+import { packedValueIn } from '../../../sim/programs/wire/message-pack.ts';
 import { entriesOf } from './entries.ts';
 import { bytesAsText, flat, whole, type Fields } from './fields.ts';
 import { groupIn, type FormOf } from './paper-form.ts';

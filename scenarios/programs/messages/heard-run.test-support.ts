@@ -3,10 +3,10 @@
  */
 import type { MessageObservation } from '../../../core/observe-messages.ts';
 import type { Ports } from '../../../core/ports.ts';
-import { NotedRun } from '../../../properties/raft/noted/noted-run.test-support.ts';
-import type { Write } from '../../../sim/wire/go-recordings.test-support.ts';
-import type { Payload } from '../../../sim/wire/payload.ts';
-import { Payloads } from '../../../sim/wire/payloads.ts';
+import { NotedRun } from '../../../properties/from-notes/noted-run.test-support.ts';
+import type { Write } from '../../../sim/programs/wire/go-recordings.test-support.ts';
+import type { Payload } from '../../../sim/programs/wire/payload.ts';
+import { Payloads } from '../../../sim/programs/wire/payloads.ts';
 import type { GoDecoder } from './go-decoder.ts';
 import { RaftListener } from './listener.ts';
 import type { ReadMessage } from './translation.ts';

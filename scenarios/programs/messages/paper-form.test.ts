@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withoutExchange } from '../../../sim/wire/payload.ts';
+import { withoutExchange } from '../../../sim/programs/wire/payload.ts';
 import { Decoder } from './decode.ts';
 import { messagesIn } from './fields.ts';
 import { paperFormOf } from './paper-form.ts';

@@ -1,8 +1,8 @@
 import { symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderWith, type Files } from '../../../sim/guest/harness.test-support.ts';
-import { withoutExchange } from '../../../sim/wire/payload.ts';
+import { folderWith, type Files } from '../../../sim/programs/harness.test-support.ts';
+import { withoutExchange } from '../../../sim/programs/wire/payload.ts';
 import { grpcDecoderOf } from './protobuf.ts';
 
 const proto = (text: string) => `syntax = "proto3"; ${text}`;

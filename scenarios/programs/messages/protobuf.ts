@@ -2,7 +2,7 @@
 import { basename, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { madeAt } from '../../../properties/map-entries.ts';
-import type { Payload } from '../../../sim/wire/payload.ts';
+import type { Payload } from '../../../sim/programs/wire/payload.ts';
 import type { Decoded } from './decoded.ts';
 import { ProtoFiles, unlessItThrows } from './proto-files.ts';
 import { loadSchema, protobufOf, type MessageType, type Protobuf, type Schema } from './proto-schema.ts';

@@ -1,7 +1,7 @@
 /** Works out the logs of replicas from the AppendEntries and the replies that they send. */
 import type { EntryFacts, RaftNote } from '../../../core/observe-notes.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
-import { isSameCommand } from '../../../properties/raft/noted/same-command.ts';
+import { isSameCommand } from '../../../properties/raft/from-notes/same-command.ts';
 import { entryKey, SparseLog } from '../../../properties/raft/sparse-log.ts';
 import { noProof, type Heard, type Proof } from './heard.ts';
 import type { Numbering } from './numbering.ts';

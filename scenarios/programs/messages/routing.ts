@@ -1,5 +1,5 @@
 /** What the transport of a message says about it. */
-import type { SentPayload } from '../../../sim/guest/index.ts';
+import type { SentPayload } from '../../../sim/programs/index.ts';
 import type { Address } from './decoded.ts';
 import { groupInQuery } from './paper-form.ts';
 import { isOfEngineIo, withoutEngineParameters } from './socket-io.ts';

@@ -3,7 +3,7 @@
  * replaces each Buffer by a placeholder, and sends the Buffers as further packets.
  */
 import { isObject } from '../../../core/text/plain-data.ts';
-import type { Payload } from '../../../sim/wire/payload.ts';
+import type { Payload } from '../../../sim/programs/wire/payload.ts';
 import { parsed, type Decoded } from './decoded.ts';
 
 /** Its type, the number of its attachments, its namespace, its number and its arguments. */

@@ -1,8 +1,8 @@
 /** Asks the user's function `message` what a message means, and shows a message to that user. */
 import { formatError } from '../../../core/text/errors.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import { formatPayload } from '../../../sim/wire/format.ts';
-import type { Payload } from '../../../sim/wire/payload.ts';
+import { formatPayload } from '../../../sim/programs/wire/format.ts';
+import type { Payload } from '../../../sim/programs/wire/payload.ts';
 import { parsed, type Decoded } from './decoded.ts';
 import { bytesAsText } from './fields.ts';
 

@@ -3,8 +3,8 @@
  * twice. The client stays with a replica that serves it, and moves on after a refusal.
  */
 import { formatError } from '../../../core/text/errors.ts';
-import { WROTE_AGAIN } from '../../../properties/services/raft-progress.ts';
-import type { Kernel } from '../../../sim/guest/index.ts';
+import { WROTE_AGAIN } from '../../../properties/programs/services/raft-progress.ts';
+import type { Kernel } from '../../../sim/programs/index.ts';
 import { hasGroupsAtAddresses } from '../runtime/raft-messages.ts';
 import type { OwnFunctions } from '../services/callee.ts';
 import { filled, type RequestTemplate, type TemplateValues } from './request-template.ts';

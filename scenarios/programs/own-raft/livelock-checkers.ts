@@ -1,6 +1,6 @@
 /** Adds the checkers for livelocks to each scenario that checks a user's Raft from its messages. */
 import type { Property } from '../../../properties/property.ts';
-import { electionsEnd, followersCatchUp, namingLoops } from '../../../properties/raft/livelocks/livelocks.ts';
+import { electionsEnd, followersCatchUp, namingLoops } from '../../../properties/programs/raft/livelocks.ts';
 import type { ScenarioSpec, System } from '../../engine/author/scenario.ts';
 
 /** These notice a stall from the side of the clients. */

@@ -5,9 +5,9 @@ import { leaderCompleteness } from '../../../properties/raft/leader-completeness
 import { logMatching } from '../../../properties/raft/log-matching.ts';
 import { stateMachineSafety } from '../../../properties/raft/state-machine-safety.ts';
 import { voteOnce } from '../../../properties/raft/vote-once.ts';
-import { raftProgress } from '../../../properties/services/raft-progress.ts';
+import { raftProgress } from '../../../properties/programs/services/raft-progress.ts';
 import type { Aim } from '../../../sim/nemesis/raft-faults.ts';
-import { definitionOf } from '../../../sim/servers/index.ts';
+import { definitionOf } from '../../../sim/programs/servers/index.ts';
 import { checkDisk } from '../../engine/author/disk-plan.ts';
 import type { Scenario, System, Workload } from '../../engine/author/scenario.ts';
 import { scenario } from '../scenario.ts';

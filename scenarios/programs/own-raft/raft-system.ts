@@ -1,5 +1,5 @@
 /** The replicas and the clients of `raftScenario()`, as a system of services. */
-import { exportedNames } from '../../../sim/guest/index.ts';
+import { exportedNames } from '../../../sim/programs/index.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import type { OwnFunctions } from '../services/callee.ts';
 import { fileAt } from '../services/service.ts';

@@ -1,5 +1,5 @@
 /** Parses the argument of `replay --print`: `wallet.ts:12 balance`. */
-import { readSyntax } from '../../../sim/guest/index.ts';
+import { readSyntax } from '../../../sim/programs/index.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import type { PrintPoint } from '../../engine/replay/trace-lines.ts';

@@ -9,7 +9,7 @@ import { inspect } from 'node:util';
 import { nearest } from '../../../core/text/nearest.ts';
 import { counted } from '../../../reports/words/figures.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
-import { isOwnCode, keepVariables, kindOf, readSyntax, transform } from '../../../sim/guest/index.ts';
+import { isOwnCode, keepVariables, kindOf, readSyntax, transform } from '../../../sim/programs/index.ts';
 import { readSource } from '../../../sim/platform/line-ends.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';

@@ -2,7 +2,7 @@
  * Finds where the variables of an expression have their values: a debugger shows `undefined` before they are
  * declared.
  */
-import type { Path as AnyPath } from '../../../sim/guest/index.ts';
+import type { Path as AnyPath } from '../../../sim/programs/index.ts';
 
 interface Span {
   readonly start: { readonly line: number };

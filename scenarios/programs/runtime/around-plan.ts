@@ -1,5 +1,5 @@
 /** Sets up the thread for worlds with programs, and cleans up after them. */
-import { countingListeners } from '../../../sim/guest/index.ts';
+import { countingListeners } from '../../../sim/programs/index.ts';
 import type { World } from '../../../sim/world.ts';
 import { runtimeOf } from '../../engine/author/runtime-of.ts';
 import type { System } from '../../engine/author/scenario.ts';

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { cacheFolder, checkEngine, readEntry, writeEntry } from '../../../sim/guest/index.ts';
+import { cacheFolder, checkEngine, readEntry, writeEntry } from '../../../sim/programs/index.ts';
 import { isSupported, unsupportedNode } from '../../../sim/platform/supported-nodes.ts';
 import { packageUrl } from '../../engine/input/source-place.ts';
 

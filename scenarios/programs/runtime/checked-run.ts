@@ -1,6 +1,6 @@
 /** Runs one world of programs and checks it. These are the steps of `runSeed`, with what programs add. */
 import type { Count, Counter } from '../../../properties/counters.ts';
-import { withEditLine } from '../../../properties/data/edit-line.ts';
+import { withEditLine } from '../../../properties/programs/edit-line.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { processAlive } from '../../../properties/process-alive.ts';
 import type { Property } from '../../../properties/property.ts';

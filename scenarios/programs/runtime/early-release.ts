@@ -5,7 +5,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Finding } from '../../../properties/finding.ts';
-import { barrierNotEarly } from '../../../properties/raft/coordination/barrier-not-early.ts';
+import { barrierNotEarly } from '../../../properties/barriers/barrier-not-early.ts';
 import { warningsOf } from '../../../reports/result/released-names.ts';
 import { planLengthUs } from '../../../sim/plan.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';

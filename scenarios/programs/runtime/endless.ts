@@ -6,7 +6,7 @@
  */
 import { url as inspectorUrl } from 'node:inspector';
 import { createContext, Script } from 'node:vm';
-import { abandonEvent } from '../../../sim/guest/index.ts';
+import { abandonEvent } from '../../../sim/programs/index.ts';
 import { onOwnWork } from '../../../sim/heartbeat.ts';
 import { eachSecondOfAllRuns } from '../../engine/run/run-to-end.ts';
 import { usedMs } from '../../engine/run/thread-time.ts';

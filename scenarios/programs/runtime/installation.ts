@@ -4,11 +4,11 @@
  */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import type { Handlers } from '../../../properties/property.ts';
-import { canNote, collectGarbage, digestsOfFiles, forgetFiles, outside } from '../../../sim/guest/index.ts';
-import { placingEmitters, takeRefusals, undoLatePatches, withPrograms } from '../../../sim/guest/index.ts';
-import type { Refusal } from '../../../sim/guest/index.ts';
+import { canNote, collectGarbage, digestsOfFiles, forgetFiles, outside } from '../../../sim/programs/index.ts';
+import { placingEmitters, takeRefusals, undoLatePatches, withPrograms } from '../../../sim/programs/index.ts';
+import type { Refusal } from '../../../sim/programs/index.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';
-import { protocols, withServers } from '../../../sim/servers/index.ts';
+import { protocols, withServers } from '../../../sim/programs/servers/index.ts';
 import { checkNode } from './check-node.ts';
 import { LaterListener } from './later-listener.ts';
 import { review, type EndedRun, type Reviewed } from './review.ts';

@@ -5,12 +5,12 @@
  * must be gone.
  */
 import type { Finding } from '../../../properties/finding.ts';
-import { requestsOf, type Request } from '../../../properties/requests/requests.ts';
+import { requestsOf, type Request } from '../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { isolationAdvice, overlappingIn } from '../../../reports/programs/overlapping.ts';
 import type { Timeline } from '../../../reports/timeline/step.ts';
-import { undoLatePatches } from '../../../sim/guest/index.ts';
-import { withOverrides, type ServerOverrides } from '../../../sim/servers/index.ts';
+import { undoLatePatches } from '../../../sim/programs/index.ts';
+import { withOverrides, type ServerOverrides } from '../../../sim/programs/servers/index.ts';
 
 /** Runs the seed again. Requests must have the same ids as in the recorded run. */
 export interface Again {

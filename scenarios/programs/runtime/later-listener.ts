@@ -1,7 +1,7 @@
 /** Lets the listener of a run with programs print, and use promises, as it could anywhere else. */
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Handlers } from '../../../properties/property.ts';
-import { afterEvent, runWaiting } from '../../../sim/guest/index.ts';
+import { afterEvent, runWaiting } from '../../../sim/programs/index.ts';
 
 type Handle = (observation: Observation, envelope: Envelope) => void;
 

@@ -3,7 +3,7 @@
  * run hides what they cause: late timers, lost locks, failed health checks.
  */
 import type { Count } from '../../../properties/counters.ts';
-import { timeCallbacks, type CallbackTimer } from '../../../sim/guest/index.ts';
+import { timeCallbacks, type CallbackTimer } from '../../../sim/programs/index.ts';
 import { hostName, type WorldPlan } from '../../../sim/plan.ts';
 import { usedMs } from '../../engine/run/thread-time.ts';
 

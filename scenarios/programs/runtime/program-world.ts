@@ -3,7 +3,7 @@
  */
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Ports, Process } from '../../../core/ports.ts';
-import { realStack } from '../../../sim/guest/index.ts';
+import { realStack } from '../../../sim/programs/index.ts';
 import { World } from '../../../sim/world.ts';
 import { settlesFromUs } from '../../engine/author/settle-plan.ts';
 import { Clients, type Caller } from '../../engine/run/clients.ts';

@@ -2,9 +2,9 @@
 import type { Count, Counter } from '../../../properties/counters.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
 import type { ServiceFacts } from '../../../sim/faults.ts';
-import { tapNetwork } from '../../../sim/guest/index.ts';
+import { tapNetwork } from '../../../sim/programs/index.ts';
 import { leaderLinkCut } from '../../../sim/nemesis/partitions.ts';
-import { definitionOf } from '../../../sim/servers/index.ts';
+import { definitionOf } from '../../../sim/programs/servers/index.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, System } from '../../engine/author/scenario.ts';
 import { GoDecoder } from '../messages/go-decoder.ts';

@@ -1,7 +1,7 @@
 /** Connects the notes of programs with the faults that wait for a request. */
 import type { Envelope, KnownObservation, Observation } from '../../../core/observe.ts';
-import { serviceNameAt } from '../../../properties/services/service-at.ts';
-import { Steps } from '../../../properties/services/steps.ts';
+import { serviceNameAt } from '../../../properties/programs/services/service-at.ts';
+import { Steps } from '../../../properties/programs/services/steps.ts';
 import { statementStopped, statementTaken } from '../../../sim/statement-triggers.ts';
 import { waitsForRequest } from '../../../sim/targets.ts';
 import type { World } from '../../../sim/world.ts';

@@ -1,5 +1,5 @@
 /** Makes the plan of a run that looks for one finding of a seed. */
-import { functionOf } from '../../../properties/services/calls.ts';
+import { functionOf } from '../../../properties/programs/services/calls.ts';
 import type { PlannedOperation, ScenarioPlan } from '../../engine/author/scenario.ts';
 
 const FIRST_CALLS = 2;

@@ -1,8 +1,8 @@
 /** Every run of services keeps these counters, so that "Passed" hides no failed calls and no crashes. */
 import type { ObservationOf } from '../../../core/observe.ts';
 import type { Count, Counter } from '../../../properties/counters.ts';
-import { functionOf } from '../../../properties/services/calls.ts';
-import { serviceAt } from '../../../properties/services/service-at.ts';
+import { functionOf } from '../../../properties/programs/services/calls.ts';
+import { serviceAt } from '../../../properties/programs/services/service-at.ts';
 import type { ServiceFacts } from '../../../sim/faults.ts';
 
 /** A call that is younger when its run ends may just be on its way. In a short run, half of its length. */

@@ -6,7 +6,7 @@ import { callsOfTimeline } from '../../../reports/programs/calls-of-timeline.ts'
 import { logOf } from '../../../reports/programs/log/log.ts';
 import { programTimeline } from '../../../reports/programs/program-timeline.ts';
 import { timelineField } from '../../../reports/result/released-names.ts';
-import { completeErrors } from '../../../sim/guest/index.ts';
+import { completeErrors } from '../../../sim/programs/index.ts';
 import { timelineListenerOf } from '../../engine/run/released-names.ts';
 import type { RunOptions } from '../../engine/run/run-contract.ts';
 import type { RunRecorder } from '../../engine/run/run-recorder.ts';

@@ -4,7 +4,7 @@
  */
 import type { Finding } from '../../../properties/finding.ts';
 import { NOT_READY, unservedText } from '../../../reports/result/tally.ts';
-import type { MachineState } from '../../../sim/guest/index.ts';
+import type { MachineState } from '../../../sim/programs/index.ts';
 import type { World } from '../../../sim/world.ts';
 
 /** These obstacles keep a client from its calls. */

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { cacheFolder } from '../../../sim/guest/index.ts';
+import { cacheFolder } from '../../../sim/programs/index.ts';
 import { ownWork } from '../../../sim/heartbeat.ts';
 import { envFilesRead } from '../../../sim/platform/env-files.ts';
 import { withLock } from '../../../sim/platform/once.ts';

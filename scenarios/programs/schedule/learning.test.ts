@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'n
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, expect, test, vi } from 'vitest';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { envFilesRead } from '../../../sim/platform/env-files.ts';
 import { program, runCommand } from '../../cli/installed-package.test-support.ts';
 import { scenario, services, type Service, type System } from '../../index.ts';

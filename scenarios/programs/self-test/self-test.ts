@@ -1,6 +1,6 @@
 /** Runs the program of the self-test. */
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import { serverProgram } from '../../../sim/servers/index.ts';
+import { serverProgram } from '../../../sim/programs/servers/index.ts';
 import { scenario } from '../scenario.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';

@@ -1,7 +1,7 @@
 /** An HTTP load balancer as a service. */
 import { inspect } from 'node:util';
-import type { BalancerSettings } from '../../../sim/servers/balancer/settings.ts';
-import { serverProgram } from '../../../sim/servers/index.ts';
+import type { BalancerSettings } from '../../../sim/programs/servers/balancer/settings.ts';
+import { serverProgram } from '../../../sim/programs/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { Service } from '../services/services.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { byCodeUnit } from '../../../core/text/by-code-unit.ts';
 import { readSource } from '../../../sim/platform/line-ends.ts';
-import type { Schema } from '../../../sim/servers/postgres/schema/load.ts';
+import type { Schema } from '../../../sim/programs/servers/postgres/schema/load.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
 

@@ -1,6 +1,6 @@
 /** A MongoDB server as a service. */
 import { inspect } from 'node:util';
-import { serverProgram } from '../../../sim/servers/index.ts';
+import { serverProgram } from '../../../sim/programs/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { RESTART_MS } from './restart.ts';

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderWith, type Files } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith, type Files } from '../../../sim/programs/harness.test-support.ts';
 import { digestsOfParts } from '../../engine/project/build-identity.ts';
 import { readSchema } from './postgres-schema.ts';
 

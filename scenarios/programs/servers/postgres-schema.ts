@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { realPath } from '../../../sim/platform/real-paths.ts';
-import type { Schema } from '../../../sim/servers/postgres/schema/load.ts';
+import type { Schema } from '../../../sim/programs/servers/postgres/schema/load.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
 import { filesBelow, readMigrations, readSchemaFile } from './migration-folder.ts';

@@ -1,9 +1,9 @@
 /** A PostgreSQL server as a service. */
 import { resolve } from 'node:path';
 import { shown } from '../../../core/text/bad-option.ts';
-import { serverProgram } from '../../../sim/servers/index.ts';
-import { findPackage } from '../../../sim/servers/postgres/package.ts';
-import { isValidSetting, type Settings } from '../../../sim/servers/postgres/settings.ts';
+import { serverProgram } from '../../../sim/programs/servers/index.ts';
+import { findPackage } from '../../../sim/programs/servers/postgres/package.ts';
+import { isValidSetting, type Settings } from '../../../sim/programs/servers/postgres/settings.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { callerFolder } from '../services/caller-folder.ts';

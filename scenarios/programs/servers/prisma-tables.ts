@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { ownWork } from '../../../sim/heartbeat.ts';
-import type { Schema } from '../../../sim/servers/postgres/schema/load.ts';
+import type { Schema } from '../../../sim/programs/servers/postgres/schema/load.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
 import { cached } from '../schedule/cache.ts';

@@ -1,6 +1,6 @@
 /** A Redis server as a service. */
-import { serverProgram } from '../../../sim/servers/index.ts';
-import { PORT, Settings } from '../../../sim/servers/redis/settings.ts';
+import { serverProgram } from '../../../sim/programs/servers/index.ts';
+import { PORT, Settings } from '../../../sim/programs/servers/redis/settings.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { Service } from '../services/services.ts';

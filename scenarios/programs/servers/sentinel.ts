@@ -1,7 +1,7 @@
 /** Redis Sentinels as a service. */
 import { shown } from '../../../core/text/bad-option.ts';
-import { serverProgram } from '../../../sim/servers/index.ts';
-import { PORT } from '../../../sim/servers/redis/settings.ts';
+import { serverProgram } from '../../../sim/programs/servers/index.ts';
+import { PORT } from '../../../sim/programs/servers/redis/settings.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { Service } from '../services/services.ts';

@@ -2,12 +2,12 @@
 import { inspect } from 'node:util';
 import { findOptional } from '../../../sim/platform/optional-package.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
-import { serverProgram } from '../../../sim/servers/index.ts';
+import { serverProgram } from '../../../sim/programs/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { Service } from '../services/service.ts';
 
-export type { Mail } from '../../../sim/servers/smtp/mail.ts';
+export type { Mail } from '../../../sim/programs/servers/smtp/mail.ts';
 
 /** Options of `smtp()`. */
 export interface SmtpOptions {

@@ -3,7 +3,7 @@
  * draws its errors and delays.
  */
 import { inspect } from 'node:util';
-import { serverProgram } from '../../../sim/servers/index.ts';
+import { serverProgram } from '../../../sim/programs/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { checkNumbers } from '../../engine/author/check-numbers.ts';
 import type { Range } from '../../engine/author/scenario.ts';
@@ -12,7 +12,7 @@ import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { fileOfCaller } from '../services/caller-folder.ts';
 import type { Service } from '../services/services.ts';
 
-export type { Answers, StubAnswer, StubRequest } from '../../../sim/servers/stub/routes.ts';
+export type { Answers, StubAnswer, StubRequest } from '../../../sim/programs/servers/stub/routes.ts';
 
 /** Options of `stub()`. */
 export interface StubOptions {

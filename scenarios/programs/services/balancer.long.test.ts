@@ -1,6 +1,6 @@
 /** These tests take too long for `balancer.test.ts`. */
 import { expect, test } from 'vitest';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { balancer, calls, deployments, scenario, services } from '../../index.ts';
 import { files, shop, firstTimeline } from './balancer.test-support.ts';
 

@@ -1,5 +1,5 @@
 import { timelineSentence } from '../../../reports/timeline/step.ts';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import type { BalancerOptions } from '../../index.ts';
 import { balancer, calls, scenario, services, slowLinks } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';

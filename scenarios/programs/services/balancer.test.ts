@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { requestsOf } from '../../../properties/requests/requests.ts';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { requestsOf } from '../../../properties/programs/requests/requests.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import type { BalancerOptions } from '../../index.ts';
 import { atEnd, balancer, calls, newAddresses, scenario, services } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';

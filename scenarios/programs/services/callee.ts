@@ -1,8 +1,8 @@
 /** Makes the calls of a client's boot: exports of its module or of a service, and routes. */
 import { isRoute } from '../../../core/text/call-names.ts';
 import { formatError } from '../../../core/text/errors.ts';
-import type { Kernel } from '../../../sim/guest/index.ts';
-import { blameSimulatorFor, isAssertion } from '../../../sim/guest/index.ts';
+import type { Kernel } from '../../../sim/programs/index.ts';
+import { blameSimulatorFor, isAssertion } from '../../../sim/programs/index.ts';
 import type { ClientObstacles } from '../runtime/unserved.ts';
 import { callExport } from './exports.ts';
 import type { HttpCall } from './http-calls.ts';

@@ -1,6 +1,6 @@
 /** Final checks that cannot run, and checks that fail although a request of theirs went wrong. */
 import { expect, test } from 'vitest';
-import { projectWith } from '../../../sim/guest/harness.test-support.ts';
+import { projectWith } from '../../../sim/programs/harness.test-support.ts';
 import { atEnd, exactly, inMacrotask, runSeed, scenario, services } from '../../index.ts';
 
 const files = {

@@ -6,7 +6,7 @@ import { withCauses } from '../../../core/text/errors.ts';
 import type { Segment } from '../../../sim/streams/segment.ts';
 import type { SegmentWatcher } from '../../../sim/streams/endpoints.ts';
 import { isError } from '../../../core/text/realms.ts';
-import { framesIn, isAssertion } from '../../../sim/guest/index.ts';
+import { framesIn, isAssertion } from '../../../sim/programs/index.ts';
 import { isFromPackage } from './error-signs.ts';
 
 /** A request that has waited for less may just be on its way. */

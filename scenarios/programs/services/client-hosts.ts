@@ -1,8 +1,8 @@
 /** The part of a system of services that is about its clients. */
 import { basename, join, resolve } from 'node:path';
 import { inspect } from 'node:util';
-import type { Program, StandIn } from '../../../sim/guest/index.ts';
-import { asBrowserTab, exportedNames } from '../../../sim/guest/index.ts';
+import type { Program, StandIn } from '../../../sim/programs/index.ts';
+import { asBrowserTab, exportedNames } from '../../../sim/programs/index.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { clientName } from '../../engine/author/host-names.ts';

@@ -16,7 +16,7 @@ import type { Outcome } from '../../../core/observe.ts';
 import type { Ports } from '../../../core/ports.ts';
 import { idOfCall, idOfCheck } from '../../../core/text/causes.ts';
 import { formatError } from '../../../core/text/errors.ts';
-import type { Program } from '../../../sim/guest/index.ts';
+import type { Program } from '../../../sim/programs/index.ts';
 import {
   adviceForCauses,
   blameSimulatorFor,
@@ -24,7 +24,7 @@ import {
   isAssertion,
   Kernel,
   workOn,
-} from '../../../sim/guest/index.ts';
+} from '../../../sim/programs/index.ts';
 import type { ClientProcess, Done } from '../../engine/author/scenario.ts';
 import { CheckTraffic } from './check-traffic.ts';
 import type { ClientState } from '../runtime/unserved.ts';

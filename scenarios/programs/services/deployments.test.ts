@@ -1,6 +1,6 @@
 /** Deployments of services: signals, grace times, order and versions. */
 import { expect, test } from 'vitest';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Scenario, Service } from '../../index.ts';

@@ -1,5 +1,5 @@
 /** A service that keeps its last number in a file, under faults of its process and its disk. */
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import {
   crashes,
   fsyncErrors,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Host } from '../../../sim/guest/harness.test-support.ts';
-import { projectWith, runHosts } from '../../../sim/guest/harness.test-support.ts';
-import { attachServer, serverProgram } from '../../../sim/servers/index.ts';
-import { database } from '../../../sim/servers/postgres/testing/database.test-support.ts';
+import type { Host } from '../../../sim/programs/harness.test-support.ts';
+import { projectWith, runHosts } from '../../../sim/programs/harness.test-support.ts';
+import { attachServer, serverProgram } from '../../../sim/programs/servers/index.ts';
+import { database } from '../../../sim/programs/servers/postgres/testing/database.test-support.ts';
 import type { RowEdit } from '../../../sim/store.ts';
 import { editRow } from './edit-row.ts';
 

@@ -1,6 +1,6 @@
 /** Lets a client change a row of a database without a request, as an operator would. */
-import type { Guest } from '../../../sim/guest/index.ts';
-import { afterEvent } from '../../../sim/guest/index.ts';
+import type { Guest } from '../../../sim/programs/index.ts';
+import { afterEvent } from '../../../sim/programs/index.ts';
 import { storeOfProcess } from '../../../sim/server-data.ts';
 import type { EditResult, Json, RowEdit, Store } from '../../../sim/store.ts';
 import { supervisorOf } from '../../../sim/supervisor.ts';

@@ -2,7 +2,7 @@
 import type { ObservationOf } from '../../../core/observe.ts';
 import { withCauses } from '../../../core/text/errors.ts';
 import { isError } from '../../../core/text/realms.ts';
-import { errorText, framesIn } from '../../../sim/guest/index.ts';
+import { errorText, framesIn } from '../../../sim/programs/index.ts';
 import { ExportError } from './exports.ts';
 import { RouteError } from './http-calls.ts';
 

@@ -4,8 +4,8 @@
  */
 import type * as Http from 'node:http';
 import { formatError } from '../../../core/text/errors.ts';
-import type { Guest, Kernel } from '../../../sim/guest/index.ts';
-import { isAssertion } from '../../../sim/guest/index.ts';
+import type { Guest, Kernel } from '../../../sim/programs/index.ts';
+import { isAssertion } from '../../../sim/programs/index.ts';
 
 /** This port is below 1024, and assigned to nothing. */
 export const EXPORTS_PORT = 914;

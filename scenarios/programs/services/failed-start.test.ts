@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { inMacrotask, recorded, scenario, services } from '../../index.ts';
 import { failedStart, neverReady } from './failed-start.ts';

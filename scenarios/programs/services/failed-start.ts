@@ -2,7 +2,7 @@
 import { inOneLine } from '../../../core/text/visible.ts';
 import { NOT_READY } from '../../../reports/result/tally.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import { MISSING_VARIABLES, PRINTED_LAST } from '../../../sim/guest/index.ts';
+import { MISSING_VARIABLES, PRINTED_LAST } from '../../../sim/programs/index.ts';
 
 const CAUSE_MAX = 300;
 const thrown = /(Error|Exception)( \[\w+\])?: /;

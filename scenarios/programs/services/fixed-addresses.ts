@@ -1,8 +1,8 @@
 /** Checks the option `addresses` of services. */
 import { isIP } from 'node:net';
 import { inspect } from 'node:util';
-import type { Program } from '../../../sim/guest/index.ts';
-import { isLocal, plainAddress } from '../../../sim/guest/index.ts';
+import type { Program } from '../../../sim/programs/index.ts';
+import { isLocal, plainAddress } from '../../../sim/programs/index.ts';
 import { refuse, type Service } from './service.ts';
 
 /** It returns no field if no service has an address. @throws ScenarioError */

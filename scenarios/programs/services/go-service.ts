@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { inspect } from 'node:util';
-import { runGo, type Program } from '../../../sim/guest/index.ts';
+import { runGo, type Program } from '../../../sim/programs/index.ts';
 import { realPath } from '../../../sim/platform/real-paths.ts';
 import { buildOf } from '../go/build.ts';
 import { findGoProgram, goTargetOf, type GoTarget } from '../go/target.ts';

@@ -1,7 +1,7 @@
 /** Time inside an event: hiccups, and the warning about long computations. */
 import { pbkdf2Sync } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import type { Scenario } from '../../index.ts';
 import { calls, crashes, hiccups, scenario, services } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';

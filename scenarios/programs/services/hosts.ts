@@ -1,8 +1,8 @@
 /** The hosts of a system of services: the program of each, and the names by which programs find them. */
 import type { Ports } from '../../../core/ports.ts';
-import type { Program } from '../../../sim/guest/index.ts';
-import { isBuiltInProgram } from '../../../sim/guest/index.ts';
-import { attachServer, definitionOf, kindOf } from '../../../sim/servers/index.ts';
+import type { Program } from '../../../sim/programs/index.ts';
+import { isBuiltInProgram } from '../../../sim/programs/index.ts';
+import { attachServer, definitionOf, kindOf } from '../../../sim/programs/servers/index.ts';
 import type { GoTarget } from '../go/target.ts';
 import { serveExports } from './exports.ts';
 import { fixedAddressesOf } from './fixed-addresses.ts';

@@ -1,6 +1,6 @@
 /** Sends the calls of `openApi()` and `discovered()` with the `fetch` of a client's program. */
 import type { Json } from '../../../core/observe-requests.ts';
-import type { Guest } from '../../../sim/guest/index.ts';
+import type { Guest } from '../../../sim/programs/index.ts';
 import { FROM_LOGIN, hasGuess, KnownValues, ownersOf } from './known-values.ts';
 import { EarlierWrites, type Limits } from './same-values.ts';
 import type { Signer } from './signing.ts';

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { requestsOf } from '../../../properties/requests/requests.ts';
+import { requestsOf } from '../../../properties/programs/requests/requests.ts';
 import { calls, crashes, partitions, redis, scenario, services } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';

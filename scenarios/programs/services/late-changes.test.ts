@@ -1,6 +1,6 @@
 /** A program that changes a class after its start disturbs the other hosts. `runSeed` must not blame them. */
 import { expect, test } from 'vitest';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { inMacrotask, runSeed, scenario, services, verifySeed } from '../../index.ts';
 
 /** A host for each of these programs in CommonJS. */

@@ -1,7 +1,7 @@
 /** Makes the calls that a search has found, in a client's program. Each may use earlier results. */
 import type { Json } from '../../../core/observe-requests.ts';
 import { formatError } from '../../../core/text/errors.ts';
-import { blameSimulatorFor, type Guest } from '../../../sim/guest/index.ts';
+import { blameSimulatorFor, type Guest } from '../../../sim/programs/index.ts';
 import { editRow, type ClientEdit } from './edit-row.ts';
 import { listedError } from './graphql-errors.ts';
 import { lowerCased, RouteError, type HttpCall, type HttpCalls, type HttpResponse } from './http-calls.ts';

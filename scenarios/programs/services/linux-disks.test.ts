@@ -1,7 +1,7 @@
 /** Where the disks of programs follow Linux: a full disk, write-back, names and errors. */
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { Scenario } from '../../index.ts';
 import {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withEditLine } from '../../../properties/data/edit-line.ts';
+import { withEditLine } from '../../../properties/programs/edit-line.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { editsFor } from './load-edits.ts';
 

@@ -2,7 +2,7 @@
 import { least } from 'd3-array';
 import type { Finding } from '../../../properties/finding.ts';
 import { groupBy } from '../../../properties/map-entries.ts';
-import { functionOf } from '../../../properties/services/calls.ts';
+import { functionOf } from '../../../properties/programs/services/calls.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import { editsIn } from './linked-calls.ts';
 

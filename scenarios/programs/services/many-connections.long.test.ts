@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { projectWith } from '../../../sim/guest/harness.test-support.ts';
+import { projectWith } from '../../../sim/programs/harness.test-support.ts';
 import { calls, postgres, scenario, services } from '../../index.ts';
 import { reliableNetwork, ranOf } from './application.test-support.ts';
 

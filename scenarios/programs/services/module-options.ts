@@ -1,8 +1,8 @@
 /** Checks the options `modules` and `addons` of a program. */
 import { dirname, isAbsolute, join } from 'node:path';
 import { inspect } from 'node:util';
-import type { StandIn } from '../../../sim/guest/index.ts';
-import { findFrom, takeAsSpelled } from '../../../sim/guest/index.ts';
+import type { StandIn } from '../../../sim/programs/index.ts';
+import { findFrom, takeAsSpelled } from '../../../sim/programs/index.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 

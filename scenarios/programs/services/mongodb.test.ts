@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { projectWith } from '../../../sim/guest/harness.test-support.ts';
+import { projectWith } from '../../../sim/programs/harness.test-support.ts';
 import { exactly, inMacrotask, lostUpdates, mongodb, runSeed, scenario, services } from '../../index.ts';
 import type { ExactRun, Property } from '../../index.ts';
 

@@ -1,7 +1,7 @@
 /** The faults of connections and names in scenarios: their plans, their effects, and their timelines. */
 import { describe, expect, test } from 'vitest';
 import { timelineSentence } from '../../../reports/timeline/step.ts';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import * as s from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';

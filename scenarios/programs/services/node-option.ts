@@ -1,7 +1,7 @@
 /** The option `node` of `services()`. */
 import { inspect } from 'node:util';
-import type { SeenNode } from '../../../sim/guest/index.ts';
-import { namedNode, unnamedNode } from '../../../sim/guest/index.ts';
+import type { SeenNode } from '../../../sim/programs/index.ts';
+import { namedNode, unnamedNode } from '../../../sim/programs/index.ts';
 import { compareVersions, runningVersion } from '../../../sim/platform/node-version.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 

@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { counterLines } from '../../../reports/terminal/counter-lines.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
-import type { Files } from '../../../sim/guest/harness.test-support.ts';
-import { projectWith } from '../../../sim/guest/harness.test-support.ts';
+import type { Files } from '../../../sim/programs/harness.test-support.ts';
+import { projectWith } from '../../../sim/programs/harness.test-support.ts';
 import { atEnd } from '../../engine/author/at-end.ts';
 import { scenario } from '../scenario.ts';
 import type { Scenario, ScenarioSpec } from '../../engine/author/scenario.ts';
-import { healthy } from '../../backend/production/healthy.ts';
-import { production } from '../../backend/production/production.ts';
+import { healthy } from '../../backends/production/healthy.ts';
+import { production } from '../../backends/production/production.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { verifySeed } from '../../engine/run/verify-run.ts';

@@ -1,9 +1,9 @@
 /** Runs that differ from another one in one thing: their delays, or one answer of a stub. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
-import { withOverrides } from '../../../sim/servers/index.ts';
-import type { ServerOverrides } from '../../../sim/servers/index.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
+import { withOverrides } from '../../../sim/programs/servers/index.ts';
+import type { ServerOverrides } from '../../../sim/programs/servers/index.ts';
 import { inMacrotask, runSeed, scenario, services, stub } from '../../index.ts';
 import type { Scenario } from '../../index.ts';
 import type { RunOptions } from '../../engine/run/run-contract.ts';

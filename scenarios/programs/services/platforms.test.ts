@@ -1,7 +1,7 @@
 /** Options for what differs between platforms. Each finds a mistake that the default does not. */
 import { expect, test } from 'vitest';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
-import { sharingBaseline } from '../../backend/production/shared-baseline.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
+import { sharingBaseline } from '../../backends/production/shared-baseline.test-support.ts';
 import type { BalancerOptions, Service } from '../../index.ts';
 import { balancer, calls, deployments, healthy, scenario, services } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';

@@ -1,6 +1,6 @@
 /** A bank whose clients talk to PostgreSQL. */
 import { join } from 'node:path';
-import { projectWith } from '../../../sim/guest/harness.test-support.ts';
+import { projectWith } from '../../../sim/programs/harness.test-support.ts';
 import { atEnd, calls, inMacrotask, postgres, runSeed, scenario, services } from '../../index.ts';
 import type { Nemesis, Property, Scenario } from '../../index.ts';
 

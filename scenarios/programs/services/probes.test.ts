@@ -1,7 +1,7 @@
 /** A program may try a feature at its start, and do well without it. Its bugs are still found. */
 import { expect, test } from 'vitest';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
-import { withFewCalls } from '../../backend/atomic/few-calls.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
+import { withFewCalls } from '../../backends/atomic/few-calls.test-support.ts';
 import { makeRepro } from '../../engine/replay/repro-file.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';

@@ -1,6 +1,6 @@
 /** A client waits before its first call until the services are ready, as a deployment's traffic does. */
-import { untraced } from '../../../sim/guest/index.ts';
-import type { Guest } from '../../../sim/guest/index.ts';
+import { untraced } from '../../../sim/programs/index.ts';
+import type { Guest } from '../../../sim/programs/index.ts';
 import { supervisorOf } from '../../../sim/supervisor.ts';
 
 /** A service with `ready`. */

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { requestsOf } from '../../../properties/requests/requests.ts';
+import { requestsOf } from '../../../properties/programs/requests/requests.ts';
 import { atEnd, calls, redis, scenario, services } from '../../index.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';

@@ -3,8 +3,8 @@ import type * as Http from 'node:http';
 import type * as Http2 from 'node:http2';
 import type * as Net from 'node:net';
 import type * as Tls from 'node:tls';
-import type { Guest } from '../../../sim/guest/index.ts';
-import type { WholeRequest } from '../../../sim/wire/whole-requests.ts';
+import type { Guest } from '../../../sim/programs/index.ts';
+import type { WholeRequest } from '../../../sim/programs/wire/whole-requests.ts';
 import type { Signer } from './signing.ts';
 
 /** The argument of such a call. Its name is the route of the request. */

@@ -2,8 +2,8 @@
 import { dirname, isAbsolute, join } from 'node:path';
 import { inspect } from 'node:util';
 import { shown } from '../../../core/text/bad-option.ts';
-import type { CommandStub, Program } from '../../../sim/guest/index.ts';
-import { findFrom, takeAsSpelled, ZONE_ADVICE, zoneNamed } from '../../../sim/guest/index.ts';
+import type { CommandStub, Program } from '../../../sim/programs/index.ts';
+import { findFrom, takeAsSpelled, ZONE_ADVICE, zoneNamed } from '../../../sim/programs/index.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';

@@ -5,10 +5,10 @@
 import { dirname, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
-import type { Program } from '../../../sim/guest/index.ts';
-import { Kernel, machineCodec, projectOf } from '../../../sim/guest/index.ts';
+import type { Program } from '../../../sim/programs/index.ts';
+import { Kernel, machineCodec, projectOf } from '../../../sim/programs/index.ts';
 import { ownWork } from '../../../sim/heartbeat.ts';
-import { definitionOf, hasFixedAddress, kindOf, protocols } from '../../../sim/servers/index.ts';
+import { definitionOf, hasFixedAddress, kindOf, protocols } from '../../../sim/programs/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { buildOf, type GoBuild } from '../go/build.ts';

@@ -1,7 +1,7 @@
 /** Turns the option `setup` into plain data, which another process can run. */
 import { inspect } from 'node:util';
 import { noteGivenSecrets } from './given-secrets.ts';
-import { kindOf } from '../../../sim/servers/index.ts';
+import { kindOf } from '../../../sim/programs/servers/index.ts';
 import type { Hosts } from './hosts.ts';
 import type { SetupJob } from './service.ts';
 import { checkJob, checkZone, filesOf, refuse } from './service.ts';

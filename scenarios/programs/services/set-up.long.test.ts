@@ -1,8 +1,8 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { projectWith, folderWith } from '../../../sim/guest/harness.test-support.ts';
-import { cacheFolder } from '../../../sim/guest/index.ts';
+import { projectWith, folderWith } from '../../../sim/programs/harness.test-support.ts';
+import { cacheFolder } from '../../../sim/programs/index.ts';
 import { calls, postgres, scenario, services } from '../../index.ts';
 import { reliableNetwork, ranOf } from './application.test-support.ts';
 import { cafe } from './set-up.test-support.ts';

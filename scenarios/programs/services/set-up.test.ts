@@ -1,7 +1,7 @@
 import { statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { crashes, inMacrotask, runSeed } from '../../index.ts';
 import type { Scenario } from '../../index.ts';
 import { ranOf } from './application.test-support.ts';

@@ -12,7 +12,7 @@ import { fileURLToPath } from 'node:url';
 import { deserialize, serialize } from 'node:v8';
 import { gunzipSync } from 'node:zlib';
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import type { Program, Refusal, SetUpData } from '../../../sim/guest/index.ts';
+import type { Program, Refusal, SetUpData } from '../../../sim/programs/index.ts';
 import { isEnvFile, noteEnvFile } from '../../../sim/platform/env-files.ts';
 import { realFolder, slashed } from '../../../sim/platform/real-paths.ts';
 import type { Read } from '../../../sim/platform/real-reads.ts';

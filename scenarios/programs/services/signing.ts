@@ -5,7 +5,7 @@
 import { createHmac } from 'node:crypto';
 import { inspect } from 'node:util';
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import type { Guest } from '../../../sim/guest/index.ts';
+import type { Guest } from '../../../sim/programs/index.ts';
 import { supervisorOf } from '../../../sim/supervisor.ts';
 import type { Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';

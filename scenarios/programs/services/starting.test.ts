@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { whyIdle } from '../../../reports/result/tally.ts';
-import type { Files } from '../../../sim/guest/harness.test-support.ts';
-import { projectWith } from '../../../sim/guest/harness.test-support.ts';
+import type { Files } from '../../../sim/programs/harness.test-support.ts';
+import { projectWith } from '../../../sim/programs/harness.test-support.ts';
 import { atEnd, calls, deployments, healthy, scenario, services, smtp } from '../../index.ts';
 import type { ScenarioSpec, Service, ServicesOptions } from '../../index.ts';
 import type { Ran } from './application.test-support.ts';

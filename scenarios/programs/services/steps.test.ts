@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { requestsOf } from '../../../properties/requests/requests.ts';
+import { requestsOf } from '../../../properties/programs/requests/requests.ts';
 import { connectionEntries } from '../../../reports/programs/log/connections.ts';
 import { errorEntries } from '../../../reports/programs/log/errors.ts';
 import { trafficEntries } from '../../../reports/programs/log/traffic.ts';

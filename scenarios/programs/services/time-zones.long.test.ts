@@ -2,9 +2,9 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { folderWith } from '../../../sim/guest/harness.test-support.ts';
-import { dates } from '../../../sim/guest/node/time/dates.test-support.ts';
-import { linesOnNode } from '../../../sim/guest/same-as-node.test-support.ts';
+import { folderWith } from '../../../sim/programs/harness.test-support.ts';
+import { dates } from '../../../sim/programs/node/time/dates.test-support.ts';
+import { linesOnNode } from '../../../sim/programs/same-as-node.test-support.ts';
 
 test('the zone and the language of the machine reach no run, in the main thread or in a worker, and they stay as they were', () => {
   const folder = folderWith({

@@ -1,8 +1,8 @@
 /** The hosts of a set-up: the built-in servers, and one for each job. Jobs run one after another. */
 import type { Ports, Process } from '../../../core/ports.ts';
-import type { Program } from '../../../sim/guest/index.ts';
-import { Kernel, machineCodec, PRINTED_LAST, whyNotUp } from '../../../sim/guest/index.ts';
-import { attachServer, protocols, serverProgram } from '../../../sim/servers/index.ts';
+import type { Program } from '../../../sim/programs/index.ts';
+import { Kernel, machineCodec, PRINTED_LAST, whyNotUp } from '../../../sim/programs/index.ts';
+import { attachServer, protocols, serverProgram } from '../../../sim/programs/servers/index.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { LOAD_TIMER } from '../../engine/run/load-timer.ts';
 import { programRuntime } from '../runtime/runtime.ts';

@@ -1,6 +1,6 @@
 /** Tells a crash loop from a failed start that a restart cures. */
 import { group } from 'd3-array';
-import { GIVES_UP_US } from '../../../properties/services/streaks.ts';
+import { GIVES_UP_US } from '../../../properties/programs/services/streaks.ts';
 
 /** A program has failed before it took any request. */
 export interface Death {

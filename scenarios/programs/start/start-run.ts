@@ -1,6 +1,6 @@
 /** The first run of a campaign. It has no faults, and ends as soon as the system has shown that it works. */
 import { processAlive } from '../../../properties/process-alive.ts';
-import { functionOf } from '../../../properties/services/calls.ts';
+import { functionOf } from '../../../properties/programs/services/calls.ts';
 import { goalsField } from '../../../reports/result/released-names.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';

@@ -3,7 +3,7 @@
  * only when a request needs that, or have no use for the database.
  */
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import type { Detection } from '../../../sim/servers/index.ts';
+import type { Detection } from '../../../sim/programs/servers/index.ts';
 
 /** The built-in servers of one kind. */
 export interface Database extends Pick<

@@ -1,5 +1,5 @@
 /** The input and the result of one try. Both are plain data, because a try runs in another thread. */
-import type { ServerOptions } from '../../../sim/servers/index.ts';
+import type { ServerOptions } from '../../../sim/programs/servers/index.ts';
 import type { SetupJob } from '../services/service.ts';
 
 /** Paths are absolute. */

@@ -1,8 +1,8 @@
 /** Runs one try in a world without faults, with a fixed seed. */
 import type { Property } from '../../../properties/property.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import { watchingVariables, type Program } from '../../../sim/guest/index.ts';
-import { definitionOf } from '../../../sim/servers/index.ts';
+import { watchingVariables, type Program } from '../../../sim/programs/index.ts';
+import { definitionOf } from '../../../sim/programs/servers/index.ts';
 import { scenario } from '../scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { leavingRefusals } from '../runtime/refusals.ts';

@@ -1,9 +1,9 @@
 /** The hosts of a try. The built-in servers start first, then each program in its turn, and then a client. */
 import type { Ports, Process } from '../../../core/ports.ts';
 import type { Handlers } from '../../../properties/property.ts';
-import type { Program } from '../../../sim/guest/index.ts';
-import { Kernel, machineCodec, whyNotUp } from '../../../sim/guest/index.ts';
-import { definitionOf, kindOf, protocols } from '../../../sim/servers/index.ts';
+import type { Program } from '../../../sim/programs/index.ts';
+import { Kernel, machineCodec, whyNotUp } from '../../../sim/programs/index.ts';
+import { definitionOf, kindOf, protocols } from '../../../sim/programs/servers/index.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { LOAD_TIMER } from '../../engine/run/load-timer.ts';
 import { programRuntime } from '../runtime/runtime.ts';

@@ -1,6 +1,6 @@
 /** Collects what one program of a try does. */
 import { stripVTControlCharacters } from 'node:util';
-import type { Kernel } from '../../../sim/guest/index.ts';
+import type { Kernel } from '../../../sim/programs/index.ts';
 import type { SeenProgram, TriedProgram } from './contract.ts';
 
 /** A server may listen first and migrate then. One that polls its database never gets quiet. */

@@ -4,7 +4,7 @@
  * over, which shows an arrival that counts twice. A second round follows, in which the victim is late. Times
  * are in units of two seconds.
  */
-import { VICTIM } from '../../../../properties/card/run-facts.ts';
+import { VICTIM } from '../../../../properties/programs/card/run-facts.ts';
 import { durationUsOf, recoversWithinUs } from './script.ts';
 import {
   allOver,

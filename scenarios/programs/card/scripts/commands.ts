@@ -3,9 +3,9 @@ import type { CallStack } from '../../../../core/observe-requests.ts';
 import type { KnownObservation, Origin } from '../../../../core/observe.ts';
 import { causeWithId } from '../../../../core/text/causes.ts';
 import type { OfSubprocess } from '../../../../core/text/subprocess.ts';
-import { fileLabel, requestLabel, type CallPhase } from '../../../../properties/card/step-keys.ts';
+import { fileLabel, requestLabel, type CallPhase } from '../../../../properties/programs/card/step-keys.ts';
 import { madeAt } from '../../../../properties/map-entries.ts';
-import { factsOfRequest } from '../../../../properties/requests/facts.ts';
+import { factsOfRequest } from '../../../../properties/programs/requests/facts.ts';
 import { distinctNames } from './distinct-names.ts';
 
 type Envelope = OfSubprocess & { readonly atUs: number; readonly host: number };

@@ -2,7 +2,7 @@
 import type { CardObservation, Moment, VictimPhase } from '../../../../core/observe-card.ts';
 import type { Outcome } from '../../../../core/observe.ts';
 import type { Ports } from '../../../../core/ports.ts';
-import { VICTIM } from '../../../../properties/card/run-facts.ts';
+import { VICTIM } from '../../../../properties/programs/card/run-facts.ts';
 import type { Ask, ClientProcess, Done } from '../../../engine/author/scenario.ts';
 import type { Crew } from '../crew.ts';
 import type { CardCall } from '../load.ts';

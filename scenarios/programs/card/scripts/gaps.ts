@@ -1,7 +1,7 @@
 /** Chooses the moments at which faults are tried, and puts them into words. */
 import { rollup } from 'd3-array';
 import type { VictimPhase } from '../../../../core/observe-card.ts';
-import { stepKey } from '../../../../properties/card/step-keys.ts';
+import { stepKey } from '../../../../properties/programs/card/step-keys.ts';
 import type { CardLayout } from '../../../../properties/data/card.ts';
 import type { Scene, ServerFault, WorkerFault } from './script.ts';
 import type { Step } from './steps.ts';

@@ -1,7 +1,7 @@
 /** Plays each scene once without a fault, to learn the steps of the library. */
 import type { KnownObservation } from '../../../../core/observe.ts';
-import { signatureOf } from '../../../../properties/card/causes.ts';
-import { VICTIM } from '../../../../properties/card/run-facts.ts';
+import { signatureOf } from '../../../../properties/programs/card/causes.ts';
+import { VICTIM } from '../../../../properties/programs/card/run-facts.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';

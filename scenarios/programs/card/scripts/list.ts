@@ -1,5 +1,5 @@
 /** Lists the scripts of a card: one for each gap between two steps and each fault. */
-import { stepKey } from '../../../../properties/card/step-keys.ts';
+import { stepKey } from '../../../../properties/programs/card/step-keys.ts';
 import type { Stated } from '../options.ts';
 import type { Setting } from '../setting.ts';
 import { canHit, endsOf, gapsOf, lineOf, gapWords, serverGapWords, type Gap, type GapWords } from './gaps.ts';

@@ -3,7 +3,7 @@
  * ends the fault. The victim then goes on while they are inside, and one more caller asks. Whatever the
  * victim has broken now lets in one holder too many. Times are in leases.
  */
-import { VICTIM } from '../../../../properties/card/run-facts.ts';
+import { VICTIM } from '../../../../properties/programs/card/run-facts.ts';
 import {
   askAsRival,
   BRIEF,

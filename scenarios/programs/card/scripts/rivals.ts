@@ -1,7 +1,7 @@
 /** The callers that compete with the victim of a lock. Times are in leases. */
 import { least } from 'd3-array';
-import { VICTIM } from '../../../../properties/card/run-facts.ts';
-import { FREE_AFTER_LEASES } from '../../../../properties/card/wait-bound.ts';
+import { VICTIM } from '../../../../properties/programs/card/run-facts.ts';
+import { FREE_AFTER_LEASES } from '../../../../properties/programs/card/wait-bound.ts';
 import type { CardCall } from '../load.ts';
 import { isLasting, rivalsWithinUs, waitsForRivals, type Mode, type ScriptFault } from './script.ts';
 import { allOver, leases, untilTime, type Part, type Playing, type Stage, type Wait } from './stage.ts';

@@ -1,7 +1,7 @@
 /** A script: one scene of callers, and one fault at one moment of its victim. A repro stores it. */
-import type { Aim, CardRun } from '../../../../properties/card/run-facts.ts';
-import { RECONNECT_US } from '../../../../properties/card/troubles.ts';
-import { SLOW_POLL_US } from '../../../../properties/card/wait-bound.ts';
+import type { Aim, CardRun } from '../../../../properties/programs/card/run-facts.ts';
+import { RECONNECT_US } from '../../../../properties/programs/card/troubles.ts';
+import { SLOW_POLL_US } from '../../../../properties/programs/card/wait-bound.ts';
 import { LOST_US } from '../draws.ts';
 import { LONGEST_US, type Setting } from '../setting.ts';
 

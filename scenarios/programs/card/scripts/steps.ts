@@ -1,8 +1,8 @@
 /** Gives each moment of the victim its command, from the record of a scene without a fault. */
 import { bisector } from 'd3-array';
 import type { Moment, VictimPhase } from '../../../../core/observe-card.ts';
-import { fileLabel, stepKey } from '../../../../properties/card/step-keys.ts';
-import { factsOfRequest } from '../../../../properties/requests/facts.ts';
+import { fileLabel, stepKey } from '../../../../properties/programs/card/step-keys.ts';
+import { factsOfRequest } from '../../../../properties/programs/requests/facts.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
 import { commandsIn, type Command, type Noted } from './commands.ts';
 

@@ -1,6 +1,6 @@
 /** Calls of clients that never ended, and requests that a server never answered. */
 import { hostName } from '../../../../properties/run/hosts.ts';
-import type { Request } from '../../../../properties/requests/requests.ts';
+import type { Request } from '../../../../properties/programs/requests/requests.ts';
 import { shortRequest } from '../../../../reports/programs/log/shorten.ts';
 import { counted, instant } from '../../../../reports/words/figures.ts';
 import { formatOperation } from '../../../../reports/words/observation-words.ts';

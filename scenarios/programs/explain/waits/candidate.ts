@@ -1,7 +1,7 @@
 /** The finders of waits share ranks, the signs of health, and words for lines of code. */
 import { causeWithId } from '../../../../core/text/causes.ts';
 import type { Wait } from '../../../../reports/timeline/explanation.ts';
-import type { CodeLine, OpenPromise, Origin } from '../../../../sim/guest/index.ts';
+import type { CodeLine, OpenPromise, Origin } from '../../../../sim/programs/index.ts';
 import { crashAfter, type Look } from './look.ts';
 
 /** How telling a wait is, the most telling first. Healthy programs have those of the last rank, too. */

@@ -1,7 +1,7 @@
 /** Connections that pile up, that are idle in a transaction, or on which a program waits for an answer. */
 import { hostName } from '../../../../properties/run/hosts.ts';
 import { counted, instant } from '../../../../reports/words/figures.ts';
-import type { WatchedConnection } from '../../../../sim/guest/index.ts';
+import type { WatchedConnection } from '../../../../sim/programs/index.ts';
 import type { Candidate } from './candidate.ts';
 import { atLine, beganAt, bestLine, folded, isAlive, isAnsweredNow, isOld, OLD_US } from './candidate.ts';
 import { observed, type Look } from './look.ts';

@@ -1,6 +1,6 @@
 /** Finds what a process was waiting for when a crash killed it. */
 import { instant } from '../../../../reports/words/figures.ts';
-import type { Origin } from '../../../../sim/guest/index.ts';
+import type { Origin } from '../../../../sim/programs/index.ts';
 import { type Candidate, folded, isBackground, ownLine } from './candidate.ts';
 import { crashAfter, type HostMoment, type Look } from './look.ts';
 import { promiseWords } from './promises.ts';

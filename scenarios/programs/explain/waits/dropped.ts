@@ -11,7 +11,7 @@ import {
   PromiseProbe,
   type Statement,
   Stepper,
-} from '../../../../sim/guest/index.ts';
+} from '../../../../sim/programs/index.ts';
 import { functionAt, inFunction } from './candidate.ts';
 import type { HostMoment, Look, Repeat } from './look.ts';
 

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { WaitWatch } from '../../../../sim/guest/index.ts';
+import { WaitWatch } from '../../../../sim/programs/index.ts';
 import { atEnd, calls, crashes, redis, scenario, services } from '../../../index.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';

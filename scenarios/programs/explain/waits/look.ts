@@ -1,9 +1,9 @@
 /** Repeats a failing run, and looks at its programs just before the event that shows the violation. */
 import type { KnownObservation, ObservationOf } from '../../../../core/observe.ts';
 import type { Finding } from '../../../../properties/finding.ts';
-import { type Request, requestsOf } from '../../../../properties/requests/requests.ts';
+import { type Request, requestsOf } from '../../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
-import { type Begun, type Moment, WaitWatch } from '../../../../sim/guest/index.ts';
+import { type Begun, type Moment, WaitWatch } from '../../../../sim/programs/index.ts';
 import type { Scenario } from '../../../engine/author/scenario.ts';
 import type { Pinned } from '../../../engine/replay/repro-fit.ts';
 import type { RunOptions } from '../../../engine/run/run-contract.ts';

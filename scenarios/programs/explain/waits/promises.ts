@@ -1,6 +1,6 @@
 /** Awaits that never settled. */
 import { counted, instant } from '../../../../reports/words/figures.ts';
-import { isDirect, type CodeLine, type OpenPromise, type Origin } from '../../../../sim/guest/index.ts';
+import { isDirect, type CodeLine, type OpenPromise, type Origin } from '../../../../sim/programs/index.ts';
 import type { Candidate } from './candidate.ts';
 import {
   atLine,

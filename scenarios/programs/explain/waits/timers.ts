@@ -1,6 +1,6 @@
 /** Timers that pile up, and long sleeps. */
 import { counted, duration, instant } from '../../../../reports/words/figures.ts';
-import type { WatchedTimer } from '../../../../sim/guest/index.ts';
+import type { WatchedTimer } from '../../../../sim/programs/index.ts';
 import {
   atLine,
   beganAt,

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import type { Guest } from '../../../../sim/guest/index.ts';
+import type { Guest } from '../../../../sim/programs/index.ts';
 import { Fleet } from '../../../../sim/supervisor.ts';
 import { RouteError } from '../http-calls.ts';
 import { MadeOnce } from './made-once.ts';

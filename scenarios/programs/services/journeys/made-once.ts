@@ -2,7 +2,7 @@
  * Some writes work only once, such as the one that makes the first account. The first client that needs such
  * a write makes it, and all clients of the run share its response.
  */
-import type { Guest } from '../../../../sim/guest/index.ts';
+import type { Guest } from '../../../../sim/programs/index.ts';
 import { supervisorOf } from '../../../../sim/supervisor.ts';
 import { RouteError } from '../http-calls.ts';
 import type { Field } from './fields.ts';

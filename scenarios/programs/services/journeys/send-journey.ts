@@ -1,5 +1,5 @@
 /** Sends the requests of recorded journeys with the `fetch` of a client's program. */
-import { errorText, type Guest } from '../../../../sim/guest/index.ts';
+import { errorText, type Guest } from '../../../../sim/programs/index.ts';
 import { supervisorOf } from '../../../../sim/supervisor.ts';
 import { RouteError } from '../http-calls.ts';
 import { MissingSecret, type Signer } from '../signing.ts';

@@ -1,0 +1,68 @@
+/** Turns a confirmed failure of a race test into a violation or a warning, unless it is accepted. */
+import { keyOfMistake, type Described } from '../../../../properties/backends/atomic/findings.ts';
+import { withEditLine } from '../../../../properties/programs/edit-line.ts';
+import type { Finding, Warning } from '../../../../properties/finding.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
+import { warningsField } from '../../../../reports/result/released-names.ts';
+import type { SeedResult } from '../../../engine/run/run-contract.ts';
+import type { Settings } from '../plan/options.ts';
+import { ID } from '../plan/task.ts';
+import { requestsIn, type PlannedCall, type Request, type Trial } from '../plan/trial.ts';
+import type { Verdict } from '../search/kind.ts';
+import { editsNeeded } from './needed-edits.ts';
+import { withoutSecrets } from './secrets.ts';
+
+/** Adds a finding to the result of its run: as a violation, or as a warning, unless it is accepted. */
+export function withFound(
+  result: SeedResult,
+  { described, isHarmful }: Extract<Verdict, { state: 'found' }>,
+  trial: Trial,
+  settings: Settings,
+  walk: readonly PlannedCall[],
+): SeedResult {
+  const { name, violation } = described;
+  const { data } = violation.mistake;
+  if (settings.exceptsFinding(name, data)) return result;
+  const toAccept = optionLine('except', data.length === 0 ? name : `${name}: ${data.join(', ')}`);
+  const requests = requestsIn(trial.case.parties);
+  const callers = requests.flatMap(({ route, call }) => [route, call]);
+  const finding = withEditLine(findingOf(described, result, requests), editsNeeded(walk, trial.case));
+  if (isHarmful || settings.isRule([name, ...callers])) {
+    const acceptLine = `To accept it: ${toAccept}`;
+    const details = [...(finding.details ?? []), acceptLine];
+    return { ...result, findings: [{ ...finding, details, acceptLine }] };
+  }
+  const warning: Warning = {
+    finding,
+    subject: keyOfMistake(violation.mistake),
+    toRule: optionLine('rule', name),
+    toSilence: toAccept,
+  };
+  return { ...result, ...warningsField([warning]) };
+}
+
+export function optionLine(option: 'except' | 'rule', text: string): string {
+  return `atomicCalls({ ${option}: ['${text.replaceAll(/['\\]/g, '\\$&')}'] })`;
+}
+
+function findingOf(
+  { violation }: Described,
+  { virtualUs, events }: SeedResult,
+  requests: readonly Request[],
+): Finding {
+  const evidence = firstOfEach(violation.evidence ?? [], (piece) => JSON.stringify(piece));
+  const nodes = [...new Set(evidence.map(({ node }) => node))].sort((a, b) => a - b);
+  const { message, trial, details } = violation;
+  const shown = withoutSecrets(
+    { message, evidence, ...(trial && { trial }), ...(details && { details }) },
+    requests,
+  );
+  return {
+    ...violation,
+    ...shown,
+    property: ID,
+    at: evidence.at(-1)?.at ?? virtualUs,
+    seq: events,
+    nodes,
+  };
+}

@@ -1,0 +1,50 @@
+/** The checkers that a scenario of the catalogue gets for what it does, even if it does not list them. */
+import { GIVE_UP_US } from '../../properties/raft/timings.ts';
+import { waitsEnd } from '../../properties/liveness/waits-end.ts';
+import { progressWithTimeForClients } from '../../properties/liveness/progress.ts';
+import type { Property } from '../../properties/property.ts';
+import { caughtUpFirst } from '../../properties/raft/caught-up-first.ts';
+import { commitsAcknowledged } from '../../properties/raft/commits-acknowledged.ts';
+import { deadWaiterPassedOver } from '../../properties/locks/dead-waiter-passed-over.ts';
+import { barrierNotLate } from '../../properties/barriers/barrier-not-late.ts';
+import { deadlineNotLate } from '../../properties/sessions/deadline-not-late.ts';
+import { fifoGrants } from '../../properties/locks/fifo-grants.ts';
+import { sessionKept } from '../../properties/sessions/session-kept.ts';
+import { waitNotEarly } from '../../properties/locks/wait-not-early.ts';
+import { readsConfirmed } from '../../properties/raft/reads-confirmed.ts';
+import { repairAbstains } from '../../properties/raft/repair-abstains.ts';
+import { replicationAdvances } from '../../properties/raft/replication-advances.ts';
+import { reportedAtEnd } from '../../properties/raft/reported-at-end.ts';
+import { votersWait } from '../../properties/raft/voters-wait.ts';
+import { goalsOf } from '../../reports/result/released-names.ts';
+import type { Scenario } from '../engine/author/scenario.ts';
+
+/** A stored repro of the scenario must still reach the violation that it was made for. */
+function reportingAtEnd(property: Property): Property {
+  return {
+    ...property,
+    watch: (context) => reportedAtEnd(context, (fail) => property.watch({ ...context, fail }).on),
+  };
+}
+
+export function impliedCheckers(scenario: Scenario): readonly Property[] {
+  const { properties, faults, spec } = scenario;
+  const goals = goalsOf(scenario);
+  const heals = spec?.healMs !== undefined;
+  const transfers = goals.some(({ name }) => name === 'leadership-transferred');
+  const damages = faults.some((fault) => fault.damages === true);
+  const implied = [
+    ...(heals ? [progressWithTimeForClients(GIVE_UP_US)] : []),
+    // Where sessions must end in time, they must not end without a cause, either.
+    ...(properties.includes(deadlineNotLate) ? [sessionKept] : []),
+    ...(properties.includes(fifoGrants) || properties.includes(barrierNotLate) ? [waitsEnd] : []),
+    ...(properties.includes(waitNotEarly) ? [deadWaiterPassedOver] : []),
+    ...(transfers ? [reportingAtEnd(caughtUpFirst)] : []),
+    ...(damages ? [reportingAtEnd(repairAbstains)] : []),
+    replicationAdvances,
+    commitsAcknowledged,
+    votersWait,
+    readsConfirmed,
+  ];
+  return implied.filter(({ id }) => !properties.some((listed) => listed.id === id));
+}

@@ -1,0 +1,172 @@
+/**
+ * Tells the checkers which requests reach each replica, and how it responds. It reads the network instead of
+ * asking the replica, because a replica that drops a request would not report it either.
+ */
+import type { ClientMessage, Hello, Refusal, ReplyMessage, Welcome } from '../../core/client-messages.ts';
+import type { GroupMessage } from '../../core/groups/host.ts';
+import type { GroupsMessage } from '../../core/groups/post.ts';
+import { isPoll } from '../../core/machine/queries.ts';
+import type { TrafficObservation } from '../../core/observe-traffic.ts';
+import type { Envelope } from '../../core/observe.ts';
+import type { RaftMessage } from '../../core/raft/messages.ts';
+import { errorOf } from '../../properties/liveness/excuses.ts';
+import { madeAt } from '../../properties/map-entries.ts';
+import type { MessageTap } from '../../sim/message-tap.ts';
+
+type Response = Welcome | ReplyMessage | Refusal;
+type Attempt = Exclude<ClientMessage, Hello | Response>;
+type Message = ClientMessage | RaftMessage | GroupMessage | GroupsMessage;
+type Show = (observation: TrafficObservation, envelope: Envelope) => void;
+
+/** A replica cannot tell an attempt from a copy once so many later ones have overtaken it. */
+const OVERTAKEN_MAX = 128;
+/** More hosts than any world has. */
+const HOSTS_BOUND = 65_536;
+/** A `hello` has no attempt of its own. A response to any of them serves the client. */
+const HELLO_ATTEMPT = -1;
+
+/** The attempts of one client at one replica. */
+interface Link {
+  /** Those of which no copy has arrived yet. */
+  readonly underWay: Set<number>;
+  highestArrived: number;
+}
+
+/** One host's part in one group. */
+interface Member {
+  /** The latest boot in which it has sent anything. A replica is deaf until its recovered log is durable. */
+  readyBoot: number;
+  /** By client. */
+  readonly links: Link[];
+}
+
+export class ReplicaTap implements MessageTap {
+  readonly #show: Show;
+  readonly #members = new Map<number, Member>();
+
+  constructor(show: Show) {
+    this.#show = show;
+  }
+
+  sent(to: number, message: unknown, e: Envelope): void {
+    const m = message as Message;
+    switch (m.type) {
+      case 'groups':
+        return m.messages.forEach((one) => this.sent(to, one, e));
+      case 'group':
+        e.group = m.group;
+        return this.sent(to, m.message, e);
+      case 'heartbeat':
+      case 'heartbeatReply':
+        this.#member(e.group, e.node).readyBoot = e.boot;
+        return;
+      case 'request':
+      case 'read':
+      case 'transfer':
+      case 'members':
+      case 'change':
+        this.#link(e.group, to, e.node).underWay.add(m.attempt);
+        return;
+      case 'welcome':
+      case 'reply':
+      case 'refusal':
+        return this.#show(answerOf(to, m), e);
+      default:
+    }
+  }
+
+  clientSent(message: unknown, e: Envelope): void {
+    const renewal = renewalTriedBy(message as Message);
+    if (renewal !== null) this.#show(renewal, e);
+  }
+
+  delivered(from: number, message: unknown, e: Envelope): void {
+    const m = message as Message;
+    switch (m.type) {
+      case 'groups':
+        return m.messages.forEach((one) => this.delivered(from, one, e));
+      case 'group':
+        e.group = m.group;
+        return this.delivered(from, m.message, e);
+      case 'heartbeat':
+        if (this.#isReady(e)) this.#show({ kind: 'heartbeatArrived', leader: from, term: m.term }, e);
+        return;
+      case 'hello':
+        if (this.#isReady(e)) this.#show(arrivalOf(from, m), e);
+        return;
+      case 'request':
+      case 'read':
+      case 'transfer':
+      case 'members':
+      case 'change':
+        return this.#arrived(from, m, e);
+      default:
+    }
+  }
+
+  #arrived(client: number, m: Attempt, e: Envelope): void {
+    const link = this.#link(e.group, e.node, client);
+    const isFirstCopy = link.underWay.delete(m.attempt);
+    link.highestArrived = Math.max(link.highestArrived, m.attempt);
+    if (isFirstCopy && m.boot === e.boot && m.attempt > link.highestArrived - OVERTAKEN_MAX)
+      this.#show(arrivalOf(client, m), e);
+  }
+
+  #isReady({ group, node, boot }: Envelope): boolean {
+    return this.#member(group, node).readyBoot === boot;
+  }
+
+  #member(group: number, host: number): Member {
+    return madeAt(this.#members, group * HOSTS_BOUND + host, () => ({ readyBoot: 0, links: [] }));
+  }
+
+  #link(group: number, server: number, client: number): Link {
+    const { links } = this.#member(group, server);
+    links[client] ??= { underWay: new Set(), highestArrived: 0 };
+    return links[client];
+  }
+}
+
+/** Each request of a session renews it, and a `hello` comes before one. */
+export function renewalTriedBy(m: Message): TrafficObservation | null {
+  if (m.type === 'hello') return { kind: 'renewalTried', session: null };
+  const { session } = (m.type === 'request' ? (m.command ?? {}) : {}) as { readonly session?: number };
+  return session === undefined ? null : { kind: 'renewalTried', session };
+}
+
+function arrivalOf(client: number, m: Attempt | Hello): TrafficObservation {
+  return {
+    kind: 'attemptArrived',
+    client,
+    attempt: m.type === 'hello' ? HELLO_ATTEMPT : m.attempt,
+    type: m.type === 'request' ? 'write' : m.type,
+    patienceUs: m.type === 'change' ? m.withinUs : 0,
+    watched: m.type === 'read' && isPoll(m.op) ? m.op : null,
+    voters: m.type === 'change' ? m.voters : undefined,
+  };
+}
+
+function answerOf(client: number, m: Response): TrafficObservation {
+  const kind = 'attemptAnswered';
+  if (m.type === 'welcome')
+    return { kind, client, attempt: HELLO_ATTEMPT, how: 'final', code: '', leader: m.leader };
+  const { attempt } = m;
+  if (m.type === 'reply')
+    return {
+      kind,
+      client,
+      attempt,
+      how: saysToWait(m.value) ? 'waits' : 'final',
+      code: errorOf(m.value),
+      leader: null,
+    };
+  const { code } = m;
+  // A replica finds out that a watch is behind only by serving it.
+  const how = code === 'WATCH_BEHIND' ? 'final' : 'declined';
+  return { kind, client, attempt, how, code, leader: code === 'NOT_LEADER' ? m.leader : null };
+}
+
+function saysToWait(value: unknown): boolean {
+  const reply = value as { readonly queued?: unknown; readonly waiting?: unknown } | null | undefined;
+  return reply?.queued === true || reply?.waiting === true;
+}
