@@ -8,7 +8,7 @@ import { fewThreads, forShortTests, forSweeps } from './dev/build/v8-flags.ts';
 
 /** Tests that change their process: its working directory, its standard output, or the library of Node. */
 const changeProcess = [
-  'scenarios/cli/check.test.ts',
+  'scenarios/cli/check/check.test.ts',
   // This test finds what is left in its process.
   'scenarios/engine/run/leak-detector.test.ts',
   // This test needs built-in classes that no program of another test has changed.
@@ -37,7 +37,7 @@ const longTimeouts = { testTimeout: longTestMs, hookTimeout: longTestMs };
 
 const globalSetup = [
   'scenarios/engine/page/browser-folder.test-support.ts',
-  'scenarios/cli/installed-copy.test-support.ts',
+  'scenarios/cli/tests/installed-copy.test-support.ts',
 ];
 
 /**

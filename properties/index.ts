@@ -43,7 +43,7 @@ export { barrierNotLate } from './barriers/barrier-not-late.ts';
 export { barrierOneOutcome } from './barriers/barrier-one-outcome.ts';
 export { cascadeOrder } from './barriers/cascade-order.ts';
 export { causality } from './keys/causality.ts';
-export { changeAnswers } from './raft/change-answers.ts';
+export { changeAnswers } from './raft/members/change-answers.ts';
 export { committedDurable } from './raft/committed-durable.ts';
 export { deadlineNotLate } from './sessions/deadline-not-late.ts';
 export { electionSafety } from './raft/election-safety.ts';
@@ -64,7 +64,7 @@ export { noStaleWrite } from './locks/no-stale-write.ts';
 export { processAlive } from './process-alive.ts';
 export { stateMachineSafety } from './raft/state-machine-safety.ts';
 export { voteOnce } from './raft/vote-once.ts';
-export { configurationOrder } from './raft/configuration-order.ts';
+export { configurationOrder } from './raft/members/configuration-order.ts';
 export { waitNotEarly } from './locks/wait-not-early.ts';
 export { workUnderLease } from './locks/work-under-lease.ts';
 export { agentProperties, barrierProperties, lockProperties, raftSafety } from './built-in.ts';
@@ -99,7 +99,7 @@ export { HistoryRecorder, type Operation, type RecordedOperation, type Waited } 
 export * from './history/consistency/how-far.ts';
 export * from './history/consistency/sequential.ts';
 export * from './history/consistency/session-guarantees.ts';
-export type { LinearizablePrefix } from './history/linearizability/explain.ts';
+export type { LinearizablePrefix } from './history/linearizability/explain/explain.ts';
 export * from './history/linearizability/check.ts';
 export * from './history/linearizability/first-value.ts';
 export * from './history/linearizability/history-check.ts';
@@ -109,16 +109,16 @@ export type { AnyModel, Model } from './history/linearizability/model.ts';
 export type { FirstValueRules, HistoryRules } from './history/linearizability/history-rules.ts';
 export type { HindsightRules, Reaches, SearchHints } from './history/linearizability/search-hints.ts';
 export * from './history/linearizability/models/any-register.ts';
-export * from './history/linearizability/models/barrier.ts';
-export type { BarrierOp, BarrierRequest } from './history/linearizability/models/barrier-history.ts';
+export * from './history/linearizability/models/barriers/barrier.ts';
+export type { BarrierOp, BarrierRequest } from './history/linearizability/models/barriers/barrier-history.ts';
 export type {
   BarrierMember,
   BarrierNow,
   BarrierTerms,
   BarrierTree,
-} from './history/linearizability/models/barrier-tree.ts';
+} from './history/linearizability/models/barriers/barrier-tree.ts';
 export * from './history/linearizability/models/siblings.ts';
-export * from './history/linearizability/models/lock.ts';
+export * from './history/linearizability/models/locks/lock.ts';
 export * from './history/linearizability/models/cas-register.ts';
 export * from './history/linearizability/models/counter.ts';
 export { etcd } from './history/linearizability/models/etcd/etcd.ts';
@@ -134,30 +134,30 @@ export type {
   EtcdTransactionStep,
   EtcdValue,
 } from './history/linearizability/models/etcd/requests.ts';
-export * from './history/linearizability/models/fenced-mutex.ts';
+export * from './history/linearizability/models/locks/fenced-mutex.ts';
 export { BadModel } from './history/linearizability/bad-model.ts';
 export { BadOperation, type Keyed } from './history/linearizability/models/keyed.ts';
 export * from './history/linearizability/models/kv.ts';
 export type { Ahead } from './history/linearizability/models/kv-ahead.ts';
-export * from './history/linearizability/models/leased-lock.ts';
-export * from './history/linearizability/models/mutex.ts';
-export type { Owned } from './history/linearizability/models/owned.ts';
-export * from './history/linearizability/models/owned-mutex.ts';
-export * from './history/linearizability/models/queue.ts';
-export type { EnqueueInterval, Queued } from './history/linearizability/models/queue-order.ts';
-export { reentrantMutex, reentrantMutexOf } from './history/linearizability/models/reentrant-mutex.ts';
+export * from './history/linearizability/models/locks/leased-lock.ts';
+export * from './history/linearizability/models/locks/mutex.ts';
+export type { Owned } from './history/linearizability/models/locks/owned.ts';
+export * from './history/linearizability/models/locks/owned-mutex.ts';
+export * from './history/linearizability/models/collections/queue.ts';
+export type { EnqueueInterval, Queued } from './history/linearizability/models/collections/queue-order.ts';
+export { reentrantMutex, reentrantMutexOf } from './history/linearizability/models/locks/reentrant-mutex.ts';
 export type {
   ReentrantMutexOp,
   ReentrantMutexState,
-} from './history/linearizability/models/reentrant-mutex.ts';
-export * from './history/linearizability/models/semaphore.ts';
-export * from './history/linearizability/models/set.ts';
-export type { Counted, CountedState, Group } from './history/linearizability/models/set-counted.ts';
-export * from './history/linearizability/models/stack.ts';
-export type { Item, Put } from './history/linearizability/models/taken.ts';
+} from './history/linearizability/models/locks/reentrant-mutex.ts';
+export * from './history/linearizability/models/locks/semaphore.ts';
+export * from './history/linearizability/models/collections/set.ts';
+export type { Counted, CountedState, Group } from './history/linearizability/models/collections/set-counted.ts';
+export * from './history/linearizability/models/collections/stack.ts';
+export type { Item, Put } from './history/linearizability/models/collections/taken.ts';
 export * from './history/linearizability/models/transactions.ts';
-export * from './history/linearizability/models/unordered-queue.ts';
-export type { Presence } from './history/linearizability/models/unordered-queue-ahead.ts';
+export * from './history/linearizability/models/collections/unordered-queue.ts';
+export type { Presence } from './history/linearizability/models/collections/unordered-queue-ahead.ts';
 export * from './history/linearizability/models/versioned-register.ts';
 export {
   builtInModels,

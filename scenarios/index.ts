@@ -68,45 +68,45 @@ export type { ReplicaParts, ReplicaSystem } from './replica/replica-system.ts';
 export type { Group } from '../core/groups/host.ts';
 
 /* The testbed: faults. */
-export { lateAnswers, lostAnswers } from '../sim/nemesis/answers.ts';
-export type { AnswerOptions } from '../sim/nemesis/answers.ts';
-export { repeatedCalls } from '../sim/nemesis/repeated-calls.ts';
-export type { RepeatOptions } from '../sim/nemesis/repeated-calls.ts';
-export type { Only } from '../sim/nemesis/only.ts';
-export { resets, silentConnections, splitWrites, startTrouble } from '../sim/nemesis/connections.ts';
-export type { ConnectionOptions } from '../sim/nemesis/connections.ts';
-export { dnsFailures, newAddresses } from '../sim/nemesis/names.ts';
-export { childKills } from '../sim/nemesis/children.ts';
-export { clientFaults } from '../sim/nemesis/clients.ts';
-export { driftingClocks, jumpingWallClocks } from '../sim/nemesis/clocks.ts';
-export { crashes, majorityRestarts, minorityRestarts, outages } from '../sim/nemesis/crashes.ts';
-export { deployments } from '../sim/nemesis/deployments.ts';
-export type { DeploymentOptions } from '../sim/nemesis/deployments.ts';
-export { diskStalls, readErrors, writeErrors } from '../sim/nemesis/disk-io.ts';
-export { damage, fsyncErrors, fullDisks, rottingSnapshots } from '../sim/nemesis/disk-trouble.ts';
-export { fsyncStalls, isolatedStalledLeaders } from '../sim/nemesis/disks.ts';
-export { slowStatements } from '../sim/nemesis/statements.ts';
-export type { SlowStatementOptions } from '../sim/nemesis/statements.ts';
-export { hiccups } from '../sim/nemesis/hiccups.ts';
-export type { HiccupOptions } from '../sim/nemesis/hiccups.ts';
+export { lateAnswers, lostAnswers } from '../sim/faults/nemesis/answers.ts';
+export type { AnswerOptions } from '../sim/faults/nemesis/answers.ts';
+export { repeatedCalls } from '../sim/faults/nemesis/repeated-calls.ts';
+export type { RepeatOptions } from '../sim/faults/nemesis/repeated-calls.ts';
+export type { Only } from '../sim/faults/nemesis/only.ts';
+export { resets, silentConnections, splitWrites, startTrouble } from '../sim/faults/nemesis/connections.ts';
+export type { ConnectionOptions } from '../sim/faults/nemesis/connections.ts';
+export { dnsFailures, newAddresses } from '../sim/faults/nemesis/names.ts';
+export { childKills } from '../sim/faults/nemesis/children.ts';
+export { clientFaults } from '../sim/faults/nemesis/clients.ts';
+export { driftingClocks, jumpingWallClocks } from '../sim/faults/nemesis/clocks.ts';
+export { crashes, majorityRestarts, minorityRestarts, outages } from '../sim/faults/nemesis/crashes.ts';
+export { deployments } from '../sim/faults/nemesis/deployments.ts';
+export type { DeploymentOptions } from '../sim/faults/nemesis/deployments.ts';
+export { diskStalls, readErrors, writeErrors } from '../sim/faults/nemesis/disk-io.ts';
+export { damage, fsyncErrors, fullDisks, rottingSnapshots } from '../sim/faults/nemesis/disk-trouble.ts';
+export { fsyncStalls, isolatedStalledLeaders } from '../sim/faults/nemesis/disks.ts';
+export { slowStatements } from '../sim/faults/nemesis/statements.ts';
+export type { SlowStatementOptions } from '../sim/faults/nemesis/statements.ts';
+export { hiccups } from '../sim/faults/nemesis/hiccups.ts';
+export type { HiccupOptions } from '../sim/faults/nemesis/hiccups.ts';
 export {
   duplicatingLinks,
   flappingLinks,
   lossyLinks,
   reorderingLinks,
   slowLinks,
-} from '../sim/nemesis/links.ts';
-export type { LinkOptions } from '../sim/nemesis/links.ts';
-export { partitions } from '../sim/nemesis/partitions.ts';
-export type { PartitionKinds } from '../sim/nemesis/partitions.ts';
-export { leaderChurn } from '../sim/nemesis/leader-churn.ts';
-export { raftFaults } from '../sim/nemesis/raft-faults.ts';
-export type { RaftFaultsOptions } from '../sim/nemesis/raft-faults.ts';
-export { pauses } from '../sim/nemesis/pauses.ts';
-export { storm } from '../sim/nemesis/storm.ts';
-export type { Span, StormKind } from '../sim/nemesis/storm.ts';
+} from '../sim/faults/nemesis/links.ts';
+export type { LinkOptions } from '../sim/faults/nemesis/links.ts';
+export { partitions } from '../sim/faults/nemesis/partitions.ts';
+export type { PartitionKinds } from '../sim/faults/nemesis/partitions.ts';
+export { leaderChurn } from '../sim/faults/nemesis/leader-churn.ts';
+export { raftFaults } from '../sim/faults/nemesis/raft-faults.ts';
+export type { RaftFaultsOptions } from '../sim/faults/nemesis/raft-faults.ts';
+export { pauses } from '../sim/faults/nemesis/pauses.ts';
+export { storm } from '../sim/faults/nemesis/storm.ts';
+export type { Span, StormKind } from '../sim/faults/nemesis/storm.ts';
 export { faultPhaseUsOf } from '../sim/released-names.ts';
-export { hosts, matched, selected } from '../sim/targets.ts';
+export { hosts, matched, selected } from '../sim/faults/targets.ts';
 
 /* The testbed: properties. */
 export {
@@ -212,9 +212,9 @@ export { verifySeed } from './engine/run/verify-run.ts';
 export type { Verification } from './engine/run/verify-run.ts';
 export type { Envelope, Observation } from '../core/observe.ts';
 export type { Codec, Ports, Process, Random } from '../core/ports.ts';
-export type { DamageKind } from '../sim/disk-damage.ts';
-export type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis, Selectors } from '../sim/faults.ts';
-export type { AnsweredRequest } from '../sim/request-match.ts';
+export type { DamageKind } from '../sim/disk/damage.ts';
+export type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis, Selectors } from '../sim/faults/faults.ts';
+export type { AnsweredRequest } from '../sim/faults/request-match.ts';
 export type { CallToRepeat } from '../core/ports.ts';
 
 /* The testbed: record and check the history of a running system. */
@@ -246,9 +246,9 @@ export type { BarrierOptions, CardOptions, ElectionOptions, LockOptions } from '
 export { atEnd } from './engine/author/at-end.ts';
 export type { AtEndOptions } from './engine/author/at-end.ts';
 export type { AtEndProperty } from './engine/author/at-end.ts';
-export { calls } from './programs/services/calls.ts';
-export type { CallContext, CallFields, CallsOptions } from './programs/services/calls.ts';
-export { combined } from './programs/services/combined.ts';
+export { calls } from './programs/services/clients/calls.ts';
+export type { CallContext, CallFields, CallsOptions } from './programs/services/clients/calls.ts';
+export { combined } from './programs/services/clients/combined.ts';
 export * from './programs/servers/balancer.ts';
 export * from './programs/servers/mongodb.ts';
 export * from './programs/servers/postgres.ts';
@@ -265,7 +265,7 @@ export type {
   ServicesOptionsWithClient,
   SetupJob,
 } from './programs/services/services.ts';
-export type { ComputeHeaders, HeadersOption, OutgoingRequest } from './programs/services/signing.ts';
+export type { ComputeHeaders, HeadersOption, OutgoingRequest } from './programs/services/clients/signing.ts';
 export type { CommandAnswer, CommandCall, CommandStub } from '../sim/programs/index.ts';
 
 /* Backends, which are tested without assertions. */

@@ -9,20 +9,20 @@ export { protocol } from './engine/author/protocol.ts';
 export { withConnections } from './engine/author/with-connections.ts';
 export { mix } from './engine/author/workload.ts';
 export { scenario } from './programs/scenario.ts';
-export { clientFaults } from '../sim/nemesis/clients.ts';
-export { driftingClocks, jumpingWallClocks } from '../sim/nemesis/clocks.ts';
-export { crashes, majorityRestarts, minorityRestarts, outages } from '../sim/nemesis/crashes.ts';
-export { fsyncStalls } from '../sim/nemesis/disks.ts';
+export { clientFaults } from '../sim/faults/nemesis/clients.ts';
+export { driftingClocks, jumpingWallClocks } from '../sim/faults/nemesis/clocks.ts';
+export { crashes, majorityRestarts, minorityRestarts, outages } from '../sim/faults/nemesis/crashes.ts';
+export { fsyncStalls } from '../sim/faults/nemesis/disks.ts';
 export {
   duplicatingLinks,
   flappingLinks,
   lossyLinks,
   reorderingLinks,
   slowLinks,
-} from '../sim/nemesis/links.ts';
-export { partitions } from '../sim/nemesis/partitions.ts';
-export { pauses } from '../sim/nemesis/pauses.ts';
-export { hosts, matched, selected } from '../sim/targets.ts';
+} from '../sim/faults/nemesis/links.ts';
+export { partitions } from '../sim/faults/nemesis/partitions.ts';
+export { pauses } from '../sim/faults/nemesis/pauses.ts';
+export { hosts, matched, selected } from '../sim/faults/targets.ts';
 export { linearizable } from '../properties/history/linearizability/linearizable.ts';
 export { progress } from '../properties/liveness/progress.ts';
 export { property } from '../properties/fold.ts';

@@ -4,7 +4,7 @@
  */
 import { Scheduler } from './scheduler.ts';
 import type { Entry } from './scheduler.ts';
-import { streamOf } from './random.ts';
+import { streamOf } from './random/random.ts';
 import { Trace } from './trace.ts';
 
 /** The number of entries in the queue at any time. */

@@ -3,7 +3,7 @@
  * disk, clients read it.
  */
 import type { Codec, Envelope, Observation, Ports, Process } from '../core/ports.ts';
-import type { Fault } from './faults.ts';
+import type { Fault } from './faults/faults.ts';
 import type { Episode, WorldPlan } from './plan.ts';
 import { World } from './world.ts';
 import type { WorldSpec } from './world.ts';

@@ -1,7 +1,7 @@
 /** The class that `stormglass/sim` exports: the event loop of `world.ts`, and methods that releases had. */
-import type { AnsweredRequest } from './request-match.ts';
+import type { AnsweredRequest } from './faults/request-match.ts';
 import { listData, storeOf } from './server-data.ts';
-import { statementStopped, statementTaken } from './statement-triggers.ts';
+import { statementStopped, statementTaken } from './faults/statement-triggers.ts';
 import type { Store } from './store.ts';
 import { World as EventLoop } from './world.ts';
 

@@ -10,15 +10,15 @@
  */
 import type { Observation, Ports, Process } from '../core/ports.ts';
 import type { HostClock } from './clocks.ts';
-import type { SimDisk } from './disk.ts';
-import { HeldStatements } from './held-statements.ts';
-import { Hiccups } from './hiccups.ts';
-import { stateOf } from './random.ts';
-import type { Stream, Streams } from './random.ts';
-import type { Detail, Probe } from './steering.ts';
+import type { SimDisk } from './disk/disk.ts';
+import { HeldStatements } from './faults/held-statements.ts';
+import { Hiccups } from './faults/hiccups.ts';
+import { stateOf } from './random/random.ts';
+import type { Stream, Streams } from './random/random.ts';
+import type { Detail, Probe } from './faults/steering.ts';
 import type { Supervisor } from './supervisor.ts';
 import type { HostTimers } from './timers.ts';
-import { HostTouches } from './touches.ts';
+import { HostTouches } from './faults/touches.ts';
 
 /** The world has no host with this number. */
 export class NoSuchNodeError extends Error {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Ports, Process } from '../core/ports.ts';
 import { Chatter, planOf, ran } from './chatter.test-support.ts';
-import { restCutOff } from './nemesis/partitions.ts';
+import { restCutOff } from './faults/nemesis/partitions.ts';
 
 /** Five servers; the plan heals 0, 1 and 2 first. */
 const plan = planOf({

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Network } from './network.ts';
 import type { Decision, NetworkPlan } from './plan.ts';
-import { Streams } from './random.ts';
+import { Streams } from './random/random.ts';
 
 const calm: NetworkPlan = {
   delay: { minUs: 300, maxUs: 1_000, tailPpm: 20_000, tailMaxUs: 20_000 },

@@ -12,13 +12,13 @@
  * the fate of message n of a link does not depend on anything else, and a replay can freeze it by its name,
  * (link, n).
  */
-import type { LinkQuality } from './faults.ts';
+import type { LinkQuality } from './faults/faults.ts';
 import type { Decision, NetworkPlan } from './plan.ts';
-import { amountBelow, delayOf, delayTable, drawFrom, thresholdOf } from './distributions.ts';
-import type { DelayTable } from './distributions.ts';
-import type { Stream, Streams } from './random.ts';
-import { LinkTouches } from './touches.ts';
-import type { Touch } from './touches.ts';
+import { amountBelow, delayOf, delayTable, drawFrom, thresholdOf } from './random/distributions.ts';
+import type { DelayTable } from './random/distributions.ts';
+import type { Stream, Streams } from './random/random.ts';
+import { LinkTouches } from './faults/touches.ts';
+import type { Touch } from './faults/touches.ts';
 
 const TWO_32 = 4294967296;
 /** Maximum time that reordering holds a message back, if the plan does not say. */

@@ -3,7 +3,7 @@
  * of a link. Users' code and repro files depend on those names, so they stay. All other source uses the
  * functions here.
  */
-import type { FaultControl, LinkQuality } from './faults.ts';
+import type { FaultControl, LinkQuality } from './faults/faults.ts';
 
 /** The phases of a plan, or the context in which a fault or a workload draws. */
 export interface WithFaultPhase {

@@ -4,8 +4,8 @@ import { constants } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { DiskError } from '../ports.ts';
-import { adviceAfter } from './disk-advice.ts';
-import { FileDisk } from './file-disk.ts';
+import { adviceAfter } from './folder/disk-advice.ts';
+import { FileDisk } from './folder/file-disk.ts';
 import { RealGroup } from './real-group.test-support.ts';
 
 let group: RealGroup;

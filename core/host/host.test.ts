@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { replicaCodec } from '../codec.ts';
 import { limits } from '../errors.ts';
-import { FileDisk } from './file-disk.ts';
-import { decodeHandshake, encodeHandshake, protocolVersion } from './handshake.ts';
-import type { Greeting } from './handshake.ts';
+import { FileDisk } from './folder/file-disk.ts';
+import { decodeHandshake, encodeHandshake, protocolVersion } from './network/handshake.ts';
+import type { Greeting } from './network/handshake.ts';
 import { RealGroup } from './real-group.test-support.ts';
 
 /**

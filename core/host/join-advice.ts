@@ -1,8 +1,8 @@
 /** Tells the operator what a replica that wants to join is waiting for. */
-import type { GroupMember, GroupMembers } from './group-members.ts';
+import type { GroupMember, GroupMembers } from './client/group-members.ts';
 import { parseMemberList } from './member-list.ts';
-import { usualCluster } from './network.ts';
-import type { NetworkOptions } from './network.ts';
+import { usualCluster } from './network/network.ts';
+import type { NetworkOptions } from './network/network.ts';
 
 export interface Joiner extends NetworkOptions {
   readonly address: string;

@@ -6,8 +6,8 @@
 import type { ToldMembers } from '../client-messages.ts';
 import { isSameWish } from '../raft/members.ts';
 import type { Wish } from '../raft/members.ts';
-import { parseAddress, showAddress } from './address.ts';
-import type { Address } from './address.ts';
+import { parseAddress, showAddress } from './network/address.ts';
+import type { Address } from './network/address.ts';
 
 export type Addresses = ReadonlyMap<number, Address>;
 

@@ -4,12 +4,12 @@ import { levels } from '../level.ts';
 import { nobody } from '../raft/members.ts';
 import type { Members, Wish } from '../raft/members.ts';
 import type { MemberHosts } from '../replica/options.ts';
-import { isLoopback, parseAddress, showAddress } from './address.ts';
-import type { DataFolder } from './data-folder.ts';
+import { isLoopback, parseAddress, showAddress } from './network/address.ts';
+import type { DataFolder } from './folder/data-folder.ts';
 import { addressesOf, parseMemberList, showMemberList } from './member-list.ts';
 import type { MemberList } from './member-list.ts';
-import type { Network } from './network.ts';
-import type { Peers } from './peers.ts';
+import type { Network } from './network/network.ts';
+import type { Peers } from './network/peers.ts';
 import { levelOfAddresses, refusalOfLevel, refusalOfMembers } from './refusal-of-members.ts';
 
 interface Parts {

@@ -3,7 +3,7 @@ import type { CoreErrorCode } from '../errors.ts';
 import { levels } from '../level.ts';
 import { isMember } from '../raft/members.ts';
 import type { Members, Wish } from '../raft/members.ts';
-import { isLoopback } from './address.ts';
+import { isLoopback } from './network/address.ts';
 import { HostError } from './host-error.ts';
 import { parseMemberList } from './member-list.ts';
 

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { postgres } from '../../scenarios/programs/servers/postgres.ts';
 import { redis } from '../../scenarios/programs/servers/redis.ts';
-import { calls, type CallContext } from '../../scenarios/programs/services/calls.ts';
+import { calls, type CallContext } from '../../scenarios/programs/services/clients/calls.ts';
 import { services } from '../../scenarios/programs/services/services.ts';
 import { scenario } from '../../scenarios/programs/scenario.ts';
 import type { Scenario, ScenarioSpec } from '../../scenarios/engine/author/scenario.ts';

@@ -81,8 +81,8 @@ const devSingle = [
   'dev/mutants/main',
   'dev/mutants/trial-main',
   'scenarios/engine/input/whole-file',
-  'core/host/data-folder',
-  'core/host/lock-file',
+  'core/host/folder/data-folder',
+  'core/host/folder/lock-file',
 ];
 
 /** The Go files that each build of a user's Go program adds. */

@@ -36,10 +36,10 @@ export const entries = [
   'scenarios/cli/command-line.ts',
   'scenarios/cli/run.ts',
   'scenarios/cli/shrink.ts',
-  'scenarios/cli/inspect.ts',
-  'scenarios/cli/init.ts',
+  'scenarios/cli/replay/inspect.ts',
+  'scenarios/cli/init/init.ts',
   'scenarios/cli/programs/init-raft.ts',
-  'scenarios/cli/list-all.ts',
+  'scenarios/cli/list/list-all.ts',
   'scenarios/cli/vary.ts',
   'scenarios/cli/findings/emit-finding.ts',
   // Benchmarks and fixtures.

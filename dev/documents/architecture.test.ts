@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Scenario } from '../../scenarios/engine/author/scenario.ts';
-import { root } from '../../scenarios/cli/installed-package.test-support.ts';
+import { root } from '../../scenarios/cli/tests/installed-package.test-support.ts';
 import { expectHolds } from '../../scenarios/testing/vitest.ts';
 
 const text = ['ARCHITECTURE.md', 'scenarios/catalogue/add-a-scenario.md']

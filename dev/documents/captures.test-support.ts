@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { root } from '../../scenarios/cli/installed-package.test-support.ts';
+import { root } from '../../scenarios/cli/tests/installed-package.test-support.ts';
 
 export const isRenewing = process.env['RENEW_CAPTURES'] === '1';
 

@@ -2,7 +2,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { program, runNode } from '../../scenarios/cli/installed-package.test-support.ts';
+import { program, runNode } from '../../scenarios/cli/tests/installed-package.test-support.ts';
 import { chromiumPath, testBrowser, whySkipped } from '../../scenarios/engine/page/chromium.test-support.ts';
 import { ampleTime, markedBlocks, projectOf, readPage, recipe } from './manual.test-support.ts';
 import { expectPicture } from './pictures.test-support.ts';

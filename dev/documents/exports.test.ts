@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
-import { root } from '../../scenarios/cli/installed-package.test-support.ts';
+import { root } from '../../scenarios/cli/tests/installed-package.test-support.ts';
 import { allPages, readPage } from './manual.test-support.ts';
 
 /** By name: the text of its tag `@deprecated`, as an editor reads it. */

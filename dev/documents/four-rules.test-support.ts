@@ -1,7 +1,7 @@
 /** Reads the table of rules at the top of README.md. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../scenarios/cli/installed-package.test-support.ts';
+import { root } from '../../scenarios/cli/tests/installed-package.test-support.ts';
 
 interface ReadmeRule {
   readonly name: string;

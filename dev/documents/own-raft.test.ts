@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { root, runNode } from '../../scenarios/cli/installed-package.test-support.ts';
+import { root, runNode } from '../../scenarios/cli/tests/installed-package.test-support.ts';
 import { raftProject } from './own-raft.test-support.ts';
 
 const project = raftProject();

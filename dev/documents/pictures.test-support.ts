@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { root } from '../../scenarios/cli/installed-package.test-support.ts';
+import { root } from '../../scenarios/cli/tests/installed-package.test-support.ts';
 import type { TestBrowser } from '../../scenarios/engine/page/chromium.test-support.ts';
 import { isRenewing } from './captures.test-support.ts';
 

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import MarkdownIt from 'markdown-it';
 import { describe, expect, test } from 'vitest';
-import { root } from '../../scenarios/cli/installed-package.test-support.ts';
+import { root } from '../../scenarios/cli/tests/installed-package.test-support.ts';
 import {
   chromiumPath,
   fragmentOf,

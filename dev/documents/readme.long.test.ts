@@ -2,7 +2,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { root } from '../../scenarios/cli/installed-package.test-support.ts';
+import { root } from '../../scenarios/cli/tests/installed-package.test-support.ts';
 import { chromiumPath, testBrowser } from '../../scenarios/engine/page/chromium.test-support.ts';
 import { expectCaptures, isRenewing } from './captures.test-support.ts';
 import { ampleTime, markedBlocks, projectOf } from './manual.test-support.ts';

@@ -2,7 +2,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { program, runNode } from '../../scenarios/cli/installed-package.test-support.ts';
+import { program, runNode } from '../../scenarios/cli/tests/installed-package.test-support.ts';
 import { examples } from './fixes.test-support.ts';
 import { ampleTime, projectOf, readPage, recipe } from './manual.test-support.ts';
 

@@ -1,6 +1,6 @@
 /** The example of docs/testbed/sim.md. `npm test` builds first. */
 import { expect, test } from 'vitest';
-import { runNode } from '../../scenarios/cli/installed-package.test-support.ts';
+import { runNode } from '../../scenarios/cli/tests/installed-package.test-support.ts';
 import { projectOf } from './manual.test-support.ts';
 
 const project = projectOf(['testbed/sim']);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { root, runNode } from '../../scenarios/cli/installed-package.test-support.ts';
+import { root, runNode } from '../../scenarios/cli/tests/installed-package.test-support.ts';
 import { syncProject } from './sync.test-support.ts';
 
 const project = syncProject();

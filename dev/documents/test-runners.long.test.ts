@@ -5,7 +5,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { runExampleTests } from '../../scenarios/cli/example-tests.test-support.ts';
+import { runExampleTests } from '../../scenarios/cli/init/example-tests.test-support.ts';
 import { expectExcerpt } from './captures.test-support.ts';
 import { projectOf, recipe } from './manual.test-support.ts';
 

@@ -5,7 +5,7 @@
  * because a read misses an acknowledged write.
  */
 import type { Ports, Process } from '../../core/ports.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
 import { property } from '../../properties/fold.ts';
 import { scenario } from '../../scenarios/programs/scenario.ts';
 import type { ClientProcess, Done, System } from '../../scenarios/engine/author/scenario.ts';

@@ -1,6 +1,6 @@
 /** What a mutant is, and which ones a seed draws. */
 import { posix } from 'node:path';
-import { streamOf } from '../../sim/random.ts';
+import { streamOf } from '../../sim/random/random.ts';
 
 /** Lines and columns count from 0, as in Stryker. */
 export interface Position {

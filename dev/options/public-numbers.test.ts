@@ -7,9 +7,9 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { crash } from '../../sim/nemesis/crashes.ts';
-import { startsAt } from '../../sim/nemesis/storm.ts';
-import { streamOf } from '../../sim/random.ts';
+import { crash } from '../../sim/faults/nemesis/crashes.ts';
+import { startsAt } from '../../sim/faults/nemesis/storm.ts';
+import { streamOf } from '../../sim/random/random.ts';
 import * as sg from '../../scenarios/index.ts';
 import { idOf, publicNumbers, type PublicNumber } from './public-numbers.test-support.ts';
 

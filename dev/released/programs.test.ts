@@ -6,7 +6,7 @@ import { cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { installPackage, root, runNode, type Ran } from '../../scenarios/cli/installed-package.test-support.ts';
+import { installPackage, root, runNode, type Ran } from '../../scenarios/cli/tests/installed-package.test-support.ts';
 
 /** Oldest first. A folder holds what is new in its commit, and its programs may import the older ones. */
 const commits = ['fff03b5', '49a797a', 'f16cced', '7ea3cc63', 'cacb7e0e', 'd19394fa', '10affc59', 'd1f40e22', '44b0a04e'];

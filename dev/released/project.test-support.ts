@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readdirSync, realpathSync, renameSync, rmSync } fr
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, onTestFinished } from 'vitest';
-import { installPackage, runWarm, type Ran } from '../../scenarios/cli/installed-package.test-support.ts';
+import { installPackage, runWarm, type Ran } from '../../scenarios/cli/tests/installed-package.test-support.ts';
 
 export interface ReleasedProject {
   /** Runs a command, and gives its output on one line. `command` is split at its spaces, and `last` is not. */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { GroupClient, startReplica } from '../../core/host/index.ts';
-import { installPackage, runNode, runWarm } from '../../scenarios/cli/installed-package.test-support.ts';
+import { installPackage, runNode, runWarm } from '../../scenarios/cli/tests/installed-package.test-support.ts';
 import { freePorts } from '../bench/host/free-ports.ts';
 
 let folder = '';

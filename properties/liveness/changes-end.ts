@@ -6,8 +6,8 @@
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { side, type Evidence, type Violation } from '../finding.ts';
 import type { Handlers, WatchContext } from '../property.ts';
-import { hasCommittedAll, LeaderBook } from '../raft/leader-book.ts';
-import { Members } from '../raft/members.ts';
+import { hasCommittedAll, LeaderBook } from '../raft/replication/leader-book.ts';
+import { Members } from '../raft/members/members.ts';
 import { hostNamer, seconds } from '../words.ts';
 import { onSlowClocks } from './rule.ts';
 

@@ -1,7 +1,7 @@
 /** What all rules of `progress` need to know: which hosts are healed, who leads, and who is a member. */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import type { Watch, WatchContext } from '../property.ts';
-import { Members } from '../raft/members.ts';
+import { Members } from '../raft/members/members.ts';
 import { Readiness } from './readiness.ts';
 
 export interface ServerState {

@@ -7,7 +7,7 @@ import { side } from '../finding.ts';
 import { checkedCount } from '../checked-count.ts';
 import type { Property } from '../property.ts';
 import { hostNamer } from '../words.ts';
-import { Members } from './members.ts';
+import { Members } from './members/members.ts';
 import { reportedAtEnd } from './reported-at-end.ts';
 
 interface Leader {

@@ -22,7 +22,7 @@ import { checkedCount } from '../checked-count.ts';
 import { journalFolder } from '../per-group.ts';
 import { hostNamer } from '../words.ts';
 import { LogBook, type NodeLog } from './log-book.ts';
-import { Members } from './members.ts';
+import { Members } from './members/members.ts';
 import type { Property, Watch, WatchContext } from '../property.ts';
 
 const journalPrefix = `${journalFolder}/`;

@@ -4,7 +4,7 @@ import { reworded } from '../former-messages.ts';
 import type { WatchContext } from '../property.ts';
 import { hostNamer } from '../words.ts';
 import type { Election } from './elections.ts';
-import type { Members } from './members.ts';
+import type { Members } from './members/members.ts';
 
 /** A message shows that its sender acts as the leader, but not that it has won an election. */
 function isMessage({ observation }: Evidence): boolean {

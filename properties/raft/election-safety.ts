@@ -8,7 +8,7 @@ import { madeAt } from '../map-entries.ts';
 import type { Property } from '../property.ts';
 import { noMajority, twoLeaders } from './election-findings.ts';
 import { followElections, type Election } from './elections.ts';
-import { Members } from './members.ts';
+import { Members } from './members/members.ts';
 import { inGroup } from '../from-notes/notes.ts';
 
 /** Checks that a term has one leader, elected by a majority. */

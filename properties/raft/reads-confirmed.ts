@@ -8,7 +8,7 @@ import { checkedCount } from '../checked-count.ts';
 import type { Property } from '../property.ts';
 import { hostNamer, seconds } from '../words.ts';
 import { Leaderships } from './leaderships.ts';
-import { Members } from './members.ts';
+import { Members } from './members/members.ts';
 import { reportedAtEnd } from './reported-at-end.ts';
 import { timingsOf } from './timings.ts';
 

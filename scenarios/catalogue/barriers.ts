@@ -1,8 +1,8 @@
 /** Barriers of all kinds, with participants that crash, leave, come late and reset. */
-import { clientFaults } from '../../sim/nemesis/clients.ts';
-import { crashes } from '../../sim/nemesis/crashes.ts';
-import { lossyLinks, slowLinks } from '../../sim/nemesis/links.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
+import { clientFaults } from '../../sim/faults/nemesis/clients.ts';
+import { crashes } from '../../sim/faults/nemesis/crashes.ts';
+import { lossyLinks, slowLinks } from '../../sim/faults/nemesis/links.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { rounds } from '../replica/barrier-workload.ts';
 import { replica } from '../replica/replica-system.ts';

@@ -9,13 +9,13 @@ import {
   lockProperties,
   raftSafety,
 } from '../../properties/built-in.ts';
-import type { Nemesis } from '../../sim/faults.ts';
-import { clientFaults } from '../../sim/nemesis/clients.ts';
-import { connectionsCut, resets, silentConnections } from '../../sim/nemesis/connections.ts';
-import { crashes } from '../../sim/nemesis/crashes.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
+import type { Nemesis } from '../../sim/faults/faults.ts';
+import { clientFaults } from '../../sim/faults/nemesis/clients.ts';
+import { connectionsCut, resets, silentConnections } from '../../sim/faults/nemesis/connections.ts';
+import { crashes } from '../../sim/faults/nemesis/crashes.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
 import { faultPhaseUsOf } from '../../sim/released-names.ts';
-import { selected } from '../../sim/targets.ts';
+import { selected } from '../../sim/faults/targets.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { busy } from '../replica/connected/busy-workload.ts';
 import { connected } from '../replica/connected/connected-system.ts';

@@ -1,7 +1,7 @@
-import { jumpingWallClocks } from '../../sim/nemesis/clocks.ts';
-import { clientFaults } from '../../sim/nemesis/clients.ts';
-import { crashes } from '../../sim/nemesis/crashes.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
+import { jumpingWallClocks } from '../../sim/faults/nemesis/clocks.ts';
+import { clientFaults } from '../../sim/faults/nemesis/clients.ts';
+import { crashes } from '../../sim/faults/nemesis/crashes.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
 import { smallLimits, withEdges } from '../replica/edge-requests.ts';
 import { conflicts } from '../replica/sibling-workload.ts';
 import { siblingSafety, replicated } from './standards.ts';

@@ -1,4 +1,4 @@
-import { clientFaults } from '../../sim/nemesis/clients.ts';
+import { clientFaults } from '../../sim/faults/nemesis/clients.ts';
 import { rounds } from '../replica/barrier-workload.ts';
 import { scenario } from '../engine/author/define.ts';
 import { lockTurns } from '../replica/lock-workload.ts';

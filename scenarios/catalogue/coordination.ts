@@ -2,13 +2,13 @@
  * Locks, barriers and sessions together: what a restart, a limit or the end of a session does to all of them.
  */
 import { linearizable } from '../../properties/history/linearizability/linearizable.ts';
-import { barrierWithSessionsOf } from '../../properties/history/linearizability/models/barrier.ts';
+import { barrierWithSessionsOf } from '../../properties/history/linearizability/models/barriers/barrier.ts';
 import { deadlineNotLate } from '../../properties/sessions/deadline-not-late.ts';
 import { limitsExact } from '../../properties/limits/limits-exact.ts';
 import { barrierProperties, lockProperties, raftSafety } from '../../properties/built-in.ts';
-import { clientFaults } from '../../sim/nemesis/clients.ts';
-import { crashes, majorityRestarts } from '../../sim/nemesis/crashes.ts';
-import { lossyLinks } from '../../sim/nemesis/links.ts';
+import { clientFaults } from '../../sim/faults/nemesis/clients.ts';
+import { crashes, majorityRestarts } from '../../sim/faults/nemesis/crashes.ts';
+import { lossyLinks } from '../../sim/faults/nemesis/links.ts';
 import { scenario } from '../engine/author/define.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { inTurn, mix } from '../engine/author/workload.ts';

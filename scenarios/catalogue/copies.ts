@@ -1,10 +1,10 @@
 /** Faults of the network and of disks together. */
-import { caughtUpFirst } from '../../properties/raft/caught-up-first.ts';
+import { caughtUpFirst } from '../../properties/raft/members/caught-up-first.ts';
 import { repairAbstains } from '../../properties/raft/repair-abstains.ts';
-import { crashes } from '../../sim/nemesis/crashes.ts';
-import { damage } from '../../sim/nemesis/disk-trouble.ts';
-import { fsyncStalls } from '../../sim/nemesis/disks.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
+import { crashes } from '../../sim/faults/nemesis/crashes.ts';
+import { damage } from '../../sim/faults/nemesis/disk-trouble.ts';
+import { fsyncStalls } from '../../sim/faults/nemesis/disks.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
 import { mix } from '../engine/author/workload.ts';
 import { replica } from '../replica/replica-system.ts';
 import { replicated, safetyAndProgress } from './standards.ts';

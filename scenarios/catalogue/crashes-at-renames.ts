@@ -1,7 +1,7 @@
 /** A name is unsynced for about a millisecond, which crashes at random times hardly ever hit. */
-import type { Nemesis } from '../../sim/faults.ts';
-import { crashAtRename, crashes, powerCutAtRename } from '../../sim/nemesis/crashes.ts';
-import { drawServer } from '../../sim/nemesis/storm.ts';
+import type { Nemesis } from '../../sim/faults/faults.ts';
+import { crashAtRename, crashes, powerCutAtRename } from '../../sim/faults/nemesis/crashes.ts';
+import { drawServer } from '../../sim/faults/nemesis/storm.ts';
 
 const single = crashes({ everyMs: [500, 2_000], downMs: [5, 100], power: 0.6, aimedAtRename: 1 });
 

@@ -1,9 +1,9 @@
 /** Disks that stall, fail, fill up and rot. */
-import { crashes, majorityRestarts, outages } from '../../sim/nemesis/crashes.ts';
-import { readErrors, writeErrors } from '../../sim/nemesis/disk-io.ts';
-import { damage, fsyncErrors, fullDisks, rottingSnapshots } from '../../sim/nemesis/disk-trouble.ts';
-import { fsyncStalls, isolatedStalledLeaders } from '../../sim/nemesis/disks.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
+import { crashes, majorityRestarts, outages } from '../../sim/faults/nemesis/crashes.ts';
+import { readErrors, writeErrors } from '../../sim/faults/nemesis/disk-io.ts';
+import { damage, fsyncErrors, fullDisks, rottingSnapshots } from '../../sim/faults/nemesis/disk-trouble.ts';
+import { fsyncStalls, isolatedStalledLeaders } from '../../sim/faults/nemesis/disks.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { mix } from '../engine/author/workload.ts';
 import { replica } from '../replica/replica-system.ts';

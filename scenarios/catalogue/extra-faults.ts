@@ -3,17 +3,17 @@
  * and they end with the healing. So locks also meet stalled disks, and changes of members meet frozen
  * leaders.
  */
-import type { Nemesis } from '../../sim/faults.ts';
-import { clientFaults } from '../../sim/nemesis/clients.ts';
-import { crash, crashKind, majorityRestarts, powerCut } from '../../sim/nemesis/crashes.ts';
-import { fsyncErrors } from '../../sim/nemesis/disk-trouble.ts';
-import { fsyncStalls } from '../../sim/nemesis/disks.ts';
-import { leaderChurn } from '../../sim/nemesis/leader-churn.ts';
-import { lossyLinks, slowLinks } from '../../sim/nemesis/links.ts';
-import { partitionOneWay, partitions } from '../../sim/nemesis/partitions.ts';
-import { pauses } from '../../sim/nemesis/pauses.ts';
-import { startsAt, storm } from '../../sim/nemesis/storm.ts';
-import { selected } from '../../sim/targets.ts';
+import type { Nemesis } from '../../sim/faults/faults.ts';
+import { clientFaults } from '../../sim/faults/nemesis/clients.ts';
+import { crash, crashKind, majorityRestarts, powerCut } from '../../sim/faults/nemesis/crashes.ts';
+import { fsyncErrors } from '../../sim/faults/nemesis/disk-trouble.ts';
+import { fsyncStalls } from '../../sim/faults/nemesis/disks.ts';
+import { leaderChurn } from '../../sim/faults/nemesis/leader-churn.ts';
+import { lossyLinks, slowLinks } from '../../sim/faults/nemesis/links.ts';
+import { partitionOneWay, partitions } from '../../sim/faults/nemesis/partitions.ts';
+import { pauses } from '../../sim/faults/nemesis/pauses.ts';
+import { startsAt, storm } from '../../sim/faults/nemesis/storm.ts';
+import { selected } from '../../sim/faults/targets.ts';
 import type { ExtraFault } from '../engine/author/scenario.ts';
 import { harmlessFaults } from '../engine/author/harmless-faults.ts';
 import { crashesAtRenames } from './crashes-at-renames.ts';

@@ -4,14 +4,14 @@
  */
 import type { MachineObservation, ReplicaObservation } from '../../core/observe.ts';
 import type { RaftMessage } from '../../core/raft/messages.ts';
-import { oneOf } from '../../sim/distributions.ts';
-import type { DrawContext, EpisodeDraft, Nemesis } from '../../sim/faults.ts';
-import { crash, powerCut } from '../../sim/nemesis/crashes.ts';
-import { isolated } from '../../sim/nemesis/partitions.ts';
-import { pause } from '../../sim/nemesis/pauses.ts';
+import { oneOf } from '../../sim/random/distributions.ts';
+import type { DrawContext, EpisodeDraft, Nemesis } from '../../sim/faults/faults.ts';
+import { crash, powerCut } from '../../sim/faults/nemesis/crashes.ts';
+import { isolated } from '../../sim/faults/nemesis/partitions.ts';
+import { pause } from '../../sim/faults/nemesis/pauses.ts';
 import type { Pattern } from '../../sim/plan.ts';
 import { faultPhaseUsOf } from '../../sim/released-names.ts';
-import { matched } from '../../sim/targets.ts';
+import { matched } from '../../sim/faults/targets.ts';
 
 /** All that a replica can report. The type makes sure that no kind is missing. */
 const reports = Object.keys({

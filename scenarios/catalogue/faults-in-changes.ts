@@ -2,13 +2,13 @@
  * Interrupts changes of the members and transfers of the leadership. A cut link still delivers what is on its
  * way. So a leader is muted one step early: it still hears the responses, and then takes the next step alone.
  */
-import { oneOf } from '../../sim/distributions.ts';
-import type { DrawContext, EpisodeDraft, Nemesis } from '../../sim/faults.ts';
-import { crash, powerCut } from '../../sim/nemesis/crashes.ts';
-import { partitionOneWay } from '../../sim/nemesis/partitions.ts';
+import { oneOf } from '../../sim/random/distributions.ts';
+import type { DrawContext, EpisodeDraft, Nemesis } from '../../sim/faults/faults.ts';
+import { crash, powerCut } from '../../sim/faults/nemesis/crashes.ts';
+import { partitionOneWay } from '../../sim/faults/nemesis/partitions.ts';
 import type { Pattern } from '../../sim/plan.ts';
 import { faultPhaseUsOf } from '../../sim/released-names.ts';
-import { atChange, selected } from '../../sim/targets.ts';
+import { atChange, selected } from '../../sim/faults/targets.ts';
 
 type Draft = EpisodeDraft & { readonly fault: string };
 

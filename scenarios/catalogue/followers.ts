@@ -2,11 +2,11 @@
  * Scenarios for the work that a leader leaves to its followers: reads, leadership itself, snapshots in
  * chunks, a full window.
  */
-import { crashes, outages } from '../../sim/nemesis/crashes.ts';
-import { fsyncStalls } from '../../sim/nemesis/disks.ts';
-import { duplicatingLinks, lossyLinks, reorderingLinks, slowLinks } from '../../sim/nemesis/links.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
-import { pauses } from '../../sim/nemesis/pauses.ts';
+import { crashes, outages } from '../../sim/faults/nemesis/crashes.ts';
+import { fsyncStalls } from '../../sim/faults/nemesis/disks.ts';
+import { duplicatingLinks, lossyLinks, reorderingLinks, slowLinks } from '../../sim/faults/nemesis/links.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
+import { pauses } from '../../sim/faults/nemesis/pauses.ts';
 import { scenario } from '../engine/author/define.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { mix } from '../engine/author/workload.ts';

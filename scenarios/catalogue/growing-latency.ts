@@ -1,6 +1,6 @@
-import type { Nemesis } from '../../sim/faults.ts';
-import { slow } from '../../sim/nemesis/links.ts';
-import { hosts } from '../../sim/targets.ts';
+import type { Nemesis } from '../../sim/faults/faults.ts';
+import { slow } from '../../sim/faults/nemesis/links.ts';
+import { hosts } from '../../sim/faults/targets.ts';
 import { scenario } from '../engine/author/define.ts';
 import type { TurnOperation } from '../replica/lock-tasks.ts';
 import { replica } from '../replica/replica-system.ts';

@@ -6,10 +6,10 @@
  * linearizability and of progress after the faults are healed. It also lists coverage goals. A campaign of 50
  * seeds or more fails if none of them gets into such a situation, because then passing would prove little.
  */
-import { crashes } from '../../sim/nemesis/crashes.ts';
-import { leaderChurn } from '../../sim/nemesis/leader-churn.ts';
-import { slowLinks } from '../../sim/nemesis/links.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
+import { crashes } from '../../sim/faults/nemesis/crashes.ts';
+import { leaderChurn } from '../../sim/faults/nemesis/leader-churn.ts';
+import { slowLinks } from '../../sim/faults/nemesis/links.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
 import { harmlessFaults } from '../engine/author/harmless-faults.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { mix } from '../engine/author/workload.ts';

@@ -6,10 +6,10 @@ import { linearizable } from '../../properties/history/linearizability/lineariza
 import { register, type RegisterOp } from '../../properties/history/linearizability/models/register.ts';
 import type { Property } from '../../properties/property.ts';
 import { raftSafety } from '../../properties/built-in.ts';
-import { driftingClocks } from '../../sim/nemesis/clocks.ts';
-import { crashes } from '../../sim/nemesis/crashes.ts';
-import { slowLinks } from '../../sim/nemesis/links.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
+import { driftingClocks } from '../../sim/faults/nemesis/clocks.ts';
+import { crashes } from '../../sim/faults/nemesis/crashes.ts';
+import { slowLinks } from '../../sim/faults/nemesis/links.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
 import { scenario } from '../engine/author/define.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { mix } from '../engine/author/workload.ts';

@@ -1,13 +1,13 @@
 /** Links that fail, lose, delay and repeat. */
-import { crashes } from '../../sim/nemesis/crashes.ts';
+import { crashes } from '../../sim/faults/nemesis/crashes.ts';
 import {
   duplicatingLinks,
   flappingLinks,
   lossyLinks,
   reorderingLinks,
   slowLinks,
-} from '../../sim/nemesis/links.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
+} from '../../sim/faults/nemesis/links.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { mix } from '../engine/author/workload.ts';
 import { replica } from '../replica/replica-system.ts';

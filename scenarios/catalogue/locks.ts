@@ -2,12 +2,12 @@
 import { deadlineNotLate } from '../../properties/sessions/deadline-not-late.ts';
 import { limitsExact } from '../../properties/limits/limits-exact.ts';
 import { lockProperties } from '../../properties/built-in.ts';
-import { clientFaults } from '../../sim/nemesis/clients.ts';
-import { driftingClocks, jumpingWallClocks } from '../../sim/nemesis/clocks.ts';
-import { crashes } from '../../sim/nemesis/crashes.ts';
-import { lossyLinks, slowLinks } from '../../sim/nemesis/links.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
-import { pauses } from '../../sim/nemesis/pauses.ts';
+import { clientFaults } from '../../sim/faults/nemesis/clients.ts';
+import { driftingClocks, jumpingWallClocks } from '../../sim/faults/nemesis/clocks.ts';
+import { crashes } from '../../sim/faults/nemesis/crashes.ts';
+import { lossyLinks, slowLinks } from '../../sim/faults/nemesis/links.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
+import { pauses } from '../../sim/faults/nemesis/pauses.ts';
 import { scenario } from '../engine/author/define.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { inTurn } from '../engine/author/workload.ts';

@@ -1,13 +1,13 @@
 /** Many servers in one group, and many groups on the same servers. */
 import { timings } from '../../core/errors.ts';
 import { raftSafety } from '../../properties/built-in.ts';
-import { crashes, majorityRestarts, minorityRestarts, outages } from '../../sim/nemesis/crashes.ts';
-import { readErrors, writeErrors } from '../../sim/nemesis/disk-io.ts';
-import { damage, fsyncErrors, fullDisks } from '../../sim/nemesis/disk-trouble.ts';
-import { fsyncStalls } from '../../sim/nemesis/disks.ts';
-import { duplicatingLinks, lossyLinks, reorderingLinks } from '../../sim/nemesis/links.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
-import { pauses } from '../../sim/nemesis/pauses.ts';
+import { crashes, majorityRestarts, minorityRestarts, outages } from '../../sim/faults/nemesis/crashes.ts';
+import { readErrors, writeErrors } from '../../sim/faults/nemesis/disk-io.ts';
+import { damage, fsyncErrors, fullDisks } from '../../sim/faults/nemesis/disk-trouble.ts';
+import { fsyncStalls } from '../../sim/faults/nemesis/disks.ts';
+import { duplicatingLinks, lossyLinks, reorderingLinks } from '../../sim/faults/nemesis/links.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
+import { pauses } from '../../sim/faults/nemesis/pauses.ts';
 import { idleGroupsRest } from '../../properties/raft/idle-groups-rest.ts';
 import { leaderStays } from '../../properties/raft/leader-stays.ts';
 import { scenario } from '../engine/author/define.ts';

@@ -1,12 +1,12 @@
 /** Groups whose members change while clients work and servers fail. */
-import { caughtUpFirst } from '../../properties/raft/caught-up-first.ts';
-import { changeAnswers } from '../../properties/raft/change-answers.ts';
-import { configurationOrder } from '../../properties/raft/configuration-order.ts';
-import { removedRetires } from '../../properties/raft/removed-retires.ts';
-import { crashes } from '../../sim/nemesis/crashes.ts';
-import { lossyLinks } from '../../sim/nemesis/links.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
-import { pauses } from '../../sim/nemesis/pauses.ts';
+import { caughtUpFirst } from '../../properties/raft/members/caught-up-first.ts';
+import { changeAnswers } from '../../properties/raft/members/change-answers.ts';
+import { configurationOrder } from '../../properties/raft/members/configuration-order.ts';
+import { removedRetires } from '../../properties/raft/members/removed-retires.ts';
+import { crashes } from '../../sim/faults/nemesis/crashes.ts';
+import { lossyLinks } from '../../sim/faults/nemesis/links.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
+import { pauses } from '../../sim/faults/nemesis/pauses.ts';
 import { scenario } from '../engine/author/define.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { harmlessFaults } from '../engine/author/harmless-faults.ts';

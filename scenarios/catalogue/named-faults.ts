@@ -1,16 +1,16 @@
 /** The faults of `--faults`. */
 import { nearest } from '../../core/text/nearest.ts';
-import type { Nemesis } from '../../sim/faults.ts';
-import { clientFaults } from '../../sim/nemesis/clients.ts';
-import { driftingClocks, jumpingWallClocks } from '../../sim/nemesis/clocks.ts';
-import { crashes, majorityRestarts, minorityRestarts } from '../../sim/nemesis/crashes.ts';
-import { diskStalls, readErrors, writeErrors } from '../../sim/nemesis/disk-io.ts';
-import { damage, fsyncErrors, fullDisks } from '../../sim/nemesis/disk-trouble.ts';
-import { fsyncStalls } from '../../sim/nemesis/disks.ts';
-import { leaderChurn } from '../../sim/nemesis/leader-churn.ts';
-import * as links from '../../sim/nemesis/links.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
-import { pauses } from '../../sim/nemesis/pauses.ts';
+import type { Nemesis } from '../../sim/faults/faults.ts';
+import { clientFaults } from '../../sim/faults/nemesis/clients.ts';
+import { driftingClocks, jumpingWallClocks } from '../../sim/faults/nemesis/clocks.ts';
+import { crashes, majorityRestarts, minorityRestarts } from '../../sim/faults/nemesis/crashes.ts';
+import { diskStalls, readErrors, writeErrors } from '../../sim/faults/nemesis/disk-io.ts';
+import { damage, fsyncErrors, fullDisks } from '../../sim/faults/nemesis/disk-trouble.ts';
+import { fsyncStalls } from '../../sim/faults/nemesis/disks.ts';
+import { leaderChurn } from '../../sim/faults/nemesis/leader-churn.ts';
+import * as links from '../../sim/faults/nemesis/links.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
+import { pauses } from '../../sim/faults/nemesis/pauses.ts';
 import { drawFrom } from '../engine/author/faults.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { ScenarioError } from '../engine/input/scenario-error.ts';

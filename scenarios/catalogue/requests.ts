@@ -2,9 +2,9 @@
 import { deadlineNotLate } from '../../properties/sessions/deadline-not-late.ts';
 import { limitsExact } from '../../properties/limits/limits-exact.ts';
 import { barrierProperties, lockProperties, raftSafety } from '../../properties/built-in.ts';
-import { crashes, majorityRestarts } from '../../sim/nemesis/crashes.ts';
-import { fsyncStalls } from '../../sim/nemesis/disks.ts';
-import { slowLinks } from '../../sim/nemesis/links.ts';
+import { crashes, majorityRestarts } from '../../sim/faults/nemesis/crashes.ts';
+import { fsyncStalls } from '../../sim/faults/nemesis/disks.ts';
+import { slowLinks } from '../../sim/faults/nemesis/links.ts';
 import { scenario } from '../engine/author/define.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { inTurn, mix } from '../engine/author/workload.ts';

@@ -1,9 +1,9 @@
 /** One server, seven servers, and several groups on the same servers. */
-import { crashes, minorityRestarts, outages } from '../../sim/nemesis/crashes.ts';
-import { fsyncErrors } from '../../sim/nemesis/disk-trouble.ts';
-import { fsyncStalls } from '../../sim/nemesis/disks.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
-import { pauses } from '../../sim/nemesis/pauses.ts';
+import { crashes, minorityRestarts, outages } from '../../sim/faults/nemesis/crashes.ts';
+import { fsyncErrors } from '../../sim/faults/nemesis/disk-trouble.ts';
+import { fsyncStalls } from '../../sim/faults/nemesis/disks.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
+import { pauses } from '../../sim/faults/nemesis/pauses.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { acrossGroups, mix } from '../engine/author/workload.ts';
 import { replicaGroups } from '../replica/replica-groups-system.ts';

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { MapPage } from '../../core/machine/map-page.ts';
-import { crashes, outages } from '../../sim/nemesis/crashes.ts';
+import { crashes, outages } from '../../sim/faults/nemesis/crashes.ts';
 import { mix } from '../engine/author/workload.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import { plant, type PlantedBug } from '../bugs/bug.ts';

@@ -1,7 +1,7 @@
 /** Slices are tiny here, so a small state needs as many of them as a large one does on a real host. */
-import { crashes, outages } from '../../sim/nemesis/crashes.ts';
-import { fullDisks, rottingSnapshots } from '../../sim/nemesis/disk-trouble.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
+import { crashes, outages } from '../../sim/faults/nemesis/crashes.ts';
+import { fullDisks, rottingSnapshots } from '../../sim/faults/nemesis/disk-trouble.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { inTurn, mix } from '../engine/author/workload.ts';
 import { rounds } from '../replica/barrier-workload.ts';

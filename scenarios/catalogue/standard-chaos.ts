@@ -1,8 +1,8 @@
-import type { Nemesis } from '../../sim/faults.ts';
-import { aimedKind, crash, crashKind, outages, powerCutInFsync } from '../../sim/nemesis/crashes.ts';
-import { isolatedKind, partitionKind } from '../../sim/nemesis/partitions.ts';
-import { storm } from '../../sim/nemesis/storm.ts';
-import { inFsync } from '../../sim/targets.ts';
+import type { Nemesis } from '../../sim/faults/faults.ts';
+import { aimedKind, crash, crashKind, outages, powerCutInFsync } from '../../sim/faults/nemesis/crashes.ts';
+import { isolatedKind, partitionKind } from '../../sim/faults/nemesis/partitions.ts';
+import { storm } from '../../sim/faults/nemesis/storm.ts';
+import { inFsync } from '../../sim/faults/targets.ts';
 import { scenario } from '../engine/author/define.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { replica } from '../replica/replica-system.ts';

@@ -2,8 +2,8 @@
 import { builtInMerges, defaultConflicts } from '../../core/machine/siblings/strategies.ts';
 import { linearizable } from '../../properties/history/linearizability/linearizable.ts';
 import { anyRegister } from '../../properties/history/linearizability/models/any-register.ts';
-import { barrierWithSessionsOf } from '../../properties/history/linearizability/models/barrier.ts';
-import { lockWithSessionsOf } from '../../properties/history/linearizability/models/lock.ts';
+import { barrierWithSessionsOf } from '../../properties/history/linearizability/models/barriers/barrier.ts';
+import { lockWithSessionsOf } from '../../properties/history/linearizability/models/locks/lock.ts';
 import { siblings } from '../../properties/history/linearizability/models/siblings.ts';
 import { progress } from '../../properties/liveness/progress.ts';
 import type { Property } from '../../properties/property.ts';

@@ -1,10 +1,10 @@
 /** Servers that fall behind: they miss entries, stand still, drift or restart. */
-import { driftingClocks, jumpingWallClocks } from '../../sim/nemesis/clocks.ts';
-import { crashes, majorityRestarts, minorityRestarts } from '../../sim/nemesis/crashes.ts';
-import { fsyncStalls } from '../../sim/nemesis/disks.ts';
-import { duplicatingLinks, reorderingLinks } from '../../sim/nemesis/links.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
-import { pauses } from '../../sim/nemesis/pauses.ts';
+import { driftingClocks, jumpingWallClocks } from '../../sim/faults/nemesis/clocks.ts';
+import { crashes, majorityRestarts, minorityRestarts } from '../../sim/faults/nemesis/crashes.ts';
+import { fsyncStalls } from '../../sim/faults/nemesis/disks.ts';
+import { duplicatingLinks, reorderingLinks } from '../../sim/faults/nemesis/links.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
+import { pauses } from '../../sim/faults/nemesis/pauses.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { mix } from '../engine/author/workload.ts';
 import { replica } from '../replica/replica-system.ts';

@@ -9,16 +9,16 @@ import {
   lockProperties,
   raftSafety,
 } from '../../properties/built-in.ts';
-import { hostedMembers } from '../../properties/raft/hosted-members.ts';
+import { hostedMembers } from '../../properties/raft/members/hosted-members.ts';
 import { inspectionExact } from '../../properties/raft/inspection-exact.ts';
 import { oddRequestsAnswered } from '../../properties/raft/odd-requests-answered.ts';
-import { clientFaults } from '../../sim/nemesis/clients.ts';
-import { resets, silentConnections } from '../../sim/nemesis/connections.ts';
-import { crashes } from '../../sim/nemesis/crashes.ts';
-import { readErrors } from '../../sim/nemesis/disk-io.ts';
-import { damage } from '../../sim/nemesis/disk-trouble.ts';
-import { duplicatingLinks, reorderingLinks } from '../../sim/nemesis/links.ts';
-import { partitions } from '../../sim/nemesis/partitions.ts';
+import { clientFaults } from '../../sim/faults/nemesis/clients.ts';
+import { resets, silentConnections } from '../../sim/faults/nemesis/connections.ts';
+import { crashes } from '../../sim/faults/nemesis/crashes.ts';
+import { readErrors } from '../../sim/faults/nemesis/disk-io.ts';
+import { damage } from '../../sim/faults/nemesis/disk-trouble.ts';
+import { duplicatingLinks, reorderingLinks } from '../../sim/faults/nemesis/links.ts';
+import { partitions } from '../../sim/faults/nemesis/partitions.ts';
 import { scenario } from '../engine/author/define.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { harmlessFaults } from '../engine/author/harmless-faults.ts';

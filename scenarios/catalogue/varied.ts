@@ -2,11 +2,11 @@
 import { limits } from '../../core/errors.ts';
 import { leaderStays } from '../../properties/raft/leader-stays.ts';
 import { counted, duration } from '../../reports/words/figures.ts';
-import type { Fault } from '../../sim/faults.ts';
-import { clientCrash, clientPause } from '../../sim/nemesis/clients.ts';
-import { minorityRestart } from '../../sim/nemesis/crashes.ts';
-import { bridge, majoritiesRing, partitionFaults, restCutOff } from '../../sim/nemesis/partitions.ts';
-import { streamOf } from '../../sim/random.ts';
+import type { Fault } from '../../sim/faults/faults.ts';
+import { clientCrash, clientPause } from '../../sim/faults/nemesis/clients.ts';
+import { minorityRestart } from '../../sim/faults/nemesis/crashes.ts';
+import { bridge, majoritiesRing, partitionFaults, restCutOff } from '../../sim/faults/nemesis/partitions.ts';
+import { streamOf } from '../../sim/random/random.ts';
 import { faultPhaseField, faultPhaseUsOf } from '../../sim/released-names.ts';
 import { checkNames } from '../engine/author/check-names.ts';
 import { scenario } from '../engine/author/define.ts';

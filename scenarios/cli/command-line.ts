@@ -47,7 +47,7 @@ interface Caller {
  * none of them.
  */
 const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>, caller: Caller) => Promise<number> } = {
-  list: async (args) => (await import('./list.ts')).list(args),
+  list: async (args) => (await import('./list/list.ts')).list(args),
   run: async (args) => (await import('./run.ts')).run(args),
   record: async (args, { givenCommand, environment }) =>
     (await import('./backends/record.ts')).record(args, givenCommand, environment),
@@ -55,16 +55,16 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>, caller: Cal
   accept: async (args) => (await import('./findings/index.ts')).accept(args),
   explore: async (args) => (await import('./explore.ts')).explore(args),
   report: async (args) => (await import('./report.ts')).report(args),
-  replay: async (args) => (await import('./replay.ts')).replay(args),
+  replay: async (args) => (await import('./replay/replay.ts')).replay(args),
   shrink: async (args) => (await import('./shrink.ts')).shrink(args),
-  diff: async ({ a, b, color }) => (await import('./diff.ts')).diff(a, b, new Outlet(color, false)),
+  diff: async ({ a, b, color }) => (await import('./replay/diff.ts')).diff(a, b, new Outlet(color, false)),
   async check(args) {
     const files = args.files.map((file) => (file === dash ? standardInput : file));
-    return (await import('./check.ts')).check({ ...args, files });
+    return (await import('./check/check.ts')).check({ ...args, files });
   },
   bugs: async (args) => (await import('./bugs.ts')).bugs(args, new Outlet(args.color, args.json)),
   consensus: async ({ seed = '1', plant, json, color }) =>
-    (await import('./consensus.ts')).consensus(oneSeed(seed), plant, json, new Outlet(color, json)),
+    (await import('./consensus/consensus.ts')).consensus(oneSeed(seed), plant, json, new Outlet(color, json)),
   async 'consensus-bench'(args) {
     const { runSections } = await import('../../dev/bench/run-sections.ts');
     const { coreSections } = await import('../../dev/bench/core-sections.ts');
@@ -95,7 +95,7 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>, caller: Cal
         { node, compose, write, read, client, addons, modules },
         outlet,
       );
-    if (!isOfApp && !isOfProject) return (await import('./init.ts')).init(example, dir, outlet);
+    if (!isOfApp && !isOfProject) return (await import('./init/init.ts')).init(example, dir, outlet);
     throw new InputError(
       'BAD_OPTION',
       '--package, --service, --entry, --no-start and --agents go with init app only, and --compose and --addons also with init raft.',

@@ -7,7 +7,7 @@ import type { NamedOp } from '../../properties/history/formats/meaning.ts';
 import type { ParsedHistory } from '../../properties/history/formats/parse-history.ts';
 import type { CheckOptions, NotLinearizable } from '../../properties/history/linearizability/check.ts';
 import type { HistoryFault } from '../../properties/history/history-fault.ts';
-import { forPeople } from '../../properties/history/linearizability/for-people.ts';
+import { forPeople } from '../../properties/history/linearizability/explain/for-people.ts';
 import type { AnyModel } from '../../properties/history/linearizability/model.ts';
 import { typedValue } from './check/choose-model.ts';
 import { passesUnlessStrict } from './check/failed-cas.ts';

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { runCommand } from './installed-package.test-support.ts';
+import { runCommand } from './tests/installed-package.test-support.ts';
 
 test('it passes, and names commands that replay a planted bug and open its report', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'stormglass-start-'));

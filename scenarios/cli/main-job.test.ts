@@ -2,8 +2,8 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { runCommand } from './installed-package.test-support.ts';
-import { ticketsFolder } from './tickets.test-support.ts';
+import { runCommand } from './tests/installed-package.test-support.ts';
+import { ticketsFolder } from './tests/tickets.test-support.ts';
 
 test('in a project, it says that it runs the scenarios of the project', async () => {
   const folder = ticketsFolder();

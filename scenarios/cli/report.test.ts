@@ -11,9 +11,9 @@ import {
   runWarm,
   runNode,
   runOnFullDisk,
-} from './installed-package.test-support.ts';
-import type { Ran } from './installed-package.test-support.ts';
-import { layOut } from './own-scenarios.test-support.ts';
+} from './tests/installed-package.test-support.ts';
+import type { Ran } from './tests/installed-package.test-support.ts';
+import { layOut } from './tests/own-scenarios.test-support.ts';
 import { report } from './report.ts';
 
 let folder = '';

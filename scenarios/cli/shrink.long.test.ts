@@ -4,9 +4,9 @@ import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Repro } from '../../reports/result/repro.ts';
-import { program, runCommand, runOnFullDisk } from './installed-package.test-support.ts';
-import type { Ran } from './installed-package.test-support.ts';
-import { failingSeed, ticketsFolder } from './tickets.test-support.ts';
+import { program, runCommand, runOnFullDisk } from './tests/installed-package.test-support.ts';
+import type { Ran } from './tests/installed-package.test-support.ts';
+import { failingSeed, ticketsFolder } from './tests/tickets.test-support.ts';
 
 let folder = '';
 let original = '';

@@ -25,7 +25,7 @@ import { digestsOf, pinnedOf, reproName } from '../engine/replay/repro-file.ts';
 import { shrunkRepro, shrunkViolation, type ShrunkRun } from '../engine/replay/shrunk-repro.ts';
 import { thoroughEventsMax } from '../engine/shrink/limits.ts';
 import { experimentRuns, wallTime } from './arguments.ts';
-import { checkedRef } from './checked-ref.ts';
+import { checkedRef } from './replay/checked-ref.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { emitTarget } from './emit-target.ts';
 import { emitTest } from './emit-test.ts';

@@ -5,7 +5,7 @@
  */
 import type { Finding } from '../../properties/finding.ts';
 import type { Counters } from '../../reports/result/counters.ts';
-import type { Words } from '../../sim/distributions.ts';
+import type { Words } from '../../sim/random/distributions.ts';
 import type { Refusal } from '../../sim/programs/index.ts';
 import type { Scenario, ScenarioPlan } from '../engine/author/scenario.ts';
 import type { ReadMessage } from './messages/translation.ts';

@@ -1,6 +1,6 @@
 /** Agents that announce themselves, campaign, and listen to each other. */
 import { holderOf } from '../../core/client/election.ts';
-import { drawExponential, oneOf, type Words } from '../../sim/distributions.ts';
+import { drawExponential, oneOf, type Words } from '../../sim/random/distributions.ts';
 import type { PlannedOperation, Range, Workload } from '../engine/author/scenario.ts';
 import { closedLoop, drawRange } from '../engine/author/workload.ts';
 import type { ListenOperation } from './agent-system.ts';

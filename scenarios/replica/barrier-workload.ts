@@ -2,7 +2,7 @@
  * Operations of clients on barriers: register, arrive in each generation, arrive late, leave and return,
  * reset, and at times send invalid requests (wrong generation, unknown barrier).
  */
-import { drawExponential, type Words } from '../../sim/distributions.ts';
+import { drawExponential, type Words } from '../../sim/random/distributions.ts';
 import { LAST_CREATION, LAST_GENERATION } from '../engine/author/last-read.ts';
 import type { ClientPlan, PlannedOperation, Range, Workload } from '../engine/author/scenario.ts';
 import { drawRange, operationsMax } from '../engine/author/workload.ts';

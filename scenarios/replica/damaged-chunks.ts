@@ -4,7 +4,7 @@
  */
 import type { Ports, Random } from '../../core/ports.ts';
 import type { RaftMessage } from '../../core/raft/messages.ts';
-import { oneOf } from '../../sim/distributions.ts';
+import { oneOf } from '../../sim/random/distributions.ts';
 
 /** Each returns a copy, because the chunk is a view of the leader's own snapshot. */
 const damages: readonly ((bytes: Uint8Array, at: number, random: Random) => Uint8Array)[] = [

@@ -4,7 +4,7 @@
  */
 import type { GroupLimits } from '../../core/machine/settings/operations.ts';
 import { limitRanges } from '../../core/machine/settings/settings.ts';
-import { oneOf } from '../../sim/distributions.ts';
+import { oneOf } from '../../sim/random/distributions.ts';
 import { LAST_CREATION } from '../engine/author/last-read.ts';
 import type { PlannedOperation, Range, Workload } from '../engine/author/scenario.ts';
 import { drawRange } from '../engine/author/workload.ts';

@@ -8,8 +8,8 @@ import type { Ports, Process, Random } from '../../core/ports.ts';
 import type { Entry } from '../../core/raft/entry.ts';
 import type { RecoveredLog } from '../../core/wal/contract.ts';
 import { Wal } from '../../core/wal/wal.ts';
-import { Bench, counting } from '../../sim/disk.test-support.ts';
-import { streamOf } from '../../sim/random.ts';
+import { Bench, counting } from '../../sim/disk/disk.test-support.ts';
+import { streamOf } from '../../sim/random/random.ts';
 
 /** The writes that a member was told are durable. */
 interface Acknowledged {

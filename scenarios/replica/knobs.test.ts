@@ -6,7 +6,7 @@ import { progress } from '../../properties/liveness/progress.ts';
 import { leaseNotLate } from '../../properties/locks/lease-not-late.ts';
 import { workUnderLease } from '../../properties/locks/work-under-lease.ts';
 import { shrunkSentence } from '../../reports/words/shrunk-words.ts';
-import { driftingClocks } from '../../sim/nemesis/clocks.ts';
+import { driftingClocks } from '../../sim/faults/nemesis/clocks.ts';
 import { driftStaysWithin } from '../engine/author/conditions.ts';
 import { scenario } from '../engine/author/define.ts';
 import type { ScenarioSpec } from '../engine/author/scenario.ts';

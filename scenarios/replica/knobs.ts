@@ -6,7 +6,7 @@ import { withDefaults } from '../../core/client/options.ts';
 import { limits, sessionTtl, timings } from '../../core/errors.ts';
 import { quotaBytesMax, type ReplicaOptions } from '../../core/replica/options.ts';
 import { defaultSliceBytes } from '../../core/slices.ts';
-import { oneOf } from '../../sim/distributions.ts';
+import { oneOf } from '../../sim/random/distributions.ts';
 import type { Knobs } from '../engine/author/scenario.ts';
 import {
   rhoOf,

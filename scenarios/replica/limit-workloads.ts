@@ -2,7 +2,7 @@
  * Clients that take as much of one thing as they can. Each workload goes a little beyond a limit, and frees
  * something now and then, so that a run passes the limit often. It hurries until the limit is reached.
  */
-import type { Words } from '../../sim/distributions.ts';
+import type { Words } from '../../sim/random/distributions.ts';
 import { LAST_CREATION, LAST_TOKEN } from '../engine/author/last-read.ts';
 import type { PlannedOperation, Workload } from '../engine/author/scenario.ts';
 import { operationsMax } from '../engine/author/workload.ts';

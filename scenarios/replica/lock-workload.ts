@@ -2,7 +2,7 @@
  * Operations of clients on locks: acquire, write under the token, release. Clients also misbehave: they
  * acquire a lock twice, never release it, write with an old token, or use a lock of another client.
  */
-import { drawExponential, oneOf, type Words } from '../../sim/distributions.ts';
+import { drawExponential, oneOf, type Words } from '../../sim/random/distributions.ts';
 import { LAST_CONTEXT, LAST_CREATION, LAST_READ, LAST_TOKEN } from '../engine/author/last-read.ts';
 import type { ClientPlan, PlannedOperation, Range, Workload } from '../engine/author/scenario.ts';
 import { drawRange, operationsMax } from '../engine/author/workload.ts';

@@ -1,10 +1,10 @@
 /** An operator who changes the members of the group, while other clients work. */
-import { count, orRange } from '../../sim/nemesis/number-rules.ts';
+import { count, orRange } from '../../sim/faults/nemesis/number-rules.ts';
 import { checkNumbers } from '../engine/author/check-numbers.ts';
 import type { ClientPlan, PlannedOperation, Range, Workload } from '../engine/author/scenario.ts';
 import { drawRange, waitingTime } from '../engine/author/workload.ts';
 import { LAST_MEMBERS, LAST_VOTERS } from '../engine/author/last-read.ts';
-import type { Words } from '../../sim/distributions.ts';
+import type { Words } from '../../sim/random/distributions.ts';
 import { ScenarioError } from '../engine/input/scenario-error.ts';
 
 /** How often and how far the members of a group change. */

@@ -7,7 +7,7 @@ import type { Group } from '../../core/groups/host.ts';
 import type { Envelope, Observation } from '../../core/observe.ts';
 import type { Random } from '../../core/ports.ts';
 import { Leaders } from '../../properties/run/leaders.ts';
-import type { Selectors } from '../../sim/faults.ts';
+import type { Selectors } from '../../sim/faults/faults.ts';
 import type { WorldPlan } from '../../sim/plan.ts';
 
 /** Names and their meanings. */

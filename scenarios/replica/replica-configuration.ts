@@ -16,7 +16,7 @@ import { logLimit } from '../../core/replica/snapshot-interval.ts';
 import { usualSizes, type Sizes } from '../../core/sizes.ts';
 import { defaultSliceBytes } from '../../core/slices.ts';
 import type { ReplicaTimings } from '../../properties/property.ts';
-import { oneOf } from '../../sim/distributions.ts';
+import { oneOf } from '../../sim/random/distributions.ts';
 import type { Range } from '../engine/author/scenario.ts';
 import { drawRange } from '../engine/author/workload.ts';
 import { sizesForOwnMachine, type DrawnSizes } from './size-knobs.ts';

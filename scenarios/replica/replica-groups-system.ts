@@ -12,7 +12,7 @@ import { GroupHost, type Group } from '../../core/groups/host.ts';
 import type { Ports, Process, Random } from '../../core/ports.ts';
 import { Replica } from '../../core/replica/replica.ts';
 import type { ReplicaOptions } from '../../core/replica/options.ts';
-import { count, finite, integer, orRange } from '../../sim/nemesis/number-rules.ts';
+import { count, finite, integer, orRange } from '../../sim/faults/nemesis/number-rules.ts';
 import { checkList, checkNumbers } from '../engine/author/check-numbers.ts';
 import { CoordinationSelectors } from './coordination-selectors.ts';
 import { withDamagedChunks } from './damaged-chunks.ts';

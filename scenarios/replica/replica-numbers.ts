@@ -10,7 +10,7 @@ import {
   milliseconds,
   orRange,
   rate,
-} from '../../sim/nemesis/number-rules.ts';
+} from '../../sim/faults/nemesis/number-rules.ts';
 import { checkList, checkNumbers } from '../engine/author/check-numbers.ts';
 
 const limit = orRange(count(1, 64));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { raftRules } from '../../core/raft/rules.ts';
-import { streamOf } from '../../sim/random.ts';
+import { streamOf } from '../../sim/random/random.ts';
 import { configure, optionsOf } from './replica-configuration.ts';
 import { replica } from './replica-system.ts';
 import type { ReplicaDraws } from './replica-configuration.ts';

@@ -3,7 +3,7 @@
  * mostly usual ones, sometimes one at a limit or just beyond it. All clients use the same names, so they get
  * in each other's way.
  */
-import { drawExponential, oneOf, type Words } from '../../sim/distributions.ts';
+import { drawExponential, oneOf, type Words } from '../../sim/random/distributions.ts';
 import {
   LAST_CREATION,
   LAST_GENERATION,

@@ -2,7 +2,7 @@
  * An operator who gives each server any role: voter, learner or none. A voter may become a learner and then a
  * voter again, so a few servers last for any number of changes.
  */
-import { oneOf, type Words } from '../../sim/distributions.ts';
+import { oneOf, type Words } from '../../sim/random/distributions.ts';
 import { LAST_MEMBERS } from '../engine/author/last-read.ts';
 import type { Range, Workload } from '../engine/author/scenario.ts';
 import { closedLoop, drawRange } from '../engine/author/workload.ts';

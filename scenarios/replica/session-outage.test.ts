@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Property } from '../../properties/property.ts';
 import { deadlineNotLate } from '../../properties/sessions/deadline-not-late.ts';
-import { majorityRestarts } from '../../sim/nemesis/crashes.ts';
+import { majorityRestarts } from '../../sim/faults/nemesis/crashes.ts';
 import { scenario } from '../engine/author/define.ts';
 import { mix } from '../engine/author/workload.ts';
 import { runSeed } from '../engine/run/run-seed.ts';

@@ -1,5 +1,5 @@
 /** Clients that end their sessions while other requests are under way, or that leave them idle. */
-import { oneOf } from '../../sim/distributions.ts';
+import { oneOf } from '../../sim/random/distributions.ts';
 import { faultPhaseUsOf } from '../../sim/released-names.ts';
 import type { PlannedOperation, Range, Workload } from '../engine/author/scenario.ts';
 import { drawRange } from '../engine/author/workload.ts';

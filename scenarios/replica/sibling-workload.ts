@@ -2,7 +2,7 @@
  * Operations of clients on registers that keep concurrent values: read, write with the last context or
  * without one, compare and set, delete, and resolve conflicts.
  */
-import { drawExponential } from '../../sim/distributions.ts';
+import { drawExponential } from '../../sim/random/distributions.ts';
 import { LAST_CONTEXT } from '../engine/author/last-read.ts';
 import type { ClientPlan, Range, Workload } from '../engine/author/scenario.ts';
 import { closedLoop, drawRange } from '../engine/author/workload.ts';

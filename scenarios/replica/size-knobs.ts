@@ -5,7 +5,7 @@
 import type { Random } from '../../core/ports.ts';
 import { quotaBytesMax } from '../../core/replica/options.ts';
 import { decidesAnswers, usualSizes, type Sizes } from '../../core/sizes.ts';
-import { oneOf } from '../../sim/distributions.ts';
+import { oneOf } from '../../sim/random/distributions.ts';
 
 /** These stand in for the drawn interval of snapshots and limit of the log (replica-configuration.ts). */
 type Derived = 'leastSnapshotEntries' | 'leastLogEntries';

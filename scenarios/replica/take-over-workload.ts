@@ -3,7 +3,7 @@
  * names over, arrive, and take arrivals back. They do not wait for answers, so a withdrawal meets an arrival
  * that waits, and at times overtakes it.
  */
-import { drawExponential } from '../../sim/distributions.ts';
+import { drawExponential } from '../../sim/random/distributions.ts';
 import { LAST_CREATION, LAST_GENERATION } from '../engine/author/last-read.ts';
 import type { ClientPlan, PlannedOperation, Workload } from '../engine/author/scenario.ts';
 import { operationsMax } from '../engine/author/workload.ts';

@@ -2,7 +2,7 @@
  * Clients that work under a lock with `withLock` of the client library: it renews the lease automatically,
  * and starts no work after the deadline.
  */
-import { drawExponential, oneOf } from '../../sim/distributions.ts';
+import { drawExponential, oneOf } from '../../sim/random/distributions.ts';
 import type { TurnOperation } from './lock-tasks.ts';
 import type { ClientPlan, Range, Workload } from '../engine/author/scenario.ts';
 import { closedLoop, drawRange } from '../engine/author/workload.ts';

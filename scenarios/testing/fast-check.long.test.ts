@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { transformSync } from 'esbuild';
 import fc from 'fast-check';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { installPackage, runNode } from '../cli/installed-package.test-support.ts';
+import { installPackage, runNode } from '../cli/tests/installed-package.test-support.ts';
 import { holds, planArbitrary } from './fast-check.ts';
 import { catalogued } from '../bugs/catch.ts';
 

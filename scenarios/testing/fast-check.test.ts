@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { property } from '../../properties/fold.ts';
-import { crashes } from '../../sim/nemesis/crashes.ts';
+import { crashes } from '../../sim/faults/nemesis/crashes.ts';
 import { mix, raftSafety, replica } from '../index.ts';
 import { plant } from '../bugs/bug.ts';
 import { voteNotPersisted } from '../bugs/elections.ts';

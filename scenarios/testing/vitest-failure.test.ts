@@ -7,7 +7,7 @@ import { scenario } from '../programs/scenario.ts';
 import { guardingAllRuns } from '../programs/runtime/endless.ts';
 import { inMacrotask } from '../engine/run/macrotask.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
-import { calls } from '../programs/services/calls.ts';
+import { calls } from '../programs/services/clients/calls.ts';
 import { services } from '../programs/services/services.ts';
 import { handOverVariable } from './vitest-hand-over.ts';
 import { readHandOvers } from './vitest-handed-over.ts';

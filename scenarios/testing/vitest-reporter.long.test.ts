@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { waitMs } from '../../dev/build/time-limits.ts';
 import { readResult } from '../../reports/result/result.ts';
-import { layOut } from '../cli/own-scenarios.test-support.ts';
-import { installPackage, root, runCommand, runNode } from '../cli/installed-package.test-support.ts';
-import type { Ran } from '../cli/installed-package.test-support.ts';
+import { layOut } from '../cli/tests/own-scenarios.test-support.ts';
+import { installPackage, root, runCommand, runNode } from '../cli/tests/installed-package.test-support.ts';
+import type { Ran } from '../cli/tests/installed-package.test-support.ts';
 
 const vitest = join(root, 'node_modules/vitest/vitest.mjs');
 let folder = '';

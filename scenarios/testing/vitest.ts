@@ -5,7 +5,7 @@
 import { badOption, isBlank, shown } from '../../core/text/bad-option.ts';
 import { cellsLeft } from '../../reports/result/card/cells.ts';
 import { goalSentencesField, goalsField, warningsOf } from '../../reports/result/released-names.ts';
-import { unquoted } from '../../sim/nemesis/option-numbers.ts';
+import { unquoted } from '../../sim/faults/nemesis/option-numbers.ts';
 import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
 import { addSeed, coverageMissed, emptyTally, missedIn } from '../../reports/result/tally.ts';
 import { syncSentences } from '../../reports/result/sync-counts.ts';

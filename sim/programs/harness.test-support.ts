@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { Observation } from '../../core/ports.ts';
-import type { Fault } from '../faults.ts';
+import type { Fault } from '../faults/faults.ts';
 import type { Episode, WorldPlan } from '../plan.ts';
 import { inUtc } from '../platform/utc.ts';
 import { ProcessFailure } from '../runtime.ts';
@@ -34,7 +34,7 @@ export interface Host extends Partial<Omit<Program, 'entry' | 'name' | 'names'>>
 }
 
 export interface PlannedFault {
-  /** One of `sim/nemesis/`, such as `crash` or `powerCut`. */
+  /** One of `sim/faults/nemesis/`, such as `crash` or `powerCut`. */
   readonly fault: Fault;
   readonly hosts: readonly string[];
   readonly atMs: number;

@@ -3,7 +3,7 @@
  * only an earliest one. The rounds of a plan begin one after the other, each at a new kind of step of a
  * server (moments.ts), or when nothing has happened for a while. Each ends the one before it.
  */
-import type { Fault } from '../faults.ts';
+import type { Fault } from '../faults/faults.ts';
 import type { Episode } from '../plan.ts';
 
 /** The world starts and stops the episodes of this class itself (rounds.ts). */

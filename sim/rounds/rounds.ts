@@ -3,10 +3,10 @@
  * the whole step shows whether a round begins at it.
  */
 import type { Observation } from '../../core/ports.ts';
-import type { Fault, FaultControl } from '../faults.ts';
+import type { Fault, FaultControl } from '../faults/faults.ts';
 import type { WorldPlan } from '../plan.ts';
 import { faultPhaseUsOf } from '../released-names.ts';
-import { earliestUs } from '../targets.ts';
+import { earliestUs } from '../faults/targets.ts';
 import {
   arranged,
   clientIsCut,

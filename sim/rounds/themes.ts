@@ -4,7 +4,7 @@
  * testing, Groce et al. 2012). To add the shape of a published bug, add a theme.
  */
 import type { Random } from '../../core/ports.ts';
-import { oneOf } from '../distributions.ts';
+import { oneOf } from '../random/distributions.ts';
 import { shapes, type Round, type Shape } from './round.ts';
 
 /** The values from which a seed picks. A plain number is the percentage of its rounds that have the trait. */

@@ -5,7 +5,7 @@
 import type { Ports, Process } from '../../core/ports.ts';
 import { crash, mute, pause, planOf } from '../chatter.test-support.ts';
 import { plainCodec } from '../digest.ts';
-import type { Fault } from '../faults.ts';
+import type { Fault } from '../faults/faults.ts';
 import type { Episode, NetworkPlan } from '../plan.ts';
 import { World } from '../world.ts';
 import { Alarms } from './alarms.ts';

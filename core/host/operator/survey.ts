@@ -1,11 +1,11 @@
 /** Connects to every member of a group, starting from any of their addresses. */
 import type { ToldMembers } from '../../client-messages.ts';
 import { defined } from '../../errors.ts';
-import { parsePeers, showAddress } from '../address.ts';
-import type { Address } from '../address.ts';
+import { parsePeers, showAddress } from '../network/address.ts';
+import type { Address } from '../network/address.ts';
 import { addressesOf, parseMemberList } from '../member-list.ts';
-import { Network, usualCluster } from '../network.ts';
-import type { NetworkOptions } from '../network.ts';
+import { Network, usualCluster } from '../network/network.ts';
+import type { NetworkOptions } from '../network/network.ts';
 import { Probe } from './probe.ts';
 
 /** How an operator reaches a group. */

@@ -5,9 +5,9 @@
  */
 import { modelNamed, parseHistory } from '../../../properties/index.ts';
 import type { AnyModel, Operation } from '../../../properties/index.ts';
-import { componentsOf } from '../../../properties/history/linearizability/components.ts';
-import { search } from '../../../properties/history/linearizability/search.ts';
-import type { Techniques } from '../../../properties/history/linearizability/techniques.ts';
+import { componentsOf } from '../../../properties/history/linearizability/search/components.ts';
+import { search } from '../../../properties/history/linearizability/search/search.ts';
+import type { Techniques } from '../../../properties/history/linearizability/search/techniques.ts';
 import { coordinatedHistory } from './coordinated.ts';
 import { gridCells, gridHistory } from './grid-history.ts';
 import { recordedIn } from './recorded.ts';

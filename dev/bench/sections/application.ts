@@ -1,15 +1,15 @@
 /** A backend of the usual size. Its packages take most of the time, also to load at each start. */
 import { cpSync } from 'node:fs';
 import { lostUpdates } from '../../../properties/index.ts';
-import { crashes } from '../../../sim/nemesis/crashes.ts';
-import { partitions } from '../../../sim/nemesis/partitions.ts';
+import { crashes } from '../../../sim/faults/nemesis/crashes.ts';
+import { partitions } from '../../../sim/faults/nemesis/partitions.ts';
 import { scenario } from '../../../scenarios/programs/scenario.ts';
 import type { Scenario } from '../../../scenarios/engine/author/scenario.ts';
 import { hasPackages, installPackages } from '../../../scenarios/engine/input/pinned-packages.ts';
 import { inMacrotask } from '../../../scenarios/engine/run/macrotask.ts';
 import type { SeedResult } from '../../../scenarios/engine/run/run-contract.ts';
 import { runSeed } from '../../../scenarios/engine/run/run-seed.ts';
-import { calls } from '../../../scenarios/programs/services/calls.ts';
+import { calls } from '../../../scenarios/programs/services/clients/calls.ts';
 import { postgres } from '../../../scenarios/programs/servers/postgres.ts';
 import { redis } from '../../../scenarios/programs/servers/redis.ts';
 import { services } from '../../../scenarios/programs/services/services.ts';

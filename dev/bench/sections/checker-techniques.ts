@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import {
   everyTechnique,
   type Techniques,
-} from '../../../properties/history/linearizability/techniques.ts';
+} from '../../../properties/history/linearizability/search/techniques.ts';
 import { costWithout, groupsOfHistories } from '../checker/without-technique.ts';
 import { breathe, sized } from '../section.ts';
 import type { Measured, Measuring } from '../section.ts';

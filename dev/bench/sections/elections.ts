@@ -9,9 +9,9 @@
 import { timings } from '../../../core/errors.ts';
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { raftSafety } from '../../../properties/index.ts';
-import type { Nemesis } from '../../../sim/faults.ts';
-import { leaderCrash } from '../../../sim/nemesis/crashes.ts';
-import { selected } from '../../../sim/targets.ts';
+import type { Nemesis } from '../../../sim/faults/faults.ts';
+import { leaderCrash } from '../../../sim/faults/nemesis/crashes.ts';
+import { selected } from '../../../sim/faults/targets.ts';
 import { scenario } from '../../../scenarios/engine/author/define.ts';
 import { steadyReplica, steadyWorld } from '../../../scenarios/catalogue/standard-chaos.ts';
 import { replica } from '../../../scenarios/replica/replica-system.ts';

@@ -1,10 +1,10 @@
 /** Ordinary programs in a simulated world. The programs themselves take most of the time. */
-import { crashes } from '../../../sim/nemesis/crashes.ts';
-import { partitions } from '../../../sim/nemesis/partitions.ts';
+import { crashes } from '../../../sim/faults/nemesis/crashes.ts';
+import { partitions } from '../../../sim/faults/nemesis/partitions.ts';
 import { scenario } from '../../../scenarios/programs/scenario.ts';
 import type { Scenario } from '../../../scenarios/engine/author/scenario.ts';
 import { inMacrotask } from '../../../scenarios/engine/run/macrotask.ts';
-import { calls } from '../../../scenarios/programs/services/calls.ts';
+import { calls } from '../../../scenarios/programs/services/clients/calls.ts';
 import { services } from '../../../scenarios/programs/services/services.ts';
 import { heapFlags, runManyWorlds } from '../live-heap.ts';
 import { runSeeds, violationsOf } from '../pass.ts';

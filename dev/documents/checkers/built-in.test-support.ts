@@ -6,7 +6,7 @@ import type { Property } from '../../../properties/property.ts';
 import { atomicCalls } from '../../../scenarios/backends/atomic/atomic-calls.ts';
 import { healthy } from '../../../scenarios/backends/production/healthy.ts';
 import { warnings } from '../../../scenarios/backends/production/warnings.ts';
-import { root } from '../../../scenarios/cli/installed-package.test-support.ts';
+import { root } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 import type { Scenario } from '../../../scenarios/engine/author/scenario.ts';
 import { barrierScenario, electionScenario, lockScenario } from '../../../scenarios/programs/card/card-scenario.ts';
 import { folderWith } from '../../../scenarios/programs/files.test-support.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ObservedRun } from '../../../properties/observed-run.test-support.ts';
 import { isWatch, type Property } from '../../../properties/property.ts';
 import { healthy } from '../../../scenarios/backends/production/healthy.ts';
-import { nameTables } from '../../../scenarios/cli/list-all.ts';
+import { nameTables } from '../../../scenarios/cli/list/list-all.ts';
 import { checkers, idsInSourceFiles } from './built-in.test-support.ts';
 import type { Entry } from './entry.test-support.ts';
 import { sections } from './page.test-support.ts';

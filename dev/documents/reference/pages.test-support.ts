@@ -1,6 +1,6 @@
 /** Renders the pages of docs/reference/ from the tables of the code, and from the comments of its exports. */
 import type { Options } from 'yargs';
-import { builtInFaults } from '../../../sim/nemesis/built-in.ts';
+import { builtInFaults } from '../../../sim/faults/nemesis/built-in.ts';
 import { commands, commonOptions } from '../../../scenarios/cli/commands.ts';
 import type { Command } from '../../../scenarios/cli/option-kinds.ts';
 import { renderCheckers } from '../checkers/page.test-support.ts';
@@ -156,7 +156,7 @@ function faults(): string {
         .map((field) => fieldLine({ ...field, comment: field.comment.replace(/ \(default[^)]*\)/, '') })),
     ),
   ];
-  return page('Faults', 'sim/nemesis/', [
+  return page('Faults', 'sim/faults/nemesis/', [
     'Call these functions in the field `faults` of a scenario. [The guide](../testbed/faults.md) helps you to choose. Each function injects one or more kinds of fault, which are listed with the names that reports use.',
     list([
       '`everyMs` is the time from the start of one fault to the start of the next.',

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { installPackage, runCommand } from '../../../scenarios/cli/installed-package.test-support.ts';
+import { installPackage, runCommand } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 
 /** Expects that two seeds of a service hold, and that its mistake is found. */
 async function expectCheckedRightly(name: string): Promise<void> {

@@ -8,7 +8,7 @@ import {
   runCommand,
   runNode,
   withCache,
-} from '../../../scenarios/cli/installed-package.test-support.ts';
+} from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 
 /**
  * Three seeds have one run of each kind. `CORRECT_SEEDS=300` is the full trial: about two hours of one core.

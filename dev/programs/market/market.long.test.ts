@@ -9,7 +9,7 @@ import {
   programOfCheckout,
   runNode,
   withCache,
-} from '../../../scenarios/cli/installed-package.test-support.ts';
+} from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 
 const scenario = ['--scenario', join(import.meta.dirname, 'scenarios.mjs')];
 const routes = readFileSync(join(import.meta.dirname, 'routes.mjs'), 'utf8').split('\n');

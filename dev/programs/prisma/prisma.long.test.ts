@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { longTestMs } from '../../build/time-limits.ts';
 import { runHosts, type Run, type RunOptions } from '../../../sim/programs/harness.test-support.ts';
-import { crash } from '../../../sim/nemesis/crashes.ts';
+import { crash } from '../../../sim/faults/nemesis/crashes.ts';
 import { database } from '../../../sim/programs/servers/postgres/testing/database.test-support.ts';
 import { readSchema } from '../../../scenarios/programs/servers/postgres-schema.ts';
 import { schemaEngineFor } from '../../../scenarios/programs/services/prisma-schema.ts';

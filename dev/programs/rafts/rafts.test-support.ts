@@ -1,6 +1,6 @@
 /** A project with the Raft of this folder, as its author would start it. */
 import { cpSync } from 'node:fs';
-import { installPackage, runCommand } from '../../../scenarios/cli/installed-package.test-support.ts';
+import { installPackage, runCommand } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 import { projectWith } from '../../../scenarios/programs/files.test-support.ts';
 
 const requests = ['--write', 'PUT /kv/$key {"value":"$value"}', '--read', 'GET /kv/$key'];

@@ -2,7 +2,7 @@ import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { installPackage } from '../../../scenarios/cli/installed-package.test-support.ts';
+import { installPackage } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 
 const packages = [
   '@electric-sql',

@@ -1,4 +1,4 @@
-/** Runs written by hand. `scenarios/programs/services/warnings.long.test.ts` has real programs. */
+/** Runs written by hand. `scenarios/programs/services/tests/warnings.long.test.ts` has real programs. */
 import { describe, expect, test } from 'vitest';
 import type { Observation, Outcome } from '../../../core/observe.ts';
 import { statingFacts } from '../../../sim/programs/servers/notes.test-support.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../history.ts';
 import type { AnyModel, Model } from '../linearizability/model.ts';
-import { queue } from '../linearizability/models/queue.ts';
-import { set } from '../linearizability/models/set.ts';
-import { stack } from '../linearizability/models/stack.ts';
+import { queue } from '../linearizability/models/collections/queue.ts';
+import { set } from '../linearizability/models/collections/set.ts';
+import { stack } from '../linearizability/models/collections/stack.ts';
 import { Draws } from '../linearizability/random-history.test-support.ts';
 import { isOrderable, plainSystem } from './any-order.test-support.ts';
 import { howFar } from './how-far.ts';

@@ -14,7 +14,7 @@
 import type { Operation } from '../history.ts';
 import type { AnyModel } from '../linearizability/model.ts';
 import { identityOf } from '../linearizability/model.ts';
-import { RecordTable } from '../linearizability/record-table.ts';
+import { RecordTable } from '../linearizability/search/record-table.ts';
 import type { Precedence } from './must-precede.ts';
 import type { ProgramOrder } from './program-order.ts';
 

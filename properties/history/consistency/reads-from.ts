@@ -4,9 +4,9 @@
  * answer.
  */
 import { addAt, madeAt } from '../../map-entries.ts';
-import { forPeople } from '../linearizability/for-people.ts';
+import { forPeople } from '../linearizability/explain/for-people.ts';
 import type { Operation } from '../history.ts';
-import { componentsOf } from '../linearizability/components.ts';
+import { componentsOf } from '../linearizability/search/components.ts';
 import { comparableJson } from '../linearizability/models/json-value.ts';
 import type { AnyModel } from '../linearizability/model.ts';
 import type { HindsightRules } from '../linearizability/search-hints.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { componentsOf } from '../linearizability/components.ts';
+import { componentsOf } from '../linearizability/search/components.ts';
 import { modelNamed } from '../linearizability/models-by-name.ts';
-import { oneByOne, type Step } from '../linearizability/models/sequence.test-support.ts';
+import { oneByOne, type Step } from '../linearizability/models/collections/sequence.test-support.ts';
 import { definitionOf, randomHistory } from '../linearizability/monitors/monitors.test-support.ts';
 import { Draws } from '../linearizability/random-history.test-support.ts';
 import { sweep } from '../sweep.test-support.ts';

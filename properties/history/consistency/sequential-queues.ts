@@ -5,12 +5,12 @@
  */
 import { groupBy } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
-import type { Component } from '../linearizability/components.ts';
-import { counted, forPeople } from '../linearizability/for-people.ts';
+import type { Component } from '../linearizability/search/components.ts';
+import { counted, forPeople } from '../linearizability/explain/for-people.ts';
 import type { AnyModel } from '../linearizability/model.ts';
 import { nameOfValue, shownValue } from '../linearizability/models/json-value.ts';
-import { queue } from '../linearizability/models/queue.ts';
-import { unorderedQueue } from '../linearizability/models/unordered-queue.ts';
+import { queue } from '../linearizability/models/collections/queue.ts';
+import { unorderedQueue } from '../linearizability/models/collections/unordered-queue.ts';
 import { behavesLike } from '../linearizability/monitors/monitor-of.ts';
 import { elementOf, isNamed } from '../linearizability/monitors/monitor.ts';
 import { violated, type Violated } from './violated.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { componentsOf } from '../linearizability/components.ts';
+import { componentsOf } from '../linearizability/search/components.ts';
 import { modelNamed } from '../linearizability/models-by-name.ts';
-import { oneByOne } from '../linearizability/models/sequence.test-support.ts';
+import { oneByOne } from '../linearizability/models/collections/sequence.test-support.ts';
 import {
   definitionOf,
   isValidOrder,

@@ -7,12 +7,12 @@
  */
 import { groupBy } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
-import type { Component } from '../linearizability/components.ts';
-import { eventsOf } from '../linearizability/events.ts';
-import { forPeople } from '../linearizability/for-people.ts';
+import type { Component } from '../linearizability/search/components.ts';
+import { eventsOf } from '../linearizability/search/events.ts';
+import { forPeople } from '../linearizability/explain/for-people.ts';
 import { describeOperation, type AnyModel } from '../linearizability/model.ts';
 import { nameOfValue, shownValue } from '../linearizability/models/json-value.ts';
-import { set } from '../linearizability/models/set.ts';
+import { set } from '../linearizability/models/collections/set.ts';
 import { behavesLike } from '../linearizability/monitors/monitor-of.ts';
 import { byInvocation, elementOf, isNamed } from '../linearizability/monitors/monitor.ts';
 import { violated, type Violated } from './violated.ts';

@@ -3,7 +3,7 @@ import type { Operation } from '../history.ts';
 import type { ConcreteRegister } from '../linearizability/brute-force.test-support.ts';
 import { concreteRegister } from '../linearizability/brute-force.test-support.ts';
 import type { AnyModel } from '../linearizability/model.ts';
-import { queue as builtInQueue } from '../linearizability/models/queue.ts';
+import { queue as builtInQueue } from '../linearizability/models/collections/queue.ts';
 import { register } from '../linearizability/models/register.ts';
 import { Draws, mutated, rightHistory } from '../linearizability/random-history.test-support.ts';
 import type { System } from './any-order.test-support.ts';

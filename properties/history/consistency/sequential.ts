@@ -9,8 +9,8 @@
 import { addAt, groupBy } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
 import { firstState } from '../linearizability/bad-model.ts';
-import { componentsOf, type Component } from '../linearizability/components.ts';
-import { counted } from '../linearizability/for-people.ts';
+import { componentsOf, type Component } from '../linearizability/search/components.ts';
+import { counted } from '../linearizability/explain/for-people.ts';
 import { describeOperation, type AnyModel, type Model } from '../linearizability/model.ts';
 import { wholeNumber } from '../linearizability/whole-number.ts';
 import { interleave, type Notes } from './interleave.ts';

@@ -31,8 +31,8 @@
 import { uncheckedAnswersField } from '../../data/released-names.ts';
 import type { Operation } from '../history.ts';
 import type { AnyModel, Model } from '../linearizability/model.ts';
-import { heardAt } from '../linearizability/explain.ts';
-import { forPeople } from '../linearizability/for-people.ts';
+import { heardAt } from '../linearizability/explain/explain.ts';
+import { forPeople } from '../linearizability/explain/for-people.ts';
 import { dottedOf, firstUncounted, type Dotted } from './dotted-sessions.ts';
 import {
   monotonicReadsOrders,

@@ -6,11 +6,11 @@
 import { checkNotNegative } from '../../../core/text/bad-option.ts';
 import type { HistoryFault } from '../history-fault.ts';
 import type { Operation } from '../history.ts';
-import { readEdn } from './edn-events.ts';
-import { EdnForms } from './edn-forms.ts';
+import { readEdn } from './edn/edn-events.ts';
+import { EdnForms } from './edn/edn-forms.ts';
 import { EventPairs, type Ending } from './event-pairs.ts';
 import { HistoryError, type TextPlace } from './history-error.ts';
-import { readEdnHeader } from './edn-header.ts';
+import { readEdnHeader } from './edn/edn-header.ts';
 import type { FirstValue, HistoryEvent, HistoryFormat, HistoryLayout, SaidEvent } from './history-event.ts';
 import { isJepsenLog, isJepsenText, JepsenLines } from './jepsen-log.ts';
 import { JsonArray } from './json-array.ts';

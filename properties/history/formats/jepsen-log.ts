@@ -6,10 +6,10 @@
  * lines: the test map before the events, the results after them. In `hitimeline.txt` each event has its own
  * line.
  */
-import { EdnForms } from './edn-forms.ts';
-import { LookAlikes } from './edn-look-alikes.ts';
-import { simpleValue } from './edn-simple-values.ts';
-import { readEdnValue } from './edn-values.ts';
+import { EdnForms } from './edn/edn-forms.ts';
+import { LookAlikes } from './edn/edn-look-alikes.ts';
+import { simpleValue } from './edn/edn-simple-values.ts';
+import { readEdnValue } from './edn/edn-values.ts';
 import { cutAdvice, HistoryError, quoted } from './history-error.ts';
 import type { EventType, SaidEvent } from './history-event.ts';
 import type { HistoryLimits } from './limits.ts';

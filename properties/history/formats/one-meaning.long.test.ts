@@ -9,7 +9,7 @@ import { checkLinearizable } from '../linearizability/check.ts';
 import type { ModelName } from '../linearizability/models-by-name.ts';
 import { modelNamed, modelNames } from '../linearizability/models-by-name.ts';
 import { Draws } from '../linearizability/random-history.test-support.ts';
-import { readEdnValue } from './edn-values.ts';
+import { readEdnValue } from './edn/edn-values.ts';
 import { HistoryError } from './history-error.ts';
 import type { HistoryFormat } from './history-event.ts';
 import { parseHistory } from './parse-history.ts';

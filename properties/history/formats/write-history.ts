@@ -1,6 +1,6 @@
 /** Writes histories so that this package, and the tools that own the formats, read back the same. */
 import type { Operation } from '../history.ts';
-import { ednLines } from './write-edn.ts';
+import { ednLines } from './edn/write-edn.ts';
 import { HistoryError } from './history-error.ts';
 import type { HistoryFormat, HistoryWriteOptions } from './history-event.ts';
 import { checkPlain } from './plain-data.ts';

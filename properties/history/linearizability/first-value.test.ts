@@ -3,9 +3,9 @@ import { BadFirstValue, startingWith } from './first-value.ts';
 import { casRegister } from './models/cas-register.ts';
 import { counter } from './models/counter.ts';
 import { kv } from './models/kv.ts';
-import { queue } from './models/queue.ts';
-import type { Step } from './models/sequence.test-support.ts';
-import { verdictOf, oneByOne, verdict } from './models/sequence.test-support.ts';
+import { queue } from './models/collections/queue.ts';
+import type { Step } from './models/collections/sequence.test-support.ts';
+import { verdictOf, oneByOne, verdict } from './models/collections/sequence.test-support.ts';
 import { transactions } from './models/transactions.ts';
 import { versionedRegister } from './models/versioned-register.ts';
 

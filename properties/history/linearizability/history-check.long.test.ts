@@ -7,13 +7,13 @@ import { checkLinearizable } from './check.ts';
 import type { HistoryVerdict } from './history-check.ts';
 import { HistoryCheck } from './history-check.ts';
 import type { AnyModel, Model } from './model.ts';
-import type { Bounds } from './techniques.ts';
-import { Frontier } from './frontier.ts';
-import { everyTechnique } from './techniques.ts';
+import type { Bounds } from './search/techniques.ts';
+import { Frontier } from './search/frontier.ts';
+import { everyTechnique } from './search/techniques.ts';
 import { register } from './models/register.ts';
 import { Draws, mutated, rightHistory } from './random-history.test-support.ts';
-import { eventsOf } from './events.ts';
-import { search } from './search.ts';
+import { eventsOf } from './search/events.ts';
+import { search } from './search/search.ts';
 import { cell, draw, withoutOne } from './history-check.test-support.ts';
 
 /** A text with `reaches` for some operations only: the result of an append depends on the text before it. */

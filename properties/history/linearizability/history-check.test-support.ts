@@ -1,7 +1,7 @@
 import type { Operation } from '../history.ts';
 import type { Relation } from './brute-force.test-support.ts';
 import type { Model } from './model.ts';
-import type { Techniques } from './techniques.ts';
+import type { Techniques } from './search/techniques.ts';
 import { Draws } from './random-history.test-support.ts';
 
 /** A register whose operations have `reaches`. */

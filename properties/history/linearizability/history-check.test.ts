@@ -4,8 +4,8 @@ import { isLinearizableByBruteForce } from './brute-force.test-support.ts';
 import type { HistoryVerdict } from './history-check.ts';
 import { HistoryCheck } from './history-check.ts';
 import type { AnyModel } from './model.ts';
-import { lock } from './models/lock.ts';
-import { search } from './search.ts';
+import { lock } from './models/locks/lock.ts';
+import { search } from './search/search.ts';
 import type { Op } from './history-check.test-support.ts';
 import { cell, relation, draw, withoutOne } from './history-check.test-support.ts';
 

@@ -7,13 +7,13 @@
 import type { Operation } from '../history.ts';
 import { IdTable } from '../id-table.ts';
 import type { Outcome } from '../../../core/observe.ts';
-import type { Action } from './action.ts';
+import type { Action } from './search/action.ts';
 import { firstState, keyOfOperation } from './bad-model.ts';
-import { Frontier } from './frontier.ts';
-import { headlineOf } from './headline.ts';
-import { counted, forPeople } from './for-people.ts';
+import { Frontier } from './search/frontier.ts';
+import { headlineOf } from './explain/headline.ts';
+import { counted, forPeople } from './explain/for-people.ts';
 import { wholeNumber } from './whole-number.ts';
-import { everyTechnique } from './techniques.ts';
+import { everyTechnique } from './search/techniques.ts';
 import { describeState, nameOfLike, type AnyModel, type Model } from './model.ts';
 
 /** Bounds of a check that runs while the history grows. */

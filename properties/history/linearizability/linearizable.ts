@@ -10,11 +10,11 @@ import type { Property, Watch, WatchContext, ShrunkLimits } from '../../property
 import { hostNamer } from '../../words.ts';
 import { checkFunctions } from './bad-model.ts';
 import { checkLinearizable, type NotLinearizable } from './check.ts';
-import { shortSidesOf } from './compare-response.ts';
-import { describeInFull } from './explain.ts';
-import { either } from './for-people.ts';
+import { shortSidesOf } from './explain/compare-response.ts';
+import { describeInFull } from './explain/explain.ts';
+import { either } from './explain/for-people.ts';
 import { describeOperation, type AnyModel } from './model.ts';
-import { namingClients } from './models/lock-clients.ts';
+import { namingClients } from './models/locks/lock-clients.ts';
 import { withObservedSessions } from './models/session-lifetime.ts';
 import { modelNamed, type ModelName } from './models-by-name.ts';
 

@@ -5,7 +5,7 @@
  */
 
 import type { ResponseRules } from './allowed-response.ts';
-import { forPeople } from './for-people.ts';
+import { forPeople } from './explain/for-people.ts';
 import type { HistoryRules } from './history-rules.ts';
 import { distinctJson } from './models/json-value.ts';
 import type { SearchHints } from './search-hints.ts';

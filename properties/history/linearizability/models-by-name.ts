@@ -1,25 +1,25 @@
 /** The built-in models by name. */
 import { nearest } from '../../../core/text/nearest.ts';
 import type { AnyModel, Model } from './model.ts';
-import { barrier } from './models/barrier.ts';
+import { barrier } from './models/barriers/barrier.ts';
 import { casRegister } from './models/cas-register.ts';
 import { counter } from './models/counter.ts';
 import { etcd } from './models/etcd/etcd.ts';
-import { fencedMutex } from './models/fenced-mutex.ts';
+import { fencedMutex } from './models/locks/fenced-mutex.ts';
 import { kv } from './models/kv.ts';
-import { leasedLock } from './models/leased-lock.ts';
-import { lock } from './models/lock.ts';
-import { mutex } from './models/mutex.ts';
-import { ownedMutex } from './models/owned-mutex.ts';
-import { queue } from './models/queue.ts';
-import { reentrantMutex } from './models/reentrant-mutex.ts';
+import { leasedLock } from './models/locks/leased-lock.ts';
+import { lock } from './models/locks/lock.ts';
+import { mutex } from './models/locks/mutex.ts';
+import { ownedMutex } from './models/locks/owned-mutex.ts';
+import { queue } from './models/collections/queue.ts';
+import { reentrantMutex } from './models/locks/reentrant-mutex.ts';
 import { register } from './models/register.ts';
-import { semaphore } from './models/semaphore.ts';
-import { set } from './models/set.ts';
+import { semaphore } from './models/locks/semaphore.ts';
+import { set } from './models/collections/set.ts';
 import { siblings } from './models/siblings.ts';
-import { stack } from './models/stack.ts';
+import { stack } from './models/collections/stack.ts';
 import { transactions } from './models/transactions.ts';
-import { unorderedQueue } from './models/unordered-queue.ts';
+import { unorderedQueue } from './models/collections/unordered-queue.ts';
 import { versionedRegister } from './models/versioned-register.ts';
 
 /** The built-in models by name. If several fit a history, the first of them is the guess. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { verdictOf, oneByOne, verdict } from './models/sequence.test-support.ts';
+import { verdictOf, oneByOne, verdict } from './models/collections/sequence.test-support.ts';
 import { nondeterministic } from './nondeterministic.ts';
 
 type CacheOp = { readonly f: 'get' } | { readonly f: 'put'; readonly value: string };

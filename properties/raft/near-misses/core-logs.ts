@@ -6,7 +6,7 @@ import type { Envelope } from '../../../core/observe.ts';
 import type { Handlers, WatchContext } from '../../property.ts';
 import { hostNamer } from '../../words.ts';
 import { LogBook } from '../log-book.ts';
-import { Members } from '../members.ts';
+import { Members } from '../members/members.ts';
 import { couldWinWords, sideThatCouldWin, type Entry, type Replicas } from './could-win.ts';
 import { isAnother, type NearMiss } from './near-miss.ts';
 

@@ -6,7 +6,7 @@ import { zeroCounts } from '../../../reports/result/counters.ts';
 import type { ScenarioPlan, System } from '../../engine/author/scenario.ts';
 import type { Script } from '../atomic/world/harness.ts';
 import type { Explored } from '../atomic/world/route-search.ts';
-import { LOGIN_VALUES } from '../../programs/services/linked-calls.ts';
+import { LOGIN_VALUES } from '../../programs/services/clients/linked-calls.ts';
 import { errorsOf, refusalOf } from './outcomes.ts';
 import { walkOf } from './play/call-log.ts';
 import type { Route } from './play/recipe.ts';

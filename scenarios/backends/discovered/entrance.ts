@@ -1,5 +1,5 @@
 /** Chooses the program that `discovered()` explores, and the base URL to which it sends its requests. */
-import type { ServiceFacts } from '../../../sim/faults.ts';
+import type { ServiceFacts } from '../../../sim/faults/faults.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { TrialHarness } from '../atomic/world/harness.ts';

@@ -1,7 +1,7 @@
 /** Lets reports and repros mask the secrets in the options `accounts` and `values`. */
 import { givenBy, noteEnvFile } from '../../../sim/platform/env-files.ts';
 import { formsIn } from '../../engine/secrets/forms.ts';
-import { mapValues } from '../../programs/services/response-values.ts';
+import { mapValues } from '../../programs/services/clients/response-values.ts';
 import type { Choices } from './options.ts';
 
 /**

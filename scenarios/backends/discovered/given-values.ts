@@ -2,7 +2,7 @@
 import { inspect } from 'node:util';
 import type { Json } from '../../../core/observe-requests.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import { FILE } from '../../programs/services/uploads.ts';
+import { FILE } from '../../programs/services/clients/uploads.ts';
 import type { Field, Route } from './play/recipe.ts';
 import type { Place } from './watch/observed.ts';
 

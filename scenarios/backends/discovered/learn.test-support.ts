@@ -3,7 +3,7 @@ import assert from 'node:assert';
 import { projectWith } from '../../../sim/programs/harness.test-support.ts';
 import { discovered, inMacrotask, mongodb, scenario, services, smtp } from '../../index.ts';
 import { installationOf } from '../../programs/runtime/around-plan.ts';
-import { editsIn } from '../../programs/services/linked-calls.ts';
+import { editsIn } from '../../programs/services/clients/linked-calls.ts';
 import { learnRoutes } from './learn.ts';
 import type { Choices } from './options.ts';
 import type { Learnt } from './outcomes.ts';

@@ -1,10 +1,10 @@
 /** Generates the clients' calls for `discovered()`. Each tests one route, after the requests it needs. */
 import { least } from 'd3-array';
 import { groupBy } from '../../../properties/map-entries.ts';
-import type { CallContext, CallFields } from '../../programs/services/calls.ts';
-import { isAside, type ChainCall, type ChainStep } from '../../programs/services/linked-calls.ts';
-import { withNeeded } from '../../programs/services/references.ts';
-import { fillIn } from '../../programs/services/response-values.ts';
+import type { CallContext, CallFields } from '../../programs/services/clients/calls.ts';
+import { isAside, type ChainCall, type ChainStep } from '../../programs/services/clients/linked-calls.ts';
+import { withNeeded } from '../../programs/services/clients/references.ts';
+import { fillIn } from '../../programs/services/clients/response-values.ts';
 import type { MadeUp } from './play/call-log.ts';
 import { valueOf } from './play/fresh.ts';
 import type { WalkCall } from './rehearsal.ts';

@@ -4,7 +4,7 @@ import type { Json } from '../../../core/observe-requests.ts';
 import { patternOf } from '../../../properties/programs/patterns.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import { checkLoad, type CallsOptions } from '../../programs/services/calls.ts';
+import { checkLoad, type CallsOptions } from '../../programs/services/clients/calls.ts';
 import { fieldsOf, FILE_TYPES, routesUsedBy, type RouteValues } from './given-values.ts';
 import type { Field, Route } from './play/recipe.ts';
 

@@ -1,7 +1,7 @@
 /** Lists the routes of a program: those of its router, and the operations of its GraphQL. */
 import { firstOfEach } from '../../../properties/map-entries.ts';
 import type { Script } from '../atomic/world/harness.ts';
-import type { HttpCall } from '../../programs/services/http-calls.ts';
+import type { HttpCall } from '../../programs/services/clients/http-calls.ts';
 import type { Stage } from './play/player.ts';
 import type { Route } from './play/recipe.ts';
 import { INTROSPECTION, routesOfSchema } from './watch/graphql.ts';

@@ -1,8 +1,8 @@
 /** Formats a request that `discovered()` has tried, so that the user can understand and repeat it. */
-import { bodyOf, urlOf } from '../../programs/services/http-calls.ts';
-import { isAside, isPreparation } from '../../programs/services/linked-calls.ts';
-import { singular } from '../../programs/services/response-values.ts';
-import { UPLOADS } from '../../programs/services/uploads.ts';
+import { bodyOf, urlOf } from '../../programs/services/clients/http-calls.ts';
+import { isAside, isPreparation } from '../../programs/services/clients/linked-calls.ts';
+import { singular } from '../../programs/services/clients/response-values.ts';
+import { UPLOADS } from '../../programs/services/clients/uploads.ts';
 import { isWithin, keyOf, nameAt, type Book, type Route } from './play/recipe.ts';
 import { treeOf } from './play/request.ts';
 import type { Attempt } from './search/attempt.ts';

@@ -5,7 +5,7 @@ import { refusalLines } from '../../../reports/terminal/refusal-lines.ts';
 import { counted, exact } from '../../../reports/words/figures.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
 import type { Operations } from '../../engine/run/phases.ts';
-import { editsIn } from '../../programs/services/linked-calls.ts';
+import { editsIn } from '../../programs/services/clients/linked-calls.ts';
 import type { Cause, Learnt, Refusal } from './outcomes.ts';
 
 const ERRORS_MAX = 4;

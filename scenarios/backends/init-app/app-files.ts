@@ -6,12 +6,12 @@ import type { App, AppFile } from './app.ts';
 import { copyingText, imageFile } from './image-files.ts';
 import { forwardingText, localhostFile } from './localhost.ts';
 import { mailerStandIn } from './mailer.ts';
-import { nightlyWorkflow } from './nightly-workflow.ts';
-import { pullRequestWorkflow } from './pull-request-workflow.ts';
+import { nightlyWorkflow } from './workflows/nightly-workflow.ts';
+import { pullRequestWorkflow } from './workflows/pull-request-workflow.ts';
 import { scenarioText } from './scenario-text.ts';
 import { standInFiles } from './stand-ins.ts';
 import { stubFile, stubText } from './stubs.ts';
-import { fitsWorkflow } from './workflow-parts.ts';
+import { fitsWorkflow } from './workflows/workflow-parts.ts';
 
 export const scenarioFile = 'app.scenario.mjs';
 export const nightlyFile = 'nightly.yml';

@@ -1,10 +1,10 @@
 /** For `init app`: turns a parsed command into a program of the scenario: file, arguments and variables. */
-import { pointAtHosts, type Self } from './addresses.ts';
+import { pointAtHosts, type Self } from './environment/addresses.ts';
 import type { AppProgram, Forwarded, Guess } from './app.ts';
 import type { Copy } from '../../programs/project/dockerfile.ts';
 import { merged, type Variables } from '../../programs/project/env-files.ts';
-import { environmentOf, type Environment } from './environment.ts';
-import { namedByCode } from './given-variables.ts';
+import { environmentOf, type Environment } from './environment/environment.ts';
+import { namedByCode } from './environment/given-variables.ts';
 import { imageFile, renamedSettings } from './image-files.ts';
 import { forwardedPorts, localhostFile } from './localhost.ts';
 import { packagesOf } from '../../programs/project/manifest.ts';
@@ -12,7 +12,7 @@ import { fileOfTool, plainTool, sourceOf } from '../../programs/project/program-
 import type { Project } from '../../programs/project/project.ts';
 import type { Reading } from './read-app.ts';
 import { likelyPort } from './routes.ts';
-import { Secrets } from './secrets.ts';
+import { Secrets } from './environment/secrets.ts';
 import { serverOfUrl } from './server-kinds.ts';
 import { commandWords, type Server } from './servers.ts';
 import type { Step } from '../../programs/project/steps.ts';

@@ -1,7 +1,7 @@
 /** For `init app`: gives each outside API that a variable names a `stub()`, or says why it has none. */
-import { hostVariable, local, urlParts } from './addresses.ts';
+import { hostVariable, local, urlParts } from './environment/addresses.ts';
 import type { AppStub, Values } from './app.ts';
-import { isMadeUpAddress } from './forms.ts';
+import { isMadeUpAddress } from './environment/forms.ts';
 import { schemeOf } from './server-kinds.ts';
 import { hostName } from './servers.ts';
 

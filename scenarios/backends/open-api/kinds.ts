@@ -1,6 +1,6 @@
 /** Names the type of an OpenAPI field, so that fields with the same type and other names can share values. */
 import { isRecord } from '../../../core/text/plain-data.ts';
-import type { Limits } from '../../programs/services/same-values.ts';
+import type { Limits } from '../../programs/services/clients/same-values.ts';
 import { listOf, type ApiDocument, type Part } from './document.ts';
 
 /** Many unrelated texts have such a format. */

@@ -10,7 +10,7 @@ import { runSeed } from '../../engine/run/run-seed.ts';
 import { RESTART_MS } from '../../programs/start/deaths.ts';
 import { StartWatch } from '../../programs/start/start-watch.ts';
 import { failedStart, neverReady } from '../../programs/services/failed-start.ts';
-import { DOWNLOAD } from '../../programs/services/http-calls.ts';
+import { DOWNLOAD } from '../../programs/services/clients/http-calls.ts';
 import { ApiDocument, refuse } from './document.ts';
 
 const SEED = 1;

@@ -4,8 +4,8 @@ import { stringify } from 'yaml';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { healthy, openApi, scenario, services } from '../../index.ts';
 import type { ServicesOptions, Workload } from '../../index.ts';
-import type { Ran } from '../../programs/services/application.test-support.ts';
-import { reliableNetwork, ranOf } from '../../programs/services/application.test-support.ts';
+import type { Ran } from '../../programs/services/tests/application.test-support.ts';
+import { reliableNetwork, ranOf } from '../../programs/services/tests/application.test-support.ts';
 
 const json = (schema: object) => ({ content: { 'application/json': { schema } } });
 const document = {

@@ -1,7 +1,7 @@
 /** Generates a random request for one route of an OpenAPI document. */
-import type { HttpCall } from '../../programs/services/http-calls.ts';
-import { ownersOf } from '../../programs/services/known-values.ts';
-import { inQuery, type Pair } from '../../programs/services/query-styles.ts';
+import type { HttpCall } from '../../programs/services/clients/http-calls.ts';
+import { ownersOf } from '../../programs/services/clients/known-values.ts';
+import { inQuery, type Pair } from '../../programs/services/clients/query-styles.ts';
 import type { ApiDocument } from './document.ts';
 import { sentParameters, type Route } from './routes.ts';
 import type { DrawContext } from './values.ts';

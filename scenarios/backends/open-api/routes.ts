@@ -1,6 +1,6 @@
 /** Lists the routes of an OpenAPI document, in one form for versions 2 and 3. */
 import { isRecord } from '../../../core/text/plain-data.ts';
-import type { QueryStyle } from '../../programs/services/query-styles.ts';
+import type { QueryStyle } from '../../programs/services/clients/query-styles.ts';
 import type { ApiDocument, Part } from './document.ts';
 import { listOf } from './document.ts';
 import { kindOf } from './kinds.ts';

@@ -1,8 +1,8 @@
 /** Generates strings that a service is likely to accept, by a field's format or, failing that, its name. */
-import type { Words } from '../../../sim/distributions.ts';
-import { streamOf } from '../../../sim/random.ts';
+import type { Words } from '../../../sim/random/distributions.ts';
+import { streamOf } from '../../../sim/random/random.ts';
 import type { Part } from './document.ts';
-import { matching } from '../../programs/services/patterns.ts';
+import { matching } from '../../programs/services/clients/patterns.ts';
 
 /** The same in all calls, so that a login fits an earlier sign-up. It passes the usual rules. */
 const PASSWORD = 'Storm9Glass!pw';

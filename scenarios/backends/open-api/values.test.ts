@@ -1,7 +1,7 @@
 /** Drawn requests fit their schemas. */
 import { expect, test } from 'vitest';
-import { streamOf } from '../../../sim/random.ts';
-import { FILE } from '../../programs/services/uploads.ts';
+import { streamOf } from '../../../sim/random/random.ts';
+import { FILE } from '../../programs/services/clients/uploads.ts';
 import { ApiDocument } from './document.ts';
 import { drawRequest } from './requests.ts';
 import { basePathOf, routesOf } from './routes.ts';

@@ -2,13 +2,13 @@
  * Generates random values for the OpenAPI schemas of one request. Real documents omit rules that their
  * services check, so requests differ in style: with or without optional fields, and with or without examples.
  */
-import type { Words } from '../../../sim/distributions.ts';
-import type { CallContext } from '../../programs/services/calls.ts';
-import type { Known } from '../../programs/services/known-values.ts';
-import { keysOf } from '../../programs/services/known-values.ts';
-import { singular } from '../../programs/services/response-values.ts';
-import { isReceiver, type Limits } from '../../programs/services/same-values.ts';
-import { FILE } from '../../programs/services/uploads.ts';
+import type { Words } from '../../../sim/random/distributions.ts';
+import type { CallContext } from '../../programs/services/clients/calls.ts';
+import type { Known } from '../../programs/services/clients/known-values.ts';
+import { keysOf } from '../../programs/services/clients/known-values.ts';
+import { singular } from '../../programs/services/clients/response-values.ts';
+import { isReceiver, type Limits } from '../../programs/services/clients/same-values.ts';
+import { FILE } from '../../programs/services/clients/uploads.ts';
 import type { ApiDocument, Part } from './document.ts';
 import { listOf } from './document.ts';
 import { fieldsToSend } from './fields.ts';

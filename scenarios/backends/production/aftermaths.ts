@@ -11,7 +11,7 @@ import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { learn } from '../../programs/schedule/learning.ts';
 import { listening } from '../../programs/runtime/listening.ts';
 import { stepsOf } from '../../programs/runtime/request-triggers.ts';
-import { planWithFaults, runUnchecked } from './baseline-run.ts';
+import { planWithFaults, runUnchecked } from './baseline/baseline-run.ts';
 import type { Draft } from './pairs.ts';
 
 export interface Answered extends StepTaken {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { deployments, healthy, lostUpdates, type HealthyOptions } from '../../index.ts';
 import { found, outage, run, shop, short, type Shop } from './healthy.test-support.ts';
-import { sharingBaseline } from './shared-baseline.test-support.ts';
+import { sharingBaseline } from './baseline/shared-baseline.test-support.ts';
 
 /** Until the bank is down, these shops all do the same. */
 const beforeOutage = sharingBaseline();

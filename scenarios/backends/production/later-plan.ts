@@ -9,8 +9,8 @@ import type { Experiment, PlanContext, Planner } from '../../programs/schedule/e
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { Afterwards, PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
 import { SEED_EVENTS } from '../../programs/schedule/deal.ts';
-import { baselineOf } from './baseline-run.ts';
-import { markedIfIdle } from './idle-baseline.ts';
+import { baselineOf } from './baseline/baseline-run.ts';
+import { markedIfIdle } from './baseline/idle-baseline.ts';
 import { furtherCalls, longerLoad } from './longer-load.ts';
 
 /** The first two rounds are always made. */

@@ -1,10 +1,10 @@
 /** Generates more calls for a client than its plan has, for rare functions and for after the fault phase. */
 import { inUtc } from '../../../sim/platform/utc.ts';
-import { streamOf } from '../../../sim/random.ts';
+import { streamOf } from '../../../sim/random/random.ts';
 import type { PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
-import { drawCallOf } from '../../programs/services/single-calls.ts';
+import { drawCallOf } from '../../programs/services/clients/single-calls.ts';
 
 /** A workload is drawn for twice the time, at most so often. */
 const DOUBLINGS_MAX = 9;

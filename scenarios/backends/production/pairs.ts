@@ -1,17 +1,17 @@
 /** Lists the tests of the fault sweep: *pairs* of a step and a fault, such as `COMMIT` and a crash. */
-import type { Fault } from '../../../sim/faults.ts';
+import type { Fault } from '../../../sim/faults/faults.ts';
 import {
   callerLeaves,
   lateAnswer,
   lostAnswer,
   overtakenAnswer,
   stuckAnswer,
-} from '../../../sim/nemesis/answers.ts';
-import { crash } from '../../../sim/nemesis/crashes.ts';
-import { overtakenStatement, slowStatement } from '../../../sim/nemesis/statements.ts';
+} from '../../../sim/faults/nemesis/answers.ts';
+import { crash } from '../../../sim/faults/nemesis/crashes.ts';
+import { overtakenStatement, slowStatement } from '../../../sim/faults/nemesis/statements.ts';
 import type { Episode, Pattern } from '../../../sim/plan.ts';
-import { MATCHED, REQUEST, SERVER } from '../../../sim/targets.ts';
-import type { BaselineStep } from './baseline-steps.ts';
+import { MATCHED, REQUEST, SERVER } from '../../../sim/faults/targets.ts';
+import type { BaselineStep } from './baseline/baseline-steps.ts';
 
 export type Draft = Omit<Episode, 'id'>;
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { addCounters } from '../../../reports/result/counters.ts';
 import { pairLines } from '../../../reports/terminal/sweep-lines.ts';
-import { streamOf } from '../../../sim/random.ts';
+import { streamOf } from '../../../sim/random/random.ts';
 import type { ProductionOptions, ScenarioSpec } from '../../index.ts';
 import {
   atEnd,

@@ -1,36 +1,36 @@
 /** `production()`: all faults that a backend meets, for those who do not know where their bug is. */
 import assert from 'node:assert';
-import type { DrawContext, Nemesis } from '../../../sim/faults.ts';
+import type { DrawContext, Nemesis } from '../../../sim/faults/faults.ts';
 import {
   callerLeaves,
   lateAnswer,
   lostAnswer,
   overtakenAnswer,
   stuckAnswer,
-} from '../../../sim/nemesis/answers.ts';
-import { crash } from '../../../sim/nemesis/crashes.ts';
-import { deployment, withTimeForGrace } from '../../../sim/nemesis/deployments.ts';
-import { slow } from '../../../sim/nemesis/links.ts';
-import { serversNamed, type Only } from '../../../sim/nemesis/only.ts';
-import { overtakenStatement, slowStatement } from '../../../sim/nemesis/statements.ts';
-import { BadFaultError, withDefaults } from '../../../sim/nemesis/storm.ts';
-import { streamOf } from '../../../sim/random.ts';
-import { confined, earliestUs } from '../../../sim/targets.ts';
+} from '../../../sim/faults/nemesis/answers.ts';
+import { crash } from '../../../sim/faults/nemesis/crashes.ts';
+import { deployment, withTimeForGrace } from '../../../sim/faults/nemesis/deployments.ts';
+import { slow } from '../../../sim/faults/nemesis/links.ts';
+import { serversNamed, type Only } from '../../../sim/faults/nemesis/only.ts';
+import { overtakenStatement, slowStatement } from '../../../sim/faults/nemesis/statements.ts';
+import { BadFaultError, withDefaults } from '../../../sim/faults/nemesis/storm.ts';
+import { streamOf } from '../../../sim/random/random.ts';
+import { confined, earliestUs } from '../../../sim/faults/targets.ts';
 import { addCounters, zeroCounts } from '../../../reports/result/counters.ts';
 import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { Experiment, PlanContext } from '../../programs/schedule/experiments.ts';
 import type { Mix } from '../../programs/schedule/fault-mix.ts';
 import type { Mixed, ScenarioPlan } from '../../engine/author/scenario.ts';
-import { BASELINE_SEED, baselineOf } from './baseline-run.ts';
-import { markedIfIdle, planOfCrashLoop } from './idle-baseline.ts';
+import { BASELINE_SEED, baselineOf } from './baseline/baseline-run.ts';
+import { markedIfIdle, planOfCrashLoop } from './baseline/idle-baseline.ts';
 import { withBursts } from './idle-gaps.ts';
 import { namesOfPairs, pairCounter } from './pair-counter.ts';
 import { delayRun, faultRun, firstThemesFor, type Choices, type Drawn } from './random-runs.ts';
 import { stagedPlan } from './staged/staged-plan.ts';
 import { storms, type StormName, type Theme } from './storms.ts';
 import { sweepOf, type Sweep } from './sweep.ts';
-import { selectableSweep } from './usage.ts';
+import { selectableSweep } from './baseline/usage.ts';
 
 /** Options of `production()`. */
 export interface ProductionOptions {

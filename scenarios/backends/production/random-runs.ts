@@ -1,16 +1,16 @@
 /** Plans the runs of `production()` outside the fault sweep: those with short delays or random faults. */
 import assert from 'node:assert';
-import { oneOf } from '../../../sim/distributions.ts';
-import type { DrawContext } from '../../../sim/faults.ts';
-import { slow } from '../../../sim/nemesis/links.ts';
-import { serversNamed } from '../../../sim/nemesis/only.ts';
+import { oneOf } from '../../../sim/random/distributions.ts';
+import type { DrawContext } from '../../../sim/faults/faults.ts';
+import { slow } from '../../../sim/faults/nemesis/links.ts';
+import { serversNamed } from '../../../sim/faults/nemesis/only.ts';
 import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
-import { hosts } from '../../../sim/targets.ts';
+import { hosts } from '../../../sim/faults/targets.ts';
 import { drawFrom } from '../../engine/author/faults.ts';
 import { burstsUs } from './idle-gaps.ts';
 import type { Draft } from './pairs.ts';
 import { firstThemes, harmless, storms, themes, type Storm, type StormName, type Theme } from './storms.ts';
-import type { BaselineFacts } from './baseline-facts.ts';
+import type { BaselineFacts } from './baseline/baseline-facts.ts';
 
 /** The range of the delay of each link in a run with only short delays. */
 const DELAY_US = [20_000, 60_000] as const;

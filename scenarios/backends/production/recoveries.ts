@@ -5,13 +5,13 @@
 import assert from 'node:assert';
 import { group } from 'd3-array';
 import { firstOfEach } from '../../../properties/map-entries.ts';
-import { crash } from '../../../sim/nemesis/crashes.ts';
-import { lostAnswer } from '../../../sim/nemesis/answers.ts';
-import { fitsStep } from '../../../sim/request-match.ts';
-import { MATCHED, REQUEST, SERVER } from '../../../sim/targets.ts';
+import { crash } from '../../../sim/faults/nemesis/crashes.ts';
+import { lostAnswer } from '../../../sim/faults/nemesis/answers.ts';
+import { fitsStep } from '../../../sim/faults/request-match.ts';
+import { MATCHED, REQUEST, SERVER } from '../../../sim/faults/targets.ts';
 import type { PlanContext } from '../../programs/schedule/experiments.ts';
 import { aftermathsOf, type Aftermath, type Answered } from './aftermaths.ts';
-import type { BaselineStep } from './baseline-steps.ts';
+import type { BaselineStep } from './baseline/baseline-steps.ts';
 import { episodeOf, timeOf, type Draft, type Pair, type FaultScope } from './pairs.ts';
 
 /** A second fault, at a step of the recovery from the first. */

@@ -1,25 +1,25 @@
 /** The random faults (*storms*) of `production()`, and the sets of them (*themes*) that share a run. */
 import type { Random } from '../../../core/ports.ts';
-import { oneOf } from '../../../sim/distributions.ts';
-import type { DrawContext, Fault, Nemesis, ServiceFacts } from '../../../sim/faults.ts';
-import { lateAnswers, lostAnswers } from '../../../sim/nemesis/answers.ts';
-import { jumpingWallClocks } from '../../../sim/nemesis/clocks.ts';
-import { resets, silentConnections, splitWrites, startTrouble } from '../../../sim/nemesis/connections.ts';
-import { crash, crashes } from '../../../sim/nemesis/crashes.ts';
-import { deployments } from '../../../sim/nemesis/deployments.ts';
-import { fullDisks } from '../../../sim/nemesis/disk-trouble.ts';
-import { hiccups } from '../../../sim/nemesis/hiccups.ts';
-import { reordering, slow } from '../../../sim/nemesis/links.ts';
-import { dnsFailures, newAddresses } from '../../../sim/nemesis/names.ts';
-import { serversNamed, type Only } from '../../../sim/nemesis/only.ts';
-import { isolated } from '../../../sim/nemesis/partitions.ts';
-import { pauses } from '../../../sim/nemesis/pauses.ts';
-import { repeatedCalls } from '../../../sim/nemesis/repeated-calls.ts';
-import { drawUs, drawWhole, startsAt, storm, type Span } from '../../../sim/nemesis/storm.ts';
+import { oneOf } from '../../../sim/random/distributions.ts';
+import type { DrawContext, Fault, Nemesis, ServiceFacts } from '../../../sim/faults/faults.ts';
+import { lateAnswers, lostAnswers } from '../../../sim/faults/nemesis/answers.ts';
+import { jumpingWallClocks } from '../../../sim/faults/nemesis/clocks.ts';
+import { resets, silentConnections, splitWrites, startTrouble } from '../../../sim/faults/nemesis/connections.ts';
+import { crash, crashes } from '../../../sim/faults/nemesis/crashes.ts';
+import { deployments } from '../../../sim/faults/nemesis/deployments.ts';
+import { fullDisks } from '../../../sim/faults/nemesis/disk-trouble.ts';
+import { hiccups } from '../../../sim/faults/nemesis/hiccups.ts';
+import { reordering, slow } from '../../../sim/faults/nemesis/links.ts';
+import { dnsFailures, newAddresses } from '../../../sim/faults/nemesis/names.ts';
+import { serversNamed, type Only } from '../../../sim/faults/nemesis/only.ts';
+import { isolated } from '../../../sim/faults/nemesis/partitions.ts';
+import { pauses } from '../../../sim/faults/nemesis/pauses.ts';
+import { repeatedCalls } from '../../../sim/faults/nemesis/repeated-calls.ts';
+import { drawUs, drawWhole, startsAt, storm, type Span } from '../../../sim/faults/nemesis/storm.ts';
 import type { Episode } from '../../../sim/plan.ts';
 import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { definitionOf } from '../../../sim/programs/servers/index.ts';
-import { hosts } from '../../../sim/targets.ts';
+import { hosts } from '../../../sim/faults/targets.ts';
 
 export interface Storm {
   /** The services that it hits. */

@@ -3,14 +3,14 @@
  * a second fault during each recovery. Later runs combine such fault tests, or repeat single ones.
  */
 import assert from 'node:assert';
-import type { DrawContext, ServiceFacts } from '../../../sim/faults.ts';
+import type { DrawContext, ServiceFacts } from '../../../sim/faults/faults.ts';
 import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { PlanContext } from '../../programs/schedule/experiments.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Turn } from '../../programs/schedule/deal.ts';
-import type { BaselineCalls } from './baseline-calls.ts';
-import type { BaselineFacts } from './baseline-facts.ts';
-import { BASELINE_SEED, baselineOf } from './baseline-run.ts';
+import type { BaselineCalls } from './baseline/baseline-calls.ts';
+import type { BaselineFacts } from './baseline/baseline-facts.ts';
+import { BASELINE_SEED, baselineOf } from './baseline/baseline-run.ts';
 import { pairsOf, type Draft, type Pair } from './pairs.ts';
 import { recoveriesOf, type Recovery } from './recoveries.ts';
 import { dealtToStages, type StagedRun } from './staged/deal.ts';

@@ -3,7 +3,7 @@
  * which its step is likely to occur. A run has many in a row, so that it pays for its start only once.
  */
 import type { Random } from '../../../core/ports.ts';
-import { oneOf } from '../../../sim/distributions.ts';
+import { oneOf } from '../../../sim/random/distributions.ts';
 import { inRuns, kindOf, START_US } from './in-runs.ts';
 import { episodeOf, timeOf, type Draft, type Pair } from './pairs.ts';
 import { secondEpisodeOf, type Recovery } from './recoveries.ts';

@@ -1,7 +1,7 @@
 /** The checks that look at services, and not at what their clients see. The long test has more. */
 import { expect, test } from 'vitest';
 import { inMacrotask, runSeed } from '../../index.ts';
-import { sharingBaseline } from './shared-baseline.test-support.ts';
+import { sharingBaseline } from './baseline/shared-baseline.test-support.ts';
 import { outage, shop, verdictOf } from './unseen.test-support.ts';
 
 test('a handler that hangs is a violation with its line, although its client has a timeout', async () => {

@@ -12,7 +12,7 @@ import { checkNames } from '../../engine/author/check-names.ts';
 import type { PlanReader } from '../../programs/runtime/plan-reader.ts';
 import type { Planner } from '../../programs/schedule/experiments.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import { baselineOf } from './baseline-run.ts';
+import { baselineOf } from './baseline/baseline-run.ts';
 
 export type { WarningRules };
 

@@ -1,7 +1,7 @@
 /** A cleaned recording has no secret, and its replay sends the live ones. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { streamOf } from '../../../sim/random.ts';
+import { streamOf } from '../../../sim/random/random.ts';
 import type { Message } from '../../programs/services/journeys/fields.ts';
 import { cleaned, withoutChosenVariables } from './clean.ts';
 import { DryRun } from './dry-run.ts';

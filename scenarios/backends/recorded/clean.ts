@@ -3,11 +3,11 @@
  * the value that an earlier response gave.
  */
 import { createHash } from 'node:crypto';
-import { streamOf } from '../../../sim/random.ts';
+import { streamOf } from '../../../sim/random/random.ts';
 import { isPassword, checkDigitOf } from '../../engine/secrets/secrecy.ts';
 import { fieldsOf, withFields, type Message } from '../../programs/services/journeys/fields.ts';
 import { givenFieldsOf, replacerOf } from '../../programs/services/journeys/in-texts.ts';
-import { SIGN_HEADER, variableOf } from '../../programs/services/signing.ts';
+import { SIGN_HEADER, variableOf } from '../../programs/services/clients/signing.ts';
 import { variableName, withCredentials } from './credentials.ts';
 import { ofSameForm } from './fresh.ts';
 import type { Exchange } from './har.ts';

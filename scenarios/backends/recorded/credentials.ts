@@ -11,7 +11,7 @@ import {
   type Message,
 } from '../../programs/services/journeys/fields.ts';
 import { secretsInTexts, textsOf } from '../../programs/services/journeys/in-texts.ts';
-import { variableOf } from '../../programs/services/signing.ts';
+import { variableOf } from '../../programs/services/clients/signing.ts';
 import { argumentsOf } from './operations.ts';
 
 /** Such a field has the meaning of the one that holds it: `password: { new: … }`. */

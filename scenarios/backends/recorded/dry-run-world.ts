@@ -3,7 +3,7 @@ import type { Property } from '../../../properties/property.ts';
 import { NOT_READY } from '../../../reports/result/tally.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
-import { streamOf } from '../../../sim/random.ts';
+import { streamOf } from '../../../sim/random/random.ts';
 import { scenario } from '../../programs/scenario.ts';
 import type { Scenario, System } from '../../engine/author/scenario.ts';
 import type { Learner } from '../../programs/extensions.ts';

@@ -1,6 +1,6 @@
 /** The dry run against small applications that are plain functions. */
 import { expect, test } from 'vitest';
-import { streamOf } from '../../../sim/random.ts';
+import { streamOf } from '../../../sim/random/random.ts';
 import { mismatchOf } from '../../programs/services/journeys/replay-step.ts';
 import { exchangesOf } from './har.ts';
 import { entry } from './entry.test-support.ts';

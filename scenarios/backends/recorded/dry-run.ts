@@ -3,7 +3,7 @@
  * its values. It only asks for requests and gets their responses; `dry-run-world.ts` sends them.
  */
 import { madeAt } from '../../../properties/map-entries.ts';
-import type { Words } from '../../../sim/distributions.ts';
+import type { Words } from '../../../sim/random/distributions.ts';
 import type { Field } from '../../programs/services/journeys/fields.ts';
 import { givenFieldsOf } from '../../programs/services/journeys/in-texts.ts';
 import type { Fresh } from '../../programs/services/journeys/journey.ts';

@@ -1,7 +1,7 @@
 /** Finds recorded values that the client chose, such as a new user's name, and must vary in each replay. */
 import { group, min, rollup } from 'd3-array';
 import { isIdempotencyHeader } from '../../../core/text/shapes.ts';
-import type { Words } from '../../../sim/distributions.ts';
+import type { Words } from '../../../sim/random/distributions.ts';
 import { isPassword } from '../../engine/secrets/secrecy.ts';
 import { keyPrefix, looksRandom } from '../../engine/secrets/signs.ts';
 import { fieldsOf, type Field } from '../../programs/services/journeys/fields.ts';

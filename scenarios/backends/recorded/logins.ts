@@ -1,7 +1,7 @@
 /** Finds passwords in a recording by how logins use them, so that field names in any language work. */
 import { isIdName, isPassword } from '../../engine/secrets/secrecy.ts';
 import { fieldsOf, type Field } from '../../programs/services/journeys/fields.ts';
-import { variableOf } from '../../programs/services/signing.ts';
+import { variableOf } from '../../programs/services/clients/signing.ts';
 import { withCredentials, hasNameAmong, credentialsIn } from './credentials.ts';
 import type { Exchange } from './har.ts';
 import { isLogin, methodOf } from './operations.ts';

@@ -15,10 +15,10 @@ import {
   type CallContext,
   type CallFields,
   type CallsOptions,
-} from '../../programs/services/calls.ts';
+} from '../../programs/services/clients/calls.ts';
 import type { JourneyCall } from '../../programs/services/journeys/journey.ts';
-import { lazyWorkload } from '../../programs/services/lazy-workload.ts';
-import { withComputedHeaders, type HeadersOption } from '../../programs/services/signing.ts';
+import { lazyWorkload } from '../../programs/services/clients/lazy-workload.ts';
+import { withComputedHeaders, type HeadersOption } from '../../programs/services/clients/signing.ts';
 import { cleaned, withoutChosenVariables, type Cleaned } from './clean.ts';
 import { variablesIn } from './credentials.ts';
 import { freshValue } from './fresh.ts';

@@ -1,7 +1,7 @@
 /** Lists the ways in which a header may sign a webhook's body, and tests which secret gives the signature. */
 import { isIdempotencyHeader } from '../../../core/text/shapes.ts';
 import type { Header } from '../../programs/services/journeys/fields.ts';
-import { hmacOf, SIGN_HEADER, type Signature } from '../../programs/services/signing.ts';
+import { hmacOf, SIGN_HEADER, type Signature } from '../../programs/services/clients/signing.ts';
 import type { Exchange } from './har.ts';
 
 /** A way in which a header may have been made. */

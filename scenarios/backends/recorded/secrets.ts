@@ -3,7 +3,7 @@ import { isPassword, isCardNumber } from '../../engine/secrets/secrecy.ts';
 import { ValueSearch } from '../../programs/services/journeys/encodings.ts';
 import { fieldsOf, type Field } from '../../programs/services/journeys/fields.ts';
 import { givenFieldsOf } from '../../programs/services/journeys/in-texts.ts';
-import { SIGN_HEADER } from '../../programs/services/signing.ts';
+import { SIGN_HEADER } from '../../programs/services/clients/signing.ts';
 import { credentialsIn, withCredentials } from './credentials.ts';
 import type { Exchange } from './har.ts';
 import type { Logins } from './logins.ts';

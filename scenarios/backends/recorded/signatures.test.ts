@@ -5,7 +5,7 @@ import type { Guest } from '../../../sim/programs/index.ts';
 import { Fleet } from '../../../sim/supervisor.ts';
 import { givenFieldsOf } from '../../programs/services/journeys/in-texts.ts';
 import { liveRequest } from '../../programs/services/journeys/replay-step.ts';
-import { Signer, type ComputeHeaders } from '../../programs/services/signing.ts';
+import { Signer, type ComputeHeaders } from '../../programs/services/clients/signing.ts';
 import { cleaned } from './clean.ts';
 import { entry } from './entry.test-support.ts';
 import { exchangesOf, harText } from './har.ts';

@@ -2,7 +2,7 @@
 import { group } from 'd3-array';
 import { firstOfEach } from '../../../properties/map-entries.ts';
 import type { Header } from '../../programs/services/journeys/fields.ts';
-import { SIGN_HEADER, type Signature } from '../../programs/services/signing.ts';
+import { SIGN_HEADER, type Signature } from '../../programs/services/clients/signing.ts';
 import { credentialsIn, variableName } from './credentials.ts';
 import type { Exchange } from './har.ts';
 import { hasSucceeded } from './operations.ts';

@@ -4,7 +4,7 @@ import { group } from 'd3-array';
 import { zeroCounts, type Counters } from '../../../reports/result/counters.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
 import type { JourneyStep } from '../../programs/services/journeys/journey.ts';
-import { signaturesOf, variableOf } from '../../programs/services/signing.ts';
+import { signaturesOf, variableOf } from '../../programs/services/clients/signing.ts';
 import { variablesIn } from './credentials.ts';
 import type { Exchange } from './har.ts';
 import { operationName } from './operations.ts';

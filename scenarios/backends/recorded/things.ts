@@ -1,6 +1,6 @@
 /** Guesses from nearby names which kind of record a recorded id means, since every table has an id 1. */
 import type { Field } from '../../programs/services/journeys/fields.ts';
-import { singular, thingNamesIn } from '../../programs/services/response-values.ts';
+import { singular, thingNamesIn } from '../../programs/services/clients/response-values.ts';
 
 /** The words of a thing, such as `['order', 'line']`. The last one is the noun. */
 export type Thing = readonly string[];

@@ -1,12 +1,12 @@
 /** The faults of production, and those that a storage system must survive as well. */
-import type { Nemesis } from '../../../sim/faults.ts';
-import { silentConnections } from '../../../sim/nemesis/connections.ts';
-import { crash, crashes, majorityRestarts, powerCut } from '../../../sim/nemesis/crashes.ts';
-import { diskFullForAWhile, fsyncErrors, fullDisks } from '../../../sim/nemesis/disk-trouble.ts';
-import { fsyncStall } from '../../../sim/nemesis/disks.ts';
-import { serversNamed } from '../../../sim/nemesis/only.ts';
-import { drawServer, drawUs, drawWhole } from '../../../sim/nemesis/storm.ts';
-import { drawTrigger, hosts, inFsync } from '../../../sim/targets.ts';
+import type { Nemesis } from '../../../sim/faults/faults.ts';
+import { silentConnections } from '../../../sim/faults/nemesis/connections.ts';
+import { crash, crashes, majorityRestarts, powerCut } from '../../../sim/faults/nemesis/crashes.ts';
+import { diskFullForAWhile, fsyncErrors, fullDisks } from '../../../sim/faults/nemesis/disk-trouble.ts';
+import { fsyncStall } from '../../../sim/faults/nemesis/disks.ts';
+import { serversNamed } from '../../../sim/faults/nemesis/only.ts';
+import { drawServer, drawUs, drawWhole } from '../../../sim/faults/nemesis/storm.ts';
+import { drawTrigger, hosts, inFsync } from '../../../sim/faults/targets.ts';
 import { production } from '../production/production.ts';
 
 /** In a third of runs, the disk of the spare runs full at some write of its first start. */

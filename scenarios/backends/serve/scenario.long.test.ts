@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
-import { program, programOfCheckout, root, runNode } from '../../cli/installed-package.test-support.ts';
+import { program, programOfCheckout, root, runNode } from '../../cli/tests/installed-package.test-support.ts';
 import { projectOf, recipe } from '../../../dev/documents/manual.test-support.ts';
 
 const project = projectOf([recipe('replicated-service')], []);

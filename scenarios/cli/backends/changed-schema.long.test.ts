@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { RunDocument } from '../../../reports/result/result.ts';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { commit } from '../../backends/changed/repository.test-support.ts';
-import { installPackage, program, runNode } from '../installed-package.test-support.ts';
+import { installPackage, program, runNode } from '../tests/installed-package.test-support.ts';
 
 const SCHEMA = `CREATE TABLE handles (name text); CREATE UNIQUE INDEX "IDX_1" ON handles (name);
 CREATE TABLE notes (likes int); INSERT INTO notes VALUES (0);`;

@@ -6,7 +6,7 @@ import { beforeEach, expect, test } from 'vitest';
 import type { RunDocument } from '../../../reports/result/result.ts';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { commit } from '../../backends/changed/repository.test-support.ts';
-import { installPackage, program, runNode } from '../installed-package.test-support.ts';
+import { installPackage, program, runNode } from '../tests/installed-package.test-support.ts';
 
 const files = {
   'README.md': 'A shop.',

@@ -6,7 +6,7 @@ import { folderWith, type Files } from '../../../sim/programs/harness.test-suppo
 import * as backends from '../../backends/discovered/backends.test-support.ts';
 import { seedWith, serverWith, tokenLogin } from '../../backends/discovered/programs.test-support.ts';
 import { projectOf, RUN } from './discovered.test-support.ts';
-import { installPackage, root, runCommand } from '../installed-package.test-support.ts';
+import { installPackage, root, runCommand } from '../tests/installed-package.test-support.ts';
 
 /** The routes, fields, tables and roles of the backends. */
 const NONSENSE: { readonly [word: string]: string } = {

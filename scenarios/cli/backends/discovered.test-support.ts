@@ -1,7 +1,7 @@
 /** Projects whose scenario has the workload `discovered()`. */
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { smallDriver } from '../../backends/discovered/small-driver.test-support.ts';
-import { installPackage } from '../installed-package.test-support.ts';
+import { installPackage } from '../tests/installed-package.test-support.ts';
 
 export const RUN = ['run', '--scenario', 'club.mjs', '--seeds', '1', '--workers', '1'];
 

@@ -11,7 +11,7 @@ import {
   tokenLogin,
 } from '../../backends/discovered/programs.test-support.ts';
 import { projectOf, RUN } from './discovered.test-support.ts';
-import { runCommand } from '../installed-package.test-support.ts';
+import { runCommand } from '../tests/installed-package.test-support.ts';
 
 test('an unknown framework is refused, and the next step names `record`', async () => {
   const folder = projectOf("require('node:http').createServer((_, res) => res.end()).listen(3000);");

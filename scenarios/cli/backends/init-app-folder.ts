@@ -4,7 +4,7 @@ import { existsSync, lstatSync, readdirSync, readFileSync, rmSync, statSync } fr
 import { basename } from 'node:path';
 import { scenarioFile } from '../../backends/init-app/app-files.ts';
 import { configNames } from '../../engine/project/config-names.ts';
-import { configuration, filesExist, isTaken, lineAbout, write, type Template } from '../init-files.ts';
+import { configuration, filesExist, isTaken, lineAbout, write, type Template } from '../init/init-files.ts';
 
 /** Earlier versions wrote these files. With each, the option of `discovered()` that takes its place. */
 const earlier = [

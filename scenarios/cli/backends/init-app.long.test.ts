@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { folderWith, needing } from '../../backends/init-app/project.test-support.ts';
-import { installPackage, program, runNode } from '../installed-package.test-support.ts';
+import { installPackage, program, runNode } from '../tests/installed-package.test-support.ts';
 
 test('with migrations, a password for Redis, argon2 and a fixed localhost', () => {
   const server = `

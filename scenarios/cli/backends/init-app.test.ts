@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith, needing } from '../../backends/init-app/project.test-support.ts';
-import { installPackage, program, runCommand, runNode } from '../installed-package.test-support.ts';
+import { installPackage, program, runCommand, runNode } from '../tests/installed-package.test-support.ts';
 
 const { validateWorkflow } = createRequire(import.meta.url)('@action-validator/core') as {
   validateWorkflow(text: string): { readonly errors: readonly unknown[] };

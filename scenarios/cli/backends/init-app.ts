@@ -23,7 +23,7 @@ import { addAgentsSection, agentsFile, hasAgentsSection } from './init-agents.ts
 import { AppFolder } from './init-app-folder.ts';
 import { prepareFirstRun, tryCandidates } from './init-app-tries.ts';
 import { headed, paragraphs, summaryOf } from './init-app-words.ts';
-import { checkedFolder } from '../init-files.ts';
+import { checkedFolder } from '../init/init-files.ts';
 import { choosePackage } from './init-package.ts';
 
 interface Options extends Choices {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readHar } from '../../backends/recorded/har.ts';
 import { files } from '../../backends/recorded/notes.test-support.ts';
-import { installPackage, program, runCommand, runNode } from '../installed-package.test-support.ts';
+import { installPackage, program, runCommand, runNode } from '../tests/installed-package.test-support.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'stormglass record-')));
 const inOneLine = (text: string): string => text.replace(/\s+/g, ' ');

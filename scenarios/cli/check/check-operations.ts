@@ -5,7 +5,7 @@ import type { FirstValue } from '../../../properties/history/formats/history-eve
 import type { HistoryReadOptions } from '../../../properties/history/formats/history-reader.ts';
 import type { ParsedHistory } from '../../../properties/history/formats/parse-history.ts';
 import { checkLinearizable, type CheckResult } from '../../../properties/history/linearizability/check.ts';
-import { defaultMaxStates } from '../../../properties/history/linearizability/decide.ts';
+import { defaultMaxStates } from '../../../properties/history/linearizability/search/decide.ts';
 import { hasGrounds } from '../../../properties/history/linearizability/grounds.ts';
 import type { HistoryFault } from '../../../properties/history/history-fault.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { set } from '../../../properties/history/linearizability/models/set.ts';
+import { set } from '../../../properties/history/linearizability/models/collections/set.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import { modelNamed } from '../../../properties/history/linearizability/models-by-name.ts';
 import { checkHistoryFile } from './check-file.ts';

@@ -1,8 +1,8 @@
 /** The texts that `stormglass check` prints: the verdict, the evidence, and what to do next. */
 import { basename, dirname } from 'node:path';
 import { formatTitles } from '../../../properties/history/formats/history-event.ts';
-import type { LinearizablePrefix } from '../../../properties/history/linearizability/explain.ts';
-import { forPeople } from '../../../properties/history/linearizability/for-people.ts';
+import type { LinearizablePrefix } from '../../../properties/history/linearizability/explain/explain.ts';
+import { forPeople } from '../../../properties/history/linearizability/explain/for-people.ts';
 import { groupBy } from '../../../properties/map-entries.ts';
 import { columns, counted, exact, hanging } from '../../../reports/words/figures.ts';
 import type { Style } from '../../../reports/words/style.ts';

@@ -2,7 +2,7 @@
  * Stops a search before it runs out of memory. Its budget counts states, and one state may be a number or a
  * whole collection, so the budget alone bounds no memory.
  */
-import { MemoryFull } from '../../../properties/history/linearizability/progress.ts';
+import { MemoryFull } from '../../../properties/history/linearizability/search/progress.ts';
 
 /** Searches that do not count their states report far less often than others. */
 type OnProgress = (states?: number) => void;

@@ -7,7 +7,7 @@ import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { cellName, gridHistory, type GridCell } from '../../../dev/bench/checker/grid-history.ts';
-import { installPackage, program, runCommand } from '../installed-package.test-support.ts';
+import { installPackage, program, runCommand } from '../tests/installed-package.test-support.ts';
 import { checkStream } from './check-stream.test-support.ts';
 
 let folder = '';

@@ -2,9 +2,9 @@
 import { howFar, type HowFar } from '../../../properties/history/consistency/how-far.ts';
 import type { Operation } from '../../../properties/history/history.ts';
 import type { NotLinearizable } from '../../../properties/history/linearizability/check.ts';
-import { defaultMaxStates } from '../../../properties/history/linearizability/decide.ts';
+import { defaultMaxStates } from '../../../properties/history/linearizability/search/decide.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
-import { MemoryFull } from '../../../properties/history/linearizability/progress.ts';
+import { MemoryFull } from '../../../properties/history/linearizability/search/progress.ts';
 import { counted } from '../../../reports/words/figures.ts';
 import type { CheckedHistory, HistoryCheckOptions } from './check-operations.ts';
 import { guardingMemory } from './memory-guard.ts';

@@ -2,10 +2,10 @@
  * The run that `stormglass consensus` shows: real replicas and clients, with operations and faults at fixed
  * times. The seed decides the rest: who wins an election, how long a message takes, which messages are lost.
  */
-import { holderPause } from '../../../sim/nemesis/clients.ts';
-import { leaderCrash, outage } from '../../../sim/nemesis/crashes.ts';
-import type { Nemesis } from '../../../sim/faults.ts';
-import { selected } from '../../../sim/targets.ts';
+import { holderPause } from '../../../sim/faults/nemesis/clients.ts';
+import { leaderCrash, outage } from '../../../sim/faults/nemesis/crashes.ts';
+import type { Nemesis } from '../../../sim/faults/faults.ts';
+import { selected } from '../../../sim/faults/targets.ts';
 import { coordinationSafety } from '../../catalogue/standards.ts';
 import { scenario } from '../../engine/author/define.ts';
 import { LAST_CREATION, LAST_GENERATION, LAST_TOKEN } from '../../engine/author/last-read.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { installPackage, runCommand, type Ran } from '../installed-package.test-support.ts';
+import { installPackage, runCommand, type Ran } from '../tests/installed-package.test-support.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'stormglass-allow-known-')));
 const known = join(folder, 'stormglass-known.yaml');

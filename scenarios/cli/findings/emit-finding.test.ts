@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runCommand } from '../installed-package.test-support.ts';
+import { runCommand } from '../tests/installed-package.test-support.ts';
 import { found } from './emit-finding.test-support.ts';
 
 test('a race gives a script and a test', async () => {

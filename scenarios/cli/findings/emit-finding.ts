@@ -8,7 +8,7 @@ import type { Outlet } from '../../engine/output/outlet.ts';
 import type { LoadedConfig } from '../../engine/project/config.ts';
 import { openRepro } from '../../engine/replay/open-repro.ts';
 import { pinnedOf } from '../../engine/replay/repro-file.ts';
-import { checkedRef } from '../checked-ref.ts';
+import { checkedRef } from '../replay/checked-ref.ts';
 import { emitTarget } from '../emit-target.ts';
 import { emitTrial, type EmittedTrial } from '../backends/emit-trial.ts';
 import { eventLimitOf } from '../event-limit.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { RunDocument } from '../../../reports/result/result.ts';
-import { installPackage, program, root, runNode } from '../installed-package.test-support.ts';
+import { installPackage, program, root, runNode } from '../tests/installed-package.test-support.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'stormglass-six-')));
 const club = join(folder, 'club.mjs');

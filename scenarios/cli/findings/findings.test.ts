@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { RunDocument } from '../../../reports/result/result.ts';
-import { installPackage, program, runNode, runWarm } from '../installed-package.test-support.ts';
+import { installPackage, program, runNode, runWarm } from '../tests/installed-package.test-support.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'stormglass-findings-')));
 const known = join(folder, 'stormglass-known.yaml');

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { RunDocument } from '../../../reports/result/result.ts';
-import { installPackage, program, runNode } from '../installed-package.test-support.ts';
+import { installPackage, program, runNode } from '../tests/installed-package.test-support.ts';
 
 let folder: string;
 const write = (name: string, text: string): void => writeFileSync(join(folder, name), text);

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { installPackage, runCommand, runWarm, type Ran } from '../installed-package.test-support.ts';
+import { installPackage, runCommand, runWarm, type Ran } from '../tests/installed-package.test-support.ts';
 import { onlyRaces, teamsApi } from './teams.test-support.ts';
 
 const others = ['list', 'ping', 'stats', 'closed'];

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { folderWith } from '../../backends/init-app/project.test-support.ts';
-import { installPackage, program, root, runWarm } from '../installed-package.test-support.ts';
+import { installPackage, program, root, runWarm } from '../tests/installed-package.test-support.ts';
 import { onlyRaces, teamsApi } from './teams.test-support.ts';
 
 const files = {

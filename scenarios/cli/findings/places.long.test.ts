@@ -5,7 +5,7 @@ import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
 import type { RunDocument } from '../../../reports/result/result.ts';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
-import { installPackage, program, runNode, withCache } from '../installed-package.test-support.ts';
+import { installPackage, program, runNode, withCache } from '../tests/installed-package.test-support.ts';
 import { listed, shop, stormglass } from './places.test-support.ts';
 
 test('a 500 is placed at its throw or its failed statement, and each caller of a helper has an entry', () => {

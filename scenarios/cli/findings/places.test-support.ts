@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { RunDocument } from '../../../reports/result/result.ts';
-import { programOfCheckout, runNode } from '../installed-package.test-support.ts';
+import { programOfCheckout, runNode } from '../tests/installed-package.test-support.ts';
 
 export const shop = join(import.meta.dirname, '../../../dev/programs/layers');
 

@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { installPackage, runWarm } from '../installed-package.test-support.ts';
+import { installPackage, runWarm } from '../tests/installed-package.test-support.ts';
 import { namesIn, shop } from './places.test-support.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'stormglass-places-')));

@@ -98,7 +98,7 @@ async function openPage(
       `finding ${listed.number} has no repro, from which a page is made.`,
       [`try: npx stormglass show ${listed.number}`],
     );
-  const { writePageOfRepro } = await import('../replay.ts');
+  const { writePageOfRepro } = await import('../replay/replay.ts');
   const code = await writePageOfRepro(what, page, new Outlet(color, false));
   if (code !== 0) return code;
   const opener = spawn(openers[process.platform] ?? 'xdg-open', [resolve(page)], {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { RunDocument } from '../../../reports/result/result.ts';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
-import { programOfCheckout, runNode, withCache } from '../installed-package.test-support.ts';
+import { programOfCheckout, runNode, withCache } from '../tests/installed-package.test-support.ts';
 
 const scenario = join(import.meta.dirname, '../../../dev/programs/fixes/scenarios.mjs');
 

@@ -14,7 +14,7 @@ import { InputError } from '../../engine/input/input-error.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ScenarioRef } from '../../engine/project/scenario-ref.ts';
 import { pinnedOf } from '../../engine/replay/repro-file.ts';
-import { checkedRef } from '../checked-ref.ts';
+import { checkedRef } from '../replay/checked-ref.ts';
 import { eventLimitOf } from '../event-limit.ts';
 
 interface Limits {

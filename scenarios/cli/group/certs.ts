@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { HostError, systemCode } from '../../../core/host/host-error.ts';
-import { usualCluster } from '../../../core/host/network.ts';
+import { usualCluster } from '../../../core/host/network/network.ts';
 import { issue, newAuthority } from '../../../core/host/tls/authority.ts';
 import type { Issued, Period } from '../../../core/host/tls/authority.ts';
 import { certificatesIn, keyIn, readPem } from '../../../core/host/tls/credentials.ts';

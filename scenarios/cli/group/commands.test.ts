@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { waitMs } from '../../../dev/build/time-limits.ts';
 import { RealGroup } from '../../../core/host/real-group.test-support.ts';
 import { TestAuthority } from '../../../core/host/tls/authority.test-support.ts';
-import { runCommand } from '../installed-package.test-support.ts';
+import { runCommand } from '../tests/installed-package.test-support.ts';
 import { Started } from './started.test-support.ts';
 
 let group: RealGroup;

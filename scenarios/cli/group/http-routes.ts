@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { IncomingMessage, Server } from 'node:http';
-import { splitAddress } from '../../../core/host/address.ts';
+import { splitAddress } from '../../../core/host/network/address.ts';
 import { systemCode } from '../../../core/host/host-error.ts';
 import type { RunningReplica } from '../../../core/host/index.ts';
 import { InputError } from '../../engine/input/input-error.ts';

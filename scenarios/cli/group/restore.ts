@@ -1,7 +1,7 @@
 /** `stormglass restore`: a backup becomes a new group. */
-import { isLoopback, parseAddress } from '../../../core/host/address.ts';
+import { isLoopback, parseAddress } from '../../../core/host/network/address.ts';
 import { command } from '../../../core/host/join-advice.ts';
-import { restoreAs, usualTokenMargin } from '../../../core/host/restore.ts';
+import { restoreAs, usualTokenMargin } from '../../../core/host/folder/restore.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ArgumentsOf } from '../commands.ts';

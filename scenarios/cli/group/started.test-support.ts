@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { expect, onTestFinished } from 'vitest';
-import { program } from '../installed-package.test-support.ts';
+import { program } from '../tests/installed-package.test-support.ts';
 
 export class Started {
   readonly child: ChildProcess;

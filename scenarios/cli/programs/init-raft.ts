@@ -31,7 +31,7 @@ import { projectNode } from '../../programs/project/project-node.ts';
 import { Project } from '../../programs/project/project.ts';
 import { isPackageName } from '../../programs/services/module-options.ts';
 import { TryThread } from '../../programs/try-start/try-thread.ts';
-import { checkedFolder, configuration, filesExist, isTaken, writeNew } from '../init-files.ts';
+import { checkedFolder, configuration, filesExist, isTaken, writeNew } from '../init/init-files.ts';
 
 export interface RaftChoices {
   readonly node: readonly string[] | undefined;

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { root, runCommand, runNode } from '../installed-package.test-support.ts';
+import { root, runCommand, runNode } from '../tests/installed-package.test-support.ts';
 
 const start = join(root, 'dist/scenarios/cli/start/main.js');
 

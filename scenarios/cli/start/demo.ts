@@ -22,9 +22,9 @@ import type { ScenarioRef } from '../../engine/project/scenario-ref.ts';
 import { openRepro } from '../../engine/replay/open-repro.ts';
 import { writeRepro } from '../../engine/replay/repro-file.ts';
 import { endWithNpm } from '../npm-above.ts';
-import { writePage } from '../page-file.ts';
+import { writePage } from '../replay/page-file.ts';
 import { checkMachine, exitCodeOf, problemOf } from '../problems.ts';
-import { pageRequest } from '../replay.ts';
+import { pageRequest } from '../replay/replay.ts';
 import { pick } from '../select.ts';
 import { formatCaught, formatChecked, headings, nextSteps, notCaught } from './words.ts';
 

@@ -1,6 +1,6 @@
 /** Checks the options `network` and `fsync`, which `scenario()` and `exactly()` share. */
 import { shown } from '../../../core/text/bad-option.ts';
-import { microseconds, rate } from '../../../sim/nemesis/number-rules.ts';
+import { microseconds, rate } from '../../../sim/faults/nemesis/number-rules.ts';
 import type { DelaySpec, NetworkPlan } from '../../../sim/plan.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { checkNumbers } from './check-numbers.ts';

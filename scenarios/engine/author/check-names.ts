@@ -1,5 +1,5 @@
 /** Finds misspelled names in a scenario. The file of a scenario is loaded without a type check. */
-import { wrongName, type NamesOf } from '../../../sim/nemesis/option-names.ts';
+import { wrongName, type NamesOf } from '../../../sim/faults/nemesis/option-names.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 
 /**

@@ -4,7 +4,7 @@ import {
   wrongNumber,
   type NumberRule,
   type NumberRules,
-} from '../../../sim/nemesis/option-numbers.ts';
+} from '../../../sim/faults/nemesis/option-numbers.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** Draws what links and clocks do without any fault. */
-import { driftOf } from '../../../sim/nemesis/clocks.ts';
+import { driftOf } from '../../../sim/faults/nemesis/clocks.ts';
 import type { ClockPlan, DelaySpec, Episode, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
-import type { Stream } from '../../../sim/random.ts';
+import type { Stream } from '../../../sim/random/random.ts';
 import { startOf } from './plan-parts.ts';
 import type { Conditions } from './runtime-of.ts';
 

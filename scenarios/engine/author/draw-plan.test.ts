@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { lostUpdates, raftSafety } from '../../../properties/index.ts';
-import type { Fault } from '../../../sim/faults.ts';
-import { partitions } from '../../../sim/nemesis/partitions.ts';
+import type { Fault } from '../../../sim/faults/faults.ts';
+import { partitions } from '../../../sim/faults/nemesis/partitions.ts';
 import { scenario } from '../../programs/scenario.ts';
 import type { ScenarioSpec } from './scenario.ts';
 import { replica } from '../../replica/replica-system.ts';

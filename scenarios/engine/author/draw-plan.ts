@@ -18,12 +18,12 @@
  * | `plan/pauses` | when the faults and the load stop, in a scenario with `converges()` (`settle-plan.ts`) |
  */
 import type { Group } from '../../../core/groups/host.ts';
-import type { Fault, Nemesis } from '../../../sim/faults.ts';
-import { restCutOff } from '../../../sim/nemesis/partitions.ts';
+import type { Fault, Nemesis } from '../../../sim/faults/faults.ts';
+import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import type { DelaySpec, Episode, NetworkPlan } from '../../../sim/plan.ts';
-import { streamOf, type Stream } from '../../../sim/random.ts';
+import { streamOf, type Stream } from '../../../sim/random/random.ts';
 import { faultPhaseField } from '../../../sim/released-names.ts';
-import { selectorOf } from '../../../sim/targets.ts';
+import { selectorOf } from '../../../sim/faults/targets.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { drawClocks, drawNetwork, driftBound } from './conditions.ts';
 import { damagePlanOf } from './disk-plan.ts';

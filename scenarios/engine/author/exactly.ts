@@ -5,11 +5,11 @@ import { nearest } from '../../../core/text/nearest.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { goalsField } from '../../../reports/result/released-names.ts';
 import { defined } from '../../../sim/defined.ts';
-import type { Fault } from '../../../sim/faults.ts';
-import { builtInFaults } from '../../../sim/nemesis/built-in.ts';
-import { count, forAll, integer } from '../../../sim/nemesis/number-rules.ts';
-import type { NamesOf } from '../../../sim/nemesis/option-names.ts';
-import { restCutOff } from '../../../sim/nemesis/partitions.ts';
+import type { Fault } from '../../../sim/faults/faults.ts';
+import { builtInFaults } from '../../../sim/faults/nemesis/built-in.ts';
+import { count, forAll, integer } from '../../../sim/faults/nemesis/number-rules.ts';
+import type { NamesOf } from '../../../sim/faults/nemesis/option-names.ts';
+import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import type {
   ClockPlan,
   Decision,
@@ -19,9 +19,9 @@ import type {
   Pattern,
   Target,
 } from '../../../sim/plan.ts';
-import { streamOf } from '../../../sim/random.ts';
+import { streamOf } from '../../../sim/random/random.ts';
 import { faultPhaseField } from '../../../sim/released-names.ts';
-import { MATCHED, REQUEST } from '../../../sim/targets.ts';
+import { MATCHED, REQUEST } from '../../../sim/faults/targets.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { isAtEnd } from './at-end.ts';
 import { checkDelay, checkedNetwork } from './check-conditions.ts';

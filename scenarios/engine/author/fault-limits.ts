@@ -9,7 +9,7 @@
 import { max, sum } from 'd3-array';
 import { madeAt } from '../../../properties/map-entries.ts';
 import type { Episode } from '../../../sim/plan.ts';
-import { earliestUs } from '../../../sim/targets.ts';
+import { earliestUs } from '../../../sim/faults/targets.ts';
 
 export type Draft = Omit<Episode, 'id'>;
 

@@ -1,8 +1,8 @@
 /** The limits of a user's own faults. `../shrink/allowed-runs.test.ts` has those of the built-in ones. */
 import { expect, test } from 'vitest';
-import type { EpisodeDraft, Fault } from '../../../sim/faults.ts';
-import { crash, crashes } from '../../../sim/nemesis/crashes.ts';
-import { raftFaults } from '../../../sim/nemesis/raft-faults.ts';
+import type { EpisodeDraft, Fault } from '../../../sim/faults/faults.ts';
+import { crash, crashes } from '../../../sim/faults/nemesis/crashes.ts';
+import { raftFaults } from '../../../sim/faults/nemesis/raft-faults.ts';
 import type { Episode } from '../../../sim/plan.ts';
 import { withoutHost, withPhases } from '../replay/reduce.ts';
 import { withHostsSwapped } from '../shrink/busiest-server.ts';

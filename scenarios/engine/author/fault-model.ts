@@ -8,12 +8,12 @@
  */
 import { max, min } from 'd3-array';
 import { madeAt } from '../../../properties/map-entries.ts';
-import type { DrawContext, Fault, Nemesis } from '../../../sim/faults.ts';
+import type { DrawContext, Fault, Nemesis } from '../../../sim/faults/faults.ts';
 import type { Episode, WorldPlan } from '../../../sim/plan.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';
-import { streamOf } from '../../../sim/random.ts';
+import { streamOf } from '../../../sim/random/random.ts';
 import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
-import { aimedObservations, needsRequest } from '../../../sim/targets.ts';
+import { aimedObservations, needsRequest } from '../../../sim/faults/targets.ts';
 import { FaultLimits, hostsHitAtOnce, observationsAwaited, turnsOf, type Draft } from './fault-limits.ts';
 import { drawFrom, isMix } from './faults.ts';
 import { harmlessFaults } from './harmless-faults.ts';

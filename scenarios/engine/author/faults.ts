@@ -1,8 +1,8 @@
 /** Flattens the faults of a scenario to one list of fault classes, and draws their episodes. */
-import type { DrawContext, EpisodeDraft, Fault, Nemesis } from '../../../sim/faults.ts';
-import { powerCut } from '../../../sim/nemesis/crashes.ts';
-import { microseconds } from '../../../sim/nemesis/number-rules.ts';
-import { partition, partitionOneWay, restCutOff } from '../../../sim/nemesis/partitions.ts';
+import type { DrawContext, EpisodeDraft, Fault, Nemesis } from '../../../sim/faults/faults.ts';
+import { powerCut } from '../../../sim/faults/nemesis/crashes.ts';
+import { microseconds } from '../../../sim/faults/nemesis/number-rules.ts';
+import { partition, partitionOneWay, restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { checkNumbers } from './check-numbers.ts';
 

@@ -1,12 +1,12 @@
 /** The faults that `vary: true` adds in some seeds. They take no host and no message away. */
 import type { Random } from '../../../core/ports.ts';
-import type { Nemesis } from '../../../sim/faults.ts';
-import { wallJump } from '../../../sim/nemesis/clocks.ts';
-import { duplicatingLinks, reorderingLinks } from '../../../sim/nemesis/links.ts';
-import { startsAt, storm, type StormKind } from '../../../sim/nemesis/storm.ts';
-import { oneOf } from '../../../sim/distributions.ts';
+import type { Nemesis } from '../../../sim/faults/faults.ts';
+import { wallJump } from '../../../sim/faults/nemesis/clocks.ts';
+import { duplicatingLinks, reorderingLinks } from '../../../sim/faults/nemesis/links.ts';
+import { startsAt, storm, type StormKind } from '../../../sim/faults/nemesis/storm.ts';
+import { oneOf } from '../../../sim/random/distributions.ts';
 import type { NetworkPlan } from '../../../sim/plan.ts';
-import { drawTrigger, matched, type Moment } from '../../../sim/targets.ts';
+import { drawTrigger, matched, type Moment } from '../../../sim/faults/targets.ts';
 import type { ExtraFault } from './scenario.ts';
 
 function drawJump(random: Random): { readonly deltaUs: number } {

@@ -6,8 +6,8 @@
 import type { Random } from '../../../core/ports.ts';
 import { GIVE_UP_US } from '../../../properties/raft/timings.ts';
 import type { ReplicaTimings } from '../../../properties/property.ts';
-import { oneOf } from '../../../sim/distributions.ts';
-import { isolated, restCutOff } from '../../../sim/nemesis/partitions.ts';
+import { oneOf } from '../../../sim/random/distributions.ts';
+import { isolated, restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import type { Episode, WorldPlan } from '../../../sim/plan.ts';
 import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { faultsOf } from './plan-parts.ts';

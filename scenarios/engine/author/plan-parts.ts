@@ -1,5 +1,5 @@
 /** Reads parts of plans, and replaces them. */
-import { restCutOff } from '../../../sim/nemesis/partitions.ts';
+import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import type { Episode, Resolution, WorldPlan } from '../../../sim/plan.ts';
 import type { Range, Scenario, ScenarioPlan } from './scenario.ts';
 

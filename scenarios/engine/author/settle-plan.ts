@@ -1,6 +1,6 @@
 /** Gives the properties of a scenario time to wait until the system has settled. */
 import type { Property } from '../../../properties/property.ts';
-import { streamOf } from '../../../sim/random.ts';
+import { streamOf } from '../../../sim/random/random.ts';
 import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { withWorld } from './plan-parts.ts';
 import type { ScenarioPlan } from './scenario.ts';

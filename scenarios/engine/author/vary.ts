@@ -4,11 +4,11 @@
  * different subset of the rest, as in swarm testing (Groce et al., ISSTA 2012): more faults, the worst clocks
  * and disks that are allowed, unusual options of the system, and long outages.
  */
-import { oneOf } from '../../../sim/distributions.ts';
-import { isolated } from '../../../sim/nemesis/partitions.ts';
+import { oneOf } from '../../../sim/random/distributions.ts';
+import { isolated } from '../../../sim/faults/nemesis/partitions.ts';
 import type { ClockPlan } from '../../../sim/plan.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';
-import { streamOf } from '../../../sim/random.ts';
+import { streamOf } from '../../../sim/random/random.ts';
 import { driftBound, driftStaysWithin } from './conditions.ts';
 import { drawPlan, type PlanSource } from './draw-plan.ts';
 import { flattenFaults } from './faults.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { streamOf } from '../../../sim/random.ts';
+import { streamOf } from '../../../sim/random/random.ts';
 import { lockTurns } from '../../replica/lock-workload.ts';
 import type { PlannedOperation, Workload } from './scenario.ts';
 import { acrossGroups, mix } from './workload.ts';

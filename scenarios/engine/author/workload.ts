@@ -2,7 +2,7 @@
  * Workloads: operations on the versioned registers, drawn by weight. All written values of a run are
  * distinct, so a read identifies the write that it saw.
  */
-import { drawExponential, type Words } from '../../../sim/distributions.ts';
+import { drawExponential, type Words } from '../../../sim/random/distributions.ts';
 import {
   count,
   finite,
@@ -11,7 +11,7 @@ import {
   microseconds,
   milliseconds,
   orRange,
-} from '../../../sim/nemesis/number-rules.ts';
+} from '../../../sim/faults/nemesis/number-rules.ts';
 import { checkNames } from './check-names.ts';
 import { checkNumbers } from './check-numbers.ts';
 import type { ClientPlan, PlannedOperation, Range, Workload } from './scenario.ts';

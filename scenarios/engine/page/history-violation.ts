@@ -4,16 +4,16 @@ import { faultsAround, type HistoryFault } from '../../../properties/history/his
 import type { Operation } from '../../../properties/history/history.ts';
 import { keyOfOperation } from '../../../properties/history/linearizability/bad-model.ts';
 import type { NotLinearizable } from '../../../properties/history/linearizability/check.ts';
-import { shortSidesOf } from '../../../properties/history/linearizability/compare-response.ts';
+import { shortSidesOf } from '../../../properties/history/linearizability/explain/compare-response.ts';
 import {
   describeInFull,
   faultText,
   interval,
   timeOfFault,
-} from '../../../properties/history/linearizability/explain.ts';
+} from '../../../properties/history/linearizability/explain/explain.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import { describeOperation, describeState } from '../../../properties/history/linearizability/model.ts';
-import { timesFor, type Times } from '../../../properties/history/linearizability/times.ts';
+import { timesFor, type Times } from '../../../properties/history/linearizability/explain/times.ts';
 import { verdictSentence } from '../../../reports/page/data/verdict-sentence.ts';
 import type { DrawnFault } from '../../../reports/page/html/fault-lane.ts';
 import type {

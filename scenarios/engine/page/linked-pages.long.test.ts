@@ -5,8 +5,8 @@
 import { readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { installPackage, runCommand } from '../../cli/installed-package.test-support.ts';
-import { layOut } from '../../cli/own-scenarios.test-support.ts';
+import { installPackage, runCommand } from '../../cli/tests/installed-package.test-support.ts';
+import { layOut } from '../../cli/tests/own-scenarios.test-support.ts';
 import { chromiumPath, testBrowser, whySkipped } from './chromium.test-support.ts';
 
 /** Ends elements, attributes, comments and strings. If any of it runs, it sets `window.struck`. */

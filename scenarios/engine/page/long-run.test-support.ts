@@ -4,8 +4,8 @@
  */
 import type { Property } from '../../../properties/property.ts';
 import type { RunPageInput } from '../../../reports/page/data/run-page-of.ts';
-import { crashes } from '../../../sim/nemesis/crashes.ts';
-import { partitions } from '../../../sim/nemesis/partitions.ts';
+import { crashes } from '../../../sim/faults/nemesis/crashes.ts';
+import { partitions } from '../../../sim/faults/nemesis/partitions.ts';
 import { scenario } from '../author/define.ts';
 import { replica } from '../../replica/replica-system.ts';
 import { runSeed } from '../run/run-seed.ts';

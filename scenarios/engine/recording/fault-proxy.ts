@@ -9,8 +9,8 @@ import { connect, createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { badOption } from '../../../core/text/bad-option.ts';
-import { streamOf } from '../../../sim/random.ts';
-import type { Stream } from '../../../sim/random.ts';
+import { streamOf } from '../../../sim/random/random.ts';
+import type { Stream } from '../../../sim/random/random.ts';
 
 /**
  * Faults of a proxy. All are whole numbers; the default is 0. A chunk is the data that arrives at once:

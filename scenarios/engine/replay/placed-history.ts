@@ -16,20 +16,20 @@ import {
   checkLinearizable,
   type NotLinearizable,
 } from '../../../properties/history/linearizability/check.ts';
-import { componentsOf, type Component } from '../../../properties/history/linearizability/components.ts';
+import { componentsOf, type Component } from '../../../properties/history/linearizability/search/components.ts';
 import { isLinearizability } from '../../../properties/history/linearizability/linearizable.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import { describeOperation, describeState } from '../../../properties/history/linearizability/model.ts';
-import { namingClients } from '../../../properties/history/linearizability/models/lock-clients.ts';
+import { namingClients } from '../../../properties/history/linearizability/models/locks/lock-clients.ts';
 import { withObservedSessions } from '../../../properties/history/linearizability/models/session-lifetime.ts';
-import { orderToShow, type OrderedStep } from '../../../properties/history/linearizability/order-to-show.ts';
+import { orderToShow, type OrderedStep } from '../../../properties/history/linearizability/explain/order-to-show.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { routed } from '../../../properties/per-group.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import type { PlacedHistory, PlacedOperation } from '../../../reports/page/run-page.ts';
-import { describeInFull } from '../../../properties/history/linearizability/explain.ts';
-import { either } from '../../../properties/history/linearizability/for-people.ts';
+import { describeInFull } from '../../../properties/history/linearizability/explain/explain.ts';
+import { either } from '../../../properties/history/linearizability/explain/for-people.ts';
 import { goalsField } from '../../../reports/result/released-names.ts';
 import { STATES_MAX } from '../run/checkers.ts';
 import type { RunOptions } from '../run/run-contract.ts';

@@ -13,7 +13,7 @@
  * | length of a fault | half of it |
  * | conditions | clock drift, loss, duplication, reordering, slow links and disks |
  */
-import { restCutOff } from '../../../sim/nemesis/partitions.ts';
+import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import type { ClockPlan, DelaySpec, Episode, PhasePlan } from '../../../sim/plan.ts';
 import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { isMinority } from '../author/draw-plan.ts';

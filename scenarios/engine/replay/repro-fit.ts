@@ -3,7 +3,7 @@
  * edited file, would fail in the middle of a run with an error that looks like a bug in Stormglass.
  */
 import type { Decision, Episode, Resolution, WorldPlan } from '../../../sim/plan.ts';
-import { selectorOf } from '../../../sim/targets.ts';
+import { selectorOf } from '../../../sim/faults/targets.ts';
 import { knownFaults } from '../author/faults.ts';
 import { missingSelector } from '../author/missing-selector.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';

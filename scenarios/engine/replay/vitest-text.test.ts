@@ -7,9 +7,9 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { waitMs } from '../../../dev/build/time-limits.ts';
-import { layOut } from '../../cli/own-scenarios.test-support.ts';
+import { layOut } from '../../cli/tests/own-scenarios.test-support.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
-import { installPackage, root } from '../../cli/installed-package.test-support.ts';
+import { installPackage, root } from '../../cli/tests/installed-package.test-support.ts';
 import { vitestText } from './vitest-text.ts';
 import { typeProblems } from '../../../dev/documents/type-check.test-support.ts';
 

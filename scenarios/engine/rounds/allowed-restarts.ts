@@ -3,12 +3,12 @@
  * tolerate no others: one that keeps nothing on disk may not survive any restart.
  */
 import { max, range } from 'd3-array';
-import type { DrawContext, EpisodeDraft, Fault, FaultControl } from '../../../sim/faults.ts';
+import type { DrawContext, EpisodeDraft, Fault, FaultControl } from '../../../sim/faults/faults.ts';
 import type { Episode } from '../../../sim/plan.ts';
-import { streamOf } from '../../../sim/random.ts';
+import { streamOf } from '../../../sim/random/random.ts';
 import { faultPhaseField } from '../../../sim/released-names.ts';
 import type { AllowedRestarts } from '../../../sim/rounds/round.ts';
-import { selectorOf } from '../../../sim/targets.ts';
+import { selectorOf } from '../../../sim/faults/targets.ts';
 import { awayLimits, drawFrom } from '../author/faults.ts';
 import type { Scenario, ScenarioSpec } from '../author/scenario.ts';
 

@@ -3,7 +3,7 @@
  * faults for a while, cuts every link between its servers, and waits until they send something new.
  */
 import { max, median } from 'd3-array';
-import type { Fault } from '../../../sim/faults.ts';
+import type { Fault } from '../../../sim/faults/faults.ts';
 import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { typeOfMessage } from '../../../sim/rounds/message-type.ts';
 import type { SentMessage } from '../../../sim/world.ts';

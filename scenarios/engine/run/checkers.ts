@@ -16,8 +16,8 @@ import {
 } from '../../../reports/result/released-names.ts';
 import type { FaultData } from '../../../reports/result/tally.ts';
 import { defined } from '../../../sim/defined.ts';
-import { restCutOff } from '../../../sim/nemesis/partitions.ts';
-import { streamOf } from '../../../sim/random.ts';
+import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
+import { streamOf } from '../../../sim/random/random.ts';
 import type { World, WorldStats } from '../../../sim/world.ts';
 import { runtimeOf } from '../author/runtime-of.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';

@@ -9,7 +9,7 @@
  * 3. Last comes a response that merely fits no order, if a broken rule has ended the run.
  */
 import type { Finding } from '../../../properties/finding.ts';
-import { wrongValuesOf } from '../../../properties/history/linearizability/compare-response.ts';
+import { wrongValuesOf } from '../../../properties/history/linearizability/explain/compare-response.ts';
 
 /**
  * The headline names the other findings. A wrong response that was found beside another violation gets no

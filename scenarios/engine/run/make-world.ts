@@ -4,7 +4,7 @@ import type { Process } from '../../../core/ports.ts';
 import { isError } from '../../../core/text/realms.ts';
 import { plainCodec } from '../../../sim/digest.ts';
 import { hostName } from '../../../sim/plan.ts';
-import { selectorOf } from '../../../sim/targets.ts';
+import { selectorOf } from '../../../sim/faults/targets.ts';
 import { World, type WorldSpec } from '../../../sim/world.ts';
 import { awayLimits, knownFaults } from '../author/faults.ts';
 import { isOwnProtocol } from '../author/own-protocol.ts';

@@ -7,7 +7,7 @@ import type { Ports, Process } from '../../../core/ports.ts';
 import { timelineSentence } from '../../../reports/timeline/step.ts';
 import { linearizable } from '../../../properties/history/linearizability/linearizable.ts';
 import { property } from '../../../properties/fold.ts';
-import { pauses } from '../../../sim/nemesis/pauses.ts';
+import { pauses } from '../../../sim/faults/nemesis/pauses.ts';
 import { scenario } from '../author/define.ts';
 import { runSeed } from './run-seed.ts';
 import type { ClientProcess, Done, Scenario } from '../author/scenario.ts';

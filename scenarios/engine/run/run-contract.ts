@@ -7,7 +7,7 @@ import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import type { CountData, EventData, SeedOutcome } from '../../../reports/result/tally.ts';
 import type { Scout } from '../../../sim/explore/steered-order.ts';
-import type { HeldBack } from '../../../sim/held-back.ts';
+import type { HeldBack } from '../../../sim/faults/held-back.ts';
 import type { HostView } from '../../../sim/inspect.ts';
 import type { Decision, Resolution } from '../../../sim/plan.ts';
 import type { DeliveredMessage, ReseedAt, SentMessage } from '../../../sim/world.ts';

@@ -12,7 +12,7 @@ import { LogRecorder } from '../../../properties/run/log-recorder.ts';
 import { protocolNoteIn } from '../../../properties/run/protocol-notes.ts';
 import type { ObservedStep, RecordedFault, RunRecord } from '../../../properties/run/run-record.ts';
 import { carriedBy, typeOfMessage } from '../../../sim/rounds/message-type.ts';
-import type { Stacks } from '../../../sim/steering.ts';
+import type { Stacks } from '../../../sim/faults/steering.ts';
 import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../../sim/world.ts';
 import { stateFieldsOf } from './state-fields.ts';
 import { StateRecorder } from './state-recorder.ts';

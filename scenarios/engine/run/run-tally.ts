@@ -4,7 +4,7 @@ import type { Watchers } from '../../../properties/watchers.ts';
 import { JUST_ENDED_US } from '../../../reports/result/finding-faults.ts';
 import { checkedOperationsField } from '../../../reports/result/released-names.ts';
 import type { FaultData } from '../../../reports/result/tally.ts';
-import { partitionFaults } from '../../../sim/nemesis/partitions.ts';
+import { partitionFaults } from '../../../sim/faults/nemesis/partitions.ts';
 import type { World } from '../../../sim/world.ts';
 import type { RunCounts } from './run-contract.ts';
 

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { Ports, Process } from '../../../core/ports.ts';
 import { invariant, type InvariantCheck } from '../../../properties/invariant.ts';
 import { progress } from '../../../properties/liveness/progress.ts';
-import { crashes } from '../../../sim/nemesis/crashes.ts';
+import { crashes } from '../../../sim/faults/nemesis/crashes.ts';
 import { replica } from '../../replica/replica-system.ts';
 import { scenario } from '../author/define.ts';
 import { exactly } from '../author/exactly.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { crashes } from '../../../sim/nemesis/crashes.ts';
+import { crashes } from '../../../sim/faults/nemesis/crashes.ts';
 import { lockSafety, siblingSafety } from '../../catalogue/standards.ts';
 import { scenario } from '../author/define.ts';
 import { lockTurns } from '../../replica/lock-workload.ts';

@@ -7,7 +7,7 @@ import { timelineField } from '../../../reports/result/released-names.ts';
 import type { Timeline, TimelineCalls } from '../../../reports/timeline/step.ts';
 import { buildTimeline } from '../../../reports/timeline/timeline.ts';
 import { plainCodec } from '../../../sim/digest.ts';
-import { linksCut } from '../../../sim/nemesis/partitions.ts';
+import { linksCut } from '../../../sim/faults/nemesis/partitions.ts';
 import { knownFaults } from '../author/faults.ts';
 import { isOwnProtocol } from '../author/own-protocol.ts';
 import { traitsOf } from '../author/runtime-of.ts';

@@ -4,10 +4,10 @@
  */
 import fc from 'fast-check';
 import { property } from '../../../properties/fold.ts';
-import type { Nemesis } from '../../../sim/faults.ts';
-import { builtInFaults } from '../../../sim/nemesis/built-in.ts';
+import type { Nemesis } from '../../../sim/faults/faults.ts';
+import { builtInFaults } from '../../../sim/faults/nemesis/built-in.ts';
 import type { Episode } from '../../../sim/plan.ts';
-import { atElection, matched, selectorOf, waitsForRequest } from '../../../sim/targets.ts';
+import { atElection, matched, selectorOf, waitsForRequest } from '../../../sim/faults/targets.ts';
 import * as stormglass from '../../index.ts';
 import { scenario } from '../author/define.ts';
 import { faultsOf, startOf, withWorld } from '../author/plan-parts.ts';

@@ -5,7 +5,7 @@
 import type { Breach } from '../../../core/observe-messages.ts';
 import type { Envelope } from '../../../core/observe.ts';
 import type { Handlers } from '../../../properties/property.ts';
-import { kindOfNote } from '../../../sim/targets.ts';
+import { kindOfNote } from '../../../sim/faults/targets.ts';
 
 /** Each list is in the order of time. */
 export class Course {

@@ -6,9 +6,9 @@
 import { defined } from '../../../sim/defined.ts';
 import { diskOf } from '../author/disk-plan.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { builtInFaults } from '../../../sim/nemesis/built-in.ts';
+import { builtInFaults } from '../../../sim/faults/nemesis/built-in.ts';
 import type { Episode } from '../../../sim/plan.ts';
-import { selectorOf } from '../../../sim/targets.ts';
+import { selectorOf } from '../../../sim/faults/targets.ts';
 import { calmNetwork, constant, exactly, type ExactFault, type ExactRun } from '../author/exactly.ts';
 import { faultModelOf } from '../author/fault-model.ts';
 import { faultsOf, usualPlanOf, startOf, strikeOf } from '../author/plan-parts.ts';

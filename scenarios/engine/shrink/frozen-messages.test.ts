@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { partitions } from '../../../sim/nemesis/partitions.ts';
-import { slowLinks } from '../../../sim/nemesis/links.ts';
+import { partitions } from '../../../sim/faults/nemesis/partitions.ts';
+import { slowLinks } from '../../../sim/faults/nemesis/links.ts';
 import { replica } from '../../replica/replica-system.ts';
 import { scenario } from '../author/define.ts';
 import { frozen } from './frozen-messages.ts';

@@ -9,7 +9,7 @@
 import { pairs } from 'd3-array';
 import type { Random } from '../../../core/ports.ts';
 import type { Episode } from '../../../sim/plan.ts';
-import { streamOf } from '../../../sim/random.ts';
+import { streamOf } from '../../../sim/random/random.ts';
 import { faultPhaseField } from '../../../sim/released-names.ts';
 import type { FaultModel } from '../author/fault-model.ts';
 import { faultsOf, withWorld } from '../author/plan-parts.ts';

@@ -1,6 +1,6 @@
 /** How large a run is, for "3 of 41 faults, 4 of 2,180 operations, 3 of 5 servers". */
 import type { RunSize } from '../../../reports/words/shrunk-words.ts';
-import { restCutOff } from '../../../sim/nemesis/partitions.ts';
+import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { drawnOptions } from './drawn-options.ts';
 import type { Shown } from './try-run.ts';

@@ -1,9 +1,9 @@
 /** Smaller plans for a run that shows a violation. Only running them shows whether they still do. */
 import { defined } from '../../../sim/defined.ts';
-import { restCutOff } from '../../../sim/nemesis/partitions.ts';
+import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import type { Episode, Resolution } from '../../../sim/plan.ts';
 import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
-import { needsRequest, selectorOf } from '../../../sim/targets.ts';
+import { needsRequest, selectorOf } from '../../../sim/faults/targets.ts';
 import { calmNetwork, constant } from '../author/exactly.ts';
 import type { FaultModel } from '../author/fault-model.ts';
 import { faultsOf, startOf, withWorld } from '../author/plan-parts.ts';

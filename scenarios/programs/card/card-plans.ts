@@ -3,7 +3,7 @@
  */
 import assert from 'node:assert';
 import { CARD_RUNS_MIN, scriptKey, SCRIPTS_SECTION } from '../../../properties/data/card.ts';
-import type { Nemesis } from '../../../sim/faults.ts';
+import type { Nemesis } from '../../../sim/faults/faults.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { Scenario, ScenarioPlan, ScenarioSpec } from '../../engine/author/scenario.ts';
 import { loadOf, workerOf, type CardCall } from './load.ts';

@@ -1,9 +1,9 @@
 /** Draws single faults of a card: at which moment each begins, whom it hits, and for how long. */
 import type { StepKind } from '../../../core/observe-card.ts';
 import type { Random } from '../../../core/ports.ts';
-import { oneOf } from '../../../sim/distributions.ts';
-import type { EpisodeDraft, Fault } from '../../../sim/faults.ts';
-import { hosts, matched } from '../../../sim/targets.ts';
+import { oneOf } from '../../../sim/random/distributions.ts';
+import type { EpisodeDraft, Fault } from '../../../sim/faults/faults.ts';
+import { hosts, matched } from '../../../sim/faults/targets.ts';
 import { hostFaults, processFaults } from './faults.ts';
 import { drawUs, LENGTH, type Leases, type Setting } from './setting.ts';
 

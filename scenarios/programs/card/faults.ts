@@ -1,11 +1,11 @@
 /** The faults of report cards, each with what it means to the checkers. */
 import type { ProcessHit } from '../../../core/observe-card.ts';
 import type { FaultEffect } from '../../../properties/programs/card/terms.ts';
-import type { Fault, FaultControl } from '../../../sim/faults.ts';
-import { wallJump } from '../../../sim/nemesis/clocks.ts';
-import { down } from '../../../sim/nemesis/crashes.ts';
-import { pausing } from '../../../sim/nemesis/pauses.ts';
-import { onEachHost } from '../../../sim/nemesis/storm.ts';
+import type { Fault, FaultControl } from '../../../sim/faults/faults.ts';
+import { wallJump } from '../../../sim/faults/nemesis/clocks.ts';
+import { down } from '../../../sim/faults/nemesis/crashes.ts';
+import { pausing } from '../../../sim/faults/nemesis/pauses.ts';
+import { onEachHost } from '../../../sim/faults/nemesis/storm.ts';
 import { degradeLink } from '../../../sim/released-names.ts';
 import type { Setting } from './setting.ts';
 

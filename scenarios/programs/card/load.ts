@@ -1,5 +1,5 @@
 /** Draws the calls of a sample's callers. All times are in leases. */
-import { oneOf } from '../../../sim/distributions.ts';
+import { oneOf } from '../../../sim/random/distributions.ts';
 import type { Random } from '../../../core/ports.ts';
 import type { PlannedOperation, Workload } from '../../engine/author/scenario.ts';
 import { adapterExports, type Stated } from './options.ts';

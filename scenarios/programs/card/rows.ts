@@ -1,7 +1,7 @@
 /** The rows of random samples, and how often each has which faults. They try what no script reaches. */
 import type { Random } from '../../../core/ports.ts';
 import type { CardRow } from '../../../properties/programs/card/run-facts.ts';
-import { oneOf } from '../../../sim/distributions.ts';
+import { oneOf } from '../../../sim/random/distributions.ts';
 import { drawsOf, LONG, type Draft, type Draw } from './draws.ts';
 import { drawUs, LENGTH, type Leases, type Setting } from './setting.ts';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import ts from 'typescript';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { installPackage, runCommand, type Ran } from '../../cli/installed-package.test-support.ts';
+import { installPackage, runCommand, type Ran } from '../../cli/tests/installed-package.test-support.ts';
 import { shopFiles } from './shop.test-support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'stormglass-coverage-'));

@@ -1,6 +1,6 @@
 /** Orders the experiments that look for the cause of a violation. The first proof ends the search. */
 import { callsIn, type CallLines } from '../../../reports/programs/focus.ts';
-import { needsRequest } from '../../../sim/targets.ts';
+import { needsRequest } from '../../../sim/faults/targets.ts';
 import { faultsOf } from '../../engine/author/plan-parts.ts';
 import { withoutFaults } from '../../engine/replay/rerun.ts';
 import type { Result } from './evidence.ts';

@@ -1,10 +1,10 @@
 /** All that decides a run of an experiment, and the small changes that experiments make to it. */
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import type { HeldBack } from '../../../sim/held-back.ts';
+import type { HeldBack } from '../../../sim/faults/held-back.ts';
 import type { Decision, Episode } from '../../../sim/plan.ts';
 import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { ServerOverrides } from '../../../sim/programs/servers/index.ts';
-import { needsRequest } from '../../../sim/targets.ts';
+import { needsRequest } from '../../../sim/faults/targets.ts';
 import { faultsOf, withWorld } from '../../engine/author/plan-parts.ts';
 import type { PlannedOperation, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { withPhases } from '../../engine/replay/reduce.ts';

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
-import { root } from '../../cli/installed-package.test-support.ts';
+import { root } from '../../cli/tests/installed-package.test-support.ts';
 import { buildOf } from './build.ts';
 import { needGo } from './go.test-support.ts';
 import { standardOverlay } from './standard-library.ts';

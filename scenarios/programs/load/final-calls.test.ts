@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { Finding } from '../../../properties/finding.ts';
 import { atEnd } from '../../engine/author/at-end.ts';
 import { scenario } from '../scenario.ts';
-import { calls } from '../services/calls.ts';
+import { calls } from '../services/clients/calls.ts';
 import { services } from '../services/services.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { broker } from '../../../sim/programs/servers/redis/broker.ts';
+import { broker } from '../../../sim/programs/servers/redis/tracing/broker.ts';
 import { Channels } from './channels.ts';
 
 const meaningOf = (line: string) => broker.meaningOf(line.split(' ').map((word) => Buffer.from(word)));

@@ -6,7 +6,7 @@ import { formatError } from '../../../core/text/errors.ts';
 import { WROTE_AGAIN } from '../../../properties/programs/services/raft-progress.ts';
 import type { Kernel } from '../../../sim/programs/index.ts';
 import { hasGroupsAtAddresses } from '../runtime/raft-messages.ts';
-import type { OwnFunctions } from '../services/callee.ts';
+import type { OwnFunctions } from '../services/clients/callee.ts';
 import { filled, type RequestTemplate, type TemplateValues } from './request-template.ts';
 import { isRefusal, KnownWrites, type Response } from './responses.ts';
 

@@ -1,8 +1,8 @@
 /** The faults of `raftScenario()`: those of `raftFaults()`, on the replicas only, after a calm beginning. */
-import type { EpisodeDraft, Nemesis } from '../../../sim/faults.ts';
-import { aimedRaftFaults, type Aim } from '../../../sim/nemesis/raft-faults.ts';
+import type { EpisodeDraft, Nemesis } from '../../../sim/faults/faults.ts';
+import { aimedRaftFaults, type Aim } from '../../../sim/faults/nemesis/raft-faults.ts';
 import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
-import { atElection, confined } from '../../../sim/targets.ts';
+import { atElection, confined } from '../../../sim/faults/targets.ts';
 
 /**
  * The length of the calm beginning, in election timeouts. A slow Raft may not recover between two faults, and

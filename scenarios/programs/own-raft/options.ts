@@ -1,6 +1,6 @@
 /** The options of `raftScenario()`, and their checks. */
 import { inspect } from 'node:util';
-import type { Fault, Nemesis } from '../../../sim/faults.ts';
+import type { Fault, Nemesis } from '../../../sim/faults/faults.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { ReadMessage } from '../messages/translation.ts';

@@ -1,7 +1,7 @@
 /** The replicas and the clients of `raftScenario()`, as a system of services. */
 import { exportedNames } from '../../../sim/programs/index.ts';
 import type { System } from '../../engine/author/scenario.ts';
-import type { OwnFunctions } from '../services/callee.ts';
+import type { OwnFunctions } from '../services/clients/callee.ts';
 import { fileAt } from '../services/service.ts';
 import { services } from '../services/services.ts';
 import type { ClientOptions } from './client.ts';

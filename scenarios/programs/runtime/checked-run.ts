@@ -7,7 +7,7 @@ import type { Property } from '../../../properties/property.ts';
 import { addCounters } from '../../../reports/result/counters.ts';
 import { warningsField, warningsOf } from '../../../reports/result/released-names.ts';
 import { faultPhaseUsOf } from '../../../sim/released-names.ts';
-import { selectorOf } from '../../../sim/targets.ts';
+import { selectorOf } from '../../../sim/faults/targets.ts';
 import { knownFaults } from '../../engine/author/faults.ts';
 import { Checkers } from '../../engine/run/checkers.ts';
 import { propertiesFor, type ChosenProperties } from '../../engine/run/properties-for.ts';

@@ -1,9 +1,9 @@
 /** Lets the checkers of Raft hear the messages of a world, and counts them for the summary. */
 import type { Count, Counter } from '../../../properties/counters.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
-import type { ServiceFacts } from '../../../sim/faults.ts';
+import type { ServiceFacts } from '../../../sim/faults/faults.ts';
 import { tapNetwork } from '../../../sim/programs/index.ts';
-import { leaderLinkCut } from '../../../sim/nemesis/partitions.ts';
+import { leaderLinkCut } from '../../../sim/faults/nemesis/partitions.ts';
 import { definitionOf } from '../../../sim/programs/servers/index.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, System } from '../../engine/author/scenario.ts';

@@ -2,8 +2,8 @@
 import type { Envelope, KnownObservation, Observation } from '../../../core/observe.ts';
 import { serviceNameAt } from '../../../properties/programs/services/service-at.ts';
 import { Steps } from '../../../properties/programs/services/steps.ts';
-import { statementStopped, statementTaken } from '../../../sim/statement-triggers.ts';
-import { waitsForRequest } from '../../../sim/targets.ts';
+import { statementStopped, statementTaken } from '../../../sim/faults/statement-triggers.ts';
+import { waitsForRequest } from '../../../sim/faults/targets.ts';
 import type { World } from '../../../sim/world.ts';
 import type { ScenarioPlan, System } from '../../engine/author/scenario.ts';
 

@@ -3,7 +3,7 @@ import type { ObservationOf } from '../../../core/observe.ts';
 import type { Count, Counter } from '../../../properties/counters.ts';
 import { functionOf } from '../../../properties/programs/services/calls.ts';
 import { serviceAt } from '../../../properties/programs/services/service-at.ts';
-import type { ServiceFacts } from '../../../sim/faults.ts';
+import type { ServiceFacts } from '../../../sim/faults/faults.ts';
 
 /** A call that is younger when its run ends may just be on its way. In a short run, half of its length. */
 const HANGS_US = 10_000_000;

@@ -4,7 +4,7 @@
  */
 import type { Envelope, KnownObservation, Observation } from '../../../core/observe.ts';
 import { citesRaftMessages, requestsIn, type Finding } from '../../../properties/finding.ts';
-import type { Stacks } from '../../../sim/steering.ts';
+import type { Stacks } from '../../../sim/faults/steering.ts';
 
 /** A shorter run takes all stacks. */
 const EVENTS_MIN = 2_000;

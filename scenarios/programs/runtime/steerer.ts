@@ -6,7 +6,7 @@ import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Process } from '../../../core/ports.ts';
 import type { Fixes } from '../../../properties/data/fixes.ts';
 import type { Property } from '../../../properties/property.ts';
-import type { Probe } from '../../../sim/steering.ts';
+import type { Probe } from '../../../sim/faults/steering.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { misfit, type Pinned } from '../../engine/replay/repro-fit.ts';

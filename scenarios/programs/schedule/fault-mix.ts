@@ -3,7 +3,7 @@
  * does not require them. The summary names those that had none.
  */
 import type { Count, Counter } from '../../../properties/counters.ts';
-import type { Fault, Nemesis } from '../../../sim/faults.ts';
+import type { Fault, Nemesis } from '../../../sim/faults/faults.ts';
 import type { PlanContext, Planner } from './experiments.ts';
 import { isMix } from '../../engine/author/faults.ts';
 import type { Mixed, Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';

@@ -4,7 +4,7 @@ import type { Program } from '../../../sim/programs/index.ts';
 import { isBuiltInProgram } from '../../../sim/programs/index.ts';
 import { attachServer, definitionOf, kindOf } from '../../../sim/programs/servers/index.ts';
 import type { GoTarget } from '../go/target.ts';
-import { serveExports } from './exports.ts';
+import { serveExports } from './clients/exports.ts';
 import { fixedAddressesOf } from './fixed-addresses.ts';
 import { goServiceOf } from './go-service.ts';
 import type { Service } from './service.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Nemesis } from '../../index.ts';
 import { clientFaults, crashes, exactly, pauses } from '../../index.ts';
-import { noting, resultOf } from './noting.test-support.ts';
+import { noting, resultOf } from './tests/noting.test-support.ts';
 
 const times = { everyMs: 700, lastMs: 50 };
 const program = (text: string) =>

@@ -11,8 +11,8 @@ import {
   protocolNoteIn,
   recorderIn,
 } from '../../../properties/run/protocol-notes.ts';
-import { oneOf } from '../../../sim/distributions.ts';
-import type { Selectors } from '../../../sim/faults.ts';
+import { oneOf } from '../../../sim/random/distributions.ts';
+import type { Selectors } from '../../../sim/faults/faults.ts';
 
 export const notedSelectorNames: readonly string[] = ['leader', 'follower', 'lock-holder', 'waiter'];
 

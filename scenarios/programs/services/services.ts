@@ -18,7 +18,7 @@ import { inPhase } from '../../engine/run/phases.ts';
 import { noteGivenSecrets } from './given-secrets.ts';
 import { serviceWords } from '../../engine/secrets/parts.ts';
 import { callerFolder } from './caller-folder.ts';
-import { clientsOf, type Client } from './client-hosts.ts';
+import { clientsOf, type Client } from './clients/client-hosts.ts';
 import { hostsOf, knowing } from './hosts.ts';
 import { nodeOption } from './node-option.ts';
 import type { Service, SetupJob } from './service.ts';
@@ -26,7 +26,7 @@ import { checkService, refuse } from './service.ts';
 import { setUpOf } from './set-up-order.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
 
-export type { Client } from './client-hosts.ts';
+export type { Client } from './clients/client-hosts.ts';
 export type { Environment, Service, SetupJob } from './service.ts';
 import { notedSelectorNames, NotedSelectors } from './noted-selectors.ts';
 

@@ -1,6 +1,6 @@
 import { calls, redis, scenario, services } from '../../index.ts';
 import type { RedisOptions, ScenarioSpec } from '../../index.ts';
-import { reliableNetwork } from './application.test-support.ts';
+import { reliableNetwork } from './tests/application.test-support.ts';
 
 const redisClient = `
   import { connect } from 'node:net';

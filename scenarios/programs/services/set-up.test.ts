@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { crashes, inMacrotask, runSeed } from '../../index.ts';
 import type { Scenario } from '../../index.ts';
-import { ranOf } from './application.test-support.ts';
+import { ranOf } from './tests/application.test-support.ts';
 import { files, cafe } from './set-up.test-support.ts';
 
 const menuOf = async (world: Scenario) => (await ranOf(world)).calls[0]!.value[0];

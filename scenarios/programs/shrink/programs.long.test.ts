@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { atEnd } from '../../engine/author/at-end.ts';
 import { scenario } from '../scenario.ts';
-import { calls } from '../services/calls.ts';
+import { calls } from '../services/clients/calls.ts';
 import { services } from '../services/services.ts';
 import { from, shrunk } from './programs.test-support.ts';
 

@@ -7,7 +7,7 @@ import { atEnd } from '../../engine/author/at-end.ts';
 import { scenario } from '../scenario.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import { calls } from '../services/calls.ts';
+import { calls } from '../services/clients/calls.ts';
 import { services } from '../services/services.ts';
 import type { ShrinkAnswer, ShrinkReproOptions } from '../../engine/shrink/shrink-repro.ts';
 import { shrinkRepro } from '../../engine/shrink/shrink-repro.ts';

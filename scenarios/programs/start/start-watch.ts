@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { group } from 'd3-array';
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import type { Handlers, Property } from '../../../properties/property.ts';
-import type { ServiceFacts } from '../../../sim/faults.ts';
+import type { ServiceFacts } from '../../../sim/faults/faults.ts';
 import { Kernel } from '../../../sim/programs/index.ts';
 import { packageNameIn } from '../../../sim/platform/real-paths.ts';
 import { definitionOf } from '../../../sim/programs/servers/index.ts';

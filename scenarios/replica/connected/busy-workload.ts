@@ -1,5 +1,5 @@
 /** Clients that watch, wait, renew and write, all at the same time. */
-import { oneOf, type Words } from '../../../sim/distributions.ts';
+import { oneOf, type Words } from '../../../sim/random/distributions.ts';
 import type { PlannedOperation, Range, Workload } from '../../engine/author/scenario.ts';
 import { closedLoop, drawRange } from '../../engine/author/workload.ts';
 import type { ListenOperation } from '../agent-system.ts';

@@ -1,4 +1,4 @@
-/** The simulated client with a connection to each replica, as core/host/client-driver.ts has. */
+/** The simulated client with a connection to each replica, as core/host/client/client-driver.ts has. */
 import type { ClientMessage } from '../../../core/client-messages.ts';
 import type { Connections } from '../../../core/client/client.ts';
 import { ConnectedClient } from '../../../core/client/connected-client.ts';

@@ -1,4 +1,4 @@
-/** A replica that takes the connections of clients, as core/host/router.ts does on a real host. */
+/** A replica that takes the connections of clients, as core/host/network/router.ts does on a real host. */
 import type { ClientMessage } from '../../../core/client-messages.ts';
 import type { DiskError, Ports, Process } from '../../../core/ports.ts';
 import type { Replica } from '../../../core/replica/replica.ts';

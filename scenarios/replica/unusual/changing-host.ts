@@ -8,7 +8,7 @@ import { CoreError, defined } from '../../../core/errors.ts';
 import { GroupHost } from '../../../core/groups/host.ts';
 import type { Group, GroupHostOptions, GroupMessage, MakeMember } from '../../../core/groups/host.ts';
 import type { DiskError, Ports, Process } from '../../../core/ports.ts';
-import type { HostObservation } from '../../../properties/raft/hosted-members.ts';
+import type { HostObservation } from '../../../properties/raft/members/hosted-members.ts';
 import type { ReplicaConfiguration, ReplicaDraws } from '../replica-configuration.ts';
 import { replicaGroups, type GroupDraws } from '../replica-groups-system.ts';
 import type { ReplicaParts, ReplicaSystem } from '../replica-system.ts';

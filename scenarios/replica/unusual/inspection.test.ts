@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Replica } from '../../../core/replica/replica.ts';
 import { inspectionExact } from '../../../properties/raft/inspection-exact.ts';
-import { crashes } from '../../../sim/nemesis/crashes.ts';
+import { crashes } from '../../../sim/faults/nemesis/crashes.ts';
 import { scenario } from '../../engine/author/define.ts';
 import { mix } from '../../engine/author/workload.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';

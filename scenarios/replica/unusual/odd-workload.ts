@@ -1,5 +1,5 @@
 /** The load of odd clients: requests that must be refused, between unusual ones that must work. */
-import { oneOf, type Words } from '../../../sim/distributions.ts';
+import { oneOf, type Words } from '../../../sim/random/distributions.ts';
 import {
   LAST_CONTEXT,
   LAST_CREATION,

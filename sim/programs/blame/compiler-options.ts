@@ -9,7 +9,7 @@ import { readSourceText } from '../../platform/source-map.ts';
 import { framesIn, realStack } from '../errors/stack.ts';
 import { missingOf } from '../load/resolve.ts';
 import type { Unfollowed } from '../load/tools/settings.ts';
-import { isTypeScript, settingsOf } from '../load/tsconfig.ts';
+import { isTypeScript, settingsOf } from '../load/typescript/tsconfig.ts';
 import { missingIn } from '../node/process/environment.ts';
 import type { Guest } from '../program/guest.ts';
 import { ABOUT_UNDEFINED, missingDecoratorOption, type Frame } from './decorators.ts';

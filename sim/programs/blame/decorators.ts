@@ -2,8 +2,8 @@
 import type TS from 'typescript';
 import { ownWork } from '../../heartbeat.ts';
 import { readSourceText } from '../../platform/source-map.ts';
-import { nodesIn, parse, ts, withCompiler } from '../load/ts-api.ts';
-import { settingsOf } from '../load/tsconfig.ts';
+import { nodesIn, parse, ts, withCompiler } from '../load/typescript/ts-api.ts';
+import { settingsOf } from '../load/typescript/tsconfig.ts';
 
 export interface Frame {
   readonly name: string;

@@ -13,7 +13,7 @@ import { basename } from 'node:path';
 import type { DiskError, Ports, Process, Random } from '../../../core/ports.ts';
 import { CannotRun } from '../../cannot-run.ts';
 import { heartbeat } from '../../heartbeat.ts';
-import { Hiccups } from '../../hiccups.ts';
+import { Hiccups } from '../../faults/hiccups.ts';
 import type { HostPorts } from '../../host.ts';
 import type { Store } from '../../store.ts';
 import type { Alarm } from '../../streams/connection.ts';

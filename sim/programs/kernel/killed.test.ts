@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { crash } from '../../nemesis/crashes.ts';
+import { crash } from '../../faults/nemesis/crashes.ts';
 import { folderWith, runHosts } from '../harness.test-support.ts';
 
 const files = {

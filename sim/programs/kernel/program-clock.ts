@@ -3,7 +3,7 @@
  * busy-wait until time has passed.
  */
 import type { Ports } from '../../../core/ports.ts';
-import type { Hiccups } from '../../hiccups.ts';
+import type { Hiccups } from '../../faults/hiccups.ts';
 
 /**
  * Time does not pass during an event. If a program polls the clock in a loop, it advances after this many

@@ -1,7 +1,7 @@
 /** A running program needs these parts of the kernel. */
 import type { DiskError, Ports } from '../../../core/ports.ts';
 import type { CannotRun } from '../../cannot-run.ts';
-import type { Hiccups } from '../../hiccups.ts';
+import type { Hiccups } from '../../faults/hiccups.ts';
 import type { MachineNetwork } from '../network/machine-network.ts';
 import type { ChildGuest } from '../program/guest.ts';
 import type { ProgramEnd } from '../program/life.ts';

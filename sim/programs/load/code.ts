@@ -25,7 +25,7 @@ import { findFrom } from './resolve.ts';
 import { transformed } from './transform-cache.ts';
 import type { Import, Transformed } from './transform.ts';
 import { syntaxNames } from './transform.ts';
-import { compilesToRequire, keyOf } from './tsconfig.ts';
+import { compilesToRequire, keyOf } from './typescript/tsconfig.ts';
 import { PROBES, watchable } from './watched.ts';
 
 export type Kind = 'commonjs' | 'module' | 'json' | 'addon';

@@ -5,7 +5,7 @@
 import { readSource } from '../../platform/line-ends.ts';
 import { kindOf } from './code.ts';
 import { transformed } from './transform-cache.ts';
-import { compilesToRequire } from './tsconfig.ts';
+import { compilesToRequire } from './typescript/tsconfig.ts';
 
 /**
  * @returns null if they are known only after it has run: it is CommonJS, or re-exports another module

@@ -13,7 +13,7 @@ import type { Code } from './code.ts';
 import { LateTables } from './late-tables.ts';
 import type { ProgramFiles } from './program-files.ts';
 import { isReplaced } from './stand-ins.ts';
-import { compilesToRequire } from './tsconfig.ts';
+import { compilesToRequire } from './typescript/tsconfig.ts';
 
 type Extension = (module: Module, filename: string) => void;
 type Parent = Module | null | undefined;

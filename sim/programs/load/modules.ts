@@ -26,7 +26,7 @@ import {
 import { preloadsOf } from './preloads.ts';
 import type { ProgramFiles } from './program-files.ts';
 import type { Import } from './transform.ts';
-import { compilesToRequire, findsCompiledDefault, mayBeCommonJs } from './tsconfig.ts';
+import { compilesToRequire, findsCompiledDefault, mayBeCommonJs } from './typescript/tsconfig.ts';
 import { fileOf, urlOf } from './urls.ts';
 import { announced, isWatching } from './watched.ts';
 

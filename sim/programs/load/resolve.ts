@@ -11,8 +11,8 @@ import type { Manifest, Package } from '../checkout/packages.ts';
 import { foldersOfPackages, manifestIn, packageOf } from '../checkout/packages.ts';
 import { isSpelled, takeAsSpelled } from '../checkout/spelling.ts';
 import { isBuiltin } from '../names/is-builtin.ts';
-import { aliasedPaths, aliasKeyOf, formatAlias } from './aliases.ts';
-import { compilesToRequire } from './tsconfig.ts';
+import { aliasedPaths, aliasKeyOf, formatAlias } from './typescript/aliases.ts';
+import { compilesToRequire } from './typescript/tsconfig.ts';
 import { sourcePaths } from './unbuilt.ts';
 
 /** How a file is imported. Some packages have different files for each. */

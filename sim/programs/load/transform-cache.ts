@@ -12,7 +12,7 @@ import { readSourceText } from '../../platform/source-map.ts';
 import { readEntry, writeEntry } from './cache-entries.ts';
 import type { Transformed } from './transform.ts';
 import { transform, transformerText } from './transform.ts';
-import { isTypeScript, keyOf, settingsText } from './tsconfig.ts';
+import { isTypeScript, keyOf, settingsText } from './typescript/tsconfig.ts';
 
 /** An entry: a line of metadata, the transformed text, and the text with the source map. */
 interface Known extends Omit<Transformed, 'code' | 'mapped'> {

@@ -9,8 +9,8 @@ import { withOwnImports, withPlainImports } from './dynamic-imports.ts';
 import { exportsOf, importedNamesOf } from './names.ts';
 import { syntaxError, type Problem } from './syntax-error.ts';
 import { hashOfTransformer } from './transformer-hash.ts';
-import { isTypeScript } from './tsconfig.ts';
-import { compileTypeScript } from './typescript.ts';
+import { isTypeScript } from './typescript/tsconfig.ts';
+import { compileTypeScript } from './typescript/typescript.ts';
 
 /** The names that replace module syntax in the output: imports, and `import.meta`. */
 export const syntaxNames = ['jitiRequire', 'jitiImport', 'jitiESMResolve', 'importMeta'] as const;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Fault, FaultControl } from '../../faults.ts';
+import type { Fault, FaultControl } from '../../faults/faults.ts';
 import { folderWith, runHosts } from '../harness.test-support.ts';
 
 const files = {

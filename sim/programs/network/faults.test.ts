@@ -1,8 +1,8 @@
 /** Each fault of the network, with a program that it catches and the mended twin of that program. */
 import { describe, expect, test } from 'vitest';
-import * as connections from '../../nemesis/connections.ts';
-import * as names from '../../nemesis/names.ts';
-import { pause } from '../../nemesis/pauses.ts';
+import * as connections from '../../faults/nemesis/connections.ts';
+import * as names from '../../faults/nemesis/names.ts';
+import { pause } from '../../faults/nemesis/pauses.ts';
 import type { PlannedFault, RunOptions } from '../harness.test-support.ts';
 import { folderWith, runHosts } from '../harness.test-support.ts';
 

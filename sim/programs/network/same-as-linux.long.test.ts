@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, onTestFinished, test } from 'vitest';
 import { waitMs } from '../../../dev/build/time-limits.ts';
-import { connectionReset, connectionSilent, writesSplit } from '../../nemesis/connections.ts';
-import { newAddress } from '../../nemesis/names.ts';
+import { connectionReset, connectionSilent, writesSplit } from '../../faults/nemesis/connections.ts';
+import { newAddress } from '../../faults/nemesis/names.ts';
 import type { PlannedFault } from '../harness.test-support.ts';
 import { folderWith, runHosts } from '../harness.test-support.ts';
 

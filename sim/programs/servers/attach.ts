@@ -2,7 +2,7 @@
 import { CannotRun } from '../../cannot-run.ts';
 import type { Guest } from '../index.ts';
 import { makeTracer, markAsBuiltIn, noteSimulatorError } from '../index.ts';
-import { HeldStatements } from '../../held-statements.ts';
+import { HeldStatements } from '../../faults/held-statements.ts';
 import type { HostPorts } from '../../host.ts';
 import type { EditResult, Store } from '../../store.ts';
 import type { Connection } from '../../streams/connection.ts';

@@ -5,7 +5,7 @@ import { describeHttp } from '../../../core/text/shapes.ts';
 import type { Protocol } from '../wire/protocol.ts';
 import { plainAnswer } from '../wire/protocol.ts';
 import { describeResult, describeStatement } from './postgres/facts.ts';
-import { describeAnswer, describeCommand } from './redis/facts.ts';
+import { describeAnswer, describeCommand } from './redis/tracing/facts.ts';
 
 type Note = { readonly kind: string; readonly [field: string]: unknown };
 type Describer = Pick<Protocol, 'describe' | 'describeResult' | 'describeAnswer'>;

@@ -2,7 +2,7 @@
 import type { Socket } from 'node:net';
 import process from 'node:process';
 import type { Tracer } from '../index.ts';
-import type { HeldStatements } from '../../held-statements.ts';
+import type { HeldStatements } from '../../faults/held-statements.ts';
 import type { Store } from '../../store.ts';
 import type { Probing } from '../../streams/keep-alive.ts';
 

@@ -5,7 +5,7 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { folderWith, runHosts, type Host } from '../harness.test-support.ts';
-import { crash } from '../../nemesis/crashes.ts';
+import { crash } from '../../faults/nemesis/crashes.ts';
 import { attachServer, protocols, serverProgram } from './index.ts';
 
 export interface Conversation {

@@ -2,7 +2,7 @@
  * Tells the script of a steered world of the timers that programs set by themselves, and lets it hold them.
  */
 import { causeWithId } from '../../../core/text/causes.ts';
-import type { OwnTimer } from '../../steering.ts';
+import type { OwnTimer } from '../../faults/steering.ts';
 import { supervisorOf } from '../../supervisor.ts';
 import { currentSites } from '../engine/stack-sites.ts';
 import type { Guest } from '../program/guest.ts';

@@ -9,7 +9,7 @@ import type { CallStack, FieldAccess } from '../../../core/observe-requests.ts';
 import type { Observation } from '../../../core/ports.ts';
 import { idOfCause } from '../../../core/text/causes.ts';
 import type { HostPorts } from '../../host.ts';
-import type { Probe, Stacks } from '../../steering.ts';
+import type { Probe, Stacks } from '../../faults/steering.ts';
 import type { Guest } from '../program/guest.ts';
 import { subprocessOf } from '../program/process-table.ts';
 import { wholeStack } from './call-stacks.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { casRegister } from './cas-register.ts';
-import { verdictOf, oneByOne, operation, verdict } from './sequence.test-support.ts';
+import { verdictOf, oneByOne, operation, verdict } from './collections/sequence.test-support.ts';
 
 const read = { f: 'read' };
 const write = (value: unknown) => ({ f: 'write', value });

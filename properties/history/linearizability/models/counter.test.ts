@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { counter } from './counter.ts';
-import { verdict } from './sequence.test-support.ts';
+import { verdict } from './collections/sequence.test-support.ts';
 
 const read = { f: 'read' };
 const add = (value: number) => ({ f: 'add', value });

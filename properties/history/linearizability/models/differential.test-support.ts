@@ -12,13 +12,13 @@ import type { Operation } from '../../history.ts';
 import type { Relation } from '../brute-force.test-support.ts';
 import { isLinearizableByBruteForce } from '../brute-force.test-support.ts';
 import { checkLinearizable } from '../check.ts';
-import type { Component } from '../components.ts';
-import { componentsOf } from '../components.ts';
+import type { Component } from '../search/components.ts';
+import { componentsOf } from '../search/components.ts';
 import type { AnyModel, Model } from '../model.ts';
-import { orderToShow } from '../order-to-show.ts';
+import { orderToShow } from '../explain/order-to-show.ts';
 import { Draws } from '../random-history.test-support.ts';
-import type { Techniques } from '../search.ts';
-import { search } from '../search.ts';
+import type { Techniques } from '../search/search.ts';
+import { search } from '../search/search.ts';
 
 /** A possible result of an operation. */
 export interface Outcome<S> {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { counter } from './counter.ts';
 import { kv } from './kv.ts';
-import { verdictOf, oneByOne, verdict } from './sequence.test-support.ts';
+import { verdictOf, oneByOne, verdict } from './collections/sequence.test-support.ts';
 
 describe('an operation without the fields that a model needs', () => {
   test('is refused, with the fields to add', () => {

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../history.ts';
 import type { AnyModel } from '../model.ts';
 import { Draws } from '../random-history.test-support.ts';
-import { search } from '../search.ts';
+import { search } from '../search/search.ts';
 import { rightHistory } from './differential.test-support.ts';
 import { kv } from './kv.ts';
-import { verdictOf, operation, verdict } from './sequence.test-support.ts';
+import { verdictOf, operation, verdict } from './collections/sequence.test-support.ts';
 
 const get = { f: 'get', key: 'k' };
 const put = (value: string) => ({ f: 'put', key: 'k', value });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { verdictOf, operation, verdict } from './sequence.test-support.ts';
+import { verdictOf, operation, verdict } from './collections/sequence.test-support.ts';
 import { transactions } from './transactions.ts';
 
 const txn = (...ops: readonly unknown[]) => ({ f: 'txn', ops });

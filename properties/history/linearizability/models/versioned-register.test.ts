@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { verdict } from './sequence.test-support.ts';
+import { verdict } from './collections/sequence.test-support.ts';
 import { versionedRegister } from './versioned-register.ts';
 
 const read = { f: 'read' };

@@ -2,9 +2,9 @@
 import type { AnyModel } from '../model.ts';
 import { etcd } from '../models/etcd/etcd.ts';
 import { monitorEtcd } from '../models/etcd/etcd-monitor.ts';
-import { queue } from '../models/queue.ts';
-import { set } from '../models/set.ts';
-import { unorderedQueue } from '../models/unordered-queue.ts';
+import { queue } from '../models/collections/queue.ts';
+import { set } from '../models/collections/set.ts';
+import { unorderedQueue } from '../models/collections/unordered-queue.ts';
 import type { Monitor } from './monitor.ts';
 import { monitorQueue } from './queue-monitor.ts';
 import { monitorSet } from './set-monitor.ts';

@@ -7,7 +7,7 @@
  */
 import type { Operation } from '../../history.ts';
 import type { WrongElement } from '../history-rules.ts';
-import type { OnProgress } from '../progress.ts';
+import type { OnProgress } from '../search/progress.ts';
 
 /**
  * Decides one component exactly. Returns `null` for a history that only the general search can decide.

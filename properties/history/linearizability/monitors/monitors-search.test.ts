@@ -7,7 +7,7 @@ import { sweep } from '../../sweep.test-support.ts';
 import { isLinearizableByBruteForce } from '../brute-force.test-support.ts';
 import { modelNamed } from '../models-by-name.ts';
 import { Draws } from '../random-history.test-support.ts';
-import { search } from '../search.ts';
+import { search } from '../search/search.ts';
 import { monitorOf } from './monitor-of.ts';
 import type { Accepted, Refuted } from './monitor.ts';
 import { definitionOf, isValidOrder, randomHistory, type Collection } from './monitors.test-support.ts';

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import type { Operation } from '../../history.ts';
 import { checkLinearizable, type CheckResult } from '../check.ts';
 import { modelNamed } from '../models-by-name.ts';
-import { oneByOne, operation, type Step } from '../models/sequence.test-support.ts';
-import { orderToShow } from '../order-to-show.ts';
+import { oneByOne, operation, type Step } from '../models/collections/sequence.test-support.ts';
+import { orderToShow } from '../explain/order-to-show.ts';
 
 const each = (f: string, ...values: readonly number[]): Step[] => values.map((value) => [{ f, value }, null]);
 const read = (...elements: readonly number[]): Step => [{ f: 'read' }, elements];

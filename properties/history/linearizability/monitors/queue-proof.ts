@@ -1,10 +1,10 @@
 /** Says why a sweep over a queue's history has stopped, and selects the operations that prove it. */
 import type { Operation } from '../../history.ts';
-import { counted } from '../for-people.ts';
+import { counted } from '../explain/for-people.ts';
 import type { WrongElement } from '../history-rules.ts';
 import { isSameValue, shownValue } from '../models/json-value.ts';
-import { shownElements } from '../models/set-counted.ts';
-import { alsoLost } from '../models/wrong-element.ts';
+import { shownElements } from '../models/collections/set-counted.ts';
+import { alsoLost } from '../models/collections/wrong-element.ts';
 import { elementOf, isNamed, type Proof } from './monitor.ts';
 import type { Item, Swept } from './queue-sweep.ts';
 

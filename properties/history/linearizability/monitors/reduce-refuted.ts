@@ -2,10 +2,10 @@
  * Reduces a history that a monitor has refuted to the operations that matter, as `reduce` does for others.
  */
 import type { Operation } from '../../history.ts';
-import type { Linearization } from '../linearize.ts';
+import type { Linearization } from '../search/linearize.ts';
 import type { AnyModel } from '../model.ts';
-import { reduce, type Reduced } from '../reduce.ts';
-import { search } from '../search.ts';
+import { reduce, type Reduced } from '../explain/reduce.ts';
+import { search } from '../search/search.ts';
 import type { Refuted } from './monitor.ts';
 
 /**

@@ -2,7 +2,7 @@
 import type { Operation } from '../../history.ts';
 import type { LostElement } from '../history-rules.ts';
 import { isSameValue, shownValue } from '../models/json-value.ts';
-import { alsoLost } from '../models/wrong-element.ts';
+import { alsoLost } from '../models/collections/wrong-element.ts';
 import { elementOf, isNamed, type Proof } from './monitor.ts';
 
 /** The way in which a read is wrong about `element`. */

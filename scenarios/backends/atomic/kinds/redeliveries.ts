@@ -4,7 +4,7 @@ import { common } from '../../../../properties/backends/atomic/areas.ts';
 import { describeTwoSteps, nameOfPair, unreadWords } from '../../../../properties/backends/atomic/findings.ts';
 import { doubledBy } from '../../../../properties/backends/atomic/redelivery.ts';
 import { isNamedAsWebhook } from '../../../../properties/programs/requests/name-hints.ts';
-import { signaturesOf } from '../../../programs/services/signing.ts';
+import { signaturesOf } from '../../../programs/services/clients/signing.ts';
 import type { Case, Request } from '../plan/trial.ts';
 import { fieldsOf, unknownHeadersOf, USER } from '../requests/fields.ts';
 import { exampleOf, type Operation, type Survey } from '../requests/operations.ts';

@@ -6,7 +6,7 @@ import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import type { Users } from '../../../../properties/backends/atomic/findings.ts';
 import { mayNameUser, mayOnlyEnd } from '../../../../properties/programs/requests/name-hints.ts';
 import { graphQlOperationsIn } from '../../../../sim/programs/wire/graphql.ts';
-import { singular } from '../../../programs/services/response-values.ts';
+import { singular } from '../../../programs/services/clients/response-values.ts';
 import type { HttpRequest, Request } from '../plan/trial.ts';
 import { bodyFormatOf } from './bodies.ts';
 

@@ -8,7 +8,7 @@
 import assert from 'node:assert';
 import type { Roles } from '../../../../properties/backends/atomic/roles.ts';
 import type { Step } from '../../../../properties/backends/atomic/steps.ts';
-import type { OwnTimer } from '../../../../sim/steering.ts';
+import type { OwnTimer } from '../../../../sim/faults/steering.ts';
 import { graphQlOperationsIn } from '../../../../sim/programs/wire/graphql.ts';
 import type { LeftOutEntry } from '../plan/caps.ts';
 import type { Case, PlannedCall, Position, Request, Slots, Start, Ticking } from '../plan/trial.ts';

@@ -1,6 +1,6 @@
 /** Indexes the calls of the set-up sequence (the *walk*), and finds the earlier calls that each one needs. */
 import type { Json } from '../../../../core/observe-requests.ts';
-import { withNeeded } from '../../../programs/services/references.ts';
+import { withNeeded } from '../../../programs/services/clients/references.ts';
 import type { PlannedCall } from '../plan/trial.ts';
 
 export type Ops = ReadonlyMap<number, Op>;

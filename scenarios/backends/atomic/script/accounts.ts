@@ -2,8 +2,8 @@
  * A script from `show --emit script` can neither edit a database nor read mail. So it asks its user for each
  * account that the simulation set up in such a way, and begins with that account's login.
  */
-import { editsIn, isAside, isSharedEdit } from '../../../programs/services/linked-calls.ts';
-import { referencesIn } from '../../../programs/services/references.ts';
+import { editsIn, isAside, isSharedEdit } from '../../../programs/services/clients/linked-calls.ts';
+import { referencesIn } from '../../../programs/services/clients/references.ts';
 import { neededBy, type Op, type Ops } from '../requests/walk-ops.ts';
 
 /** Its numbers are places in the whole walk. */

@@ -1,10 +1,10 @@
 /** For `show --emit script`: records the clients' HTTP requests and responses, from the first login on. */
 import { areasIn } from '../../../../properties/backends/atomic/steps.ts';
 import { madeAt } from '../../../../properties/map-entries.ts';
-import type { Traffic } from '../../../../sim/steering.ts';
+import type { Traffic } from '../../../../sim/faults/steering.ts';
 import { WholeRequests } from '../../../../sim/programs/wire/whole-requests.ts';
 import { wholeResponse } from '../../../../sim/programs/wire/whole-response.ts';
-import { isResending } from '../../../programs/services/resend.ts';
+import { isResending } from '../../../programs/services/clients/resend.ts';
 import type { HttpRequest, Request } from '../plan/trial.ts';
 import { routeOf } from '../requests/fields.ts';
 import type { TrialHarness } from '../world/harness.ts';

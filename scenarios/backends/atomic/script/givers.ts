@@ -3,7 +3,7 @@ import type { Json } from '../../../../core/observe-requests.ts';
 import { opened } from '../../../../properties/backends/atomic/items.ts';
 import { isTime, looksGenerated } from '../../../../properties/backends/atomic/tokens.ts';
 import { madeAt } from '../../../../properties/map-entries.ts';
-import { singular } from '../../../programs/services/response-values.ts';
+import { singular } from '../../../programs/services/clients/response-values.ts';
 import { isSafe } from '../requests/operations.ts';
 import type { Exchange } from './exchanges.ts';
 import type { FoundValue } from './request-values.ts';

@@ -1,6 +1,6 @@
 /** Sends request templates in the simulation, as the script of `show --emit script` will to real servers. */
 import type { Step } from '../../../../properties/backends/atomic/steps.ts';
-import { crash } from '../../../../sim/nemesis/crashes.ts';
+import { crash } from '../../../../sim/faults/nemesis/crashes.ts';
 import { RESTART_MS } from '../plan/task.ts';
 import type { Case } from '../plan/trial.ts';
 import type { Script } from '../world/harness.ts';

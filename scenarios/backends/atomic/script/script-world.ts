@@ -6,7 +6,7 @@ import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { serviceAt } from '../../../../properties/programs/services/service-at.ts';
 import { definitionOf } from '../../../../sim/programs/servers/index.ts';
 import { tokensIn } from '../requests/needed-calls.ts';
-import { SIGN_HEADER } from '../../../programs/services/signing.ts';
+import { SIGN_HEADER } from '../../../programs/services/clients/signing.ts';
 import type { TaskOf } from '../plan/task.ts';
 import { isBefore, type PlannedCall, type Request } from '../plan/trial.ts';
 import { neededBy, opsOf } from '../requests/walk-ops.ts';

@@ -1,5 +1,5 @@
 /** Logs a user in again during a race test, because tokens may expire when the test moves the clocks. */
-import type { Resent } from '../../../programs/services/resend.ts';
+import type { Resent } from '../../../programs/services/clients/resend.ts';
 import type { Request } from '../plan/trial.ts';
 import { withNewTokens, type Login } from '../requests/users.ts';
 import type { TrialHarness, Script } from '../world/harness.ts';

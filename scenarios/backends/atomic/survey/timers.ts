@@ -1,7 +1,7 @@
 /** Finds the timers and cron jobs that send requests, and moves the clocks to learn when they tick. */
 import { areasIn, namesOfSteps, type Step } from '../../../../properties/backends/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
-import type { OwnTimer } from '../../../../sim/steering.ts';
+import type { OwnTimer } from '../../../../sim/faults/steering.ts';
 import { showProgress } from '../../../engine/run/phases.ts';
 import type { Slots } from '../plan/trial.ts';
 import type { Timer } from '../requests/operations.ts';

@@ -6,7 +6,7 @@ import { functionOf } from '../../../../properties/programs/services/calls.ts';
 import { beginWork } from '../../changed/work.ts';
 import { stepNameOf } from '../../recorded/operations.ts';
 import { isJourney } from '../../../programs/services/journeys/journey.ts';
-import { isAside } from '../../../programs/services/linked-calls.ts';
+import { isAside } from '../../../programs/services/clients/linked-calls.ts';
 import { tokensIn } from '../requests/needed-calls.ts';
 import { keyOfPosition, type HeaderRoles, type Position, type Request } from '../plan/trial.ts';
 import { customHeadersOf, fieldsOf, routeOf, USER } from '../requests/fields.ts';

@@ -5,7 +5,7 @@
 import { least } from 'd3-array';
 import { withEditLine } from '../../../../properties/programs/edit-line.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
-import { editsIn } from '../../../programs/services/linked-calls.ts';
+import { editsIn } from '../../../programs/services/clients/linked-calls.ts';
 import { requestsIn, type Case, type PlannedCall } from '../plan/trial.ts';
 import { neededBy, opsOf } from '../requests/walk-ops.ts';
 

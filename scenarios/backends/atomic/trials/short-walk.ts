@@ -2,7 +2,7 @@
 import { causedSteps, type Outcome } from '../../../../properties/backends/atomic/outcome.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { neededCalls, type TracedCall } from '../requests/needed-calls.ts';
-import { referencesIn } from '../../../programs/services/references.ts';
+import { referencesIn } from '../../../programs/services/clients/references.ts';
 import type { Case, PlannedCall } from '../plan/trial.ts';
 import type { Gate } from '../world/gate.ts';
 import type { Walked } from '../world/walk.ts';

@@ -5,10 +5,10 @@
 import { looksGenerated } from '../../../../properties/backends/atomic/tokens.ts';
 import { namedIdsIn } from '../../../../properties/programs/requests/name-hints.ts';
 import { madeAt } from '../../../../properties/map-entries.ts';
-import type { Traffic } from '../../../../sim/steering.ts';
+import type { Traffic } from '../../../../sim/faults/steering.ts';
 import { WholeRequests } from '../../../../sim/programs/wire/whole-requests.ts';
 import { tokensIn } from '../requests/needed-calls.ts';
-import { isResending } from '../../../programs/services/resend.ts';
+import { isResending } from '../../../programs/services/clients/resend.ts';
 import type { HttpRequest, Link } from '../plan/trial.ts';
 import type { SeenId } from '../requests/operations.ts';
 import type { Hosts } from './hosts.ts';

@@ -8,7 +8,7 @@ import type { Process } from '../../../../core/ports.ts';
 import { StepLog, type Step } from '../../../../properties/backends/atomic/steps.ts';
 import { addAt } from '../../../../properties/map-entries.ts';
 import { heartbeat, ownWork } from '../../../../sim/heartbeat.ts';
-import type { Probe, Steering, Traffic } from '../../../../sim/steering.ts';
+import type { Probe, Steering, Traffic } from '../../../../sim/faults/steering.ts';
 import type { World } from '../../../../sim/world.ts';
 import type { Caller } from '../../../engine/run/clients.ts';
 import type { SteeredWorld } from '../../../programs/runtime/steerer.ts';

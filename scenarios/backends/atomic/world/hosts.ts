@@ -2,7 +2,7 @@
 import assert from 'node:assert';
 import type { HostRole } from '../../../../properties/backends/atomic/steps.ts';
 import { serviceAt } from '../../../../properties/programs/services/service-at.ts';
-import type { ServiceFacts } from '../../../../sim/faults.ts';
+import type { ServiceFacts } from '../../../../sim/faults/faults.ts';
 import { hostName, type WorldPlan } from '../../../../sim/plan.ts';
 import { definitionOf } from '../../../../sim/programs/servers/index.ts';
 import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts';

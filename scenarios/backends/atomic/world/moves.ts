@@ -9,9 +9,9 @@
 import type { Outcome, Side, StepName } from '../../../../properties/backends/atomic/outcome.ts';
 import type { Roles } from '../../../../properties/backends/atomic/roles.ts';
 import type { Step } from '../../../../properties/backends/atomic/steps.ts';
-import { lateAnswer, lostAnswer } from '../../../../sim/nemesis/answers.ts';
-import { crash } from '../../../../sim/nemesis/crashes.ts';
-import { slowStatement } from '../../../../sim/nemesis/statements.ts';
+import { lateAnswer, lostAnswer } from '../../../../sim/faults/nemesis/answers.ts';
+import { crash } from '../../../../sim/faults/nemesis/crashes.ts';
+import { slowStatement } from '../../../../sim/faults/nemesis/statements.ts';
 import { RESTART_MS } from '../plan/task.ts';
 import { WINNER, type Case, type Hold, type Request } from '../plan/trial.ts';
 import type { TrialHarness, Script } from './harness.ts';

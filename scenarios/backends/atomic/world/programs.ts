@@ -1,6 +1,6 @@
 /** Starts programs again, and moves the clocks of all hosts forward. */
 import assert from 'node:assert';
-import { crash } from '../../../../sim/nemesis/crashes.ts';
+import { crash } from '../../../../sim/faults/nemesis/crashes.ts';
 import type { TrialHarness, Script } from './harness.ts';
 import type { Timers } from './timers.ts';
 import { waitForStart } from './walk.ts';

@@ -1,7 +1,7 @@
 /** Classifies a response of HTTP, gRPC, GraphQL or a client's function as succeeded, refused or failed. */
 import type { Response } from '../../../../properties/backends/atomic/outcome.ts';
-import { errorResult, listedError, saysNo } from '../../../programs/services/graphql-errors.ts';
-import type { Resent } from '../../../programs/services/resend.ts';
+import { errorResult, listedError, saysNo } from '../../../programs/services/clients/graphql-errors.ts';
+import type { Resent } from '../../../programs/services/clients/resend.ts';
 import { isGraphQl } from '../requests/fields.ts';
 import type { Call } from './harness.ts';
 import type { Request } from '../plan/trial.ts';

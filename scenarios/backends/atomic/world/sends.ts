@@ -5,7 +5,7 @@
 import type { OwnedStep, StepName } from '../../../../properties/backends/atomic/outcome.ts';
 import type { Step } from '../../../../properties/backends/atomic/steps.ts';
 import { addAt, countAt } from '../../../../properties/map-entries.ts';
-import type { Traffic } from '../../../../sim/steering.ts';
+import type { Traffic } from '../../../../sim/faults/steering.ts';
 
 const BYTES_MAX = 200;
 const WORDS_MAX = 8;

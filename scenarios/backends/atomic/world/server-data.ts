@@ -6,7 +6,7 @@ import { areaOfKey, areaOfOutside, areaOfTable } from '../../../../properties/ba
 import type { DataChange } from '../../../../properties/backends/atomic/outcome.ts';
 import { FIRST_SERIAL, SERIALS_APART } from '../../../../properties/backends/atomic/tokens.ts';
 import { addAt } from '../../../../properties/map-entries.ts';
-import type { ServiceFacts } from '../../../../sim/faults.ts';
+import type { ServiceFacts } from '../../../../sim/faults/faults.ts';
 import { listData, storeOf } from '../../../../sim/server-data.ts';
 import { definitionOf } from '../../../../sim/programs/servers/index.ts';
 import type { Change, SavedState, Store, Table, UniqueIndex, SchemaLine } from '../../../../sim/store.ts';

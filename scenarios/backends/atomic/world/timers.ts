@@ -1,6 +1,6 @@
 /** Tracks the timers that programs set by themselves, and holds chosen ones back during a race test. */
 import { mayHaveBeen } from '../../../../properties/data/former-lines.ts';
-import type { OwnTimer, TimerWatch } from '../../../../sim/steering.ts';
+import type { OwnTimer, TimerWatch } from '../../../../sim/faults/steering.ts';
 
 export class Timers implements TimerWatch {
   /** How far the script has moved all clocks forward. */

@@ -16,8 +16,8 @@ import type {
 } from '../../../../properties/backends/atomic/outcome.ts';
 import { type Background, type Sent, isEmptyPoll, ownerOf } from '../../../../properties/backends/atomic/roles.ts';
 import type { Step } from '../../../../properties/backends/atomic/steps.ts';
-import type { Fault } from '../../../../sim/faults.ts';
-import type { Resend } from '../../../programs/services/resend.ts';
+import type { Fault } from '../../../../sim/faults/faults.ts';
+import type { Resend } from '../../../programs/services/clients/resend.ts';
 import type { Hosts } from './hosts.ts';
 import type { Call, TrialHarness, Script } from './harness.ts';
 import { responseOf } from './responses.ts';

@@ -1,7 +1,7 @@
 /** Plans the calls of `discovered()` that bypass the API: editing an account's row, and reading a mailbox. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import type { Column } from '../../../../sim/store.ts';
-import type { ClientEdit } from '../../../programs/services/edit-row.ts';
+import type { ClientEdit } from '../../../programs/services/clients/edit-row.ts';
 import type { Call, Planned } from './call-log.ts';
 import type { Catalog } from './catalog.ts';
 import { fieldOf, isDistinct, tableOf } from './cells.ts';

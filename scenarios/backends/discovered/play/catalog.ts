@@ -4,7 +4,7 @@ import type { DataChange } from '../../../../properties/backends/atomic/outcome.
 import type { Column as StoredColumn, Table as StoredTable } from '../../../../sim/store.ts';
 import type { SeenModel, Shape } from '../watch/observed.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
-import { singular } from '../../../programs/services/response-values.ts';
+import { singular } from '../../../programs/services/clients/response-values.ts';
 import { cellsOfRow, newCells, plainName, tableOf } from './cells.ts';
 
 export interface Column {

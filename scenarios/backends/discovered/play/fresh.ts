@@ -1,8 +1,8 @@
 /** Makes up values for request fields. Texts differ, so that each can be traced in statements and rows. */
 import type { Json } from '../../../../core/observe-requests.ts';
-import { streamOf } from '../../../../sim/random.ts';
-import { matching } from '../../../programs/services/patterns.ts';
-import { FILE } from '../../../programs/services/uploads.ts';
+import { streamOf } from '../../../../sim/random/random.ts';
+import { matching } from '../../../programs/services/clients/patterns.ts';
+import { FILE } from '../../../programs/services/clients/uploads.ts';
 import type { Format, Shape } from '../watch/observed.ts';
 import type { Fresh } from './recipe.ts';
 

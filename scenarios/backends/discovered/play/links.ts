@@ -1,8 +1,8 @@
 /** Finds where a client has seen a stored value, such as an id, so that later requests can use it. */
 import type { Json } from '../../../../core/observe-requests.ts';
-import type { EditCall } from '../../../programs/services/linked-calls.ts';
-import { claimsOf, type Reference } from '../../../programs/services/references.ts';
-import { valueAt } from '../../../programs/services/response-values.ts';
+import type { EditCall } from '../../../programs/services/clients/linked-calls.ts';
+import { claimsOf, type Reference } from '../../../programs/services/clients/references.ts';
+import { valueAt } from '../../../programs/services/clients/response-values.ts';
 import type { Call } from './call-log.ts';
 import type { Catalog } from './catalog.ts';
 import {

@@ -2,9 +2,9 @@
 import type { Json } from '../../../../core/observe-requests.ts';
 import { common, shownArea } from '../../../../properties/backends/atomic/areas.ts';
 import type { Script } from '../../atomic/world/harness.ts';
-import { LOGIN_VALUES } from '../../../programs/services/linked-calls.ts';
-import { referencesIn, type Reference } from '../../../programs/services/references.ts';
-import { valueAt } from '../../../programs/services/response-values.ts';
+import { LOGIN_VALUES } from '../../../programs/services/clients/linked-calls.ts';
+import { referencesIn, type Reference } from '../../../programs/services/clients/references.ts';
+import { valueAt } from '../../../programs/services/clients/response-values.ts';
 import type { Call, CallLog, MadeUp, Planned, Sent } from './call-log.ts';
 import type { Catalog } from './catalog.ts';
 import { plainName, tableOf, type Plain } from './cells.ts';

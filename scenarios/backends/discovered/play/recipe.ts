@@ -3,7 +3,7 @@
  * of one route: as which user, after which other requests, and with which fields.
  */
 import type { Json } from '../../../../core/observe-requests.ts';
-import type { QueryStyle } from '../../../programs/services/query-styles.ts';
+import type { QueryStyle } from '../../../programs/services/clients/query-styles.ts';
 import type { Place, SeenRoute, Shape } from '../watch/observed.ts';
 
 export interface Route extends SeenRoute {

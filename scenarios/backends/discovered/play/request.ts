@@ -1,12 +1,12 @@
 /** Assembles an HTTP request for `discovered()` from the values that were planned for its fields. */
-import type { HttpCall, Joined } from '../../../programs/services/http-calls.ts';
+import type { HttpCall, Joined } from '../../../programs/services/clients/http-calls.ts';
 import {
   LOGIN_VALUES,
   type LoginValuesCall,
   type PreparationCall,
-} from '../../../programs/services/linked-calls.ts';
-import { inQuery } from '../../../programs/services/query-styles.ts';
-import type { Reference } from '../../../programs/services/references.ts';
+} from '../../../programs/services/clients/linked-calls.ts';
+import { inQuery } from '../../../programs/services/clients/query-styles.ts';
+import type { Reference } from '../../../programs/services/clients/references.ts';
 import type { Place } from '../watch/observed.ts';
 import type { Call, Planned } from './call-log.ts';
 import type { Carrier, Recipe, Route } from './recipe.ts';

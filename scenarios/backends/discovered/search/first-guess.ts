@@ -1,8 +1,8 @@
 /** Guesses the first value to try for a request field, for example an order's id for a field `orderId`. */
 import { shownArea } from '../../../../properties/backends/atomic/areas.ts';
-import { wordsInName } from '../../../programs/services/known-values.ts';
-import { LOGIN_VALUES } from '../../../programs/services/linked-calls.ts';
-import { singular } from '../../../programs/services/response-values.ts';
+import { wordsInName } from '../../../programs/services/clients/known-values.ts';
+import { LOGIN_VALUES } from '../../../programs/services/clients/linked-calls.ts';
+import { singular } from '../../../programs/services/clients/response-values.ts';
 import type { Catalog, Column } from '../play/catalog.ts';
 import { isOpaque, plainName, tableOf } from '../play/cells.ts';
 import { isNumber } from '../play/player.ts';

@@ -2,8 +2,8 @@
 import type { Json } from '../../../../core/observe-requests.ts';
 import { areasIn } from '../../../../properties/backends/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
-import { LOGIN_VALUES } from '../../../programs/services/linked-calls.ts';
-import { codesIn } from '../../../programs/services/whole-result.ts';
+import { LOGIN_VALUES } from '../../../programs/services/clients/linked-calls.ts';
+import { codesIn } from '../../../programs/services/clients/whole-result.ts';
 import {
   fieldOf,
   isDistinct,

@@ -2,7 +2,7 @@
 import { firstOfEach, madeAt } from '../../../../properties/map-entries.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import { ScenarioError } from '../../../engine/input/scenario-error.ts';
-import { NO_FUNCTION } from '../../../programs/services/linked-calls.ts';
+import { NO_FUNCTION } from '../../../programs/services/clients/linked-calls.ts';
 import { showProgress } from '../../../engine/run/phases.ts';
 import type { Script } from '../../atomic/world/harness.ts';
 import { isSafe, type Book, type Field, type Route } from '../play/recipe.ts';

@@ -3,9 +3,9 @@
  * That serves where no column shows it. Like all names, it only decides what is tried first.
  */
 import { least } from 'd3-array';
-import { keysOf, ownersOf, wordsInName } from '../../../programs/services/known-values.ts';
-import { LOGIN_VALUES } from '../../../programs/services/linked-calls.ts';
-import { singular, thingNamesIn } from '../../../programs/services/response-values.ts';
+import { keysOf, ownersOf, wordsInName } from '../../../programs/services/clients/known-values.ts';
+import { LOGIN_VALUES } from '../../../programs/services/clients/linked-calls.ts';
+import { singular, thingNamesIn } from '../../../programs/services/clients/response-values.ts';
 import { isSafe, nameAt, type Book, type Known, type Route, type Source } from '../play/recipe.ts';
 import type { Place } from '../watch/observed.ts';
 

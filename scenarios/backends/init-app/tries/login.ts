@@ -1,8 +1,8 @@
 /** For `init app`: tries to log in to the application, and changes the variables that may prevent that. */
 import type { SeenLogin } from '../../../programs/try-start/contract.ts';
-import { isAddress } from '../addresses.ts';
+import { isAddress } from '../environment/addresses.ts';
 import type { Variables } from '../../../programs/project/env-files.ts';
-import { durationForm } from '../forms.ts';
+import { durationForm } from '../environment/forms.ts';
 import type { Reading } from '../read-app.ts';
 import { serverOfVariable } from '../server-kinds.ts';
 import { withValues } from './repair.ts';

@@ -3,10 +3,10 @@ import { SecretFinder } from '../../../engine/secrets/finder.ts';
 import { formsIn } from '../../../engine/secrets/forms.ts';
 import { maskOf, withMasks } from '../../../engine/secrets/mask.ts';
 import type { TryResult } from '../../../programs/try-start/contract.ts';
-import { local, urlParts } from '../addresses.ts';
+import { local, urlParts } from '../environment/addresses.ts';
 import { parsed } from '../../../programs/project/env-files.ts';
 import type { Project } from '../../../programs/project/project.ts';
-import { privateFiles } from '../env-choice.ts';
+import { privateFiles } from '../environment/env-choice.ts';
 
 export function maskFor(project: Project): (text: string) => string {
   const files = privateFiles(project).map((file) => [file, project.read(file)] as const);

@@ -1,6 +1,6 @@
 /** Repairs a scenario that does not start: changes one thing at a time, and keeps each change that helps. */
 import { workingAddons } from '../addons.ts';
-import { urlParts } from '../addresses.ts';
+import { urlParts } from '../environment/addresses.ts';
 import type { Guess } from '../app.ts';
 import type { Variables } from '../../../programs/project/env-files.ts';
 import { localhostFile } from '../localhost.ts';

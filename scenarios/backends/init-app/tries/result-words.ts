@@ -3,7 +3,7 @@ import { listed } from '../../../../properties/listed.ts';
 import { counted } from '../../../../reports/words/figures.ts';
 import { isAdviceForEnding } from '../../../../sim/programs/index.ts';
 import type { SeenLogin } from '../../../programs/try-start/contract.ts';
-import { urlParts } from '../addresses.ts';
+import { urlParts } from '../environment/addresses.ts';
 import { key } from '../../../programs/project/literals.ts';
 import { kindHolding, notSimulated, signsOf } from '../server-kinds.ts';
 import {

@@ -1,9 +1,9 @@
 /** Lists the values that `init app` tries next for an environment variable that may have caused a failure. */
 import { LISTENED_ON_PORT } from '../../../../sim/programs/index.ts';
 import { isSecretName } from '../../../engine/secrets/signs.ts';
-import { hostVariable, isAddress } from '../addresses.ts';
-import { forms, switchForm } from '../forms.ts';
-import { madeUp, madeUpAccount, madeUpKey } from '../made-up.ts';
+import { hostVariable, isAddress } from '../environment/addresses.ts';
+import { forms, switchForm } from '../environment/forms.ts';
+import { madeUp, madeUpAccount, madeUpKey } from '../environment/made-up.ts';
 import type { Reading } from '../read-app.ts';
 import { serverOfVariable } from '../server-kinds.ts';
 import { complaintOf, databasesOf, obstacleOf, type Tried } from './tried.ts';

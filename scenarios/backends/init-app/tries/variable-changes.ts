@@ -1,5 +1,5 @@
 /** For `init app`: finds the environment variables that a failed start points to, and proposes new values. */
-import { isAddress, urlParts } from '../addresses.ts';
+import { isAddress, urlParts } from '../environment/addresses.ts';
 import type { Variables } from '../../../programs/project/env-files.ts';
 import type { Reading } from '../read-app.ts';
 import { serverOfVariable } from '../server-kinds.ts';

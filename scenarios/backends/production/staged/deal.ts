@@ -1,12 +1,12 @@
 /** Splits a large fault sweep into runs of *stages*. A stage makes only the calls that its fault needs. */
 import { group, sum } from 'd3-array';
-import type { BaselineCalls } from '../baseline-calls.ts';
-import type { BaselineStep } from '../baseline-steps.ts';
+import type { BaselineCalls } from '../baseline/baseline-calls.ts';
+import type { BaselineStep } from '../baseline/baseline-steps.ts';
 import { inRuns, kindOf, START_US } from '../in-runs.ts';
 import { faultTimeOf, type Pair } from '../pairs.ts';
 import type { Recovery } from '../recoveries.ts';
 import { baselineCallsUpTo, leadTo } from './needed-calls.ts';
-import type { BaselineFacts } from '../baseline-facts.ts';
+import type { BaselineFacts } from '../baseline/baseline-facts.ts';
 import { SEED_EVENTS } from '../../../programs/schedule/deal.ts';
 
 /** What one run tries, in the order of these fields. */

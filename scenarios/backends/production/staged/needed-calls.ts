@@ -2,9 +2,9 @@
 import assert from 'node:assert';
 import { greatest, mean, rollup } from 'd3-array';
 import type { Random } from '../../../../core/ports.ts';
-import { oneOf } from '../../../../sim/distributions.ts';
-import type { BaselineCall, BaselineCalls } from '../baseline-calls.ts';
-import type { BaselineStep } from '../baseline-steps.ts';
+import { oneOf } from '../../../../sim/random/distributions.ts';
+import type { BaselineCall, BaselineCalls } from '../baseline/baseline-calls.ts';
+import type { BaselineStep } from '../baseline/baseline-steps.ts';
 
 /** A call that has no arguments yet. */
 export interface Wanted {

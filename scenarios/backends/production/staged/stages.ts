@@ -1,6 +1,6 @@
 /** Lists the stages of one run of the fault sweep: the calls that trigger each fault, and then a check. */
 import assert from 'node:assert';
-import type { BaselineCall } from '../baseline-calls.ts';
+import type { BaselineCall } from '../baseline/baseline-calls.ts';
 import { START_US } from '../in-runs.ts';
 import { episodeOf, faultTimeOf, lastsUs, recoversUs, timeOf, type Draft, type Pair } from '../pairs.ts';
 import { secondEpisodeOf, type Recovery } from '../recoveries.ts';

@@ -1,7 +1,7 @@
 /** The faults of a script, as episodes of its plan. */
 import type { CardObservation } from '../../../../core/observe-card.ts';
-import type { Fault } from '../../../../sim/faults.ts';
-import { hosts, matched } from '../../../../sim/targets.ts';
+import type { Fault } from '../../../../sim/faults/faults.ts';
+import { hosts, matched } from '../../../../sim/faults/targets.ts';
 import type { Draft } from '../draws.ts';
 import { hostFaults, processFaults } from '../faults.ts';
 import type { Setting } from '../setting.ts';

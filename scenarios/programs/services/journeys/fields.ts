@@ -3,7 +3,7 @@
  * clean it and to replay it, so all three see the same fields.
  */
 import { percentDecoded } from '../../../../core/text/plain-data.ts';
-import { mapValues, valueAt, type Place } from '../response-values.ts';
+import { mapValues, valueAt, type Place } from '../clients/response-values.ts';
 import { kindOfBase64, withEntities, withoutEntities } from './encodings.ts';
 
 export type Header = readonly [name: string, value: string];

@@ -1,5 +1,5 @@
 /** A call of `recorded()`. It is plain data, so a repro replays without the recording. */
-import { errorResult, listedError, saysNo } from '../graphql-errors.ts';
+import { errorResult, listedError, saysNo } from '../clients/graphql-errors.ts';
 import { parsed, type Field, type Message } from './fields.ts';
 
 export interface JourneyCall {

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import type { Guest } from '../../../../sim/programs/index.ts';
 import { Fleet } from '../../../../sim/supervisor.ts';
-import { RouteError } from '../http-calls.ts';
+import { RouteError } from '../clients/http-calls.ts';
 import { MadeOnce } from './made-once.ts';
 
 function clients() {

@@ -4,7 +4,7 @@
  */
 import type { Guest } from '../../../../sim/programs/index.ts';
 import { supervisorOf } from '../../../../sim/supervisor.ts';
-import { RouteError } from '../http-calls.ts';
+import { RouteError } from '../clients/http-calls.ts';
 import type { Field } from './fields.ts';
 
 /** `unsure`: an attempt has failed, and may have had its effect. */

@@ -1,5 +1,5 @@
 /** Makes the live request of a recorded step, and compares its response. */
-import { variableOf } from '../signing.ts';
+import { variableOf } from '../clients/signing.ts';
 import { withFields, type Field, type Message } from './fields.ts';
 import { replacerOf } from './in-texts.ts';
 import {

@@ -1,8 +1,8 @@
 /** Sends the requests of recorded journeys with the `fetch` of a client's program. */
 import { errorText, type Guest } from '../../../../sim/programs/index.ts';
 import { supervisorOf } from '../../../../sim/supervisor.ts';
-import { RouteError } from '../http-calls.ts';
-import { MissingSecret, type Signer } from '../signing.ts';
+import { RouteError } from '../clients/http-calls.ts';
+import { MissingSecret, type Signer } from '../clients/signing.ts';
 import type { Field, Message } from './fields.ts';
 import { givenFieldsOf } from './in-texts.ts';
 import { isJourney, type JourneyCall } from './journey.ts';

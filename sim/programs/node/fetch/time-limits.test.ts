@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { powerCut } from '../../../nemesis/crashes.ts';
+import { powerCut } from '../../../faults/nemesis/crashes.ts';
 import type { RunOptions } from '../../harness.test-support.ts';
 import { folderWith, runHosts } from '../../harness.test-support.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Fault } from '../../../faults.ts';
-import { diskStall, readError, writeError } from '../../../nemesis/disk-io.ts';
+import type { Fault } from '../../../faults/faults.ts';
+import { diskStall, readError, writeError } from '../../../faults/nemesis/disk-io.ts';
 import { runProgram } from '../../harness.test-support.ts';
 
 const reads = [

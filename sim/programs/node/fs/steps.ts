@@ -4,7 +4,7 @@
  * that does not wait may see half of a file.
  */
 import type { DiskError } from '../../../../core/ports.ts';
-import type { ProgramDisk } from '../../../program-disk.ts';
+import type { ProgramDisk } from '../../../disk/program-disk.ts';
 import { stopIfEnded } from '../../program/exit.ts';
 import type { Guest } from '../../program/guest.ts';
 import { timingOf } from '../../program/timing.ts';

@@ -1,10 +1,10 @@
 /**
  * The file system of a machine: its disk, layered over the image. A file of the image is copied to the disk
- * before it changes. Everything that is written is subject to the disk's fault model (sim/disk.ts).
+ * before it changes. Everything that is written is subject to the disk's fault model (sim/disk/disk.ts).
  */
 import { dirname } from 'node:path/posix';
 import type { FileHandle, Ports } from '../../../../core/ports.ts';
-import type { ProgramDisk } from '../../../program-disk.ts';
+import type { ProgramDisk } from '../../../disk/program-disk.ts';
 import { unsupported } from '../../errors/errors.ts';
 import type { HostWatches } from './host-watches.ts';
 import type { Image } from './image.ts';

@@ -1,6 +1,6 @@
 /** Threads where Node cannot be the reference: races, faults and refusals. */
 import { expect, test } from 'vitest';
-import { crash, powerCut } from '../../../nemesis/crashes.ts';
+import { crash, powerCut } from '../../../faults/nemesis/crashes.ts';
 import { runProgram } from '../../harness.test-support.ts';
 import type { Host, Run, RunOptions } from '../../harness.test-support.ts';
 import { countLeaks } from '../../program/leaks.ts';

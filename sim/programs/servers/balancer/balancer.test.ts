@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PlannedFault } from '../../harness.test-support.ts';
 import { projectWith, runHosts } from '../../harness.test-support.ts';
-import { crash } from '../../../nemesis/crashes.ts';
+import { crash } from '../../../faults/nemesis/crashes.ts';
 import { attachServer, serverProgram } from '../index.ts';
 import { clientOf, linesOf, oneReplica, REPLICA, twoReplicas } from './resending.test-support.ts';
 import type { BalancerSettings } from './settings.ts';

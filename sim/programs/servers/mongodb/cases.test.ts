@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { RunOptions } from '../../harness.test-support.ts';
 import { projectWith, runHosts } from '../../harness.test-support.ts';
-import { connectionReset } from '../../../nemesis/connections.ts';
-import { crash } from '../../../nemesis/crashes.ts';
+import { connectionReset } from '../../../faults/nemesis/connections.ts';
+import { crash } from '../../../faults/nemesis/crashes.ts';
 import { attachServer, serverProgram } from '../index.ts';
 import { answers, casesText, featuresText } from './testing/cases.test-support.ts';
 

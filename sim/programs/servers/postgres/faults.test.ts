@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Host, PlannedFault } from '../../harness.test-support.ts';
 import { projectWith, runHosts } from '../../harness.test-support.ts';
-import { crash, powerCut } from '../../../nemesis/crashes.ts';
-import { fsyncStall } from '../../../nemesis/disks.ts';
+import { crash, powerCut } from '../../../faults/nemesis/crashes.ts';
+import { fsyncStall } from '../../../faults/nemesis/disks.ts';
 import { database } from './testing/database.test-support.ts';
 import { answers, faultsText, holders } from './testing/faults.test-support.ts';
 

@@ -5,9 +5,9 @@
 import { CannotRun } from '../../../cannot-run.ts';
 import type { Guest, SetUpData } from '../../index.ts';
 import { heartbeat } from '../../../heartbeat.ts';
-import { HeldStatements } from '../../../held-statements.ts';
+import { HeldStatements } from '../../../faults/held-statements.ts';
 import type { HostPorts } from '../../../host.ts';
-import { streamOf } from '../../../random.ts';
+import { streamOf } from '../../../random/random.ts';
 import type { Store } from '../../../store.ts';
 import type { ServerOverrides } from '../overrides.ts';
 import { overridesHere } from '../overrides.ts';

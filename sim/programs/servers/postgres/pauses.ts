@@ -1,7 +1,7 @@
 /** Decides whether a statement gives way to others, as on a real server when it loses its core. */
 import { crc32 } from 'node:zlib';
 import type { Random } from '../../../../core/ports.ts';
-import { streamOf } from '../../../random.ts';
+import { streamOf } from '../../../random/random.ts';
 import type { Pause } from './processes/process.ts';
 
 /** One statement in this many gets a pause. It has none if it ends before the drawn place. */

@@ -1,8 +1,8 @@
 import type { ServerDefinition } from '../definition.ts';
-import { broker } from './broker.ts';
+import { broker } from './tracing/broker.ts';
 import { detection } from './detection.ts';
-import type { ParsedCommand } from './facts.ts';
-import { describeAnswer, describeChange, describeCommand } from './facts.ts';
+import type { ParsedCommand } from './tracing/facts.ts';
+import { describeAnswer, describeChange, describeCommand } from './tracing/facts.ts';
 import { problemOfReplica } from './masters.ts';
 import { script } from './script.ts';
 import { formatChunk } from './wire.ts';

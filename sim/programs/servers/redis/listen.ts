@@ -1,17 +1,17 @@
 /** A Redis server: reads its data, and then accepts connections. */
 import type { Server as NetServer } from 'node:net';
 import { simulator } from '../simulator.ts';
-import { AppendOnlyFile } from './append-only-file.ts';
+import { AppendOnlyFile } from './persistence/append-only-file.ts';
 import { Client } from './client.ts';
 import { commands } from './commands/index.ts';
 import { Connections } from './connections.ts';
-import { commandsOf } from './rewriting.ts';
-import { SavedKeys } from './saved-keys.ts';
+import { commandsOf } from './persistence/rewriting.ts';
+import { SavedKeys } from './persistence/saved-keys.ts';
 import { Server } from './server.ts';
-import { installSetUp, setUpDataOf } from './set-up.ts';
+import { installSetUp, setUpDataOf } from './persistence/set-up.ts';
 import { Settings } from './settings.ts';
-import { Snapshots } from './snapshots.ts';
-import { keysIn } from './value-text.ts';
+import { Snapshots } from './persistence/snapshots.ts';
+import { keysIn } from './tracing/value-text.ts';
 
 /** @param words settings as on Redis' command line */
 export function listen(words: readonly string[], ready: () => void): NetServer {

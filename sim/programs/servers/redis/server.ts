@@ -14,12 +14,12 @@ import { Replication } from './replication/replication.ts';
 import type { Reply } from './reply.ts';
 import { QUEUED, Status } from './reply.ts';
 import { Requests } from './requests.ts';
-import { commandsOf } from './rewriting.ts';
+import { commandsOf } from './persistence/rewriting.ts';
 import { hashOf, Scripts } from './scripts.ts';
 import type { Settings } from './settings.ts';
-import type { Snapshots } from './snapshots.ts';
+import type { Snapshots } from './persistence/snapshots.ts';
 import { Subscriptions } from './subscriptions.ts';
-import { Trace } from './trace.ts';
+import { Trace } from './tracing/trace.ts';
 import { noteUnknown } from './unsupported.ts';
 import { WaitingClients } from './waiting-clients.ts';
 

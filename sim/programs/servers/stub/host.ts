@@ -2,7 +2,7 @@
 import type { Random } from '../../../../core/ports.ts';
 import type { Guest } from '../../index.ts';
 import { currentRequest, probeOf } from '../../index.ts';
-import { streamOf } from '../../../random.ts';
+import { streamOf } from '../../../random/random.ts';
 import { graphQlOperationsIn, operationOf } from '../../wire/graphql.ts';
 import { overridesHere } from '../overrides.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { isLinearizableByBruteForce } from '../../brute-force.test-support.ts';
 import { checkLinearizable } from '../../check.ts';
 import { Draws } from '../../random-history.test-support.ts';
-import { search } from '../../search.ts';
+import { search } from '../../search/search.ts';
 import { correctEtcdHistory, damaged, emptyEtcd } from './random-history.test-support.ts';
 import { naiveRelation, withPartialResponses } from './random-history.test-support.ts';
 import { etcd } from './etcd.ts';

@@ -1,6 +1,6 @@
 /** Decides a history of etcd, and finds the first response that fits no order. */
 import type { Accepted, GivenUp, Monitor, Refuted } from '../../monitors/monitor.ts';
-import type { OnProgress } from '../../progress.ts';
+import type { OnProgress } from '../../search/progress.ts';
 import { firstConflict } from './conflicts.ts';
 import type { Budget } from './guesser.ts';
 import { prove, type EtcdProof } from './prove.ts';

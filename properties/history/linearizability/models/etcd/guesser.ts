@@ -2,7 +2,7 @@
  * Chooses the optional operations that a search should try next: those that may or may not have taken effect.
  */
 import { groupBy } from '../../../../map-entries.ts';
-import type { OnProgress } from '../../progress.ts';
+import type { OnProgress } from '../../search/progress.ts';
 import { apply } from './apply.ts';
 import type { Foresight } from './foresight.ts';
 import { Lookahead } from './lookahead.ts';

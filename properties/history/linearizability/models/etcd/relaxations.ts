@@ -6,7 +6,7 @@
 import type { Budget } from './guesser.ts';
 import { hasRevision, type EtcdOperation } from './requests.ts';
 import { searchByRevision, type RevisionSearch } from './revision-search.ts';
-import { optional } from '../../window.ts';
+import { optional } from '../../explain/window.ts';
 
 /** Operations without a valid order, and the search that has shown that. */
 export interface Refutation {

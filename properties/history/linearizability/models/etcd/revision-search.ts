@@ -5,7 +5,7 @@
  * created it.
  */
 import { addAt, madeAt } from '../../../../map-entries.ts';
-import { progressEvery } from '../../progress.ts';
+import { progressEvery } from '../../search/progress.ts';
 import { apply } from './apply.ts';
 import { Foresight } from './foresight.ts';
 import { deadlineOf, Guesser, type Budget, type Guess, type OptionalSet, type Situation } from './guesser.ts';

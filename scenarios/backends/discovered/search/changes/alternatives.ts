@@ -1,5 +1,5 @@
 /** Proposes other valid variants of a refused request, such as another enum value or no optional fields. */
-import { FILE, UPLOADS } from '../../../../programs/services/uploads.ts';
+import { FILE, UPLOADS } from '../../../../programs/services/clients/uploads.ts';
 import { withFields, type Field } from '../../play/recipe.ts';
 import type { Place } from '../../watch/observed.ts';
 import type { Attempt } from '../attempt.ts';

@@ -1,7 +1,7 @@
 /** Proposes to fill a request field from an existing row or an earlier response, as with a product's id. */
 import { common } from '../../../../../properties/backends/atomic/areas.ts';
 import { areasIn } from '../../../../../properties/backends/atomic/steps.ts';
-import { singular } from '../../../../programs/services/response-values.ts';
+import { singular } from '../../../../programs/services/clients/response-values.ts';
 import type { Column } from '../../play/catalog.ts';
 import {
   fieldOf,

@@ -1,7 +1,7 @@
 /** Proposes to send a request as another kind of user, such as an admin, who may first have to be created. */
 import type { Json } from '../../../../../core/observe-requests.ts';
 import { firstOfEach } from '../../../../../properties/map-entries.ts';
-import { isSharedEdit } from '../../../../programs/services/linked-calls.ts';
+import { isSharedEdit } from '../../../../programs/services/clients/linked-calls.ts';
 import type { Catalog, Column } from '../../play/catalog.ts';
 import { cellsOfRow, fieldOf, isSame, tableOf, type Cell } from '../../play/cells.ts';
 import {

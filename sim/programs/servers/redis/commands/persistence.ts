@@ -8,7 +8,7 @@ import { integer } from '../numbers.ts';
 import type { Reply } from '../reply.ts';
 import { OK, Status } from '../reply.ts';
 import { requestOf, Requests } from '../requests.ts';
-import { commandsFor, commandsOf } from '../rewriting.ts';
+import { commandsFor, commandsOf } from '../persistence/rewriting.ts';
 import { hashOf } from '../scripts.ts';
 
 const alreadySaving = new RedisError('ERR Background save already in progress');

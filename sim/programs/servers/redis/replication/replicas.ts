@@ -1,7 +1,7 @@
 /** The replicas of this server: who follows, and how far each of them is. */
 import type { Client } from '../client.ts';
 import { requestOf } from '../requests.ts';
-import { commandsOf } from '../rewriting.ts';
+import { commandsOf } from '../persistence/rewriting.ts';
 import type { Server } from '../server.ts';
 import type { History } from './history.ts';
 

@@ -1,0 +1,64 @@
+/** How a process reaches others: with mutual TLS, or in plain text. */
+import { isLoopback, showAddress } from './address.ts';
+import type { Address } from './address.ts';
+import { HostError } from '../host-error.ts';
+import { logTo } from '../log-to.ts';
+import type { LogOptions } from '../log-to.ts';
+import type { TlsFiles } from '../tls/credentials.ts';
+import { replicaIdentity } from '../tls/identity.ts';
+import { MutualTls } from '../tls/mutual-tls.ts';
+
+export type { TlsFiles };
+
+/** Addresses beyond loopback need one of these. */
+export interface NetworkOptions {
+  /** Encrypts all connections, and authenticates both sides. */
+  readonly tls?: TlsFiles;
+  /** Allows plain text beyond loopback. Then everybody who can connect can read, write and change members. */
+  readonly insecure?: boolean;
+}
+
+interface ProcessOptions extends NetworkOptions, LogOptions {
+  readonly cluster?: string;
+}
+
+export const usualCluster = 'stormglass';
+
+export class Network {
+  /** `null`: all connections are in plain text. */
+  readonly tls: MutualTls | null;
+  readonly #insecure: boolean;
+
+  /**
+   * @param replica the id of the replica that this process runs; none for a client
+   * @throws HostError `BAD_TLS`
+   */
+  constructor(options: ProcessOptions, replica?: number) {
+    const { tls, insecure, cluster = usualCluster } = options;
+    const own = replica === undefined ? { cluster } : replicaIdentity(cluster, replica);
+    this.tls = tls === undefined ? null : new MutualTls(tls, own, logTo(options));
+    this.#insecure = insecure === true;
+  }
+
+  /** Why this process must not use an address, or `null`. */
+  objectionTo(address: Address): HostError | null {
+    if (this.tls !== null || this.#insecure || isLoopback(address)) return null;
+    return new HostError(
+      'BAD_ADDRESS',
+      `"${showAddress(address)}" is not on loopback, so it needs TLS.`,
+      'Give --ca, --cert and --key; npx stormglass certs makes them. Or give --insecure, if everybody who can connect may read and change everything. (In a program: tls or insecure.)',
+    );
+  }
+
+  /** @throws HostError `BAD_ADDRESS` */
+  requireAllowed(addresses: Iterable<Address>): void {
+    for (const address of addresses) {
+      const objection = this.objectionTo(address);
+      if (objection !== null) throw objection;
+    }
+  }
+
+  close(): void {
+    this.tls?.close();
+  }
+}

@@ -1,0 +1,111 @@
+/** Compares the search with a slow, obviously correct checker on the same random histories of locks. */
+import { expect, test } from 'vitest';
+import type { Operation } from '../../../history.ts';
+import { isLinearizableByBruteForce } from '../../brute-force.test-support.ts';
+import { componentsOf } from '../../search/components.ts';
+import type { AnyModel } from '../../model.ts';
+import { Draws } from '../../random-history.test-support.ts';
+import type { Techniques } from '../../search/search.ts';
+import { search } from '../../search/search.ts';
+import { lock } from './lock.ts';
+import type { Answer, Fault, LockOp } from './lock.test-support.ts';
+import { concreteLock, flipped, lockHistory } from './lock.test-support.ts';
+
+export type History = readonly Operation<LockOp, Answer>[];
+
+export const model = lock as unknown as AnyModel;
+
+export function isRight(history: History): boolean {
+  const events = history.map((o) => Math.max(o.value?.token ?? 0, o.op.token ?? 0, o.op.guard?.token ?? 0));
+  const tokenMax = Math.max(0, ...events) + history.filter((o) => o.outcome === 'info').length + 1;
+  return isLinearizableByBruteForce(concreteLock(history, tokenMax), history);
+}
+
+const faults: readonly Fault[] = ['unfair', 'early', 'barging', 'tokens'];
+
+/** A small history, maybe of an incorrect lock, maybe with one changed answer. */
+export function draw(seed: number, wrongPercent: number, faultPercent = 0): History {
+  const draws = new Draws(seed);
+  const fault = draws.chance(faultPercent) ? faults[draws.below(faults.length)] : undefined;
+  const infoPercent = [0, 20, 20, 50][draws.below(4)]!;
+  const history = lockHistory(draws, {
+    operations: 4 + draws.below(5),
+    concurrency: 4,
+    infoPercent,
+    // Leases last 3 to 8 of them, sessions 30 seconds.
+    tickUs: draws.chance(70) ? 1_000_000 : 5_000_000,
+    fault,
+  });
+  return draws.chance(wrongPercent) ? flipped(draws, history) : history;
+}
+
+/** The input of the search; `undefined` if no operation is on the lock. */
+export function partOf(history: History): readonly Operation[] | undefined {
+  return componentsOf(model, model.prepare!(history))[0]?.operations;
+}
+
+/** The verdict of the search. A history without such an operation is right. */
+export function searched(part: readonly Operation[] | undefined, without: Partial<Techniques> = {}): string {
+  return part === undefined ? 'ok' : search(model, part, 1_000_000, without).verdict;
+}
+
+export const withoutOne: readonly Partial<Techniques>[] = [
+  {},
+  { absorption: false },
+  { rank: false },
+  { symmetry: false },
+  { hindsight: false },
+  { goals: false },
+  { dominance: false },
+];
+
+/** Declares the comparisons for a range of seeds. */
+export function testAgainstBruteForce(first: number, last: number): void {
+  const histories = last - first + 1;
+  const changed = histories / 2;
+
+  test(`agrees with brute force on ${histories} small histories, and with each of its techniques off`, async ({
+    annotate,
+  }) => {
+    let wrong = 0;
+    let withInfo = 0;
+    let queued = 0;
+    for (let seed = first; seed <= last; seed += 1) {
+      const history = draw(seed, 60, 50);
+      const right = isRight(history);
+      if (!right) wrong += 1;
+      if (history.some((o) => o.outcome === 'info')) withInfo += 1;
+      if (history.some((o) => o.op.phase === 'enqueue')) queued += 1;
+      const part = partOf(history);
+      for (const without of withoutOne) {
+        const verdict = searched(part, without);
+        if ((verdict === 'ok') !== right) {
+          expect.fail(
+            `seed ${seed}, without ${JSON.stringify(without)}: ${verdict}\n${history.map((o) => JSON.stringify(o)).join('\n')}`,
+          );
+        }
+      }
+    }
+    await annotate(
+      `of ${histories} histories ${wrong} wrong, ${withInfo} with unknown results, ${queued} with waiters`,
+    );
+    expect(wrong / histories).toBeGreaterThan(0.3);
+    expect(wrong / histories).toBeLessThan(0.7);
+    expect(withInfo / histories).toBeGreaterThan(0.2);
+    expect(queued / histories).toBeGreaterThan(0.2);
+  });
+
+  test(`agrees with brute force on ${changed} right histories with one changed answer, and refuses at least 30 % of them`, async ({
+    annotate,
+  }) => {
+    let refused = 0;
+    for (let seed = 10_000 + Math.ceil(first / 2); seed <= 10_000 + last / 2; seed += 1) {
+      const history = draw(seed, 100);
+      const verdict = searched(partOf(history));
+      expect(verdict === 'ok', `seed ${seed}`).toBe(isRight(history));
+      if (verdict === 'violation') refused += 1;
+    }
+    await annotate(`of ${changed} histories with one answer changed ${refused} refused`);
+    expect(refused / changed).toBeGreaterThan(0.3);
+  });
+}

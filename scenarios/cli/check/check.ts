@@ -1,0 +1,166 @@
+/**
+ * `stormglass check`: checks whether recorded histories are linearizable, in the formats of
+ * `properties/history/formats`.
+ */
+import { createReadStream } from 'node:fs';
+import { historyFormats, type HistoryFormat } from '../../../properties/history/formats/history-event.ts';
+import { formatBadInput } from '../../../reports/terminal/bad-input.ts';
+import { exitCodes } from '../../../reports/result/exit-codes.ts';
+import { InputError } from '../../engine/input/input-error.ts';
+import { wholeNumber } from '../../engine/input/whole-number.ts';
+import type { ArgumentsOf } from '../commands.ts';
+import { firstValue } from './choose-model.ts';
+import { codes, documentOf } from './check-document.ts';
+import type { WrittenReports } from './check-files.ts';
+import {
+  formatFacts,
+  formatSummary,
+  formatTable,
+  formatVerdict,
+  formatWritten,
+  verdictOfFile,
+} from './check-words.ts';
+import type { FileOutcome } from './check-words.ts';
+import { historySources, type HistorySource } from './etcd/find-reports.ts';
+import { isRereadable, namedFiles, standardInput } from './history-input.ts';
+import { checkHistoryFile } from './check-file.ts';
+import type { CheckedHistory, HistoryCheckOptions } from './check-operations.ts';
+import { CheckProgress } from './check-progress.ts';
+import { loadModel } from './load-model.ts';
+import { Outlet } from '../../engine/output/outlet.ts';
+import { stoppableBySignal } from '../../engine/input/stop-on-signal.ts';
+
+/**
+ * Checks the histories and prints the verdicts.
+ * @returns 0 all linearizable, 1 some are not, 2 some could not be checked, 4 some are undecided
+ * @throws InputError for bad options. Also for bad content, if there is only one file and no `--json`
+ */
+export async function check(args: ArgumentsOf<'check'>): Promise<number> {
+  const outlet = new Outlet(args.color, args.json);
+  const started = performance.now();
+  const options = await optionsOf(args);
+  const outcomes: FileOutcome[] = [];
+  const files = namedFiles(args.files);
+  const sources = options.format === undefined ? historySources(files) : files.map((file) => ({ file }));
+  const isOne = sources.length === 1;
+  // The table of several histories has only their verdicts.
+  const verdictOnly = sources.length > 1 && !args.json && args.out === undefined;
+  for (const source of sources) {
+    const { file } = source;
+    const progress = new CheckProgress(file);
+    try {
+      const checked = await checker(source, { ...options, howFar: true, verdictOnly }, progress);
+      outcomes.push(concluded(checked, isOne, progress, isOne && !args.json ? outlet : null));
+    } catch (error) {
+      if (!(error instanceof InputError) || (isOne && !args.json)) throw error;
+      outcomes.push({ file, problem: error.problem });
+    } finally {
+      progress.clear();
+    }
+  }
+  const ms = performance.now() - started;
+  // Pages take long to load, and most calls write none.
+  const written =
+    args.out === undefined
+      ? null
+      : (await import('./check-files.ts')).writeReports(args.out, outcomes, ms);
+  if (args.json) {
+    outlet.document(documentOf(outcomes));
+    // The document is for programs; standard error also gets the problem as text.
+    const [only] = outcomes;
+    if (outcomes.length === 1 && only !== undefined && 'problem' in only)
+      outlet.say(formatBadInput(only.problem, outlet.style));
+  } else report(outcomes, written, ms, outlet);
+  const verdicts = outcomes.map(verdictOfFile);
+  const isInterrupted = outcomes.some((one) => !('problem' in one) && one.cut === 'interrupted');
+  const held = isInterrupted ? exitCodes.interrupted : exitCodes.held;
+  return codes.find(([verdict]) => verdicts.includes(verdict))?.[1] ?? held;
+}
+
+/**
+ * Checks the weaker levels: for a single history, and for an undecided one, which they may still refute. A
+ * verdict that they cannot change is printed before.
+ */
+function concluded(
+  first: CheckedHistory,
+  isOne: boolean,
+  progress: CheckProgress,
+  outlet: Outlet | null,
+): CheckedHistory {
+  // Without this function, the operations can be freed before the next history is read.
+  const { withWeakerLevels, ...verdict } = first;
+  const isUndecided = verdict.result.verdict === 'undecided';
+  const checked = isUndecided ? (withWeakerLevels?.(verdict) ?? verdict) : verdict;
+  progress.clear();
+  outlet?.say(formatVerdict(checked, outlet.style));
+  return isOne && !isUndecided ? (withWeakerLevels?.(checked) ?? checked) : checked;
+}
+
+/** Checks a report of etcd or a regular file as a whole, and a pipe while it arrives. */
+async function checker(
+  { file, etcdReport }: HistorySource,
+  options: Omit<HistoryCheckOptions, 'onProgress'>,
+  progress: CheckProgress,
+): Promise<CheckedHistory> {
+  const checking = { ...options, onProgress: (states = 0) => progress.searched(states) };
+  if (etcdReport !== undefined) {
+    const { checkEtcdReport } = await import('./etcd/check-report.ts');
+    return checkEtcdReport(file, etcdReport, checking);
+  }
+  if (file !== standardInput && (await isRereadable(file))) return checkHistoryFile(file, checking);
+  if (file === standardInput && process.stdin.isTTY) {
+    process.stderr.write('  … reading a history from the terminal; Ctrl-D ends it\n');
+  }
+  const { readStream } = await import('./check-stream.ts');
+  const source = file === standardInput ? process.stdin : createReadStream(file);
+  const onMore = (operations: number): void => progress.read(operations);
+  const read = await stoppableBySignal((stop) =>
+    readStream(file, source as AsyncIterable<Uint8Array>, checking, onMore, stop),
+  ).finally(() => source.destroy());
+  return read.end();
+}
+
+async function optionsOf(
+  args: ArgumentsOf<'check'>,
+): Promise<Omit<HistoryCheckOptions, 'onProgress' | 'howFar'>> {
+  const { format, 'max-states': maxStates, model, keyed, initial } = args;
+  if (format !== undefined && !historyFormats.includes(format as HistoryFormat)) {
+    throw new InputError('BAD_FORMAT', `--format takes ${historyFormats.join(', ')}; got "${format}".`, [
+      'try: leave it out: the format is recognised',
+    ]);
+  }
+  const largest = Number.MAX_SAFE_INTEGER;
+  const example = 'npx stormglass check FILE --max-states 400000000';
+  return {
+    named: model === undefined ? null : await loadModel(model),
+    maxStates:
+      maxStates === undefined
+        ? undefined
+        : wholeNumber(maxStates, '--max-states', 'BAD_MAX_STATES', largest, example),
+    initial: initial === undefined ? null : firstValue(initial),
+    strictCas: args['strict-cas'] ?? 'by-format',
+    showsOrder: args.out !== undefined,
+    ...(format !== undefined && { format: format as HistoryFormat }),
+    ...(keyed !== undefined && { keyed }),
+  };
+}
+
+function report(
+  outcomes: readonly FileOutcome[],
+  written: WrittenReports | null,
+  ms: number,
+  outlet: Outlet,
+): void {
+  const [only] = outcomes;
+  if (outcomes.length === 1 && only !== undefined && !('problem' in only)) {
+    outlet.say(formatFacts(only, written?.each[0] ?? null));
+    return;
+  }
+  const problems = outcomes.flatMap((one) =>
+    'problem' in one ? ['', ...formatBadInput(one.problem, outlet.style)] : [],
+  );
+  outlet.say([
+    ...[...formatTable(outcomes, outlet.style), ...problems, '', ...formatSummary(outcomes, ms)],
+    ...(written === null ? [] : ['', ...formatWritten(written.all)]),
+  ]);
+}

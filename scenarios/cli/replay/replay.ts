@@ -1,0 +1,320 @@
+/** `stormglass replay`: runs one seed again, from a repro file or from a scenario and a seed. */
+import { existsSync } from 'node:fs';
+import { hostsOf } from '../../../properties/run/hosts.ts';
+import { goOnCommand, replayCommand, seedCommand } from '../../../reports/words/commands.ts';
+import { columns, counted, duration, wrap } from '../../../reports/words/figures.ts';
+import { changeOfStormglass, formatReplay, replayAnswer } from '../../../reports/terminal/replay-answer.ts';
+import { whyCallsFailed } from '../../../reports/result/call-errors.ts';
+import { whyIdle } from '../../../reports/result/tally.ts';
+import { exitCodes } from '../../../reports/result/exit-codes.ts';
+import { timelineField, timelineOf, warningsOf } from '../../../reports/result/released-names.ts';
+import { formatProtocolFailure, screenLines } from '../../../reports/terminal/protocol-failure.ts';
+import { formatWarning } from '../../../reports/terminal/warnings.ts';
+import { uncheckedInRun } from '../../../reports/terminal/unchecked-lines.ts';
+import { formatViolation } from '../../../reports/terminal/why.ts';
+import { formatUncalled } from '../../../reports/words/uncalled-checks.ts';
+import { loadConfig } from '../../engine/project/config.ts';
+import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
+import { InputError } from '../../engine/input/input-error.ts';
+import { wholeNumber } from '../../engine/input/whole-number.ts';
+import type { PageRequest } from '../../engine/replay/page-of-run.ts';
+import { digestsOf } from '../../engine/replay/repro-file.ts';
+import { violationOf } from '../../engine/replay/shrunk-repro.ts';
+import { reproWithSeed } from '../../engine/replay/with-seed.ts';
+import { shownPath } from '../../engine/input/shown-path.ts';
+import { replayFacts, replayRun, type ReplayOptions, type Replayed } from '../../engine/campaign/replay-run.ts';
+import type { Repro } from '../../../reports/result/repro.ts';
+import type { ScenarioRef } from '../../engine/project/scenario-ref.ts';
+import { variedName, type Variation } from '../../engine/project/variation.ts';
+import { oneSeed } from '../arguments.ts';
+import type { ArgumentsOf } from '../commands.ts';
+import { checkedRef } from './checked-ref.ts';
+import { replayOtherSeeds } from './replay-other-seeds.ts';
+import { eventLimitOf } from '../event-limit.ts';
+import { exportTargets, writeExports } from './export-file.ts';
+import { KnownInReplay } from '../findings/allow-known.ts';
+import { historyFile, writeHistoryFile } from './history-file.ts';
+import { inspectRun, looksInside } from './inspect.ts';
+import { Outlet } from '../../engine/output/outlet.ts';
+import { selectScenarios, withIgnored } from '../select.ts';
+import { checkSameVariation, variationOf, withVariation } from '../vary.ts';
+
+/** The answer above a failure, and the names of written files below it. */
+const linesAround = 8;
+
+export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
+  const outlet = new Outlet(args.color, false);
+  const config = await loadConfig(process.cwd());
+  const { eventLimitMs } = config.config;
+  const variation = variationOf(args);
+  const { verbose = false } = args;
+  const target = args.history === undefined ? null : historyFile(args.history, args['history-format']);
+  const targets = exportTargets(args.export ?? []);
+  const pages = args.report === undefined ? null : await import('./page-file.ts');
+  const page = pages?.pageTarget(args.report!, args.until) ?? null;
+  const known = args['allow-known']
+    ? await KnownInReplay.read(outlet, eventLimitOf(args['event-limit'], eventLimitMs))
+    : null;
+  const perform = async (
+    what: ReplayOptions,
+    command: string,
+    conclude: (replayed: Replayed) => number,
+  ): Promise<number> => {
+    const keep = async (replayed: Replayed, verdict: number): Promise<number> => {
+      const code = (await known?.check(replayed, what, verdict)) ?? verdict;
+      if (target !== null) writeHistoryFile(target, replayed, outlet);
+      writeExports(targets, replayed, outlet);
+      return page === null ? code : pages!.writePage(page, replayed, what, code, outlet);
+    };
+    const recorded = {
+      ...what,
+      history: target !== null,
+      ...(targets.length > 0 && { exports: targets.map((one) => one.format) }),
+      ...(page !== null && { page: pageRequest(what, args.what, command, args['what-if']) }),
+    };
+    if (looksInside(args)) return inspectRun(recorded, command, args, outlet, conclude, keep);
+    pages?.announcePage(what, outlet);
+    const replayed = await replayRun(recorded, acquireWorker);
+    return keep(replayed, conclude(replayed));
+  };
+  if (!isRepro(args)) {
+    const seed = neededSeed(args, variation);
+    const watchdogMs = eventLimitOf(args['event-limit'], eventLimitMs);
+    const selected = await selectScenarios([args.what], args.scenario, config, acquireWorker, watchdogMs);
+    const [found] = await withVariation(selected, variation);
+    if (found === undefined) throw new Error('a scenario that was selected is not there');
+    const { ref } = withIgnored(found, args.ignore, config);
+    const command = replayCommand({
+      scenario: ref.name,
+      seed,
+      repro: null,
+      file: fileOf(ref),
+      ignore: ref.ignore,
+    });
+    return perform({ ref, seed, repro: null, watchdogMs }, command, (replayed) =>
+      printSeed(replayed, ref, null, outlet, verbose),
+    );
+  }
+  if (args.ignore !== undefined) {
+    throw new InputError('BAD_IGNORE', 'a repro ignores what its run ignored, and nothing else.', [
+      'try: npx stormglass replay NAME --seed N --ignore TEXT',
+    ]);
+  }
+  const otherSeeds = otherSeedsCount(args['other-seeds']);
+  const { openRepro } = await import('../../engine/replay/open-repro.ts');
+  const repro = openRepro(args.what);
+  const watchdogMs = eventLimitOf(args['event-limit'], eventLimitMs, repro);
+  const isOtherSeed = args.seed !== undefined;
+  const seed = isOtherSeed ? oneSeed(args.seed) : repro.seed;
+  const ref = await checkedRef(repro, args, watchdogMs);
+  if (variation !== null) await checkSameVariation(repro, ref, variation);
+  const command = replayCommand({ scenario: ref.name, seed, repro: args.what, file: null, isOtherSeed });
+  if (isOtherSeed) {
+    const what = { ref, seed, repro: reproWithSeed(repro, seed), isOtherSeed, watchdogMs };
+    return perform(what, command, (replayed) => printSeed(replayed, ref, args.what, outlet, verbose));
+  }
+  const code = await perform({ ref, seed, repro, watchdogMs }, command, (replayed) =>
+    printRepro(replayed, repro, ref, args.what, outlet, verbose),
+  ).catch((error: unknown) => {
+    // An earlier build may have taken this refusal for a violation.
+    if (error instanceof InputError && error.problem.code === 'UNSUPPORTED') sayIfChanged(repro, ref, outlet);
+    throw error;
+  });
+  if (code !== exitCodes.held || looksInside(args) || otherSeeds === 0 || repro.plan.trials !== undefined)
+    return code;
+  if (known?.hasAllowed(repro.violation) === true) return code;
+  const { what, scenario } = args;
+  return replayOtherSeeds({ repro, ref, what, scenario, runs: otherSeeds, watchdogMs, known }, outlet);
+}
+
+/** Writes the page of a repro, and prints only its name. Returns the exit code. */
+export async function writePageOfRepro(path: string, file: string, outlet: Outlet): Promise<number> {
+  const { openRepro } = await import('../../engine/replay/open-repro.ts');
+  const { announcePage, writePage } = await import('./page-file.ts');
+  const repro = openRepro(path);
+  const { config } = await loadConfig(process.cwd());
+  const watchdogMs = eventLimitOf(undefined, config.eventLimitMs, repro);
+  const ref = await checkedRef(repro, { what: path }, watchdogMs);
+  const what = { ref, seed: repro.seed, repro, watchdogMs };
+  const command = replayCommand({ scenario: ref.name, seed: repro.seed, repro: path, file: null });
+  announcePage(what, outlet);
+  const replayed = await replayRun({ ...what, page: pageRequest(what, path, command, false) }, acquireWorker);
+  return writePage(file, replayed, what, exitCodes.held, outlet);
+}
+
+export function pageRequest(
+  { ref, seed, repro }: ReplayOptions,
+  path: string,
+  command: string,
+  whatIf: boolean,
+): PageRequest {
+  const goOn = goOnCommand(
+    { scenario: ref.name, seed, repro: path, file: null },
+    repro?.explained?.explanation,
+  );
+  return {
+    property: repro?.violation.property ?? null,
+    finding: null,
+    failingSeeds: null,
+    command,
+    goOn,
+    whatIf,
+  };
+}
+
+/** @returns undefined for the standard number */
+function otherSeedsCount(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const most = 1_000_000;
+  return text === '0' ? 0 : wholeNumber(text, '--other-seeds', 'BAD_SEEDS', most, '… --other-seeds 1000');
+}
+
+/** The user's file of a scenario, relative to the current folder. */
+function fileOf({ from, file }: ScenarioRef): string | null {
+  return from === 'file' ? shownPath(file) : null;
+}
+
+/**
+ * Whether the argument is a repro: it ends in .json, is a page with a repro, or is an existing file and no
+ * seed is given.
+ */
+function isRepro({ what, seed }: ArgumentsOf<'replay'>): boolean {
+  return /\.(json|html?)$/i.test(what) || (seed === undefined && existsSync(what));
+}
+
+function neededSeed({ what, seed, scenario }: ArgumentsOf<'replay'>, variation: Variation | null): number {
+  if (seed !== undefined) return oneSeed(seed);
+  throw new InputError('BAD_SEED', `"${what}" is not a file. To replay a scenario, add its seed.`, [
+    `try: ${seedCommand('replay', variedName(what, variation ?? {}), scenario ?? null)} --seed 1`,
+  ]);
+}
+
+/**
+ * Prints the result of a run that nothing recorded can be compared with.
+ * @param repro path of the repro whose plan was run with another seed; null: the plan was drawn
+ */
+function printSeed(
+  replayed: Replayed,
+  ref: ScenarioRef,
+  repro: string | null,
+  outlet: Outlet,
+  verbose: boolean,
+): number {
+  const { result } = replayed;
+  printWarnings(replayed, ref, outlet);
+  if (result.findings.length > 0) {
+    outlet.say(formatFindings(replayed, ref, { repro, isOtherSeed: repro !== null }, outlet, verbose));
+    return exitCodes.violated;
+  }
+  const summary = `${counted(result.events, 'event')}, ${duration(result.virtualUs)} of virtual time, hash ${result.hash}.`;
+  const [open] = result.undecided;
+  if (open !== undefined) {
+    const why = `${open.property}: ${open.message.replace(/\.$/, '')}`;
+    outlet.say([`${outlet.style.warn('Undecided:')} ${why}. ${summary}`]);
+    return exitCodes.undecided;
+  }
+  // This is not a verdict: other seeds of the scenario may have answers, and `run` checks that.
+  const idle = whyIdle(result.counts, result.unserved ?? whyCallsFailed(result.counters));
+  const uncalled = replayed.uncalled ?? [];
+  const unchecked = uncheckedInRun(replayed);
+  const notCalled = uncalled.length === 0 ? '' : ` ${formatUncalled(uncalled)}`;
+  outlet.say([
+    uncalled.length === 0 && !unchecked.isUnchecked
+      ? `${outlet.style.good('Passed:')} ${summary}`
+      : `${outlet.style.warn('Not all was checked:')} nothing was violated in ${summary}${notCalled}`,
+    ...(idle === null ? [] : [`This run does not test the responses of the system: ${idle}.`]),
+    ...(result.switchedOff.includes('progress') ? ['This seed does not check progress.'] : []),
+    ...unchecked.lines,
+  ]);
+  return exitCodes.held;
+}
+
+function printWarnings(replayed: Replayed, ref: ScenarioRef, outlet: Outlet): void {
+  const { result, suspected = [] } = replayed;
+  for (const [i, warning] of (warningsOf(result) ?? []).entries()) {
+    const ledTo = suspected[i];
+    const lastEvents = ledTo?.lastEvents ?? [];
+    const timeline = ledTo ? timelineOf(ledTo) : undefined;
+    const { finding } = warning;
+    const run = {
+      ...hostsOf(replayed),
+      scenario: ref.name,
+      seed: result.seed,
+      file: fileOf(ref),
+      repro: null,
+    };
+    const told = { ...run, finding, ...timelineField(timeline), lastEvents, inForce: [] };
+    outlet.say([...formatWarning(warning, told, outlet.style), '']);
+  }
+}
+
+/** Prints whether the replay matches the repro. */
+function printRepro(
+  replayed: Replayed,
+  repro: Repro,
+  ref: ScenarioRef,
+  what: string,
+  outlet: Outlet,
+  verbose: boolean,
+): number {
+  const [open] = replayed.result.undecided;
+  if (open !== undefined && repro.plan.trials !== undefined) {
+    sayIfChanged(repro, ref, outlet);
+    outlet.say(wrap(`${outlet.style.warn('Undecided:')} ${open.message}.`, columns));
+    return exitCodes.undecided;
+  }
+  if (repro.plan.trials !== undefined) printWarnings(replayed, ref, outlet);
+  const facts = replayFacts(repro, ref, replayed);
+  const answer = replayAnswer(facts);
+  if (answer === 'nondeterministic') {
+    outlet.say(
+      wrap(formatReplay(facts), columns - 2).map(
+        (line, i) => (i === 0 ? outlet.style.bad('✗ ') : '  ') + line,
+      ),
+    );
+    return exitCodes.nondeterministic;
+  }
+  const { findings, wentPast = [] } = replayed.result;
+  const others = `The run also has other findings (${wentPast.join(', ')}). To list them: npx stormglass run`;
+  // The seed of a shrunk run draws another plan, so the heading names the seed that was found.
+  const { seed } = repro.shrunkFrom ?? repro;
+  const lines =
+    findings.length > 0
+      ? ['', ...formatFindings(replayed, ref, { repro: what, seed }, outlet, verbose)]
+      : wentPast.length > 0
+        ? wrap(others, columns)
+        : [];
+  outlet.say([...wrap(formatReplay(facts), columns), ...lines]);
+  if (findings.length === 0) outlet.say(uncheckedInRun(replayed).lines);
+  return findings.length === 0 ? exitCodes.held : exitCodes.violated;
+}
+
+/** For a replay that ends without a verdict. */
+function sayIfChanged(repro: Repro, ref: ScenarioRef, outlet: Outlet): void {
+  const change = changeOfStormglass(repro, digestsOf(ref));
+  if (change !== null) outlet.say(wrap(`${change}.`, columns));
+}
+
+function formatFindings(
+  replayed: Replayed,
+  ref: ScenarioRef,
+  source: { readonly repro: string | null; readonly seed?: number; readonly isOtherSeed?: boolean },
+  { style }: Outlet,
+  verbose: boolean,
+): string[] {
+  const { result } = replayed;
+  const [first, ...rest] = result.findings.map((finding) => ({
+    ...violationOf(result, replayed, finding),
+    ...source,
+    file: fileOf(ref),
+    ignore: ref.ignore,
+  }));
+  if (first === undefined) return [];
+  if (verbose || replayed.hostNames !== undefined)
+    return [...formatViolation(first, style), ...rest.flatMap((one) => ['', ...formatViolation(one, style)])];
+  const others = rest.flatMap(({ finding }) => [
+    '',
+    ...wrap(`${style.bad('✗')} ${finding.property}: ${finding.message}`, columns),
+  ]);
+  return [...formatProtocolFailure(first, screenLines - linesAround - others.length, style), ...others];
+}

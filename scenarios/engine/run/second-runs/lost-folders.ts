@@ -1,0 +1,103 @@
+/**
+ * Decides whether a violation in a program's Raft follows from a synced file that a power cut has removed,
+ * because its folder was not synced. The run is repeated as if the program had synced the folder.
+ *
+ * The two runs differ from the loss on, so the second may miss another bug of the first by chance. But it
+ * tests the seed to its end, as a run of the mended program would, and a violation in it takes the place of
+ * the lost folder. So a user who accepts the lost folder finds other bugs as often as one who mends it.
+ */
+import type { Finding, Warning } from '../../../../properties/finding.ts';
+import { textsIn } from '../../../../properties/former-messages.ts';
+import { lostFolderFinding, type FolderLoss } from '../../../../properties/raft/lost-folder.ts';
+import { addCounters } from '../../../../reports/result/counters.ts';
+import { warningsField, warningsOf, withoutTimeline } from '../../../../reports/result/released-names.ts';
+import { FOLDERS_SYNCED } from '../../../../reports/words/near-miss-words.ts';
+import { hostName } from '../../../../sim/plan.ts';
+import { withWorld } from '../../author/plan-parts.ts';
+import type { ScenarioPlan } from '../../author/scenario.ts';
+import { timelineListenerOf, wantsTimeline } from '../released-names.ts';
+import type { RunOptions, SeedResult } from '../run-contract.ts';
+import { isSameViolation, soughtOf } from '../same-violation.ts';
+import { checksRaft, optionsOfSecondRun, withViolation } from './second-runs.ts';
+import type { Run } from '../system-runtime.ts';
+import { happenedAtUs, type LedTo } from '../what-led-to.ts';
+
+export interface Runner {
+  /** Whether the caller asks for the verdict of the seed, which may come from another run than its own. */
+  readonly isOfSeed: boolean;
+  run(run: Run): SeedResult;
+  explain(run: Run, finding: Finding): LedTo;
+}
+
+export function withLostFolders(run: Run, runner: Runner): SeedResult {
+  const first = runner.run(run);
+  const { plan, result: failed } = first.runs?.[0] ?? { plan: run.plan, result: first };
+  // A warning, such as that of a near miss, blames the Raft, too.
+  const isAfterLoss = ({ finding }: Warning): boolean => lossBefore(finding, first) !== undefined;
+  const warning = runner.isOfSeed ? warningsOf(first)?.find(isAfterLoss) : undefined;
+  const suspect = failed.findings[0] ?? warning?.finding;
+  const loss = suspect && lossBefore(suspect, failed);
+  if (suspect === undefined || loss === undefined || !isConcerned(run, first)) return first;
+
+  const syncing = withWorld(plan, { disk: { ...plan.world.disk, syncsNewNames: true } });
+  if (runner.isOfSeed) run.options.onSecondRun?.(syncing);
+  const options = runner.isOfSeed ? optionsOfSecondRun(run.options) : sameRunUnheard(run.options);
+  const second = runner.run({ ...run, plan: syncing, options });
+  const elapsedMs = first.elapsedMs + second.elapsedMs;
+  const inPlaceOfFirst = { ...asSecondRun(syncing, second), elapsedMs };
+  if (runner.isOfSeed && (second.findings.length > 0 || failed.findings.length === 0)) return inPlaceOfFirst;
+  if (second.findings.some((one) => isSameViolation(soughtOf(one), soughtOf(suspect)))) return first;
+
+  const lost = lostFolderFinding(suspect, loss, hostName(loss.host, plan.world));
+  const texts = textsIn(lost, plan.ignore ?? []);
+  if (texts.length > 0) return ignored(runner.isOfSeed ? inPlaceOfFirst : withoutFindings(first), texts);
+  const ledTo = wantsTimeline(run.options) ? runner.explain(unheard({ ...run, plan }), lost) : {};
+  const renamed = { findings: [lost], ...ledTo };
+  const runs = first.runs && [{ plan, result: { ...failed, ...renamed } }];
+  const warnings = warningsOf(first)?.filter((one) => !isAfterLoss(one));
+  return { ...first, ...renamed, ...warningsField(warnings), elapsedMs, ...(runs && { runs }) };
+}
+
+function isConcerned({ scenario, plan }: Run, { runs, secondRun }: SeedResult): boolean {
+  // A run with trials, or one that goes on past its findings, has a plan for each finding.
+  const hasOnePlan = plan.trials === undefined && (runs === undefined || secondRun !== undefined);
+  return hasOnePlan && plan.hasNoLostFolder !== true && checksRaft(scenario);
+}
+
+/** A replay of the seed then shows this run, also if it has passed, because it was tested to its end. */
+function asSecondRun(plan: ScenarioPlan, second: SeedResult): SeedResult {
+  const marked: SeedResult = { ...second, hasSyncedFolders: true };
+  if (second.secondRun !== undefined) return marked;
+  if (second.findings.length > 0) return withViolation(marked, FOLDERS_SYNCED, plan, second);
+  return { ...marked, secondRun: { nearMiss: FOLDERS_SYNCED, plan, hash: second.hash } };
+}
+
+/** The latest loss before the mistake. A rule that was broken before any loss cannot follow from one. */
+function lossBefore(finding: Finding, { folderLosses = [] }: SeedResult): FolderLoss | undefined {
+  const mistakeUs = finding.breach?.at ?? happenedAtUs(finding);
+  const before = folderLosses.filter(({ atUs }) => atUs <= mistakeUs).sort((a, b) => a.atUs - b.atUs);
+  return before.findLast(({ host }) => finding.nodes.includes(host)) ?? before.at(-1);
+}
+
+/** The options that decide the events of a run, without those who listen to it. */
+function sameRunUnheard(options: RunOptions): RunOptions {
+  const { decisions, resolutions, reseedAt, heldBack, untilUs, onProgress, eachSecond } = options;
+  const same = { decisions, resolutions, reseedAt, heldBack, untilUs, onProgress, eachSecond };
+  return { ...same, withTimeline: false } as RunOptions;
+}
+
+/** The page of a replay is made from the record of the timeline, so its listener stays. */
+function unheard(run: Run): Run {
+  const onTimelineRecord = timelineListenerOf(run.options);
+  const options = { ...sameRunUnheard(run.options), findIsolation: false };
+  return { ...run, options: { ...options, ...(onTimelineRecord && { onTimelineRecord }) } };
+}
+
+function withoutFindings({ calls: _calls, ...result }: SeedResult): SeedResult {
+  return { ...withoutTimeline(result), findings: [], inForce: [], lastEvents: [] };
+}
+
+function ignored(result: SeedResult, texts: readonly string[]): SeedResult {
+  const counts = Object.fromEntries(texts.map((text) => [text, 1]));
+  return { ...result, counters: addCounters(result.counters, { ignored: counts }) };
+}

@@ -1,0 +1,116 @@
+/**
+ * Fault model: the rate of the monotonic clock drifts, and the drift may change but stays within the
+ * scenario’s ρ. The monotonic clock never jumps. The wall clock jumps by hours in both directions, at any
+ * time, so no decision may depend on it.
+ */
+import type { Fault, FaultControl, Nemesis } from '../faults.ts';
+import type { Episode } from '../../plan.ts';
+import { hosts } from '../targets.ts';
+import { milliseconds } from './number-rules.ts';
+import { limitable } from './only.ts';
+import type { Only } from './only.ts';
+import type { NumberRule } from './option-numbers.ts';
+import { checkAmounts, drawServer, drawWhole, onEachHost, startsAt, storm } from './storm.ts';
+import type { Span } from './storm.ts';
+
+function argument(episode: Episode, name: string): number {
+  const value = episode.args[name];
+  return typeof value === 'number' ? value : 0;
+}
+
+function shift(
+  id: string,
+  sentence: string,
+  name: string,
+  by: (control: FaultControl, host: number, amount: number) => void,
+): Fault {
+  return onEachHost(
+    { id, sentence },
+    (control, host, episode) => by(control, host, argument(episode, name)),
+    (control, host, episode) => by(control, host, -argument(episode, name)),
+  );
+}
+
+export const drift = shift(
+  'drift',
+  "A server's monotonic clock runs too fast or too slow, by up to the rate that the scenario sets.",
+  'deltaPpm',
+  (control, host, ppm) => control.drift(host, ppm),
+);
+export const wallJump = shift(
+  'wall-jump',
+  "A server's wall clock jumps, and jumps back later.",
+  'deltaUs',
+  (control, host, us) => control.jumpWall(host, us),
+);
+
+/** The drift that an episode adds to its hosts, in ppm; 0 for other faults. */
+export function driftOf(episode: Episode): number {
+  return episode.fault === drift.id ? argument(episode, 'deltaPpm') : 0;
+}
+
+const driftRate: NumberRule = {
+  takes: 'a whole number of parts per million (5000 is 0.5 %)',
+  example: 5_000,
+  accepts: Number.isSafeInteger,
+  doubt(ppm) {
+    if (ppm < 0) return 'Clocks drift in both directions anyway. Leave out the sign.';
+    return ppm < 1_000_000 ? undefined : 'A run fails if it slows a clock by 100 %. Write less than 1000000.';
+  },
+};
+
+/**
+ * The clock of one server at a time changes its rate.
+ * @param options.ppm the largest change of a clock's rate, in parts per million (default 5,000)
+ * @param options.only the services or replicas that it may hit (default: all)
+ */
+export function driftingClocks(
+  options: {
+    readonly everyMs?: Span;
+    readonly lastMs?: Span;
+    readonly ppm?: number;
+    readonly only?: Only;
+  } = {},
+): Nemesis {
+  const defaults = { everyMs: [500, 2_000], lastMs: [500, 5_000], ppm: 5_000 } as const;
+  checkAmounts('driftingClocks()', options, { ppm: driftRate });
+  return limitable('driftingClocks()', options, defaults, ({ ppm, ...times }) =>
+    storm({
+      ...times,
+      atOnceMax: 1,
+      kinds: [
+        startsAt(drift, 1, (context) => ({
+          target: hosts(drawServer(context)),
+          args: { deltaPpm: drawWhole([-ppm, ppm], context.random) },
+        })),
+      ],
+    }),
+  );
+}
+
+/**
+ * @param options.jumpMs how far wall clocks jump, in both directions (default up to an hour)
+ * @param options.only the services or replicas that it may hit (default: all)
+ */
+export function jumpingWallClocks(
+  options: {
+    readonly everyMs?: Span;
+    readonly lastMs?: Span;
+    readonly jumpMs?: number;
+    readonly only?: Only;
+  } = {},
+): Nemesis {
+  const defaults = { everyMs: [500, 3_000], lastMs: [200, 5_000], jumpMs: 3_600_000 } as const;
+  checkAmounts('jumpingWallClocks()', options, { jumpMs: milliseconds });
+  return limitable('jumpingWallClocks()', options, defaults, ({ jumpMs, ...times }) =>
+    storm({
+      ...times,
+      kinds: [
+        startsAt(wallJump, 1, (context) => ({
+          target: hosts(drawServer(context)),
+          args: { deltaUs: drawWhole([-jumpMs, jumpMs], context.random) * 1_000 },
+        })),
+      ],
+    }),
+  );
+}

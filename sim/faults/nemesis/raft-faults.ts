@@ -1,0 +1,146 @@
+/** The faults for a Raft that nobody has tuned them for. All times are multiples of its election timeout. */
+import { oneOf } from '../../random/distributions.ts';
+import type { FaultConditions, Nemesis } from '../faults.ts';
+import { atVote } from '../targets.ts';
+import { aimedKind, crashes, majorityRestarts, powerCutInVote } from './crashes.ts';
+import { fsyncStalls } from './disks.ts';
+import { leaderChurn } from './leader-churn.ts';
+import { slowLinks } from './links.ts';
+import { milliseconds } from './number-rules.ts';
+import { partitions } from './partitions.ts';
+import { pauses } from './pauses.ts';
+import { checkAmounts, checkElectionMs, storm, withDefaults } from './storm.ts';
+
+/** The options of `raftFaults()`. */
+export interface RaftFaultsOptions {
+  /** About one election timeout of the Raft, in milliseconds. Default: 200. */
+  readonly electionMs?: number;
+  /** The time that a replica needs to start, if it is many election timeouts. Default: 0. */
+  readonly startMs?: number;
+  /** Whether replicas crash and lose their power. A Raft needs a disk to survive that. Default: true. */
+  readonly crashes?: boolean;
+}
+
+/** A nemesis that chooses among its classes. Coverage does not require each of them to have an effect. */
+export interface ChoosingNemesis extends Nemesis {
+  readonly choosesFaults: true;
+}
+
+/**
+ * Frequent faults find most bugs of a Raft that recovers quickly, but they starve a slow one. So a seed draws
+ * for each kind of fault by which of these factors it is rarer.
+ */
+const RARITIES = [1, 1, 1, 3];
+
+/** A range of so many election timeouts, in milliseconds. */
+type Timeouts = (from: number, to: number, plusMs?: number) => [number, number];
+
+/**
+ * Crashes, power cuts, pauses, partitions, slow disks and late messages, at the pace of a Raft's elections.
+ * Some seeds cut off each new leader, as `leaderChurn()` does.
+ * @throws BadFaultError for an unknown or invalid option
+ */
+export function raftFaults(options: RaftFaultsOptions = {}): readonly Nemesis[] {
+  return aimedRaftFaults(options, 'links');
+}
+
+/**
+ * What faults can aim at: the links of each new leader; only the leader, because its messages pass through a
+ * broker; or nothing, because nobody knows who leads.
+ */
+export type Aim = 'links' | 'leader' | 'nothing';
+
+/** @throws BadFaultError for an unknown or invalid option */
+export function aimedRaftFaults(options: RaftFaultsOptions, aim: Aim): readonly Nemesis[] {
+  const defaults = { electionMs: 200, startMs: 0, crashes: true };
+  const { electionMs, startMs, crashes: mayCrash } = withDefaults('raftFaults()', options, defaults);
+  checkElectionMs(electionMs);
+  checkAmounts('raftFaults()', options, { startMs: milliseconds });
+  const span: Timeouts = (from, to, plusMs = 0) => [
+    Math.ceil(from * electionMs + plusMs),
+    Math.ceil(to * electionMs + plusMs),
+  ];
+  const ofDisks = mayCrash ? diskFaults(span, startMs, aim) : [];
+  const cuts = cutsAndPauses(span, aim);
+  const byElections = [
+    ...(aim === 'links' ? [leaderChurn({ electionMs })] : cuts),
+    ...lateMessages(span),
+    ...ofDisks,
+  ];
+  const byClock = [...cuts, ...ofDisks];
+  // Short terms find most bugs sooner. In more than half of the seeds, they would delay those of long terms.
+  const followsElections = (seed: number): boolean => seed % 2 === 1;
+  const all: ChoosingNemesis = {
+    choosesFaults: true,
+    faults: [...new Set([...byElections, ...byClock].flatMap(({ faults }) => faults))],
+    conditions: (seed) => (followsElections(seed) ? {} : slowConditions(electionMs)),
+    drawEpisodes(context) {
+      const { seed = context.random.below(2) } = context;
+      return (followsElections(seed) ? byElections : byClock).flatMap((one) => one.drawEpisodes(context));
+    },
+  };
+  return [all];
+}
+
+function diskFaults(span: Timeouts, startMs: number, aim: Aim): readonly Nemesis[] {
+  const isAimed = aim !== 'nothing';
+  const aims = { power: 0.8, leader: isAimed ? 0.1 : 0, aimedAtFsync: 0.4 };
+  const atVotes = [aimedKind(powerCutInVote, 1, [atVote])];
+  return [
+    varying((n) => crashes({ everyMs: span(3 * n, 9 * n, startMs), downMs: [1, 30], ...aims })),
+    ...(isAimed
+      ? [varying((n) => storm({ everyMs: span(3 * n, 9 * n, startMs), lastMs: [1, 30], kinds: atVotes }))]
+      : []),
+    varying((n) => majorityRestarts({ everyMs: span(5 * n, 15 * n, startMs), downMs: [10, 100] })),
+    varying((n) =>
+      fsyncStalls({
+        everyMs: span(2 * n, 6 * n),
+        lastMs: span(0.25, 3),
+        leader: isAimed ? 0.5 : 0,
+        inVote: 0,
+      }),
+    ),
+  ];
+}
+
+function cutsAndPauses(span: Timeouts, aim: Aim): readonly Nemesis[] {
+  const isAimed = aim !== 'nothing';
+  const kinds = isAimed
+    ? { split: 1, isolated: 1, isolatedLeader: 2, isolatedAtElection: 4, bridge: 1 }
+    : { split: 2, isolated: 6, bridge: 1 };
+  return [
+    varying((n) => pauses({ everyMs: span(5 * n, 20 * n), lastMs: span(1, 4), leader: isAimed ? 0.5 : 0 })),
+    varying((n) => partitions({ everyMs: span(1.5 * n, 5 * n), lastMs: span(1, 5), kinds })),
+  ];
+}
+
+function lateMessages(span: Timeouts): readonly Nemesis[] {
+  const spanUs: Timeouts = (from, to) => span(from * 1_000, to * 1_000);
+  return [
+    // When a short delay ends, newer messages overtake those that it has held.
+    varying((n) =>
+      slowLinks({ everyMs: span(n / 2, 3 * n), lastMs: span(0.05, 0.5), delayUs: spanUs(0.1, 2) }),
+    ),
+    // While a round trip takes longer than the timeout, several replicas campaign in one term.
+    varying((n) =>
+      slowLinks({ everyMs: span(6 * n, 18 * n), lastMs: span(1.5, 4), delayUs: spanUs(0.5, 1.5) }),
+    ),
+  ];
+}
+
+/** Slow messages and disks make rare moments longer, so that faults which follow the clock hit them. */
+function slowConditions(electionMs: number): FaultConditions {
+  const us = (timeouts: number): number => Math.max(1_000, Math.round(timeouts * electionMs * 1_000));
+  return {
+    network: { delay: { minUs: 500, maxUs: us(1 / 14), tailPpm: 80_000, tailMaxUs: us(2) }, lossPpm: 10_000 },
+    fsync: { minUs: 1_000, maxUs: us(1 / 20), tailPpm: 50_000, tailMaxUs: us(1 / 2) },
+  };
+}
+
+function varying(make: (rarity: number) => Nemesis): Nemesis {
+  const all = RARITIES.map(make);
+  return {
+    faults: all.flatMap(({ faults }) => faults),
+    drawEpisodes: (context) => oneOf(all, context.random).drawEpisodes(context),
+  };
+}
