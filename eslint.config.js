@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import tseslint from 'typescript-eslint';
 import { createNodeResolver, importX } from 'eslint-plugin-import-x';
-import { entries, forbiddenFor, lowerLayers } from './dev/build/layers.mjs';
+import { entries, filesOf, forbiddenFor } from './dev/build/layers.mjs';
 import { plainWords } from './dev/build/plain-words.mjs';
 import { serverNames } from './dev/build/server-names.mjs';
 
@@ -140,6 +140,7 @@ const allowed = {
     'core/text',
     'properties/data',
     'properties/programs/requests',
+    'properties/programs/data-change.ts',
     'properties/run',
     'properties/finding.ts',
     'properties/map-entries.ts',
@@ -174,6 +175,7 @@ const basicSubjects = [['handles', 'time', 'url'], ['fs'], ['net', 'process'], [
  */
 const orders = {
   'sim/programs': [
+    ['wire'],
     ['linux', 'checkout', 'network', 'monkey-patches'],
     ['program'],
     ['engine'],
@@ -185,6 +187,7 @@ const orders = {
     ['environment'],
     ['blame'],
     ['kernel'],
+    ['servers'],
   ],
   'sim/programs/node': [
     ...basicSubjects,
@@ -192,22 +195,24 @@ const orders = {
   ],
   properties: [
     ['data'],
-    ['run', 'history', 'raft'],
-    ['requests', 'card'],
-    ['services'],
-    ['notes'],
-    ['health'],
-    ['warnings'],
-    ['atomic'],
+    ['run', 'history', 'from-notes'],
+    ['raft'],
+    ['locks', 'barriers', 'limits', 'watches'],
+    ['keys'],
   ],
+  'properties/programs': [['requests', 'card'], ['services'], ['notes'], ['sync']],
+  'properties/backends': [['health'], ['warnings'], ['atomic']],
   reports: [['words'], ['timeline'], ['result'], ['terminal', 'trace'], ['ci', 'page'], ['programs']],
   scenarios: [
     ['engine'],
-    ['raft', 'programs'],
-    ['backend'],
-    ['serve'],
+    ['coverage-goals'],
+    ['replica'],
+    ['catalogue'],
+    ['bugs'],
+    ['programs'],
+    ['backends'],
     ['worker'],
-    ['testing', 'dev'],
+    ['testing'],
     ['cli'],
   ],
   'scenarios/engine': [
@@ -237,7 +242,7 @@ const orders = {
     ['atomic'],
     ['discovered'],
     ['open-api'],
-    ['init-app'],
+    ['init-app', 'serve'],
   ],
   'scenarios/backends/atomic': [
     ['plan'],
@@ -249,7 +254,6 @@ const orders = {
     ['list', 'trials'],
     ['fixes', 'script'],
   ],
-  'scenarios/raft': [['coverage-goals'], ['replica'], ['catalogue'], ['bugs']],
 };
 for (const name of foldersIn('sim/programs'))
   if (!orders['sim/programs'].flat().includes(name))
@@ -271,8 +275,11 @@ const orderZones = Object.entries(orders)
   )
   .filter(({ from }) => from.length > 0);
 
-const inGuest = (names) => names.map((name) => `./sim/programs/${name}`);
-const guestFolders = orders['sim/programs'].flat();
+/** The folders of the simulated Node. The built-in servers run on it, and all code may read wire formats. */
+const nodeFolders = orders['sim/programs']
+  .flat()
+  .filter((name) => !['servers', 'wire'].includes(name))
+  .map((name) => `./sim/programs/${name}`);
 const entryZones = [
   {
     target: './scenarios/backends/atomic/*/**',
@@ -280,34 +287,35 @@ const entryZones = [
     message: 'These files join the layers of atomic/, and are above all of them.',
   },
   {
-    target: ['./scenarios', './sim/programs/servers'],
-    from: './sim/programs',
-    except: ['./index.ts'],
+    target: ['./scenarios', './dev', './sim/programs/servers'],
+    from: nodeFolders,
     message: 'Import sim/programs/index.ts.',
   },
   {
-    target: ['./scenarios/*.ts', './scenarios/!(programs)/**', './scenarios/programs/!(servers)/**'],
+    target: [
+      './scenarios/*.ts',
+      './scenarios/!(programs)/**',
+      './scenarios/programs/!(servers)/**',
+      './dev/**',
+    ],
     from: './sim/programs/servers',
     except: ['./index.ts'],
     message: "Import sim/programs/servers/index.ts. Only a server's file of options imports from its folder.",
   },
   {
-    target: inGuest(guestFolders),
-    from: ['./sim/programs/index.ts', './sim/programs/servers'],
-    message: 'They are above all layers of sim/programs/.',
+    target: nodeFolders,
+    from: './sim/programs/index.ts',
+    message: 'It is above all folders of the simulated Node.',
   },
   {
-    target: [
-      './sim/*.ts',
-      `./sim/{${foldersIn('sim').filter((name) => !['guest', 'servers'].includes(name))}}/**`,
-    ],
-    from: ['./sim/programs/**', './sim/programs/servers/**'],
-    message: 'The world knows nothing of programs.',
-  },
-  {
-    target: inGuest(guestFolders.filter((name) => name !== 'engine')),
+    target: nodeFolders.filter((folder) => !folder.endsWith('/engine')),
     from: './sim/programs/engine/internals.ts',
     message: "Only engine/ reads Node's private parts. Add a typed function to engine/private-parts.ts.",
+  },
+  {
+    target: ['./scenarios/*.ts', './scenarios/!(cli)/**'],
+    from: './dev',
+    message: 'dev/ is not in the package. Only the command `consensus-bench` uses some of its benchmarks.',
   },
 ];
 
@@ -317,10 +325,10 @@ const patternOf = (path) => (path.endsWith('.ts') ? path : `${path}/**/*.ts`);
 
 /** The rule for the source of one layer. A later one takes the place of an earlier one for its files. */
 function importsOf(layer, files) {
-  const zones = forbiddenFor(layer).map((path) => ({
+  const zones = forbiddenFor(layer).map((pattern) => ({
     target: './',
-    from: `./${path}`,
-    message: `This file belongs to the layer "${layer}", which must not know ${path} (dev/build/layers.mjs).`,
+    from: `./${pattern}`,
+    message: `This file belongs to the layer "${layer}", which must not import ${pattern} (ARCHITECTURE.md).`,
   }));
   return {
     files,
@@ -378,13 +386,13 @@ export default tseslint.config(
     },
   },
   importsOf('testbed', ['**/*.ts']),
-  importsOf('programs', lowerLayers.programs.map(patternOf)),
-  importsOf('backends', lowerLayers.backends.map(patternOf)),
+  importsOf('programs', [filesOf('programs')]),
+  importsOf('backends', [filesOf('backends')]),
   importsOf('entry', entries.map(patternOf)),
   {
     // A `!` silences a belief. In the core, the world and the engine, a type or an assertion states it.
     files: ['core', 'sim', 'scenarios/engine'].map((folder) => `${folder}/**/*.ts`),
-    ignores: [...tests, ...['guest', 'servers', 'wire', 'platform'].map((folder) => `sim/${folder}/**`)],
+    ignores: [...tests, 'sim/{programs,platform}/**'],
     rules: { '@typescript-eslint/no-non-null-assertion': 'error' },
   },
   {
@@ -398,7 +406,7 @@ export default tseslint.config(
   },
   {
     files: ['sim/programs/**/*.ts'],
-    ignores: ['sim/programs/engine/**', '**/*.test.ts', '**/*.test-support.ts'],
+    ignores: ['sim/programs/{engine,servers,wire}/**', '**/*.test.ts', '**/*.test-support.ts'],
     rules: {
       'no-restricted-syntax': [
         'error',
@@ -415,21 +423,20 @@ export default tseslint.config(
     files: ['{core,sim,properties,reports,scenarios}/**/*.ts'],
     ignores: [
       '**/*.{test,test-support}.ts',
-      'dev/**',
       // The list of servers, and the exports.
       'sim/programs/servers/list.ts',
       'scenarios/index.ts',
       'core/released-protocols.ts',
       // The texts of the examples of `init services` and `init lock`.
-      'scenarios/cli/{payments,lock}-template.ts',
+      'scenarios/cli/init/{payments,lock}-template.ts',
       // Parts of the file of options of PostgreSQL.
       'scenarios/programs/servers/{postgres-schema,migration-folder,prisma-tables}.ts',
       // Prisma names its providers, and the stand-in for its engine is a client of PostgreSQL.
-      'scenarios/{backend/init-app/prisma,programs/services/prisma-schema}.ts',
+      'scenarios/{backends/init-app/prisma,programs/services/prisma-schema}.ts',
       'sim/programs/node/prisma/**',
       'sim/programs/wire/postgres-messages.ts',
       // A list of servers, and the names of Drizzle's drivers.
-      'scenarios/{programs/servers/detected,backend/init-app/orm-tables}.ts',
+      'scenarios/{programs/servers/detected,backends/init-app/orm-tables}.ts',
       // These name packages of the application and their members, and no server.
       'scenarios/backends/discovered/watch/{adapters,observed,request/standard-names}.ts',
       'scenarios/backends/discovered/watch/validators/{mongoose,shapes}.ts',
@@ -450,14 +457,14 @@ export default tseslint.config(
   },
   // An editor shows cycles at once. `npm run check` turns this slow rule off, because knip finds them there.
   {
-    files: ['sim/{guest,servers}/**/*.ts'],
+    files: ['sim/programs/**/*.ts'],
     rules: { 'import-x/no-cycle': ['error', { ignoreExternal: true }] },
   },
   {
     files: ['core/**/*.ts', 'sim/**/*.ts'],
     // These run asynchronous programs on Node's own library, are such programs, or read the real machine for
     // them.
-    ignores: ['core/host/**', 'sim/{guest,platform,servers,wire}/**', '**/*.test.ts'],
+    ignores: ['core/host/**', 'sim/{programs,platform}/**', '**/*.test.ts'],
     rules: {
       'no-restricted-properties': ['error', ...ambient],
       'no-restricted-globals': ['error', ...ambientGlobals],

@@ -22,14 +22,14 @@ const changeProcess = [
  * that process.
  */
 const runPrograms = [
-  '{sim/programs,sim/programs/servers,dev/programs}/**/*.test.ts',
+  '{sim/programs,dev/programs}/**/*.test.ts',
   'scenarios/backends/{production,atomic,discovered,open-api}/**/*.test.ts',
   'scenarios/programs/{services,explain,print,load,shrink}/**/*.test.ts',
   'scenarios/programs/jobs/fewer-calls.test.ts',
   'scenarios/testing/vitest-failure.test.ts',
 ];
 
-const folders = '{core,sim,properties,reports,scenarios,build}';
+const folders = '{core,sim,properties,reports,scenarios,dev}';
 const all = `${folders}/**/*.test.ts`;
 /** Sweeps that `npm run test:long` runs, and `npm test` does not (.ci/README.md). */
 const long = `${folders}/**/*.long.test.ts`;

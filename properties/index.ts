@@ -152,7 +152,11 @@ export type {
 } from './history/linearizability/models/locks/reentrant-mutex.ts';
 export * from './history/linearizability/models/locks/semaphore.ts';
 export * from './history/linearizability/models/collections/set.ts';
-export type { Counted, CountedState, Group } from './history/linearizability/models/collections/set-counted.ts';
+export type {
+  Counted,
+  CountedState,
+  Group,
+} from './history/linearizability/models/collections/set-counted.ts';
 export * from './history/linearizability/models/collections/stack.ts';
 export type { Item, Put } from './history/linearizability/models/collections/taken.ts';
 export * from './history/linearizability/models/transactions.ts';

@@ -213,7 +213,14 @@ export type { Verification } from './engine/run/verify-run.ts';
 export type { Envelope, Observation } from '../core/observe.ts';
 export type { Codec, Ports, Process, Random } from '../core/ports.ts';
 export type { DamageKind } from '../sim/disk/damage.ts';
-export type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis, Selectors } from '../sim/faults/faults.ts';
+export type {
+  DrawContext,
+  EpisodeDraft,
+  Fault,
+  FaultControl,
+  Nemesis,
+  Selectors,
+} from '../sim/faults/faults.ts';
 export type { AnsweredRequest } from '../sim/faults/request-match.ts';
 export type { CallToRepeat } from '../core/ports.ts';
 

@@ -157,7 +157,7 @@ describe('the cost of checkers', () => {
       // These check recorded runs, histories and services: no run of the built-in Raft pays for them.
       .filter(
         (file) =>
-          !/^(run|requests|data|atomic|services|health|notes|card|warnings|raft\/(noted|heard|near-misses|livelocks)|history\/(formats|consistency))\//.test(
+          !/^(run|data|programs|backends|(\w+\/)?from-(notes|messages)|raft\/near-misses|history\/(formats|consistency))\//.test(
             file,
           ),
       );
@@ -169,16 +169,14 @@ describe('the cost of checkers', () => {
       'history/id-table.ts',
       // These are the parts of `progress`, which has no group.
       ...files.filter((file) => file.startsWith('liveness/') && !file.endsWith('waits-end.ts')).sort(),
-      'raft/coordination/late-deadlines.ts',
-      'raft/coordination/leader-clock.ts',
-      'raft/coordination/leases-renewed.ts',
-      'raft/coordination/log-order.ts',
-      'raft/coordination/possible-outages.ts',
-      'raft/coordination/proposers.ts',
-      'raft/coordination/seen.ts',
-      'raft/coordination/session-clients.ts',
-      'raft/coordination/session-lives.ts',
-      'raft/coordination/silences.ts',
+      'locks/silences.ts',
+      'sessions/late-deadlines.ts',
+      'sessions/leader-clock.ts',
+      'sessions/leases-renewed.ts',
+      'sessions/possible-outages.ts',
+      'sessions/proposers.ts',
+      'sessions/session-clients.ts',
+      'sessions/session-lives.ts',
     ]);
     expect(groupOf('f', 'file:///x/core/raft/node.ts')).toBeNull();
     expect(groupOf('(program)', '')).toBeNull();

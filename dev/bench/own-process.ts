@@ -22,10 +22,7 @@ export interface ProcessOptions {
 
 /** Path of a built file of this folder, also if this code runs from source. */
 export function built(file: string): string {
-  return fileURLToPath(new URL('../../', import.meta.url)).replace(
-    /(dist\/)?$/,
-    `dist/dev/bench/${file}.js`,
-  );
+  return fileURLToPath(new URL('../../', import.meta.url)).replace(/(dist\/)?$/, `dist/dev/bench/${file}.js`);
 }
 
 /**

@@ -54,8 +54,8 @@ export function groupOf(name: string, url: string): string | null {
  * with its name: `barrier-states`.
  */
 function familyOf(file: string): string | undefined {
-  if (/^raft\/[^/]+$/.test(file)) return 'raft';
-  if (file.startsWith('raft/agents/')) return 'locks';
+  if (/^raft\/((members|replication)\/)?[^/]+$/.test(file)) return 'raft';
+  if (/^(watches\/|keys\/(ephemeral-keys|listing-exact))/.test(file)) return 'locks';
   if (file.startsWith('history/linearizability/')) return 'histories';
   const name = file.slice(file.lastIndexOf('/') + 1);
   return familyOfProperty.get(name) ?? `${name.split('-')[0]}s`;

@@ -4,7 +4,6 @@
  * writes; nothing is fetched.
  */
 import { build } from 'esbuild';
-import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 const here = fileURLToPath(new URL('../../reports/page/', import.meta.url));
@@ -32,10 +31,4 @@ export function buildBrowser(outdir) {
     metafile: true,
     logLevel: 'warning',
   });
-}
-
-if (process.argv[1] !== undefined && existsSync(process.argv[1])) {
-  if (fileURLToPath(import.meta.url) === process.argv[1]) {
-    await buildBrowser(fileURLToPath(new URL('../../dist/reports/page/', import.meta.url)));
-  }
 }

@@ -36,9 +36,7 @@ const inFolder = (folder) =>
   readdirSync(join(root, folder)).map((file) => `${folder}/${file.replace(/\.ts$/, '')}`);
 /** The sections that `stormglass consensus-bench` measures, each in a process of its own. */
 const coreSections = [
-  ...readFileSync(join(root, 'dev/bench/core-sections.ts'), 'utf8').matchAll(
-    /\/(sections\/.+)\.ts'/g,
-  ),
+  ...readFileSync(join(root, 'dev/bench/core-sections.ts'), 'utf8').matchAll(/\/(sections\/.+)\.ts'/g),
 ].map(([, file]) => `dev/bench/${file}`);
 
 // The next lists name sources without their extension.
@@ -62,7 +60,9 @@ const single = [
   'scenarios/cli/npm-watch',
 ];
 /** These are among the single files. */
-const largeServers = ['mongodb', 'postgres', 'redis', 'sentinel'].map((name) => `sim/programs/servers/${name}`);
+const largeServers = ['mongodb', 'postgres', 'redis', 'sentinel'].map(
+  (name) => `sim/programs/servers/${name}`,
+);
 /** The package leaves out the next two lists, and the chunks that only they import. */
 const devPrograms = [
   ...['golden', 'real-bugs', 'kill', 'machines', 'bench'].map((folder) => `dev/${folder}/main`),
@@ -116,7 +116,7 @@ const hashTransformer = {
   setup({ onLoad }) {
     onLoad({ filter: /[\\/]load[\\/]transformer-hash\.ts$/ }, ({ path }) => {
       const hash = createHash('sha256');
-      for (const name of readdirSync(dirname(path)).sort())
+      for (const name of readdirSync(dirname(path), { recursive: true }).sort())
         if (/(?<!\.test)\.ts$/.test(name)) hash.update(readFileSync(join(dirname(path), name)));
       return { contents: `export const hashOfTransformer = () => '${hash.digest('hex')}';`, loader: 'js' };
     });

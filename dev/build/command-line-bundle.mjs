@@ -5,7 +5,7 @@
 import { tokenizer, tokTypes } from 'acorn';
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { basename, join, relative } from 'node:path';
 
 const folder = 'dist/scenarios/cli';
 /** The commands of each script. */
@@ -45,8 +45,9 @@ const leaveOut = (commands) => ({
   name: 'leave-out',
   setup({ onResolve, onLoad }) {
     onResolve({ filter: /^\./ }, ({ path, importer, kind }) => {
-      const isCommand = /cli[\\/]command-line\.ts$/.test(importer) && !commands.includes(path.slice(2, -3));
-      const isLeftOut = kind === 'dynamic-import' && (isCommand || path.startsWith('../worker/'));
+      const isCommand =
+        /cli[\\/]command-line\.ts$/.test(importer) && !commands.includes(basename(path, '.ts'));
+      const isLeftOut = kind === 'dynamic-import' && (isCommand || path.includes('../worker/'));
       return isLeftOut ? { path, namespace: 'left-out' } : undefined;
     });
     onLoad({ filter: /./, namespace: 'left-out' }, ({ path }) => ({

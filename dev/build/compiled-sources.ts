@@ -12,11 +12,12 @@ import type { Plugin } from 'vitest/config';
 import { keepUrl } from './import-meta.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const folders = ['core', 'sim', 'properties', 'reports', 'scenarios'];
+const folders = ['core', 'sim', 'properties', 'reports', 'scenarios', 'dev'];
 const outputs = join(root, 'dist-test');
 
 const isSource = (file: string): boolean =>
-  file.endsWith('.ts') && !/\.(test|test-support|d)\.ts$/.test(file) && folders.includes(file.split('/')[0]!);
+  /^(?!dev\/build\/).*(?<!\.test|\.test-support|\.d)\.ts$/.test(file) &&
+  folders.includes(file.split('/')[0]!);
 const outputOf = (file: string): string => join(outputs, file.replace(/ts$/, 'js'));
 
 /** Keeps files apart, and tells each the URL of its source, because code finds files relative to that. */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 
 const STAMP = 'dist-types/stamp.txt';
 const INPUTS = [
-  ...['core', 'sim', 'properties', 'reports', 'scenarios', 'build'],
+  ...['core', 'sim', 'properties', 'reports', 'scenarios', 'dev'],
   ...['package.json', 'tsconfig.json', 'tsconfig.build.json'],
   // npm writes this file with each installation.
   'node_modules/.package-lock.json',

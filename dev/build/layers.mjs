@@ -1,27 +1,7 @@
-/** The three layers of ARCHITECTURE.md. The linter and the tiers of tests read them here. */
-
-/** The folders of the two lower layers. All other source is the testbed, or one of the `entries`. */
-export const lowerLayers = {
-  programs: [
-    'sim/programs',
-    'sim/programs/servers',
-    'sim/programs/wire',
-    'properties/programs/card',
-    'properties/programs/notes',
-    'properties/programs/requests',
-    'properties/programs/services',
-    'reports/programs',
-    'scenarios/programs',
-  ],
-  backends: [
-    'properties/backends/atomic',
-    'properties/backends/health',
-    'properties/backends/warnings',
-    'scenarios/backends',
-    'scenarios/cli/backends',
-    'scenarios/backends/serve',
-  ],
-};
+/**
+ * The three layers of ARCHITECTURE.md, for the linter and the tiers of tests. A folder named `programs` or
+ * `backends` belongs to that layer, and all else is the testbed.
+ */
 
 /** Only these may import all three layers. */
 export const entries = [
@@ -38,28 +18,27 @@ export const entries = [
   'scenarios/cli/shrink.ts',
   'scenarios/cli/replay/inspect.ts',
   'scenarios/cli/init/init.ts',
-  'scenarios/cli/programs/init-raft.ts',
   'scenarios/cli/list/list-all.ts',
   'scenarios/cli/vary.ts',
   'scenarios/cli/findings/emit-finding.ts',
-  // Benchmarks and fixtures.
+  // The build, the benchmarks and the fixtures.
   'dev',
 ];
 
-const isIn = (file, paths) => paths.some((path) => file === path || file.startsWith(`${path}/`));
-
 /** @param file relative to the repository */
 export function layerOf(file) {
-  if (isIn(file, entries)) return 'entry';
-  return Object.keys(lowerLayers).find((layer) => isIn(file, lowerLayers[layer])) ?? 'testbed';
+  if (entries.some((path) => file === path || file.startsWith(`${path}/`))) return 'entry';
+  return ['backends', 'programs'].find((layer) => file.includes(`/${layer}/`)) ?? 'testbed';
 }
 
-/** These import all layers, so they would be a way around the rule. */
-const ofAllLayers = ['scenarios/index.ts', 'properties/index.ts', 'scenarios/testing', 'scenarios/worker'];
+/** A pattern for all files of the layer `programs` or `backends`. */
+export const filesOf = (layer) => `{sim,properties,reports,scenarios}/**/${layer}/**/*.ts`;
 
-/** The paths that a file of this layer must not import, not even for types. */
+/** These import all layers, so they would be a way around the rule. */
+const ofAllLayers = ['{scenarios,properties}/index.ts', 'scenarios/{testing,worker}/**'];
+
+/** Patterns for the files that a file of this layer must not import, not even for types. */
 export function forbiddenFor(layer) {
-  const { programs, backends } = lowerLayers;
-  const belowPrograms = [...backends, ...ofAllLayers];
-  return { testbed: [...programs, ...belowPrograms], programs: belowPrograms }[layer] ?? [];
+  const belowPrograms = [filesOf('backends'), ...ofAllLayers];
+  return { testbed: [filesOf('programs'), ...belowPrograms], programs: belowPrograms }[layer] ?? [];
 }

@@ -4,12 +4,13 @@ import { BaseSequencer } from 'vitest/node';
 import type { TestSpecification } from 'vitest/node';
 
 /** Each of these takes minutes. */
-const longestSweeps = /\/(backend\/(production|atomic)|dev\/(programs|golden)|raft)\/.*\.long\.test\.ts$/;
+const longestSweeps =
+  /\/(backends\/(production|atomic)|dev\/(programs|golden)|catalogue|bugs|replica|raft)\/.*\.long\.test\.ts$/;
 
 const isFirst = ({ moduleId }: TestSpecification): boolean => longestSweeps.test(moduleId);
 /** These files are short, so they fill the time in which the last slow ones end. */
 const isLast = ({ moduleId, project }: TestSpecification): boolean =>
-  /^(core|sim|properties|reports)\/(?!host|guest|servers|history)/.test(
+  /^(core\/(?!host)|sim\/(?!programs)|properties\/(?!history)|reports\/)/.test(
     relative(project.config.root, moduleId).replaceAll('\\', '/'),
   );
 

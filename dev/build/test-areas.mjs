@@ -9,7 +9,7 @@ export const areas = {
   core: ['core'],
   host: ['core/host', 'scenarios/cli/group', 'dev/kill', 'dev/machines'],
   world: ['sim'],
-  guest: ['sim/programs'],
+  node: ['sim/programs'],
   servers: ['sim/programs/servers'],
   checkers: ['properties'],
   histories: ['properties/history'],
@@ -18,10 +18,17 @@ export const areas = {
   engine: ['scenarios/engine', 'scenarios/testing', 'scenarios/worker'],
   programs: ['scenarios/programs'],
   backend: ['scenarios/backends', 'scenarios/cli/backends', 'dev/programs'],
-  raft: ['scenarios/raft', 'scenarios/backends/serve', 'dev/corpus'],
+  raft: [
+    'scenarios/catalogue',
+    'scenarios/bugs',
+    'scenarios/replica',
+    'scenarios/coverage-goals',
+    'scenarios/backends/serve',
+    'dev/corpus',
+  ],
   cli: ['scenarios/cli'],
   docs: ['dev/documents', 'dev/examples'],
-  dev: ['dev', 'build'],
+  dev: ['dev'],
 };
 
 const isBelow = (file, folder) => file.startsWith(`${folder}/`);

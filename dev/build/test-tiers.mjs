@@ -37,11 +37,11 @@ export const dearTests = [
 /** `npm test` has these, whatever their layer or their folder. */
 export const alwaysTested = [
   'scenarios/cli/tests/main-uses.test.ts',
+  'dev/build/',
   'dev/golden/',
   // The cheap tests of the testbed's commands and examples.
   'scenarios/cli/arguments.test.ts',
   'scenarios/cli/check/',
-  'scenarios/cli/check/check-etcd.test.ts',
   'scenarios/cli/consensus/',
   'scenarios/cli/event-limit.test.ts',
   'scenarios/cli/group/certs.test.ts',

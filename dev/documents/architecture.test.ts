@@ -23,7 +23,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test('every file and folder that it names exists', () => {
-  const named = [...text.matchAll(/`((?:core|sim|properties|reports|scenarios|docs)\/[\w./-]*)`/g)];
+  const named = [...text.matchAll(/`((?:core|sim|properties|reports|scenarios|dev|docs)\/[\w./-]*)`/g)];
   const missing = named
     .map((match) => match[1]!)
     .filter((path) => !/[A-Z]{2}/.test(path) && !example.has(path) && !existsSync(join(root, path)));

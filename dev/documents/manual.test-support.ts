@@ -14,7 +14,11 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
-import { installPackage, root, runCommand } from '../../scenarios/cli/tests/installed-package.test-support.ts';
+import {
+  installPackage,
+  root,
+  runCommand,
+} from '../../scenarios/cli/tests/installed-package.test-support.ts';
 import { expectCaptures } from './captures.test-support.ts';
 
 /** The paths in docs/, without `.md`. The page of a recipe is the README of its folder. */

@@ -3,7 +3,11 @@ import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { installPackage, root, runCommand } from '../../scenarios/cli/tests/installed-package.test-support.ts';
+import {
+  installPackage,
+  root,
+  runCommand,
+} from '../../scenarios/cli/tests/installed-package.test-support.ts';
 
 const page = readFileSync(join(root, 'docs/backends/troubleshooting.md'), 'utf8');
 const messages = [...page.matchAll(/^### (.*)\n\n```text\n([^`]*)\n```/gm)].map(

@@ -15,7 +15,15 @@ import type {
   Scenario,
   System,
 } from '../../scenarios/index.ts';
-import { crashes, lossyLinks, partitions, pauses, property, scenario, withConnections } from '../../scenarios/index.ts';
+import {
+  crashes,
+  lossyLinks,
+  partitions,
+  pauses,
+  property,
+  scenario,
+  withConnections,
+} from '../../scenarios/index.ts';
 
 type Message =
   | { readonly type: 'append'; readonly value: number }

@@ -3,7 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { installPackage, program, runNode } from '../../scenarios/cli/tests/installed-package.test-support.ts';
+import {
+  installPackage,
+  program,
+  runNode,
+} from '../../scenarios/cli/tests/installed-package.test-support.ts';
 import * as sg from '../../scenarios/index.ts';
 
 type Fields = () => Partial<sg.ScenarioSpec>;

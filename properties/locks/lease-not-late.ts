@@ -1,6 +1,6 @@
 /**
- * A dead holder keeps its lock only until its lease has run out: then the leader ends it. `../sessions/late-deadlines.ts`
- * says when that is late.
+ * A dead holder keeps its lock only until its lease has run out: then the leader ends it. `../sessions/late-
+ * deadlines.ts` says when that is late.
  */
 import { side } from '../finding.ts';
 import { checkedCount } from '../checked-count.ts';

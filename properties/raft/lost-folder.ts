@@ -1,7 +1,8 @@
 /**
  * The finding for a Raft whose replica lost a synced file, because it had not synced the folder with the
  * file's name. Whichever rule the replica breaks afterwards, the mistake is that missing fsync. No checker
- * reports this finding, because it takes two runs to establish it: scenarios/engine/run/second-runs/lost-folders.ts.
+ * reports this finding, because it takes two runs to establish it: scenarios/engine/run/second-runs/lost-
+ * folders.ts.
  */
 import type { Finding } from '../finding.ts';
 import { listed } from '../listed.ts';

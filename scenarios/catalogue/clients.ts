@@ -3,12 +3,7 @@ import { clientsSucceed } from '../../properties/liveness/clients-succeed.ts';
 import { progress } from '../../properties/liveness/progress.ts';
 import { deadlineNotLate } from '../../properties/sessions/deadline-not-late.ts';
 import { limitsExact } from '../../properties/limits/limits-exact.ts';
-import {
-  agentProperties,
-  barrierProperties,
-  lockProperties,
-  raftSafety,
-} from '../../properties/built-in.ts';
+import { agentProperties, barrierProperties, lockProperties, raftSafety } from '../../properties/built-in.ts';
 import type { Nemesis } from '../../sim/faults/faults.ts';
 import { clientFaults } from '../../sim/faults/nemesis/clients.ts';
 import { connectionsCut, resets, silentConnections } from '../../sim/faults/nemesis/connections.ts';

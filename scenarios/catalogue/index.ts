@@ -72,7 +72,7 @@ function withVary(written: Scenario): Scenario {
 /** All scenarios of the package, in the order in which they run. */
 export const catalogue: readonly CatalogueEntry[] = inRunOrder(subjects).map((written) => ({
   name: written.name,
-  file: new URL(`../../catalogue/${written.name}.${extension}`, import.meta.url).href,
+  file: new URL(`./${written.name}.${extension}`, import.meta.url).href,
   exportName: 'default',
   scenario: withVary(written),
 }));

@@ -3,12 +3,7 @@
  * inspections of running replicas. `npm run coverage` shows what is still left.
  */
 import { barrierQueriesExact } from '../../properties/barriers/barrier-queries-exact.ts';
-import {
-  agentProperties,
-  barrierProperties,
-  lockProperties,
-  raftSafety,
-} from '../../properties/built-in.ts';
+import { agentProperties, barrierProperties, lockProperties, raftSafety } from '../../properties/built-in.ts';
 import { hostedMembers } from '../../properties/raft/members/hosted-members.ts';
 import { inspectionExact } from '../../properties/raft/inspection-exact.ts';
 import { oddRequestsAnswered } from '../../properties/raft/odd-requests-answered.ts';

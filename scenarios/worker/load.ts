@@ -92,6 +92,7 @@ async function loadBuiltIn(names: readonly string[]): Promise<LoadedScenario[]> 
 /** Leaves out unknown ids, because a scenario of the user may have such a name. */
 async function loadPlanted(ids: readonly string[]): Promise<LoadedScenario[]> {
   const { findBug, plantedScenario } = await import('../bugs/planted-scenario.ts');
+  // Repros and results store this text. It only names the scenario, so it stays when the file moves.
   const file = 'scenarios/raft/bugs/planted-scenario.js';
   return ids
     .filter((id) => findBug(id) !== undefined)
@@ -107,6 +108,7 @@ let serve: Promise<LoadedScenario> | undefined;
 
 async function loadServe(): Promise<LoadedScenario> {
   const { serveScenario } = await import('../backends/serve/scenario.ts');
+  // Like that of a planted bug, this stored text is no path.
   const file = 'scenarios/serve/scenario.js';
   return {
     ref: { from: 'catalogue', name: serveName, file, exportName: 'default' },

@@ -8,7 +8,11 @@ import { healthy } from '../../../scenarios/backends/production/healthy.ts';
 import { warnings } from '../../../scenarios/backends/production/warnings.ts';
 import { root } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 import type { Scenario } from '../../../scenarios/engine/author/scenario.ts';
-import { barrierScenario, electionScenario, lockScenario } from '../../../scenarios/programs/card/card-scenario.ts';
+import {
+  barrierScenario,
+  electionScenario,
+  lockScenario,
+} from '../../../scenarios/programs/card/card-scenario.ts';
 import { folderWith } from '../../../scenarios/programs/files.test-support.ts';
 import { raftScenario } from '../../../scenarios/programs/own-raft/raft-scenario.ts';
 import { catalogue } from '../../../scenarios/catalogue/index.ts';
@@ -87,7 +91,7 @@ export function idsInSourceFiles(): string[] {
     .flatMap((top) =>
       readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map((path) => join(top, path)),
     )
-    .filter((path) => /(?<!\.test|\.test-support)\.ts$/.test(path) && !/^scenarios[\\/]dev[\\/]/.test(path))
+    .filter((path) => /(?<!\.test|\.test-support)\.ts$/.test(path))
     .map((path) => readFileSync(join(root, path), 'utf8').replaceAll(/\/\*[^]*?\*\//g, ''))
     .filter((text) => definesProperties.test(text))
     .flatMap((text) => [...text.matchAll(id)].map(([, found]) => found!));

@@ -105,9 +105,8 @@ test('the page of models lists every name, with operations of that model', () =>
 
 describe('errors', () => {
   /** Programs get Node's errors and those of their servers, which are not Stormglass's. */
-  const others =
-    /\.test(-support)?\.ts$|^sim\/(guest|servers|wire|platform)\/|\/dev\/(.*\/)?programs\/|\/packages\//;
-  const source = ['core', 'sim', 'properties', 'reports', 'scenarios']
+  const others = /\.test(-support)?\.ts$|^sim\/(programs|platform)\/|^dev\/(.*\/)?programs\/|\/packages\//;
+  const source = ['core', 'sim', 'properties', 'reports', 'scenarios', 'dev']
     .flatMap((top) =>
       readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map(
         (path) => `${top}/${path.replaceAll('\\', '/')}`,

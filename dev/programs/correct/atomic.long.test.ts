@@ -2,7 +2,11 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
-import { programOfCheckout, runNode, withCache } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
+import {
+  programOfCheckout,
+  runNode,
+  withCache,
+} from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 
 const scenarios = join(import.meta.dirname, 'atomic.mjs');
 

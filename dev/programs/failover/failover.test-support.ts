@@ -1,7 +1,15 @@
 /** Programs whose master goes away, in a simulated world. */
 import { resolve } from 'node:path';
 import { expect } from 'vitest';
-import { exactly, inMacrotask, redis, runSeed, scenario, sentinel, services } from '../../../scenarios/index.ts';
+import {
+  exactly,
+  inMacrotask,
+  redis,
+  runSeed,
+  scenario,
+  sentinel,
+  services,
+} from '../../../scenarios/index.ts';
 
 export const folder = resolve('dev/programs/failover');
 export const SENTINELS = [1, 2, 3];

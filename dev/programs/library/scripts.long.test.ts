@@ -7,7 +7,11 @@ import { join } from 'node:path';
 import { MongoClient } from 'mongodb';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { freePort } from '../../../sim/programs/servers/redis/testing/free-port.test-support.ts';
-import { programOfCheckout, runNode, withCache } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
+import {
+  programOfCheckout,
+  runNode,
+  withCache,
+} from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 import { scriptRunner } from '../real-servers.test-support.ts';
 
 const isMissing = spawnSync('mongod', ['--version']).error !== undefined;

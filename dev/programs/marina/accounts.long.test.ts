@@ -2,7 +2,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
-import { programOfCheckout, root, runNode, withCache } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
+import {
+  programOfCheckout,
+  root,
+  runNode,
+  withCache,
+} from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 
 const LINE = /It needs an account that was changed in the simulated database:.*"skipper"/s;
 

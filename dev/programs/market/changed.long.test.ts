@@ -4,7 +4,11 @@ import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import type { RunDocument } from '../../../reports/result/result.ts';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
-import { installPackage, program, runNode } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
+import {
+  installPackage,
+  program,
+  runNode,
+} from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 import { commit } from '../../../scenarios/backends/changed/repository.test-support.ts';
 
 let folder: string;

@@ -7,7 +7,11 @@ import { findingsOf, fingerprintsOf, newFindingsOf } from '../../../reports/resu
 import { fromRunDocument } from '../../../reports/result/json.ts';
 import type { RunDocument } from '../../../reports/result/result.ts';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
-import { installPackage, program, runNode } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
+import {
+  installPackage,
+  program,
+  runNode,
+} from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 import { setKnownAside } from '../../../scenarios/engine/findings/apply-known.ts';
 
 function marketIn(home: string): string {

@@ -4,8 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { withRealServer } from '../../../sim/programs/servers/postgres/testing/real-server.test-support.ts';
-import { redisMissing, RedisServer } from '../../../sim/programs/servers/redis/testing/real-redis.test-support.ts';
-import { programOfCheckout, runNode, withCache } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
+import {
+  redisMissing,
+  RedisServer,
+} from '../../../sim/programs/servers/redis/testing/real-redis.test-support.ts';
+import {
+  programOfCheckout,
+  runNode,
+  withCache,
+} from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 import { scriptRunner } from '../real-servers.test-support.ts';
 
 /** The message of a race in each feature, and whether requests can make its data again. */

@@ -4,7 +4,12 @@ import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { RunDocument } from '../../../reports/result/result.ts';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
-import { programOfCheckout, root, runNode, withCache } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
+import {
+  programOfCheckout,
+  root,
+  runNode,
+  withCache,
+} from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 import { filesOf, newNamesOf } from './rename.test-support.ts';
 import type { Style } from './rename.test-support.ts';
 import type { Folder } from './vocabularies.test-support.ts';

@@ -1,7 +1,7 @@
 /**
  * Knows which call caused which request, while a run goes on. Checkers follow chains of causes only through
- * this class. Reports have their own index (`properties/programs/requests/requests.ts`), so that a mistake there
- * cannot hide a violation.
+ * this class. Reports have their own index (`properties/programs/requests/requests.ts`), so that a mistake
+ * there cannot hide a violation.
  */
 import type { Cause, RequestFacts } from '../../../core/observe-requests.ts';
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';

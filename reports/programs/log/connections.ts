@@ -2,7 +2,12 @@
 import { causeWithId, isBoot } from '../../../core/text/causes.ts';
 import { processName } from '../../../core/text/subprocess.ts';
 import type { Change, Connection, HttpMessage } from '../../../properties/programs/requests/connections.ts';
-import { connectionsOf, firstAt, isComplete, isUpgrade } from '../../../properties/programs/requests/connections.ts';
+import {
+  connectionsOf,
+  firstAt,
+  isComplete,
+  isUpgrade,
+} from '../../../properties/programs/requests/connections.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { Request } from '../../../properties/programs/requests/requests.ts';
 import { requestsOf } from '../../../properties/programs/requests/requests.ts';

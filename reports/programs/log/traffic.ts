@@ -1,6 +1,11 @@
 /** Traffic that is no request: WebSocket frames, chunks of TCP, messages that servers push. */
 import { processName } from '../../../core/text/subprocess.ts';
-import type { Connection, Flow, HttpMessage, Sent } from '../../../properties/programs/requests/connections.ts';
+import type {
+  Connection,
+  Flow,
+  HttpMessage,
+  Sent,
+} from '../../../properties/programs/requests/connections.ts';
 import {
   connectionsOf,
   firstAt,

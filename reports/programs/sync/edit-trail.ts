@@ -3,7 +3,11 @@
  */
 import { hasId, syncNotes } from '../../../properties/data/sync-notes.ts';
 import type { StuckEdit } from '../../../properties/finding.ts';
-import { connectionsOf, firstAt, type Connection } from '../../../properties/programs/requests/connections.ts';
+import {
+  connectionsOf,
+  firstAt,
+  type Connection,
+} from '../../../properties/programs/requests/connections.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { notedIn } from '../log/noted.ts';
 

@@ -6,7 +6,13 @@ import type { Grammar, Variables } from '../../programs/project/env-files.ts';
 import { merged, parsed, readEnvFile } from '../../programs/project/env-files.ts';
 import { committedVariables, exampleFile, privateFiles } from './environment/env-choice.ts';
 import { grammarOfEnv } from './environment/env-loader.ts';
-import { ofSameFiles, ofSameForm, switchForm, withMadeUpAddresses, withMadeUpOutsideHosts } from './environment/forms.ts';
+import {
+  ofSameFiles,
+  ofSameForm,
+  switchForm,
+  withMadeUpAddresses,
+  withMadeUpOutsideHosts,
+} from './environment/forms.ts';
 import { givenVariables } from './environment/given-variables.ts';
 import { readManifest, type Manifest } from '../../programs/project/manifest.ts';
 import { prismaNeeds } from './prisma.ts';

@@ -4,7 +4,12 @@ import { oneOf } from '../../../sim/random/distributions.ts';
 import type { DrawContext, Fault, Nemesis, ServiceFacts } from '../../../sim/faults/faults.ts';
 import { lateAnswers, lostAnswers } from '../../../sim/faults/nemesis/answers.ts';
 import { jumpingWallClocks } from '../../../sim/faults/nemesis/clocks.ts';
-import { resets, silentConnections, splitWrites, startTrouble } from '../../../sim/faults/nemesis/connections.ts';
+import {
+  resets,
+  silentConnections,
+  splitWrites,
+  startTrouble,
+} from '../../../sim/faults/nemesis/connections.ts';
 import { crash, crashes } from '../../../sim/faults/nemesis/crashes.ts';
 import { deployments } from '../../../sim/faults/nemesis/deployments.ts';
 import { fullDisks } from '../../../sim/faults/nemesis/disk-trouble.ts';

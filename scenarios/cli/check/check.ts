@@ -61,9 +61,7 @@ export async function check(args: ArgumentsOf<'check'>): Promise<number> {
   const ms = performance.now() - started;
   // Pages take long to load, and most calls write none.
   const written =
-    args.out === undefined
-      ? null
-      : (await import('./check-files.ts')).writeReports(args.out, outcomes, ms);
+    args.out === undefined ? null : (await import('./check-files.ts')).writeReports(args.out, outcomes, ms);
   if (args.json) {
     outlet.document(documentOf(outcomes));
     // The document is for programs; standard error also gets the problem as text.

@@ -2,7 +2,13 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
-import { programOfCheckout, root, runNode, withCache, type Ran } from '../tests/installed-package.test-support.ts';
+import {
+  programOfCheckout,
+  root,
+  runNode,
+  withCache,
+  type Ran,
+} from '../tests/installed-package.test-support.ts';
 
 const scenarios = join(root, 'dev/programs/parties/scenarios.mjs');
 

@@ -24,7 +24,12 @@ import {
 } from '../../programs/init-raft/measure.ts';
 import { isUnchanged, scenarioText } from '../../programs/init-raft/scenario-text.ts';
 import { hasStarted } from '../../programs/init-raft/start-cluster.ts';
-import { clusterOfLines, UNKNOWN_FILE, type Cluster, type Start } from '../../programs/init-raft/start-lines.ts';
+import {
+  clusterOfLines,
+  UNKNOWN_FILE,
+  type Cluster,
+  type Start,
+} from '../../programs/init-raft/start-lines.ts';
 import { whatWasSeen, type Line } from '../../programs/init-raft/what-was-seen.ts';
 import { examples, parseTemplate } from '../../programs/own-raft/request-template.ts';
 import { projectNode } from '../../programs/project/project-node.ts';

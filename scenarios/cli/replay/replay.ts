@@ -22,7 +22,12 @@ import { digestsOf } from '../../engine/replay/repro-file.ts';
 import { violationOf } from '../../engine/replay/shrunk-repro.ts';
 import { reproWithSeed } from '../../engine/replay/with-seed.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
-import { replayFacts, replayRun, type ReplayOptions, type Replayed } from '../../engine/campaign/replay-run.ts';
+import {
+  replayFacts,
+  replayRun,
+  type ReplayOptions,
+  type Replayed,
+} from '../../engine/campaign/replay-run.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import type { ScenarioRef } from '../../engine/project/scenario-ref.ts';
 import { variedName, type Variation } from '../../engine/project/variation.ts';

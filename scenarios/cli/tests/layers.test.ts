@@ -37,10 +37,7 @@ function sourcesLoadedBy(...args: string[]): string[] {
 
 test.each([
   [['run', 'leader-crash', '--seeds', '1'], 'core/raft/state.ts'],
-  [
-    ['check', join(root, 'dev/released/queue.jsonl')],
-    'properties/history/linearizability/check.ts',
-  ],
+  [['check', join(root, 'dev/released/queue.jsonl')], 'properties/history/linearizability/check.ts'],
 ])('%j loads nothing of the lower layers', (args, needed) => {
   const sources = sourcesLoadedBy(...args);
   expect(sources).toContain(needed);

@@ -1,7 +1,10 @@
 /** Selects what a page shows of a linearizable history. Its size is bounded for any history. */
 import type { HistoryFault } from '../../../properties/history/history-fault.ts';
 import type { Operation } from '../../../properties/history/history.ts';
-import { componentsOf, type Component } from '../../../properties/history/linearizability/search/components.ts';
+import {
+  componentsOf,
+  type Component,
+} from '../../../properties/history/linearizability/search/components.ts';
 import { describeState, type AnyModel } from '../../../properties/history/linearizability/model.ts';
 import { orderToShow } from '../../../properties/history/linearizability/explain/order-to-show.ts';
 import type { HistoryOrder, OrderOfKey } from '../../../reports/page/history/history-page.ts';

@@ -20,7 +20,10 @@ import type { CellOp, CellValue } from './cell.test-support.ts';
 import { FaultProxy } from './fault-proxy.ts';
 import { recordHistory } from './record-history.ts';
 import type { RecordedClient, RecordOptions } from './record-history.ts';
-import { redisMissing, RedisServer } from '../../../sim/programs/servers/redis/testing/real-redis.test-support.ts';
+import {
+  redisMissing,
+  RedisServer,
+} from '../../../sim/programs/servers/redis/testing/real-redis.test-support.ts';
 import { RecordingError } from './recording-error.ts';
 import { redisClient } from './redis.test-support.ts';
 import type { Redis } from './redis.test-support.ts';

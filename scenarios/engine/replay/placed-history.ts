@@ -16,13 +16,19 @@ import {
   checkLinearizable,
   type NotLinearizable,
 } from '../../../properties/history/linearizability/check.ts';
-import { componentsOf, type Component } from '../../../properties/history/linearizability/search/components.ts';
+import {
+  componentsOf,
+  type Component,
+} from '../../../properties/history/linearizability/search/components.ts';
 import { isLinearizability } from '../../../properties/history/linearizability/linearizable.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import { describeOperation, describeState } from '../../../properties/history/linearizability/model.ts';
 import { namingClients } from '../../../properties/history/linearizability/models/locks/lock-clients.ts';
 import { withObservedSessions } from '../../../properties/history/linearizability/models/session-lifetime.ts';
-import { orderToShow, type OrderedStep } from '../../../properties/history/linearizability/explain/order-to-show.ts';
+import {
+  orderToShow,
+  type OrderedStep,
+} from '../../../properties/history/linearizability/explain/order-to-show.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { routed } from '../../../properties/per-group.ts';
 import type { Finding } from '../../../properties/finding.ts';

@@ -4,7 +4,13 @@
  */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import type { Handlers } from '../../../properties/property.ts';
-import { canNote, collectGarbage, digestsOfFiles, forgetFiles, outside } from '../../../sim/programs/index.ts';
+import {
+  canNote,
+  collectGarbage,
+  digestsOfFiles,
+  forgetFiles,
+  outside,
+} from '../../../sim/programs/index.ts';
 import { placingEmitters, takeRefusals, undoLatePatches, withPrograms } from '../../../sim/programs/index.ts';
 import type { Refusal } from '../../../sim/programs/index.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';

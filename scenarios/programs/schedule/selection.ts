@@ -1,4 +1,6 @@
-/** How experiments take part in `run --changed`. `scenarios/backends/changed/` decides what a change selects. */
+/**
+ * How experiments take part in `run --changed`. `scenarios/backends/changed/` decides what a change selects.
+ */
 import type { SchemaLine } from '../../../sim/store.ts';
 import type { Turn } from '../schedule/deal.ts';
 import type { PlanContext } from './experiments.ts';

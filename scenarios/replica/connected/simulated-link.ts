@@ -1,6 +1,7 @@
 /**
- * A client's connection to one replica, over simulated TCP. It stands for core/host/network/link.ts, and leaves the
- * same decisions to the same code: when to connect again, when to ping, and when to give a connection up.
+ * A client's connection to one replica, over simulated TCP. It stands for core/host/network/link.ts, and
+ * leaves the same decisions to the same code: when to connect again, when to ping, and when to give a
+ * connection up.
  */
 import type { ClientMessage } from '../../../core/client-messages.ts';
 import type { ReplicaLink } from '../../../core/client/connected-client.ts';

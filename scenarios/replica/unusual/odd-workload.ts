@@ -1,11 +1,6 @@
 /** The load of odd clients: requests that must be refused, between unusual ones that must work. */
 import { oneOf, type Words } from '../../../sim/random/distributions.ts';
-import {
-  LAST_CONTEXT,
-  LAST_CREATION,
-  LAST_GENERATION,
-  LAST_TOKEN,
-} from '../../engine/author/last-read.ts';
+import { LAST_CONTEXT, LAST_CREATION, LAST_GENERATION, LAST_TOKEN } from '../../engine/author/last-read.ts';
 import type { Workload } from '../../engine/author/scenario.ts';
 import type { Requests } from '../request-workloads.ts';
 import type { OddOperation } from './odd-client.ts';

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 /** Covers all of the loader, because the transformer uses many of its files. */
 export function hashOfTransformer(folder = new URL('.', import.meta.url)): string {
   const hash = createHash('sha256');
-  for (const name of readdirSync(fileURLToPath(folder)).sort())
+  for (const name of readdirSync(fileURLToPath(folder), { recursive: true, encoding: 'utf8' }).sort())
     if (/(?<!\.test)\.ts$/.test(name)) hash.update(readFileSync(new URL(name, folder)));
   return hash.digest('hex');
 }

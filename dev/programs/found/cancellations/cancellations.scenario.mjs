@@ -1,4 +1,13 @@
-import { atEnd, calls, crashes, partitions, pauses, redis, scenario, services } from '../../../../scenarios/index.ts';
+import {
+  atEnd,
+  calls,
+  crashes,
+  partitions,
+  pauses,
+  redis,
+  scenario,
+  services,
+} from '../../../../scenarios/index.ts';
 
 export default scenario({
   name: 'orders',

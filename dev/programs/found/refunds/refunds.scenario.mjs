@@ -1,4 +1,12 @@
-import { calls, crashes, partitions, pauses, redis, scenario, services } from '../../../../scenarios/index.ts';
+import {
+  calls,
+  crashes,
+  partitions,
+  pauses,
+  redis,
+  scenario,
+  services,
+} from '../../../../scenarios/index.ts';
 
 export default scenario({
   name: 'refunds',

@@ -9,8 +9,8 @@
  * The sweep visits invocations and returns in order of time, and keeps the queue as small as real time
  * allows: a value counts as present only from the return of its enqueue, and leaves as soon as its dequeue is
  * invoked and no present value is certainly older. A present value can only obstruct other operations, so no
- * other schedule succeeds where this one fails. `../models/collections/queue-order.ts` proves that the enqueues can then
- * be ordered to match.
+ * other schedule succeeds where this one fails. `../models/collections/queue-order.ts` proves that the
+ * enqueues can then be ordered to match.
  *
  * A dequeue of unknown outcome may take effect at any time after its invocation. It is spent on the oldest
  * present value that no response shows. That choice is the best one, because the oldest value obstructs

@@ -1,6 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { DataChange, Outcome, OwnedStep } from '../../../../properties/backends/atomic/outcome.ts';
-import { added, outcome, roles, row, step } from '../../../../properties/backends/atomic/outcomes.test-support.ts';
+import {
+  added,
+  outcome,
+  roles,
+  row,
+  step,
+} from '../../../../properties/backends/atomic/outcomes.test-support.ts';
 import { mongodb } from '../../../../sim/programs/servers/mongodb/definition.ts';
 import { postgres } from '../../../../sim/programs/servers/postgres/definition.ts';
 import { describeStatement } from '../../../../sim/programs/servers/postgres/facts.ts';

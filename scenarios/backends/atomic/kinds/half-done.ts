@@ -1,11 +1,19 @@
 /** Tests for partial writes: a request that a crash or a lost response interrupts must do all or nothing. */
 import assert from 'node:assert';
-import { checkHalfDone, partsOf, type HalfDone } from '../../../../properties/backends/atomic/all-or-nothing.ts';
+import {
+  checkHalfDone,
+  partsOf,
+  type HalfDone,
+} from '../../../../properties/backends/atomic/all-or-nothing.ts';
 import { risingIn } from '../../../../properties/backends/atomic/counters.ts';
 import { describeHalfDone, nameOfSingle } from '../../../../properties/backends/atomic/findings.ts';
 import { itemsOf } from '../../../../properties/backends/atomic/items.ts';
 import { causedSteps, type Outcome, type StepName } from '../../../../properties/backends/atomic/outcome.ts';
-import { handsOutToken, isFinishedByRepeat, isReissued } from '../../../../properties/backends/atomic/repeats.ts';
+import {
+  handsOutToken,
+  isFinishedByRepeat,
+  isReissued,
+} from '../../../../properties/backends/atomic/repeats.ts';
 import type { Roles } from '../../../../properties/backends/atomic/roles.ts';
 import { isWrite, namesOfSteps } from '../../../../properties/backends/atomic/steps.ts';
 import { isJourney } from '../../../programs/services/journeys/journey.ts';

@@ -1,7 +1,11 @@
 /** Tests whether a request races with work that it starts itself: jobs, callbacks and parallel branches. */
 import { ascending } from 'd3-array';
 import { common } from '../../../../properties/backends/atomic/areas.ts';
-import { describeTwoSteps, nameOfPair, type Described } from '../../../../properties/backends/atomic/findings.ts';
+import {
+  describeTwoSteps,
+  nameOfPair,
+  type Described,
+} from '../../../../properties/backends/atomic/findings.ts';
 import type { Outcome, OwnedStep, StepName } from '../../../../properties/backends/atomic/outcome.ts';
 import { nameIn, responseIn } from '../../../../properties/backends/atomic/outcome.ts';
 import {

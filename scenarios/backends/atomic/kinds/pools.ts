@@ -1,7 +1,12 @@
 /** Tests whether requests that hold one pooled connection and wait for a second can exhaust the pool. */
 import { describeTwoSteps, nameOfPair } from '../../../../properties/backends/atomic/findings.ts';
 import type { Step } from '../../../../properties/backends/atomic/steps.ts';
-import { isCallbackOf, isOwn, isSameFunction, type Frame } from '../../../../properties/programs/requests/plumbing.ts';
+import {
+  isCallbackOf,
+  isOwn,
+  isSameFunction,
+  type Frame,
+} from '../../../../properties/programs/requests/plumbing.ts';
 import { WINNER, type Case, type Request, type Trial } from '../plan/trial.ts';
 import { renewed } from '../requests/partners.ts';
 import * as cases from '../search/cases.ts';

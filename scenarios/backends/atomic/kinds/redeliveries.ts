@@ -1,7 +1,11 @@
 /** Providers deliver a webhook at least once, so a second delivery of an event must change nothing more. */
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import { common } from '../../../../properties/backends/atomic/areas.ts';
-import { describeTwoSteps, nameOfPair, unreadWords } from '../../../../properties/backends/atomic/findings.ts';
+import {
+  describeTwoSteps,
+  nameOfPair,
+  unreadWords,
+} from '../../../../properties/backends/atomic/findings.ts';
 import { doubledBy } from '../../../../properties/backends/atomic/redelivery.ts';
 import { isNamedAsWebhook } from '../../../../properties/programs/requests/name-hints.ts';
 import { signaturesOf } from '../../../programs/services/clients/signing.ts';

@@ -1,6 +1,10 @@
 /** Tests that two programs which start at once, and may both migrate, leave the same data as in sequence. */
 import { common, isAmong, isExternalService } from '../../../../properties/backends/atomic/areas.ts';
-import { describeTwoSteps, nameOfPair, unreadWords } from '../../../../properties/backends/atomic/findings.ts';
+import {
+  describeTwoSteps,
+  nameOfPair,
+  unreadWords,
+} from '../../../../properties/backends/atomic/findings.ts';
 import { nameIn, type Outcome, type Side } from '../../../../properties/backends/atomic/outcome.ts';
 import { doubledOrLost } from '../../../../properties/backends/atomic/start-ups.ts';
 import { isWrite, type Step } from '../../../../properties/backends/atomic/steps.ts';

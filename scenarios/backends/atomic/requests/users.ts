@@ -1,7 +1,11 @@
 /** Tracks which tokens and ids belong to which user, to resend a request as another user or log in again. */
 import { least } from 'd3-array';
 import { leavesOf } from '../../../../properties/backends/atomic/items.ts';
-import { mayIdentify, mayLogIn, mayNameAccount } from '../../../../properties/programs/requests/name-hints.ts';
+import {
+  mayIdentify,
+  mayLogIn,
+  mayNameAccount,
+} from '../../../../properties/programs/requests/name-hints.ts';
 import { addAt, madeAt } from '../../../../properties/map-entries.ts';
 import { isBefore, type Position, type Request } from '../plan/trial.ts';
 import { fieldsOf, USER, withFields, type Value } from './fields.ts';

@@ -1,6 +1,11 @@
 /** Shared by race tests with two participants: overlapped and serial schedules, and their comparison. */
 import type { Outcome, Side } from '../../../../properties/backends/atomic/outcome.ts';
-import { checkRace, type Order, type Race, type RaceFacts } from '../../../../properties/backends/atomic/race.ts';
+import {
+  checkRace,
+  type Order,
+  type Race,
+  type RaceFacts,
+} from '../../../../properties/backends/atomic/race.ts';
 import { isOfOldRepro } from '../../../../properties/backends/atomic/roles.ts';
 import type { Case, Hold, Request, Trial } from '../plan/trial.ts';
 import type { Hosts } from '../world/hosts.ts';

@@ -4,7 +4,12 @@
  */
 import { common } from '../../../../properties/backends/atomic/areas.ts';
 import type { Step } from '../../../../properties/backends/atomic/steps.ts';
-import { areasIn, certainAreas, namesOfSteps, withAll } from '../../../../properties/backends/atomic/steps.ts';
+import {
+  areasIn,
+  certainAreas,
+  namesOfSteps,
+  withAll,
+} from '../../../../properties/backends/atomic/steps.ts';
 import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
 import { cronAmong, nextRunMs } from '../../../../sim/programs/wire/cron.ts';
 import type { Slots } from '../plan/trial.ts';

@@ -14,7 +14,12 @@ import type {
   Side,
   StepName,
 } from '../../../../properties/backends/atomic/outcome.ts';
-import { type Background, type Sent, isEmptyPoll, ownerOf } from '../../../../properties/backends/atomic/roles.ts';
+import {
+  type Background,
+  type Sent,
+  isEmptyPoll,
+  ownerOf,
+} from '../../../../properties/backends/atomic/roles.ts';
 import type { Step } from '../../../../properties/backends/atomic/steps.ts';
 import type { Fault } from '../../../../sim/faults/faults.ts';
 import type { Resend } from '../../../programs/services/clients/resend.ts';

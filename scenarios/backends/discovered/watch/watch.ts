@@ -1,5 +1,11 @@
 /** Instruments an application, so that `discovered()` can list its routes and see what each request does. */
-import { currentGuest, errorText, type Guest, type Watcher, watchWith } from '../../../../sim/programs/index.ts';
+import {
+  currentGuest,
+  errorText,
+  type Guest,
+  type Watcher,
+  watchWith,
+} from '../../../../sim/programs/index.ts';
 import { Boot } from './adapter.ts';
 import { adapters } from './adapters.ts';
 import { routerFrom } from './frameworks/paths.ts';

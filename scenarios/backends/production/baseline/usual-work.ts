@@ -5,7 +5,12 @@ import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { ProgramsPlan } from '../../../../properties/property.ts';
 import { requestsOf, wholeText, type Request } from '../../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
-import { Activity, keyOf, requestName, type WorkName } from '../../../../properties/programs/services/activity.ts';
+import {
+  Activity,
+  keyOf,
+  requestName,
+  type WorkName,
+} from '../../../../properties/programs/services/activity.ts';
 import type { BackgroundWork, Baseline } from '../../../../properties/baseline.ts';
 import { ErrorLog } from '../../../../properties/programs/services/error-log.ts';
 import { isStarting } from '../../../../properties/backends/health/fault-excuses.ts';

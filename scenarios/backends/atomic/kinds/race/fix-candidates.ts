@@ -1,7 +1,11 @@
 /** Proposes fixes for a race, such as a unique index or a row lock, from its statements and written rows. */
 import { common } from '../../../../../properties/backends/atomic/areas.ts';
 import type { Described } from '../../../../../properties/backends/atomic/findings.ts';
-import { causedSteps, type Outcome, type OwnedStep } from '../../../../../properties/backends/atomic/outcome.ts';
+import {
+  causedSteps,
+  type Outcome,
+  type OwnedStep,
+} from '../../../../../properties/backends/atomic/outcome.ts';
 import type { Race } from '../../../../../properties/backends/atomic/race.ts';
 import { racingSteps } from '../../../../../properties/backends/atomic/racing-steps.ts';
 import { areasIn, isInsert, isWrite, type Step } from '../../../../../properties/backends/atomic/steps.ts';

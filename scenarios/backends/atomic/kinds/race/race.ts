@@ -15,10 +15,21 @@ import {
 } from '../../../../../properties/backends/atomic/outcome.ts';
 import { stepAt } from '../../../../../properties/backends/atomic/own-work.ts';
 import type { Order, Race, RaceFacts } from '../../../../../properties/backends/atomic/race.ts';
-import { A_THEN_B, B_THEN_A, fitsOrder, isHarmful, weightOf } from '../../../../../properties/backends/atomic/race.ts';
+import {
+  A_THEN_B,
+  B_THEN_A,
+  fitsOrder,
+  isHarmful,
+  weightOf,
+} from '../../../../../properties/backends/atomic/race.ts';
 import { racingSteps } from '../../../../../properties/backends/atomic/racing-steps.ts';
 import type { Roles } from '../../../../../properties/backends/atomic/roles.ts';
-import { isWrite, namesOfSteps, withAll, type Step } from '../../../../../properties/backends/atomic/steps.ts';
+import {
+  isWrite,
+  namesOfSteps,
+  withAll,
+  type Step,
+} from '../../../../../properties/backends/atomic/steps.ts';
 import { heartbeat } from '../../../../../sim/heartbeat.ts';
 import type { LeftOutLog } from '../../plan/caps.ts';
 import type { Settings } from '../../plan/options.ts';

@@ -3,7 +3,10 @@ import { resolve } from 'node:path';
 
 export const casesFile = resolve('sim/programs/servers/mongodb/testing/cases.mjs');
 export const casesText = readFileSync(casesFile, 'utf8');
-export const featuresText = readFileSync(resolve('sim/programs/servers/mongodb/testing/features.mjs'), 'utf8');
+export const featuresText = readFileSync(
+  resolve('sim/programs/servers/mongodb/testing/features.mjs'),
+  'utf8',
+);
 
 /** `real-mongodb.long.test.ts` checks that a real MongoDB gives these answers. */
 export const answers = {
