@@ -1,7 +1,7 @@
 /**
  * The supervisor keeps what a platform such as Kubernetes knows of the program of each host: its version, and
  * how far a deployment has come. This outlives crashes. The kernel of the host takes the steps
- * (guest/kernel/replacement.ts).
+ * (programs/kernel/replacement.ts).
  */
 import type { Ports, Process } from '../core/ports.ts';
 import { defined } from './defined.ts';

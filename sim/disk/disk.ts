@@ -26,7 +26,7 @@
  * all of a file is durable that long after its oldest change that no fsync covered, and so is a name. Only a
  * power cut can tell, so write-back needs no event.
  *
- * **Overwritten durable bytes** are the old or the new ones after a power cut: disk-overwrites.ts.
+ * **Overwritten durable bytes** are the old or the new ones after a power cut: overwrites.ts.
  *
  * **An fsync takes time**, drawn from the plan. A fault may stall it for longer than an election. Several may
  * be in flight, and may complete in any order. Every fsync uses the same number of draws, so that a stall
@@ -37,13 +37,13 @@
  * (Rebello and others, "Can Applications Recover from fsync Failures?", ATC 2020). Only bytes that are
  * written again can become durable.
  *
- * **Reads and writes may fail or hang** during a fault: disk-io-faults.ts.
+ * **Reads and writes may fail or hang** during a fault: io-faults.ts.
  *
  * **The disk may be full** (ENOSPC): an append writes what fits, and fails; nothing new can be created. Space
  * returns when the fault ends. With `DiskPlan.freesSpace` it is as on Linux: an empty file needs no room,
  * and a file gives its room back when it is truncated, or has neither a name nor a handle any more.
  *
- * **Durable data may be damaged** on hosts that the plan names: disk-damage.ts. Elsewhere durable bytes never
+ * **Durable data may be damaged** on hosts that the plan names: damage.ts. Elsewhere durable bytes never
  * change, and a name never leads to another file's bytes. Using a handle of an earlier boot throws an error,
  * because that would be a bug of the world.
  */

@@ -1,4 +1,4 @@
-/** The entry point of this folder. Code outside imports nothing else from it. */
+/** The entry point of the simulated Node. Code outside imports nothing else of it. */
 
 /* Run programs. */
 export { Kernel } from './kernel/kernel.ts';

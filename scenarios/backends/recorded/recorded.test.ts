@@ -1,4 +1,4 @@
-/** From the entries of a HAR file to journeys. `cli/backend/record.test.ts` also replays them. */
+/** From the entries of a HAR file to journeys. `cli/backends/record.test.ts` also replays them. */
 import { truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
