@@ -4,12 +4,12 @@
  * vote from another term then shows at the first election that it decides, even if there is no second leader.
  */
 import { checkedCount } from '../checked-count.ts';
+import { inGroup } from '../from-notes/notes.ts';
 import { madeAt } from '../map-entries.ts';
 import type { Property } from '../property.ts';
 import { noMajority, twoLeaders } from './election-findings.ts';
 import { followElections, type Election } from './elections.ts';
 import { Members } from './members/members.ts';
-import { inGroup } from '../from-notes/notes.ts';
 
 /** Checks that a term has one leader, elected by a majority. */
 export const electionSafety: Property = {

@@ -27,21 +27,27 @@ import {
 /** The whole output of a command with one failure fits in so many lines. */
 export const screenLines = 45;
 
-/** Details and steps give way, down to these. */
+/** A failure that is too long loses lines of its proof and steps of its timeline, but keeps so many. */
 const detailsMin = 6;
 const stepsMin = 4;
 
 const roleWeights = { context: 0, proof: 1, legend: 2, wrong: 3, field: 4 } as const;
 
-/** @param room the lines that it may take. It takes more for its message, its conflict or a wrong field */
+/**
+ * @param room the number of lines that the failure should fit in. The message, the expected and observed
+ *   values and the fields of a wrong response are never cut, so they may make it longer
+ */
 export function formatProtocolFailure(violation: ExplainedViolation, room: number, style: Style): string[] {
   const { finding } = violation;
   const timeline = timelineOf(violation) ?? [];
   if (timeline.length === 0) return formatViolation(violation, style);
   const { details = [], detailRoles } = finding;
-  // A timeline has only one step for an event.
-  const untold = finding.evidence.filter(({ text }) => !timeline.some((step) => step.text.includes(text)));
-  const proof = details.length > 0 ? details : evidenceLines(untold, violation).map((line) => line.slice(4));
+  // A timeline has only one step for an event, so it may lack some of the evidence. That is shown above it.
+  const notInTimeline = finding.evidence.filter(
+    ({ text }) => !timeline.some((step) => step.text.includes(text)),
+  );
+  const proof =
+    details.length > 0 ? details : evidenceLines(notInTimeline, violation).map((line) => line.slice(4));
   const format = (proofMax: number, steps: readonly TimelineStep[]): string[] => [
     headLine(violation, style),
     '',

@@ -40,6 +40,7 @@ export const leaders: readonly Scenario[] = [
     workload: mix({ put: 4, get: 4, cas: 1 }),
     faults: [
       // Of ten crashes, four hit the leader, four a leader that was just elected, and two any server.
+      // Half of them are power cuts, which can lose what was written but not synced.
       crashes({ everyMs: [300, 1_500], downMs: [100, 1_200], leader: 0.4, aimedAtElection: 0.4, power: 0.5 }),
     ],
     coverageGoals: [

@@ -20,10 +20,10 @@
 import type { Group } from '../../../core/groups/host.ts';
 import type { Fault, Nemesis } from '../../../sim/faults/faults.ts';
 import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
+import { selectorOf } from '../../../sim/faults/targets.ts';
 import type { DelaySpec, Episode, NetworkPlan } from '../../../sim/plan.ts';
 import { streamOf, type Stream } from '../../../sim/random/random.ts';
 import { faultPhaseField } from '../../../sim/released-names.ts';
-import { selectorOf } from '../../../sim/faults/targets.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { drawClocks, drawNetwork, driftBound } from './conditions.ts';
 import { damagePlanOf } from './disk-plan.ts';
@@ -81,12 +81,12 @@ export function drawPlan(source: PlanSource, seed: number, streams = 'plan'): Sc
   const groups = system.groups?.(stream('groups'), servers);
   if (groups !== undefined) checkGroups(source.name, groups, servers);
 
-  // The atlas is the minority of servers whose disks may be damaged. An episode is one occurrence of a fault.
-  const atlas = drawAtlas(source, stream, servers, groups);
-  const episodes = drawEpisodes(source, seed, stream, servers, clients, atlas);
+  const damageable = drawDamageable(source, stream, servers, groups);
+  // An episode is one occurrence of a fault.
+  const episodes = drawEpisodes(source, seed, stream, servers, clients, damageable);
   // After the faults, only a quorum is healed at first, and it must make progress by itself.
   const phases = stream('phases');
-  const quorum = drawQuorum(servers, groups, clients, atlas, phases);
+  const quorum = drawQuorum(servers, groups, clients, damageable, phases);
   if (quorumUs > 0 && quorum.length < servers + clients) {
     episodes.push(cutOffRest(episodes.length + 1, source, servers + clients, quorum, phases));
   }
@@ -111,12 +111,12 @@ export function drawPlan(source: PlanSource, seed: number, streams = 'plan'): Sc
         fsync: source.fsync ?? wanted.fsync ?? usualFsync,
         ...conditions.disk,
         ...(source.disk === 'reordering' && { reordersNames: true }),
-        ...(atlas.length > 0 && damagePlanOf(system)),
+        ...(damageable.length > 0 && damagePlanOf(system)),
       },
       clocks: drawClocks(servers + clients, drift, conditions, stream('clocks')),
       episodes,
       phases: { ...faultPhaseField(faultPhaseUs), quorumUs, allUs, quorum },
-      ...(atlas.length > 0 && { atlas }),
+      ...(damageable.length > 0 && { atlas: damageable }),
     },
     configuration,
     ...(groups !== undefined && { groups }),
@@ -176,9 +176,9 @@ export function isMinority(
 
 /**
  * The servers whose durable data may be damaged in this run: at least one, and at most a minority of every
- * group; none if no fault damages data.
+ * group; none if no fault damages data. A plan stores them as `atlas`, after TigerBeetle's fault atlas.
  */
-function drawAtlas(
+function drawDamageable(
   source: PlanSource,
   stream: StreamFor,
   servers: number,
@@ -192,25 +192,25 @@ function drawAtlas(
   const random = stream('atlas');
   const order = drawOrder(servers, random);
   const most = random.between(1, spare);
-  const atlas: number[] = [];
+  const damageable: number[] = [];
   for (const host of order) {
-    if (atlas.length < most && isMinority([...atlas, host], servers, groups)) atlas.push(host);
+    if (damageable.length < most && isMinority([...damageable, host], servers, groups)) damageable.push(host);
   }
-  return atlas.sort((a, b) => a - b);
+  return damageable.sort((a, b) => a - b);
 }
 
 /** Draws undamaged servers, as few as possible so that every group still has a majority. */
 function drawServersOfQuorum(
   servers: number,
   groups: readonly Group[] | undefined,
-  atlas: readonly number[],
+  damageable: readonly number[],
   random: Stream,
 ): number[] {
   const order = drawOrder(servers, random);
   if (groups === undefined) {
-    return order.filter((host) => !atlas.includes(host)).slice(0, (servers >>> 1) + 1);
+    return order.filter((host) => !damageable.includes(host)).slice(0, (servers >>> 1) + 1);
   }
-  const away = [...atlas];
+  const away = [...damageable];
   for (const host of order) {
     if (!away.includes(host) && isMinority([...away, host], servers, groups)) away.push(host);
   }
@@ -225,10 +225,10 @@ function drawQuorum(
   servers: number,
   groups: readonly Group[] | undefined,
   clients: number,
-  atlas: readonly number[],
+  damageable: readonly number[],
   random: Stream,
 ): number[] {
-  const quorum = drawServersOfQuorum(servers, groups, atlas, random).sort((a, b) => a - b);
+  const quorum = drawServersOfQuorum(servers, groups, damageable, random).sort((a, b) => a - b);
   for (let client = 0; client < clients; client += 1) {
     const healed = random.below(4) !== 0;
     if (healed || client === 0) quorum.push(servers + client);
@@ -242,7 +242,7 @@ function drawEpisodes(
   stream: StreamFor,
   servers: number,
   clients: number,
-  atlas: readonly number[],
+  damageable: readonly number[],
 ): Episode[] {
   const episodes: Episode[] = [];
   for (const [position, nemesis] of source.nemeses.entries()) {
@@ -253,7 +253,7 @@ function drawEpisodes(
       clients,
       ...faultPhaseField(faultPhaseUs),
       random,
-      atlas,
+      atlas: damageable,
       services: system.services,
       seed,
     };

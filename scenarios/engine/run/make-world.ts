@@ -3,8 +3,8 @@ import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Process } from '../../../core/ports.ts';
 import { isError } from '../../../core/text/realms.ts';
 import { plainCodec } from '../../../sim/digest.ts';
-import { hostName } from '../../../sim/plan.ts';
 import { selectorOf } from '../../../sim/faults/targets.ts';
+import { hostName } from '../../../sim/plan.ts';
 import { World, type WorldSpec } from '../../../sim/world.ts';
 import { awayLimits, knownFaults } from '../author/faults.ts';
 import { isOwnProtocol } from '../author/own-protocol.ts';
@@ -46,11 +46,13 @@ export function worldSpecOf(
     plan.world.episodes.some(({ target }) => selectorOf(target) !== null) ||
     scenario.faults.some(({ restartSelectors = [] }) => restartSelectors.length > 0);
   const selectors = isAimed ? system.selectors?.(groups) : undefined;
+  // A recorder keeps the run for its timeline. A scout watches it for `stormglass explore`.
   const listener = recorder ?? options.scout;
   const hasListeners = [selectors, listener, options.onObservation, revival].some(Boolean);
   const hearsProtocol = scenario.properties.some((property) => property.hearsProtocol === true);
   const show = (observation: Observation, envelope: Envelope): void =>
     observe(observation, envelope, observation.kind);
+  // After each step of a user's protocol, the recorder and the invariants get the state of its process.
   const showsSteps = callingBoth(recorder?.stepped.bind(recorder), options.onStep);
   const showsStates = !scenario.properties.some((property) => property.readsStates === true)
     ? undefined
@@ -77,6 +79,7 @@ export function worldSpecOf(
     runtime: leakDetector,
     scout: options.scout,
     selectors,
+    // A tap turns the messages between hosts into observations, for the properties that check messages.
     tap: system.tap?.(show),
     tapFromStart: hearsProtocol ? system.protocolTap?.(show, plan.configuration) : undefined,
     decisions: [...(plan.decisions ?? []), ...(options.decisions ?? [])],
@@ -97,6 +100,7 @@ export function worldSpecOf(
     onSend: callingBoth(recorder?.sent.bind(recorder), options.onSend),
     onStep: isOwnProtocol(system) ? callingBoth(showsSteps, showsStates) : undefined,
     detail: recorder,
+    // Programs then keep what only a reader needs, such as the lines that made their requests.
     isTold: recorder !== undefined,
     onNote: recorder?.observe.bind(recorder),
   };

@@ -7,15 +7,15 @@ import type { Finding } from '../../../properties/finding.ts';
 import { checkNumbers, checkSeed } from '../author/check-numbers.ts';
 import { runtimeOf } from '../author/runtime-of.ts';
 import type { Scenario } from '../author/scenario.ts';
-import { withProgressDecided } from './second-runs/ask-again.ts';
 import { Checkers } from './checkers.ts';
 import { isolated } from './leak-detector.ts';
-import { withLostFolders } from './second-runs/lost-folders.ts';
 import { makeWorld } from './make-world.ts';
 import { propertiesFor } from './properties-for.ts';
 import { timelineOptions, wantsTimeline, withReleasedOptions } from './released-names.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
 import { runToEnd } from './run-to-end.ts';
+import { withProgressDecided } from './second-runs/ask-again.ts';
+import { withLostFolders } from './second-runs/lost-folders.ts';
 import { hasSecondRuns, withSecondRuns } from './second-runs/second-runs.ts';
 import type { Run } from './system-runtime.ts';
 import { whatLedTo, type LedTo } from './what-led-to.ts';
@@ -37,20 +37,12 @@ export function runSeed(scenario: Scenario, seed: number, options: RunOptions = 
   const plan = options.plan ?? scenario.plan(seed);
   const run = { scenario, seed, plan, options };
   const { secondRuns = asksOnlyForVerdict(options) } = options;
+  // Most seeds take one `runOnce`. The wrapper repeats a failing run only if a power cut has removed a file
+  // whose folder the program had not synced, to see whether that is the cause.
   return withLostFolders(run, { isOfSeed: secondRuns, run: secondRuns ? runForVerdict : runOnce, explain });
 }
 
-function runForVerdict(run: Run): SeedResult {
-  const result = hasSecondRuns(run.scenario) ? withSecondRuns(run, runOnce) : runOnce(run);
-  return withProgressDecided(run, result, runOnce);
-}
-
-/** Other options mean one particular run. Their caller could make no sense of the finding of another one. */
-function asksOnlyForVerdict(options: RunOptions): boolean {
-  const ofVerdict = [...timelineOptions, 'findIsolation', 'onProgress', 'eachSecond'];
-  return Object.entries(options).every(([name, value]) => value === undefined || ofVerdict.includes(name));
-}
-
+/** One run from its start to its result. */
 function runOnce(run: Run): SeedResult {
   const { scenario, options } = run;
   // Ordinary Node programs bring a runtime. Synchronous processes, such as the Raft core, need none.
@@ -69,6 +61,21 @@ function runOnce(run: Run): SeedResult {
     if (violation === undefined || !wantsTimeline(options)) return result;
     return { ...result, ...whatLedTo(run, violation) };
   });
+}
+
+/** A run that passes may be followed by others, such as one with the faults that finish a near miss. */
+function runForVerdict(run: Run): SeedResult {
+  const result = hasSecondRuns(run.scenario) ? withSecondRuns(run, runOnce) : runOnce(run);
+  return withProgressDecided(run, result, runOnce);
+}
+
+/**
+ * Any other option, such as a plan or a recorder, asks for one particular run. Its caller could make no sense
+ * of a finding from a second run.
+ */
+function asksOnlyForVerdict(options: RunOptions): boolean {
+  const ofVerdict = [...timelineOptions, 'findIsolation', 'onProgress', 'eachSecond'];
+  return Object.entries(options).every(([name, value]) => value === undefined || ofVerdict.includes(name));
 }
 
 /**
