@@ -1,4 +1,15 @@
-/** The plain data of a report card, which its checkers, the stored results and the reports share. */
+/**
+ * The plain data of a *report card*, which its checkers, the stored results and the reports share.
+ *
+ * A card is a table that shows how a user's lock, election or barrier behaves. Each *row* is a kind of fault,
+ * and each *column* is a promise, such as mutual exclusion. A broken promise is a *limit* if even a correct
+ * lock of that kind could have broken it, as when a holder is paused beyond its lease. Otherwise it is a
+ * *mistake* of the library.
+ *
+ * A run is either a *sample*, with random faults, or a *script*, which injects one fault at one *step* of the
+ * library, such as its GET. A script's *scene* is its sequence of calls, without the fault. A *record* is the
+ * key, file or table in which the library stores the lock.
+ */
 
 export const cardColumns = ['exclusion', 'fencing', 'early', 'generations', 'progress', 'errors'] as const;
 export type CardColumn = (typeof cardColumns)[number];
@@ -16,10 +27,12 @@ export const cardProperties: { readonly [Column in CardColumn]: string } = {
 /** The columns whose failure lets a caller in, or through a barrier, that should have waited. */
 export const safetyColumns: readonly CardColumn[] = ['exclusion', 'early', 'generations'];
 
-/** The property that reports limits. Only the repro of a limit stops at one. */
+/** The id of the property that reports limits. It stops a run only when the repro of a limit is replayed. */
 export const CARD_LIMITS = 'card-limits';
 
-/** With fewer runs in which its fault hit, a cell of samples is not checked. */
+/**
+ * A cell in a row of samples passes only after this many runs have tested it, with the row's fault if any.
+ */
 export const CARD_RUNS_MIN = 5;
 
 export function isOfCard({ property }: { readonly property: string }): boolean {
@@ -35,7 +48,10 @@ export interface CardLayout {
   readonly waitBound?: string | undefined;
   /** Set for a semaphore. */
   readonly permits?: number | undefined;
-  /** A row with `scripts` has a scripted run for each of those. The runs of the others are random samples. */
+  /**
+   * A row with `scripts` has one run for each script. Those are faults of workers at each step (`steps`), or
+   * faults of servers (`outages`). The other rows have samples.
+   */
   readonly rows: readonly {
     readonly id: string;
     readonly title: string;
@@ -92,8 +108,14 @@ export interface SeenLimit extends CardLimit {
 }
 
 /**
- * The kinds of runs that show a mistake, from the one that explains it best. A `calm-scene` has no fault. A
- * `sample` cannot tell which of its faults mattered, and neither can a script whose scene fails without one.
+ * The kinds of run that can show a mistake, beginning with the one that explains it best. A report prefers
+ * the earliest kind.
+ *
+ * - `calm-scene`: a scripted run that has had no fault.
+ * - `pause`, `other-fault`: a script whose fault began at a known step.
+ * - `calm-sample`: a sample that has had no fault.
+ * - `sample`: a run that cannot tell which fault mattered. That includes a script whose scene also fails
+ *   without its fault.
  */
 export const witnesses = ['calm-scene', 'pause', 'other-fault', 'calm-sample', 'sample'] as const;
 export type Witness = (typeof witnesses)[number];
@@ -105,32 +127,36 @@ export interface CardCause {
   /** The key of the step that has destroyed the record of a holder. */
   readonly harm?: string;
   /**
-   * The key of a step that may have done so. A sample belongs to the finding that names it, if there is one.
+   * The key of a step that may have destroyed such a record. If another run proves that this step does, both
+   * runs belong to one finding.
    */
   readonly suspect?: string;
-  /** The key of the step that has last written the record which keeps the callers of a stall out. */
+  /**
+   * For callers that wait while nobody works: the key of the step that last wrote the record in their way.
+   */
   readonly blocker?: string;
   /** The cause for the card's verdict: `because the DEL (lock.js:44) deletes the lock of another caller`. */
   readonly gist?: string;
   /** The two steps between which the fault of a script began. */
   readonly steps?: readonly string[];
   /**
-   * The holders overlap only half a lease or more after the last had entered, so it is no race between them.
+   * Whether the second holder entered half a lease or more after the first. If so, the two did not race for a
+   * free lock.
    */
   readonly isLate: boolean;
   readonly isScripted: boolean;
-  /** Up to 0.8.0, this file was the place of every mistake, and so a part of its fingerprints. */
+  /** The adapter's file. The fingerprints in known findings of 0.8.0 contain it, and must still match. */
   readonly adapter: string;
 }
 
-/** Whether the run has shown more of the cause than that something is wrong. */
+/** Whether the run points to a cause, such as a command or a step, and does not merely show a failure. */
 export function namesItsCause({ witness, harm, blocker }: CardCause): boolean {
   return (harm ?? blocker) !== undefined || (witness !== 'sample' && witness !== 'calm-sample');
 }
 
 /** The section of a result's counters that counts runs by cell. */
 export const CARD_SECTION = 'card';
-/** In that section: the writes with an old token that the resource of the harness has refused. */
+/** A counter in that section: the writes that a resource would have refused for their old fencing token. */
 export const REFUSED_WRITES = 'refused writes';
 
 export function cellKey(
@@ -153,7 +179,7 @@ export function rowKey(row: string): string {
 /** The section that lists every script of a card, and counts its runs. */
 export const SCRIPTS_SECTION = 'card-scripts';
 
-/** `runs` is listed for each script, also if it has not run. */
+/** Each script has a counter `runs`, even if it is 0, so that a report can name those that have not run. */
 export type ScriptOutcome = 'runs' | `${CardColumn} ${'checked' | 'mistake' | 'limit'}`;
 export type ScriptCount = readonly [row: string, script: string, outcome: ScriptOutcome];
 
@@ -170,13 +196,14 @@ export function longestKey(row: string, us: number): string {
 }
 
 /**
- * The sections that count the runs of a row by their longest time of each kind. In a `wait`, a healthy caller
- * waited while nobody worked. In an `overlap`, too many were inside that had no signal of a loss.
+ * The sections that count the runs of a row by their longest wait and their longest overlap. In a `wait`, a
+ * caller that no fault had hit waited while nobody worked. In an `overlap`, more callers were inside than the
+ * lock allows, not counting those whose abort signal had fired.
  */
 export const timeSections = { wait: 'card-waits', overlap: 'card-overlaps' } as const;
 export type CardTime = keyof typeof timeSections;
 
-/** The time is in milliseconds with two digits, rounded up, so that only no time at all is 0. */
+/** The key has the time in milliseconds, rounded up to two significant digits, so only zero becomes 0. */
 export function timeKey(row: string, us: number): string {
   const ms = Math.ceil(us / 1_000);
   const step = Number(`1e${Math.max(0, String(ms).length - 2)}`);

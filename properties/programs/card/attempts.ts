@@ -1,9 +1,13 @@
-/** Tells callers that are refused again and again from those that sleep, by the commands they repeat. */
+/**
+ * Tells a caller that keeps trying to take a lock from one that sleeps between two attempts. A long sleep can
+ * explain a long wait, but repeated refusals of a free lock cannot. We do not know where a library's attempt
+ * begins or ends, so we look at which commands a call has sent more than once.
+ */
 import { madeAt } from '../../map-entries.ts';
 import type { Call } from './calls.ts';
 import type { Command, RecordListener } from './record-uses.ts';
 
-/** When a call has sent one command for the last time, and before that. −Infinity: it has sent it once. */
+/** The last two times at which a call sent one command. `beforeUs` is −Infinity if it sent it only once. */
 interface Sent {
   readonly lastUs: number;
   readonly beforeUs: number;

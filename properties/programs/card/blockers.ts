@@ -1,11 +1,15 @@
-/** Traces a wait to its cause: who has the record that keeps the callers out, and which command wrote it. */
+/**
+ * Finds out why callers wait for a lock although nobody works in it. The *blocker* is a record (a key, a file
+ * or a table) or an open transaction that another call has left in their way. A report names the command that
+ * wrote it, such as a renewal that went on after the release.
+ */
 import type { Call } from './calls.ts';
 import { recordId, type Command, type RecordListener, type RecordUse } from './record-uses.ts';
 import { isOfRelease } from './step-keys.ts';
 
 /** A record or a transaction of a call that does not work. */
 export interface Blocker {
-  /** Undefined: the call has an open transaction, whose first statement is `first`. */
+  /** Undefined if the blocker is an open transaction. `first` is then its first statement. */
   readonly record?: Pick<RecordUse, 'kind' | 'name'>;
   /** The first and the last command of the call that have written the record. */
   readonly first: Command;
@@ -15,7 +19,7 @@ export interface Blocker {
 interface Written extends Required<Blocker> {
   /** The last time at which a command has shown that it exists. */
   seenUs: number;
-  /** False if a release has left it behind, as it does with the number of the next ticket. */
+  /** Whether the record claims the lock. What a release writes, such as the next ticket number, does not. */
   readonly isClaim: boolean;
 }
 
@@ -42,7 +46,9 @@ export class Blockers implements RecordListener {
       const isOwn = known?.first.call === command.call && change !== 'creates';
       const first = isOwn ? known.first : command;
       if (!isOfRelease(command.step)) this.#claims.add(command.label);
-      // A late renewal is known by its step, or in a run without learnt steps, by coming after the return.
+      // A renewal that arrives after the release is still a claim. Usually, its step shows that it is a
+      // renewal. If the library's steps are not known yet, we take a command for one if it has claimed the
+      // lock before, and now arrives after its call has returned.
       const isClaim =
         !isOfRelease(command.step) || (command.call.hasSettled && this.#claims.has(command.label));
       this.#written.set(id, { record: { kind, name }, first, last: command, seenUs: command.atUs, isClaim });
@@ -56,9 +62,10 @@ export class Blockers implements RecordListener {
   }
 
   /**
-   * Undefined: the run does not show one. That is so for a value that all callers write, such as a queue.
+   * Returns the blocker, or undefined if the run shows none. For example, a queue to which the waiting
+   * callers write themselves belongs to no other call.
    * @param waiting the callers that are kept out
-   * @param sinceUs a record that nobody has seen since then may have expired
+   * @param sinceUs a record that no command has seen since then is ignored, because it may have expired
    * @param isAway whether a fault keeps this call from ending its transaction
    */
   of(waiting: readonly Call[], sinceUs: number, isAway: (call: Call) => boolean): Blocker | undefined {

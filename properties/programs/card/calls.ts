@@ -1,16 +1,19 @@
 /**
- * The calls of a user's lock, as the checkers of its report card see them. Times are virtual microseconds.
+ * The calls of a user's lock, as the checkers of its report card see them. Stormglass calls the user's
+ * *adapter*, `withLock(name, work)`, and supplies `work` itself. A call is *inside* the lock while its work
+ * runs. If the adapter ends without running the work, Stormglass tries again as part of the same call. Times
+ * are in virtual microseconds.
  */
 import type { Envelope, Observation, ObservationOf } from '../../../core/observe.ts';
 import type { Evidence } from '../../finding.ts';
 
-/** A call is open from its first try until the adapter has returned after the work. */
+/** A call is *open* from its first attempt until the adapter has returned after the work. */
 export interface Call extends Omit<ObservationOf<'cardAsked'>, 'kind'> {
   readonly host: number;
   readonly firstAskedUs: number;
-  /** The start of its latest try. */
+  /** The start of its latest attempt. */
   askedUs: number;
-  /** The error of its latest try that ended without the work; empty if that just returned. */
+  /** The error of its latest attempt that did not run the work, or empty if that attempt just returned. */
   refusal: string | null;
   hold: Hold | null;
   /** Set while its work waits for a nested call. */
@@ -24,7 +27,7 @@ export interface Call extends Omit<ObservationOf<'cardAsked'>, 'kind'> {
 export interface Hold {
   readonly call: Call;
   readonly enteredUs: number;
-  /** By name: the earliest time at which its lease can have begun. */
+  /** By the name of the lock: the earliest time at which its lease can have begun. */
   readonly grantsUs: ReadonlyMap<string, number>;
   /** The servers that are known to have granted it the lock. */
   grantedBy: readonly number[];
@@ -32,7 +35,7 @@ export interface Hold {
   /** Infinity while it is inside. The death of its process ends a hold, too. */
   leftUs: number;
   readonly hasSignal: boolean;
-  /** When the lock said that it was lost; Infinity: it has not. */
+  /** When the library told the holder that it had lost the lock, as by its signal. Infinity if it has not. */
   toldUs: number;
   threw: boolean;
 }

@@ -1,4 +1,12 @@
-/** Follows the calls of one run, and asks the rules at each step. All state of a card's checkers is here. */
+/**
+ * Follows one run of a report card, which tests a user's lock, election or barrier under faults. This class
+ * holds the state of the run: its calls, its holders and its faults (`troubles`). At each observation, it
+ * asks the rules in the neighbouring files for a `Verdict`, and passes that on to the card's cells.
+ *
+ * A verdict with an `excuse` is a *limit*, which even a correct lock has. One without is a *mistake*. A run
+ * is either a random *sample*, or a *script*, which aims one fault at one step of the library (`aim`). A
+ * *stall* is a time in which callers wait although nobody works.
+ */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import {
   CARD_SECTION,
@@ -123,7 +131,10 @@ export class CardWatch implements Watch, Waits {
     };
   }
 
-  /** Times the state that lasts until each of these observations, and the state that begins with it. */
+  /**
+   * Wraps these handlers so that waits and overlaps are timed. `#look` checks the state that has lasted until
+   * an observation, and `#update` notes the state that begins with it.
+   */
   #timed(changes: Handlers): Handlers {
     const onEach = (handler: (nowUs: number) => void): Handlers =>
       Object.fromEntries(
@@ -167,9 +178,10 @@ export class CardWatch implements Watch, Waits {
     this.#context.count(timeSections.wait, timeKey(row.id, this.#longWaits.longestUs));
     this.#context.count(timeSections.overlap, timeKey(row.id, this.#signals.longestUs));
     if (!this.#trial.counts) return;
-    // Rivals that are kept out check a script as well as those that get in.
+    // A script counts for every column, even if no second caller got in: keeping the others out during the
+    // fault is just what the lock should do.
     const columns = aim === undefined ? [...this.#tried] : cardColumns;
-    // One holder too many can show only if the rivals are able to take all permits.
+    // A semaphore can admit one holder too many only if the script's other callers can take all permits.
     const isNeverFull = this.terms.permits > 1 && aim?.step !== undefined && !aim.fills;
     for (const column of columns) if (column !== 'exclusion' || !isNeverFull) this.cells.checked(column);
     const longestUs = this.#trial.longestUs(this.holds, at);
@@ -296,7 +308,7 @@ export class CardWatch implements Watch, Waits {
   }
 
   #stuck(stuck: ObservationOf<'cardStuck'>, nowUs: number): void {
-    // A semaphore that never gives out all its permits has lost none.
+    // If the callers could not take all permits even without the fault, this shows no lost permit.
     if (stuck.goal === 'all-permits' && this.#run.aim?.fills !== true) return;
     if (!this.#hasStalled) this.#report(stuckOf(stuck, nowUs, this, hostNamer(this.#context)));
   }
@@ -326,7 +338,7 @@ export class CardWatch implements Watch, Waits {
     if (!isInside(hold)) this.open.delete(call);
     if (error === null || hold.threw) return;
     this.#report(rejectionOf(hold, error, nowUs, this));
-    // A library without a signal tells of a loss in this way.
+    // A library without an abort signal reports a lost lock by rejecting, so the holder now knows of it.
     this.#told(id, nowUs);
   }
 
@@ -366,7 +378,8 @@ export class CardWatch implements Watch, Waits {
     // An adapter with a wrong address or a typing error looks the same as a lock that admits nobody.
     // But if a script has a step to aim at, an earlier run has shown that the adapter works.
     const hasNeverWorked = !this.hasWorked && this.#trial.step === undefined;
-    // A wait that has passed its own bound has the better description, because that was made sooner.
+    // If `#longWaits` has already found this wait too long, its verdict is the better one, because it looked
+    // for the cause sooner. So the stall is not reported again.
     const isKnown = this.#longWaits.isBeyondBound;
     const overdue = this.#longWaits.giveUp(nowUs);
     if (hasNeverWorked) return this.#neverWorked();

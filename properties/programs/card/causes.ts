@@ -1,4 +1,14 @@
-/** Names the cause of a mistake: the step at which a script's fault began, and the command that did harm. */
+/**
+ * Adds the cause to a mistake that a report card has found in a user's lock. It can name three things:
+ *
+ * - The *step* of the library at which a scripted run (a *script*) injected its fault: "caller 1 was paused
+ *   between GET and DEL".
+ * - The *harm*, which is a command that destroyed another holder's key: "its DEL deleted the lock of caller
+ *   3".
+ * - The *blocker*, which is a key or a transaction that keeps waiting callers out.
+ *
+ * Reports also use these facts to merge the failures of many runs into one finding.
+ */
 import type { CardCause, Witness } from '../../data/card.ts';
 import type { Violation } from '../../finding.ts';
 import { reworded } from '../../former-messages.ts';
@@ -28,7 +38,11 @@ export function signatureOf(rule: string | undefined, harm: CardCause['harm']): 
   return JSON.stringify([rule, harm]);
 }
 
-/** @param holds those that overlap. The last one is entering */
+/**
+ * Whether the last holder entered half a lease or more after the one before it. If so, the two did not race
+ * for a free lock.
+ * @param holds the holders that overlap, of which the last one is entering
+ */
 export function isLate(holds: readonly Hold[], { unitUs }: Terms): boolean {
   const [entering, before] = holds.toReversed();
   return (
@@ -36,14 +50,14 @@ export function isLate(holds: readonly Hold[], { unitUs }: Terms): boolean {
   );
 }
 
-/** A script only sets the stage for these. At whichever step its fault begins, the mistake is the same. */
+/** These rules fail in the same way at whichever step the fault begins, so their findings name no step. */
 const OF_NO_STEP = ['silent-signal', 'needs-all-servers'];
 
 export function withCause(violation: Violation, circumstances: Circumstances): Violation {
   const { run, blocker, isCalm, adapter } = circumstances;
   const harm = circumstances.harm?.isSure === true ? circumstances.harm : undefined;
   const suspect = harm === undefined ? circumstances.harm : undefined;
-  // The first seed knows no lines yet, so its stall leaves the naming of the cause to a later seed.
+  // Seed 1 runs before the library's source lines are learnt, so only a later seed names the blocker.
   const blocking = run.lines === undefined ? undefined : blocker?.last.step;
   const culprit = harm?.command.step ?? blocking;
   const line = culprit === undefined ? undefined : run.lines?.[culprit];
@@ -82,7 +96,7 @@ export function withCause(violation: Violation, circumstances: Circumstances): V
   };
 }
 
-/** The cause in a few words, which go on from the harm that the mistake does. */
+/** Returns the cause as a clause that can follow the failure: "There are two holders at once, because …". */
 function gistOf(
   harm: Harm | undefined,
   blocker: Blocker | undefined,

@@ -1,4 +1,8 @@
-/** Passes each verdict to the property of its column, and counts the runs of each cell. */
+/**
+ * Turns the verdicts of one run into findings, and into the counts from which a report card is drawn. A
+ * *cell* of the card is one row (a kind of fault) and one column (a promise of the lock, with a property of
+ * its own). A run counts at most once for each outcome of a cell: checked, mistake or limit.
+ */
 import {
   CARD_SECTION,
   cardProperties,
@@ -18,7 +22,10 @@ import type { Blocker } from './blockers.ts';
 import type { Hold } from './calls.ts';
 import type { CardRow, CardRun } from './run-facts.ts';
 
-/** Something that should not happen. It is a mistake unless it has an excuse, which makes it a limit. */
+/**
+ * A broken promise. It is a *mistake* of the library, unless `excuse` names a reason why a correct lock could
+ * have broken it, too. Then it is a *limit*.
+ */
 export interface Verdict extends Violation {
   readonly column: CardColumn;
   readonly excuse: LimitCause | null;
@@ -29,16 +36,20 @@ export interface Verdict extends Violation {
 export interface Traces {
   /** The holders that overlap. */
   readonly holds?: readonly Hold[];
-  /** What keeps the callers of a stall out. */
+  /** For callers that wait while nobody works: the key or the transaction that keeps them out. */
   readonly blocker?: Blocker | undefined;
-  /** Whether the callers of a stall have woken by themselves, and have then got in at once. */
+  /** Whether those callers were only asleep: one woke up by itself, and got the lock at once. */
   readonly haveOverslept?: boolean;
 }
 
 /** Adds the cause to a mistake. */
 type Explain = (violation: Violation, traces: Traces) => Violation;
 
-/** All samples have long work, so that faults meet renewals. Its own limit would hide those of the faults. */
+/**
+ * Whether this limit belongs to the row "long work", and not to the run's own row. Random runs with faults
+ * also have work that outlasts the lease, so that faults can hit renewals. If the resulting overlaps counted
+ * there, every row would show that limit, whatever its fault does.
+ */
 export function isOfOtherRow(cause: LimitCause | null, { needs }: CardRow): boolean {
   return (cause === 'long-work' || cause === 'late-start') && needs === 'fault';
 }
@@ -52,7 +63,10 @@ export class Cells {
   readonly #counted = new Set<string>();
   /** The rules that the run has broken. Only the first breach of each is reported. */
   readonly #broken = new Set<string>();
-  /** After a mistake of safety, the library's records are wrong, and any later failure may follow from it. */
+  /**
+   * Set after a mistake such as two holders. The library's stored state is wrong from then on, so later
+   * failures may be mere consequences, and are not reported.
+   */
   #isUnsafe = false;
   /** The columns in which something went wrong that this run does not report. It has not passed them. */
   readonly #inDoubt = new Set<CardColumn>();
@@ -73,7 +87,7 @@ export class Cells {
       return;
     }
     this.#broken.add(rule);
-    // A silent signal leaves the records as they should be.
+    // An abort signal that fails to fire corrupts no stored state, so later failures are still reported.
     this.#isUnsafe ||= safetyColumns.includes(column) && violation.rule !== 'silent-signal';
     this.#count(column, 'mistake');
     this.#countOnce(CARD_SECTION, ruleKey(this.#run.row.id, column, violation.rule ?? ''));

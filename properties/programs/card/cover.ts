@@ -1,6 +1,10 @@
 /**
- * The rule that tells a mistake from a limit. A holder is *covered* while any correct lock of the stated kind
- * would certainly still be its own. Whatever is in doubt ends the cover, and so accuses nobody.
+ * Decides whether two holders at once are a *mistake* of the user's lock, or a *limit* that any lock of the
+ * stated kind has. A holder is *covered* for as long as a correct lock would certainly still belong to it.
+ * For example, with a lease of 2 s that is not renewed, it is covered until just under 2 s after its grant.
+ *
+ * An overlap of covered holders is a mistake. A *lapse* is a time at which the cover ends, with its reason.
+ * Whatever is in doubt ends the cover, so that a correct library is not blamed.
  */
 import { limitCauses, type LimitCause } from '../../data/card.ts';
 import type { Call, Hold } from './calls.ts';
@@ -9,11 +13,20 @@ import { feltByHolder } from './minority.ts';
 import type { Terms } from './terms.ts';
 import { hindranceOf, type Trouble, type Troubles } from './troubles.ts';
 
-/** Servers round deadlines to milliseconds, and libraries such as Redlock keep 1 % back for drift. */
+/**
+ * The share of a lease that is certain. Servers round deadlines to milliseconds, and libraries such as
+ * Redlock keep 1 % back for clock drift.
+ */
 const SURE_SHARE = 0.98;
-/** A session is kept alive at least twice in each lease, so almost half of one is left at any grant. */
+/**
+ * The share of a renewed lease that is certainly left at a grant. The lease may belong to an older session,
+ * but we assume that a session is renewed at least twice in each lease.
+ */
 const LEFT_OF_SESSION = 0.45;
-/** Clients take up to a second to connect again, and a renewal is due after half a lease at the latest. */
+/**
+ * With a lease of at least this length, a library has time to repeat a lost renewal. A renewal is due after
+ * half a lease at the latest, and clients take up to a second to reconnect.
+ */
 const RECONNECTS_WITHIN_LEASE_US = 2_000_000;
 
 export interface Run {
@@ -30,7 +43,7 @@ export interface Lapse {
   readonly cause: LimitCause;
 }
 
-/** The longest time between a library's look at its clock and the grant of that same try, without a fault. */
+/** How long one attempt to take the lock may last without a fault, from reading the clock to the grant. */
 export function tryUs({ unitUs }: Terms): number {
   return 50_000 + unitUs / 10;
 }
@@ -52,7 +65,8 @@ export function earliestGrantUs(call: Call, name: string, nowUs: number, run: Ru
   const spans = run.holds
     .filter((other) => other.leftUs > call.askedUs && competes(call, other.call, name))
     .map((other) => {
-      // Otherwise nobody would be covered while a clock is wrong, and the clock could never be named.
+      // Jumps of clocks are ignored here. Otherwise, no holder would be covered while a clock is wrong, so
+      // each later grant would seem early, and the overlap would be blamed on the lease instead of the clock.
       const lapses = lapsesOf(other, name, run).filter(({ cause }) => !cause.endsWith('-clock'));
       return { fromUs: other.enteredUs, toUs: Math.min(untilUs, other.leftUs, firstOf(lapses)) };
     });
@@ -64,14 +78,14 @@ export function earliestGrantUs(call: Call, name: string, nowUs: number, run: Ru
   return Math.max(call.askedUs, Math.max(fullUs, wroteUs) - tryUs(run.terms));
 }
 
-/** Infinity: nothing so far ends its cover. */
+/** Returns when the holder's cover ends, or Infinity if nothing so far ends it. */
 export function coveredUntilUs(hold: Hold, name: string, run: Run): number {
   return firstOf(lapsesOf(hold, name, run));
 }
 
 /**
- * Without any fault, nothing but the library can make a lease begin long before the work. So a holder has a
- * right to the lock for all work that is shorter than the lease, whenever the grant was.
+ * Whether the holder must still have the lock, whenever its grant was. In a run without faults, only the
+ * library can make a lease begin long before the work. So work that is shorter than the lease must be safe.
  */
 export function isOwedLease({ call, enteredUs }: Hold, nowUs: number, { terms, troubles }: Run): boolean {
   if (troubles.all.length > 0) return false;
@@ -85,7 +99,7 @@ export function mayHaveExpiredBy(us: number, hold: Hold, name: string, run: Run)
   return lapsesOf(hold, name, run).some(({ cause, fromUs }) => cause === 'late-start' && fromUs <= us);
 }
 
-/** Null: all these holders are covered now, under each of these names. */
+/** Returns why a correct lock may have been lost by now, or null if all these holders are still covered. */
 export function whyUncovered(
   holds: readonly Hold[],
   names: readonly string[],
@@ -93,7 +107,7 @@ export function whyUncovered(
   run: Run,
 ): LimitCause | null {
   const lapses = holds.flatMap((hold) => names.flatMap((name) => lapsesOf(hold, name, run)));
-  // A clock comes late in this order, so it is only named if nothing else explains the run.
+  // `limitCauses` lists the clocks after pauses, partitions and lost data, so those are named first.
   return (
     limitCauses.find((cause) => lapses.some((one) => one.cause === cause && one.fromUs <= nowUs)) ?? null
   );
@@ -107,7 +121,8 @@ function lapsesOf(hold: Hold, name: string, run: Run): readonly Lapse[] {
   const grantUs = hold.grantsUs.get(name) ?? hold.call.askedUs;
   const felt = feltByHolder(hold, grantUs, run);
   const isExcused = felt.some(({ fromUs }) => fromUs <= hold.toldUs);
-  // The timer of a signal cannot run while its process stands still.
+  // With `signalsInTime`, a holder is covered until its signal aborts. But a paused process cannot run the
+  // timer that aborts it, so the promise holds only for a holder that was not paused.
   const isAwake = felt.every(
     ({ effect, isOfServer }) => isOfServer || (effect !== 'pause' && effect !== 'delay'),
   );
@@ -128,7 +143,7 @@ function endsOfLease(hold: Hold, grantUs: number, felt: readonly Trouble[], term
     const cause = hindranceOf(one);
     return cause === null ? [] : [{ fromUs: one.fromUs, cause, effect: one.effect }];
   });
-  // Such a lock may live in a connection. A pause does not end one.
+  // A lock without a lease may be tied to a connection, which any of these faults but a pause can end.
   if (ttlUs === Infinity) return hindrances.filter(({ cause }) => cause !== 'pause');
   // A renewed lease may belong to a session that is older than the grant.
   const leaseEndUs = renews
@@ -161,7 +176,7 @@ function losses(grantUs: number, run: Run): readonly Lapse[] {
   });
 }
 
-/** A lock that is granted later is safe from this loss. */
+/** Returns until when lost data or a clock's jump endangers new grants. A later grant is safe from it. */
 function lastsUntilUs({ toUs }: Trouble, cause: LimitCause, { terms, holds }: Run): number {
   // After a failover, clients may use two masters for a long time.
   if (cause === 'server-forgot' && terms.failsOver) return Infinity;

@@ -1,6 +1,10 @@
 /**
- * Decides about crashes and rejections. A try that rejects before its work is neither a mistake nor a limit,
- * because the lock may be busy or out of reach. The harness tries again, so `stalls.ts` sees if that lasts.
+ * Checks that no worker process crashes, and that no call of a user's lock rejects after its work has begun.
+ * Either is a *mistake* of the library, unless the holder may have lost the lock. Then the verdict has an
+ * `excuse`, and the report card shows it as a *limit* of the design.
+ *
+ * An attempt that rejects before its work is neither, because the lock may be busy or out of reach.
+ * Stormglass tries again, and `stalls.ts` notices if the caller never gets in.
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import type { LimitCause } from '../../data/card.ts';
@@ -10,7 +14,7 @@ import type { Verdict } from './cells.ts';
 import { whyUncovered, type Run } from './cover.ts';
 import { feltByHolder } from './minority.ts';
 
-/** @param holds those of the worker whose calls have not returned */
+/** @param holds the holders in that worker whose calls have not returned */
 export function crashOf(
   crash: ObservationOf<'cardCrashed'>,
   envelope: Envelope,
@@ -58,7 +62,10 @@ export function nestedRejectionOf(hold: Hold, error: string, nowUs: number, run:
   };
 }
 
-/** A nested call has ended without its work. Null: the holder may have lost the lock. */
+/**
+ * A holder has asked for its re-entrant lock again, and was refused. Returns null if it may have lost the
+ * lock by then, because the refusal is then correct.
+ */
 export function refusedNesting(hold: Hold, error: string | null, nowUs: number, run: Run): Verdict | null {
   if (mayHaveLost(hold, nowUs, run) !== null) return null;
   const how = error === null ? 'returned without running its work.' : `rejected with ${error}`;

@@ -1,4 +1,9 @@
-/** Decides whether a holder that enters is one too many, and whether a correct lock could have let it in. */
+/**
+ * Checks mutual exclusion whenever a caller enters a user's lock. A holder is *covered* while a correct lock
+ * would certainly still belong to it (`cover.ts`). Too many covered holders are a mistake of the library. If
+ * one was not covered, for example because it was paused beyond its lease, the verdict has that as its
+ * `excuse`, and the report card shows a limit of the design.
+ */
 import type { LimitCause } from '../../data/card.ts';
 import { side } from '../../finding.ts';
 import { listed } from '../../listed.ts';
@@ -22,7 +27,10 @@ export function overlapsOf(entering: Hold, run: Run): readonly Verdict[] {
   });
 }
 
-/** A user whose lock has a signal needs to know whether that signal would have stopped the work in time. */
+/**
+ * Returns why a correct lock could have had this overlap, or null. For a holder that was cut off, it tells
+ * whether the abort signal came before the overlap, because users want to know if they can rely on it.
+ */
 function excuseFor(holds: readonly Hold[], name: string, nowUs: number, run: Run): LimitCause | null {
   const cause = whyUncovered(holds, [name], nowUs, run);
   if (cause !== 'cut-off' && cause !== 'broken-connection') return cause;

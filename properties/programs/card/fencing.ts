@@ -1,6 +1,10 @@
 /**
- * A resource refuses a write whose fencing token is lower than one that it has seen. That protects it only if
- * the tokens rise in the order of the grants.
+ * Checks the fencing tokens of a user's lock. A resource refuses a write whose token is lower than one that
+ * it has seen. That protects it only if the tokens rise in the order of the grants.
+ *
+ * Callers need not enter in that order: one may be paused between its grant and its work. So a caller that
+ * enters counts as the newer holder only if it asked after the other had entered, or if it is *covered*,
+ * which means that a correct lock would certainly still be its own.
  */
 import { side } from '../../finding.ts';
 import { callerName, citingEntry, isInside, type Hold } from './calls.ts';
@@ -9,12 +13,18 @@ import { whyUncovered, type Run } from './cover.ts';
 
 export type Fenced = Hold & { readonly token: bigint };
 
-/** Readers, and holders of one of several permits or names, may share tokens or count them apart. */
+/**
+ * Whether the holder has a token that must rise. That is not so for readers, semaphores and calls that take
+ * several locks, which may share tokens or count them separately.
+ */
 export function isFenced(hold: Hold, { terms }: Run): hold is Fenced {
   return hold.token !== null && hold.call.mode === 'write' && terms.permits === 1 && !terms.hasSeveralNames;
 }
 
-/** Each holder writes when its work begins and when it ends. */
+/**
+ * Whether a resource would refuse this holder's write now. We assume that each holder writes when its work
+ * begins and when it ends, so the resource has seen the token of everybody who has entered.
+ */
 export function isRefused({ token }: Fenced, run: Run): boolean {
   return run.holds.some((other) => isFenced(other, run) && other.token > token);
 }

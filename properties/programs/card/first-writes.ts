@@ -1,6 +1,7 @@
 /**
- * Keeps when the requests of each worker changed data on a built-in server. A try that is refused changes
- * nothing, so the first change since the start of a call is the earliest one that can have been its grant.
+ * Records when the requests of each worker process changed data on a built-in server, to estimate when a
+ * lease began. A refused attempt to take the lock changes nothing. So the first change since the start of a
+ * call is the earliest one that can have been its grant.
  */
 import { hasChangedData } from '../data-change.ts';
 import { madeAt } from '../../map-entries.ts';
@@ -34,7 +35,10 @@ export class FirstWrites {
     return this.#writesUs.size === 0;
   }
 
-  /** −Infinity: no change is known, so the grant may have come in another way. */
+  /**
+   * Returns the time of the host's first change at or after `us`. Returns −Infinity if there was none,
+   * because the grant may then have come at any time, in a way that we do not see.
+   */
   since(host: number, us: number): number {
     const later = this.#writesUs.get(host)?.filter((at) => at >= us) ?? [];
     return later.length === 0 ? -Infinity : Math.min(...later);

@@ -1,6 +1,8 @@
 /**
- * Follows which call has written each key or file, and notes when another call destroys it. If two holders
- * overlap afterwards, that command is the cause, whichever fault has led to it.
+ * Finds the command that has caused two holders of a lock. A *record* is a key or a file in which the library
+ * stores the lock. A *harm* is a command that deletes or overwrites the record of another call, such as a
+ * late DEL after the lock has passed on. If that call overlaps with another holder afterwards, the report
+ * names this command, whichever fault has led to it.
  */
 import { isInside, type Call, type Hold } from './calls.ts';
 import { recordId, type Command, type RecordListener, type RecordUse } from './record-uses.ts';
@@ -12,13 +14,13 @@ export interface Harm {
   /** The call whose record it was. */
   readonly of: Call;
   /**
-   * False if the command has taken a part of a shared value, which may have been its own part. Also false if
-   * a release has removed the record of a call that had not entered yet, which may be how it hands over.
+   * Whether the command has certainly done harm. One that removes a member of a shared set may have removed
+   * its own. A release that removes the record of a waiting call may be handing the lock over.
    */
   readonly isSure: boolean;
 }
 
-/** A lease begins a little before the work. */
+/** After this share of a lease in its work, a holder may look stale, because the lease began earlier. */
 const STALE_SHARE = 0.8;
 
 export class Harms implements RecordListener {
@@ -42,7 +44,7 @@ export class Harms implements RecordListener {
     if (kind === 'table' || change === 'renews' || change === 'finds' || change === 'misses') return;
     const { call, phase } = command;
     const writers = [...(this.#writers.get(recordId(use)) ?? [])];
-    // The part that is taken may be that of any writer, so only those that have entered still count.
+    // We cannot see whose part of a shared value is removed, so only the other holders stay its writers.
     const others = writers.filter((one) => one !== call && one.hold !== null);
     const left = { creates: [call], overwrote: [call], deleted: [], adds: [...writers, call], takes: others };
     this.#writers.set(recordId(use), new Set(left[change]));
@@ -50,7 +52,7 @@ export class Harms implements RecordListener {
     const how = change === 'overwrote' ? change : 'deleted';
     for (const writer of writers.filter((one) => one !== call)) {
       const needsIt = writer.hold === null ? writers.length === 1 : isInside(writer.hold);
-      // A caller that clears a stale value does no harm if an earlier command has taken the writer's part.
+      // If an earlier command has already harmed this writer, a new caller may just be clearing the remains.
       const mayBeGone = phase === 'asking' && this.#all.some(({ of }) => of === writer);
       const isSure = change !== 'takes' && !mayBeGone && (writer.hold !== null || phase === 'asking');
       if (needsIt && !isUsual(how, command, writer, this.#terms))
@@ -68,7 +70,7 @@ function isUsual(
 ): boolean {
   // Holders that may be inside together often take turns at writing one counter.
   const isShared = permits > 1 || (call.mode === 'read' && writer.mode === 'read');
-  // To take over a lock that is a lease old is the library's job. The fault lies with its renewals.
+  // A library should take over a lock that is a lease old. If its holder lives, the renewals are to blame.
   const isStale = call.hold === null && atUs - (writer.hold?.enteredUs ?? atUs) >= STALE_SHARE * ttlUs;
   return isStale || (how === 'overwrote' && isShared);
 }

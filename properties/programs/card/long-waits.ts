@@ -1,7 +1,9 @@
 /**
- * Times the waits of healthy callers while nobody works, and finds those that outlast their bound. Such a
- * wait is reported when it ends, so that its finding has the whole length. Its cause is noted as soon as the
- * bound has passed, because the end of the wait removes the traces.
+ * Measures how long a *healthy* caller, which is neither paused nor cut off, waits for a lock in which nobody
+ * works. `wait-bound.ts` decides how long is too long.
+ *
+ * Such a wait is reported when it ends, so that the finding has its whole length. But its cause is looked up
+ * as soon as the bound has passed, because the key that blocks the caller will be gone at the end.
  */
 import { works, type Call } from './calls.ts';
 import type { Verdict } from './cells.ts';

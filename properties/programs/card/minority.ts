@@ -1,4 +1,8 @@
-/** Decides whether the absent servers are a minority, which a lock on several servers can do without. */
+/**
+ * For a lock on several servers, such as Redlock, decides whether the servers that are down or cut off are
+ * only a minority. If the user states `majoritySuffices`, such an outage excuses no failure. A `Trouble` is
+ * one occurrence of a fault, and a *record* is a key or a table that the library writes.
+ */
 import { group } from 'd3-array';
 import { madeAt } from '../../map-entries.ts';
 import type { Handlers } from '../../property.ts';
@@ -14,7 +18,7 @@ interface Known {
 
 /** Follows which servers have granted the lock to each call. */
 export class Grants implements RecordListener {
-  /** By the call, and by record: those that it has written, and has not been refused since. */
+  /** By call, and then by record: the records that the call has written with its latest command on each. */
   readonly #own = new Map<Call, Map<string, RecordUse>>();
   /** By the worker, and by server: when it last got data from there. */
   readonly #heardUs = new Map<number, Map<number, number>>();
@@ -31,7 +35,10 @@ export class Grants implements RecordListener {
     else own.delete(recordId(use));
   }
 
-  /** @param isAlone whether the run has had no other call */
+  /**
+   * Returns the servers that are known to have granted the lock to this call.
+   * @param isAlone whether the run has had no other call
+   */
   of(call: Call, isAlone: boolean, run: Known): readonly number[] {
     if (run.terms.seesWrites) return this.#written(call);
     // The user's own servers do not show their data. But they have no reason to refuse the only caller.
@@ -40,7 +47,10 @@ export class Grants implements RecordListener {
     return bareMajorityOf(call, run);
   }
 
-  /** A server that has refused may still get other writes, such as a token, so it must have all records. */
+  /**
+   * Returns the servers on which the call has written all of its records. One record is not enough, because a
+   * server that has refused the lock may still get other writes, such as a token counter.
+   */
   #written(call: Call): readonly number[] {
     const uses = [...(this.#own.get(call)?.values() ?? [])];
     const names = new Set(uses.map(({ name }) => name));
@@ -49,7 +59,10 @@ export class Grants implements RecordListener {
   }
 }
 
-/** If just a majority has been there since the call began, it cannot have got the lock from any others. */
+/**
+ * If only a bare majority of the servers has been reachable since the call began, all of those must have
+ * granted it the lock. Otherwise, none is known to have.
+ */
 function bareMajorityOf({ firstAskedUs }: Call, { terms, troubles }: Known): readonly number[] {
   const lasting = troubles.all.filter(
     (one) => one.isOfServer && one.fromUs <= firstAskedUs && one.toUs === Infinity,
@@ -58,7 +71,10 @@ function bareMajorityOf({ firstAskedUs }: Call, { terms, troubles }: Known): rea
   return left.length === (terms.serverHosts.length >> 1) + 1 ? left : [];
 }
 
-/** A master, its replicas and the servers that watch them form no quorum. */
+/**
+ * Whether enough of `servers` survive these outages to be a majority of all servers. That is never so with a
+ * failover, because a master, its replicas and their monitors do not vote on a lock.
+ */
 function keepsMajority(servers: readonly number[], outages: readonly Trouble[], terms: Terms): boolean {
   const left = servers.filter((server) => outages.every(({ away }) => !away.includes(server)));
   return !terms.failsOver && 2 * left.length > terms.serverHosts.length;
@@ -71,8 +87,8 @@ export function minorityOutages(troubles: readonly Trouble[], terms: Terms): rea
 }
 
 /**
- * The faults that a holder has felt at this time or later. If a majority must suffice, servers that are away
- * count only if the holder needs them for the majority of its grants, or if they may have lost data.
+ * Returns the faults that may have affected a holder at this time or later. With `majoritySuffices`, an
+ * outage counts only if the holder needs those servers for its majority, or if they may have lost data.
  */
 export function feltByHolder(
   { call, grantedBy }: Hold,

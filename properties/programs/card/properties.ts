@@ -1,4 +1,9 @@
-/** The properties of a report card: one for the mistakes of each column, and one for all limits. */
+/**
+ * The properties of a *report card*, which is a table of how a user's lock behaves under faults. Each column
+ * is a promise, such as mutual exclusion, and has a property that reports the library's *mistakes*. One more
+ * property reports the *limits*: failures that no lock of the stated kind could prevent. All of them share
+ * one `CardWatch`, which does the checking.
+ */
 import { CARD_LIMITS, cardProperties, type CardColumn } from '../../data/card.ts';
 import { checkedCount } from '../../checked-count.ts';
 import { MAY_CHECK_NOTHING_SECTION } from '../../data/released-names.ts';
@@ -18,7 +23,10 @@ const sentences: { readonly [Column in CardColumn]: string } = {
     'No worker crashes, and no call rejects after its work has begun, unless the holder may have lost the lock.',
 };
 
-/** In leases, and in milliseconds besides. No deadline of `stalls.ts` is as long. */
+/**
+ * How long a run may go on for calls that have not ended: so many leases plus so many milliseconds. It
+ * exceeds every deadline of `stalls.ts`, so that a stall is reported before the run is cut short.
+ */
 const SETTLE = { leases: 100, ms: 600_000 };
 
 /** The properties for one run. Those of all runs have the same ids. */

@@ -1,4 +1,8 @@
-/** Turns the notes of servers and file systems into one stream: which call has done what to which record. */
+/**
+ * Tells listeners which call of a user's lock has done what to which *record*. A record is whatever the
+ * library stores the lock in: a key, a file or an SQL table. Simulated servers and file systems report their
+ * work in different forms, and this file turns all of them into `RecordUse`s.
+ */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { causeWithId } from '../../../core/text/causes.ts';
 import { hasChangedData } from '../data-change.ts';
@@ -13,9 +17,12 @@ export interface Command {
   readonly name: string;
   /** The same for the same command, whatever its values are. */
   readonly label: string;
-  /** As `stepKey` makes it. */
+  /** The key that names this step of the library in every run: its phase and its label (`stepKey`). */
   readonly step: string;
-  /** The phase of its call when it arrived. A late renewal has the step of a renewal all the same. */
+  /**
+   * The phase of its call when it arrived. It can differ from that in `step`: a renewal that arrives after
+   * the work is in the phase `releasing`, but keeps the step of a renewal.
+   */
   readonly phase: CallPhase;
   readonly atUs: number;
 }
@@ -71,7 +78,9 @@ export function recordUses(
   };
   const used = (use: RecordUse): void => listeners.forEach((one) => one.used(use));
   const sent = (command: Command): void => listeners.forEach((one) => one.sent?.(command));
-  /** By host, because a server's notes on data follow the request that they belong to. */
+  /**
+   * By server: its latest request. A server reports each use of data right after the request that made it.
+   */
   const latest = new Map<number, { request: string; command: Command; sets: boolean }>();
   /** By request: the statements that have not ended. Others may run meanwhile. */
   const statements = new Map<string, Command>();
@@ -130,7 +139,7 @@ function changeOf(use: ObservationOf<'dataUsed'>, sets: boolean): Change {
   if (before === null) return 'creates';
   if (after === null) return 'deleted';
   if (how === 'replaced' || sets) return 'overwrote';
-  // Notes cut long values short, so a longer one may look as long.
+  // Observations truncate long values, so a value that has grown may seem to have the same length.
   return after.length < before.length ? 'takes' : 'adds';
 }
 

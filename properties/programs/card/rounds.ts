@@ -1,4 +1,8 @@
-/** Decides whether a barrier has left somebody waiting. The checker of barriers finds an early release. */
+/**
+ * Checks that a user's barrier releases everybody once all participants have arrived. `barrierNotEarly`
+ * checks the opposite, that nobody is released too soon, and this file only sorts its findings into a column
+ * of the report card. A verdict with an `excuse` is a limit of the design, and not a mistake.
+ */
 import { side, type Violation } from '../../finding.ts';
 import { listed } from '../../listed.ts';
 import { seconds } from '../../words.ts';
@@ -19,7 +23,10 @@ export function dueIn(round: Round, { open, terms }: Waits): readonly Call[] {
   return round.length < terms.permits ? [] : round.filter((call) => open.has(call));
 }
 
-/** In a later generation, arrivals or the release of an earlier one may have counted. */
+/**
+ * An early release after the first round has a column of its own, because it suggests another bug: the
+ * barrier may have counted the arrivals or the release of an earlier round.
+ */
 export function earlyRelease(violation: Violation, run: Waits): Verdict {
   const column = violation.about?.generation === 0 ? 'early' : 'generations';
   return { ...violation, column, excuse: run.troubles.anyLoss };
@@ -31,7 +38,11 @@ export function stalledRound(round: Round, nowUs: number, run: Waits): Verdict |
   return isLate ? notReleased(round, waiting, nowUs, run)(nowUs) : null;
 }
 
-/** A timeout ends a lost wake-up long before the deadline. Without a fault, it has no other reason. */
+/**
+ * Checks a call that has rejected. If a participant misses its wake-up, the library's own timeout may end the
+ * wait long before our deadline does. So without a fault, a rejection well after the last arrival counts as a
+ * failure to release.
+ */
 export function timedOut(call: Call, round: Round, error: string, nowUs: number, run: Waits): Verdict | null {
   const { unitUs, retryMaxUs } = run.terms;
   const arrivedUs = round.at(-1)!.askedUs;
@@ -43,7 +54,7 @@ export function timedOut(call: Call, round: Round, error: string, nowUs: number,
   return { ...verdict, message: `${verdict.message} Its call then rejected with ${error}` };
 }
 
-/** Notes the state of these waiting calls as it is now. */
+/** Captures the state of these waiting calls now, and returns a function that words the verdict later. */
 export function notReleased(round: Round, waiting: readonly Call[], nowUs: number, run: Waits): VerdictAt {
   const [first] = waiting as [Call];
   const arrivedUs = round.at(-1)!.askedUs;

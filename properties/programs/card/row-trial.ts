@@ -1,4 +1,12 @@
-/** Decides whether a run has tried what its row stands for. If not, it counts for no cell. */
+/**
+ * A report card is a table that shows how a user's lock behaves. Each *row* stands for one condition, such as
+ * "long pauses", and each run belongs to one row. This file decides whether a run has really produced that
+ * condition. A pause that hits an idle worker process proves nothing, so that run must not count as a pass.
+ *
+ * A run is either a *sample*, whose faults and calls are random, or a *script*, which injects one fault at
+ * one step of the library, such as between its GET and its DEL. The worker that makes this step is the
+ * *victim*, and the callers in other workers are its *rivals*.
+ */
 import type { Call, Hold } from './calls.ts';
 import { VICTIM, type AimedStep, type CardRun } from './run-facts.ts';
 import type { Terms } from './terms.ts';
@@ -6,31 +14,43 @@ import type { Trouble } from './troubles.ts';
 
 export class RowTrial {
   readonly #run: CardRun;
-  /** Whether the fault of a sample has met a call, or that of a script its step. */
+  /**
+   * Whether the row's condition has occurred. For example, a sample's fault has hit a worker during a call,
+   * or a script's fault has begun at the planned step.
+   */
   #isHit: boolean;
-  /** The fault of a script, once it has met its step. */
+  /** The script's fault, once it has begun at the planned step. A sample has none. */
   #fault: Trouble | undefined;
-  /** Whether another worker than the victim of a script has had a call open during that fault. */
+  /** Whether a rival has had a call in progress during that fault. */
   #hadRival: boolean;
 
   constructor(run: CardRun, kind: Terms['kind']) {
-    // At a barrier, a participant that stays away is part of the test.
+    // A barrier needs no rival: some scripts keep a participant away during the fault on purpose.
     this.#hadRival = kind === 'barrier';
     this.#run = run;
     this.#isHit = run.row.needs === 'nothing';
   }
 
-  /** Alone, the victim of a script checks nothing. */
+  /**
+   * Whether the run counts as a test of its row. A script also needs a rival: if nobody else asks for the
+   * lock while the victim is paused, even a broken lock cannot have two holders.
+   */
   get counts(): boolean {
     return this.#isHit && (this.#fault === undefined || this.#hadRival);
   }
 
-  /** Undefined unless the fault of a script has begun at its step. */
+  /**
+   * The step at which the script's fault has begun. Undefined if it has not begun there, and for a sample.
+   */
   get step(): AimedStep | undefined {
     return this.#fault && this.#run.aim?.step;
   }
 
-  /** @param open the calls that have not ended */
+  /**
+   * Records that a fault has begun. A script's fault has met its step only if it begins at the very time that
+   * the step had in the same run without the fault.
+   * @param open the calls that are in progress
+   */
   troubled(trouble: Trouble, open: ReadonlySet<Call>): void {
     const { aim } = this.#run;
     if (aim === undefined) {
@@ -42,18 +62,22 @@ export class RowTrial {
     }
   }
 
+  /** Records that a call asks for the lock, which may make it a rival. */
   asked({ worker }: Call, nowUs: number): void {
     if (this.#fault === undefined || worker === VICTIM) return;
-    // Later callers still compete with what a killed one has left behind.
+    // After a kill, later callers count too, because they meet the lock that the dead worker left behind.
     this.#hadRival ||= nowUs <= this.#fault.toUs || this.#fault.effect === 'kill';
   }
 
-  /** Work has taken a lease or more, or a participant has come that late. */
+  /** Records that a holder has worked for a whole lease, or that a participant of a barrier was that late. */
   tookLong(): void {
     this.#isHit ||= this.#run.row.needs === 'long-work';
   }
 
-  /** The longest work in the row of long work, or the pause of a script. Otherwise 0. */
+  /**
+   * Returns the duration for the row's title, as in "long pauses, up to 2.1 s". That is the longest work in
+   * the row "long work", the length of the pause in a script that pauses, and otherwise 0.
+   */
   longestUs(holds: readonly Hold[], endUs: number): number {
     if (this.#run.row.needs === 'long-work')
       return Math.max(0, ...holds.map(({ enteredUs, leftUs }) => Math.min(leftUs, endUs) - enteredUs));

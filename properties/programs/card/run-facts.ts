@@ -1,15 +1,21 @@
 /**
- * A report card tests a user's lock, with one row for each kind of fault. Before a run begins, its checkers
- * get these facts: its row, and its script, which aims one fault at one step of the library.
+ * A report card tests a user's lock, with one *row* for each kind of fault. These are the facts that its
+ * checkers get before a run begins.
+ *
+ * A run is either a random *sample* or a *script*. A script plays a fixed sequence of calls, its *scene*, and
+ * injects one fault at one *step* of the library, such as a request or the start of the work.
  */
 
-/** The worker at whose steps scripts aim. */
+/** The index of the *victim*: the worker process at whose steps the scripts inject their faults. */
 export const VICTIM = 0;
 
 /** The row of a run. */
 export interface CardRow {
   readonly id: string;
-  /** Without faults, all runs of a row count. `long-work` needs such work. */
+  /**
+   * What must happen for a run to count in this row: nothing special, work that lasts a lease or more, or a
+   * fault that hits a call.
+   */
   readonly needs: 'nothing' | 'long-work' | 'fault';
 }
 
@@ -37,7 +43,10 @@ export interface AimedStep {
   readonly isPause: boolean;
   /** The line that a report points at. Empty: none is known. */
   readonly line: string;
-  /** The signatures of the mistakes that need no fault in such a scene. */
+  /**
+   * The mistakes that also occur without this fault, as `signatureOf` names them. The step is not blamed for
+   * those.
+   */
   readonly calmMistakes: readonly string[];
 }
 
@@ -45,13 +54,13 @@ export interface CardRun {
   readonly row: CardRow;
   /** Undefined: the run is a sample. */
   readonly aim?: Aim | undefined;
-  /** The lines of the library, by the keys of its steps. */
+  /** The source line of each step of the library, such as `lock.js:44`, by the step's key. */
   readonly lines?: { readonly [step: string]: string } | undefined;
   /** Their names by the same keys, with arguments where two steps share a name and a line. */
   readonly names?: { readonly [step: string]: string } | undefined;
   /**
-   * Whether waits and overlaps are timed, stalls are traced, and grants are counted. The plans of 0.9.0 are
-   * not, so that each of its repros still ends at its own finding.
+   * Whether the checkers time waits and overlaps, look for what blocks a waiting caller, and note which
+   * servers granted the lock. It is unset in repros of 0.9.0, so that each still ends at its own finding.
    */
   readonly isTimed?: boolean | undefined;
   /** The property whose finding a repro is to show. */

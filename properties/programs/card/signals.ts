@@ -1,4 +1,9 @@
-/** Times the overlaps of which no holder has been told, and finds a signal that stays silent. */
+/**
+ * A lock may give its holder an `AbortSignal`, which fires when the lock is lost. This file measures how long
+ * too many holders work at once before a signal fires. It also reports a signal that stays silent for a whole
+ * lease, although its holder is running and can reach its server. A holder is *told* when its signal fires,
+ * and a `Trouble` is one occurrence of a fault.
+ */
 import { side } from '../../finding.ts';
 import { listed } from '../../listed.ts';
 import { seconds } from '../../words.ts';
@@ -25,7 +30,7 @@ export class Signals {
     this.#run = run;
   }
 
-  /** The longest time for which too many were inside that had no signal of a loss. */
+  /** The longest time for which more holders were inside than the lock allows, not counting those told. */
   get longestUs(): number {
     return this.#untold.longestUs;
   }
@@ -38,7 +43,7 @@ export class Signals {
     if (suspects.length > 0) this.#overlaps = [...this.#overlaps, { fromUs: nowUs, holds, suspects }];
   }
 
-  /** The overlap that this holder has begun belongs to another row. */
+  /** Leaves this holder out of `longestUs`, because its overlap is due to long work and not to the fault. */
   leaveUntimed(hold: Hold): void {
     this.#untimed.add(hold);
   }
@@ -69,9 +74,9 @@ export class Signals {
 }
 
 function goesOnSilently({ holds, suspects }: Overlap, { terms }: Run): boolean {
-  // Once the others have left, a renewal may take the free lock again, and then has no loss to tell.
+  // Once the others have left, a renewal may take the free lock again, and then has no loss to report.
   const mayTakeAgain = terms.renews || terms.ttlUs === Infinity;
-  // If the library has another mistake, the holder that has lost the lock need not be a suspect.
+  // Any holder's signal is enough: in a buggy library, the one that lost the lock need not be a suspect.
   const areSilent =
     suspects.every(({ hasSignal }) => hasSignal) && holds.every(({ toldUs }) => toldUs === Infinity);
   return areSilent && (mayTakeAgain ? holds : suspects).every(isInside);
@@ -85,6 +90,7 @@ function ableUs({ fromUs, suspects }: Overlap, run: Run): number {
   return Math.max(fromUs, ...timesUs);
 }
 
+/** Returns when this fault stopped keeping the worker from learning of a loss. Infinity if it may never. */
 function overUs(trouble: Trouble, worker: number, { terms, troubles }: Run): number {
   const { effect, isOfServer, heardUs, answeredUs } = trouble;
   if (effect === 'delay') return 0;

@@ -1,4 +1,7 @@
-/** Tells whether the callers of a long wait have been asleep, and what a user can do about that. */
+/**
+ * When callers have waited too long for a lock, this file tells whether they were asleep between two
+ * attempts, and words that for the finding. A library that polls slowly by design can state `retryMaxMs`.
+ */
 import { seconds } from '../../words.ts';
 import type { Call } from './calls.ts';
 import type { Run } from './cover.ts';
@@ -15,7 +18,11 @@ interface Stepping extends Run {
   readonly stepsUs: ReadonlyMap<number, number>;
 }
 
-/** Null: they have kept trying for most of the wait, or hang in a call that goes on after its work. */
+/**
+ * Returns the sleep of these calls, if they have sent nothing for at least the second half of their wait.
+ * Returns null otherwise, and also if all of them have entered already, and hang in a release or a nested
+ * call.
+ */
 export function sleepOf(calls: readonly Call[], fromUs: number, nowUs: number, run: Stepping): Sleep | null {
   const lastUs = Math.max(fromUs, ...calls.map(({ worker }) => run.stepsUs.get(worker) ?? 0));
   const areAsleep = nowUs - lastUs >= (nowUs - fromUs) / 2 && calls.some(({ hold }) => hold === null);
@@ -32,7 +39,10 @@ export function hasOverslept(sleep: Sleep | null, endUs: number, { troubles }: R
   return troubles.all.every(({ toUs }) => toUs <= (sleep.fromUs + sleep.toUs) / 2 || toUs > endUs);
 }
 
-/** It names `retryMaxMs` only if the library always sleeps so long. Else it could hide a lost wake-up. */
+/**
+ * Returns the sentences on the sleep. They suggest `retryMaxMs` only if the library always sleeps this long.
+ * If it was woken sooner at other times, the option could hide a lost wake-up.
+ */
 export function sleepWords(sleep: Sleep | null, endUs: number, run: Run): readonly string[] {
   const { retryMaxUs } = run.terms;
   if (retryMaxUs !== null)

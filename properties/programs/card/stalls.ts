@@ -1,6 +1,11 @@
 /**
- * Describes a stall, in which callers wait although nobody works, and decides when a run gives up on one.
- * `wait-bound.ts` decides whether a shorter wait is too long.
+ * A *stall* is a time in which callers wait for a lock although nobody works in it. This file describes a
+ * stall, and sets the deadline at which a run gives up on it. `wait-bound.ts` has a tighter bound, beyond
+ * which a wait is reported while the run goes on.
+ *
+ * An *excuse* is a reason why even a correct lock could stall, and makes the stall a limit of the design
+ * instead of a mistake. A `Trouble` is one occurrence of a fault, and a *hindrance* is one that keeps a
+ * worker process from its servers. A *blocker* is the key or the transaction that keeps the callers out.
  */
 import type { LimitCause } from '../../data/card.ts';
 import { side, type Evidence } from '../../finding.ts';
@@ -21,11 +26,17 @@ import type { Run } from './cover.ts';
 import { hasOverslept, haveEntered, sleepOf, sleepWords } from './sleep.ts';
 import { calmFromUs, hindranceOf, RECONNECT_US, type Trouble } from './troubles.ts';
 
-/** A record that is seen this long after the start of a wait has outlived its lease. */
+/** A key that still exists this many leases after the start of a wait has outlived its lease. */
 const OUTLIVED_LEASES = 1.5;
-/** A lock that was not given back stays taken for longer, and a first try never takes as long. */
+/**
+ * A new call must get a free lock within this share of a lease. A first attempt is much quicker, and a lock
+ * that was not released stays taken for longer.
+ */
 const PROMPT_LEASES = 0.6;
-/** If all callers have found the lock free, one gets in at once. A timeout may soon hide their deadlock. */
+/**
+ * If callers that take several locks all find them free, one must get in within this share of a lease. It is
+ * short, because a timeout of the library may soon end their deadlock, and so hide it.
+ */
 const DEADLOCK_LEASES = 0.25;
 
 export interface Waits extends Run {
@@ -57,7 +68,7 @@ export function deadlineUs(fromUs: number, calls: readonly Call[], run: Waits): 
 }
 
 /**
- * Null: nothing excuses that these calls still wait.
+ * Returns why these calls could still wait with a correct lock, or null if nothing explains it.
  * @param ends whether one of them gets in after all
  */
 export function excuseForWaiting(calls: readonly Call[], run: Waits, ends = false): LimitCause | null {
@@ -67,7 +78,7 @@ export function excuseForWaiting(calls: readonly Call[], run: Waits, ends = fals
     hindrances.some((one) => one.workers.includes(worker) && (stepsUs.get(worker) ?? 0) < calmFromUs(one));
   const hasGivenUp = (call: Call): boolean => call.refusal !== null && isSilent(call);
   if (terms.serverHosts.length > 0 && calls.length > 0 && calls.every(hasGivenUp)) return 'no-reconnect';
-  // Another caller of the same worker may make it seem alive.
+  // `isSilent` looks at the whole worker, so it misses a call that hangs while another call there sends.
   const isLeftBehind = calls.length > 0 && calls.every((call) => wasOvertaken(call, hindrances, run));
   const hasLostPower = hindrances.some(({ effect }) => effect === 'power-cut');
   if (hasLostPower && (isLeftBehind || calls.some(isSilent))) return 'half-open';
@@ -78,8 +89,9 @@ export function excuseForWaiting(calls: readonly Call[], run: Waits, ends = fals
 }
 
 /**
- * A loss explains no wait of later calls once the lock has been seen to work again. But a counter or a queue
- * that has lost data may seem to work for a while, and then stop for good.
+ * Returns the loss of data or the jump of a clock that may explain this wait. Once the lock has worked again,
+ * such a fault no longer explains the waits of later calls. The exception is a wait without end after lost
+ * data, because a damaged counter or queue may work for a while and then stop for good.
  */
 function lossBehind(calls: readonly Call[], { troubles, terms }: Waits, ends: boolean): LimitCause | null {
   const lasts = (one: Trouble): boolean =>
@@ -106,7 +118,7 @@ function wasOvertaken(
   return isAfterFaults && last.call.mode === 'write' && last.call.hasSettled;
 }
 
-/** Null: the run goes on. */
+/** Returns the verdict on a stall at which the run gives up, or null if the run goes on. */
 export function lastingStall(nowUs: number, run: Waits): Verdict | null {
   const calls = [...run.open];
   if (calls.length === 0 || calls.some(works)) return null;
@@ -127,8 +139,9 @@ function waitsFromUs({ nestedUs, firstAskedUs }: Call): number {
 }
 
 /**
- * A lease soon ends a deadlock, or frees a lock that was not given back, so the long deadline misses both.
- * But before any fault, a call that finds the lock free must get it about as fast as the first call did.
+ * Detects a deadlock, or a lock that was not released, in a run without faults. The lease soon ends both, so
+ * the long deadline would miss them. But a call that finds the lock free must get it about as fast as the
+ * first call of the run did.
  */
 function isTakenByNobody(calls: readonly Call[], nowUs: number, run: Waits): boolean {
   const { kind, unitUs, retryMaxUs, hasSeveralNames, serverHosts } = run.terms;
@@ -151,7 +164,7 @@ function isTakenByNobody(calls: readonly Call[], nowUs: number, run: Waits): boo
   return isLate(Math.min(...freshUs), PROMPT_LEASES, Math.min(...freshUs) - Math.min(...startsUs));
 }
 
-/** Notes the state of these waiting calls as it is now. */
+/** Captures the state of these waiting calls now, and returns a function that words the verdict later. */
 export function stallOf(calls: readonly Call[], fromUs: number, nowUs: number, run: Waits): VerdictAt {
   const { kind, ttlUs, unitUs } = run.terms;
   const last = run.holds.at(-1);
@@ -160,7 +173,7 @@ export function stallOf(calls: readonly Call[], fromUs: number, nowUs: number, r
   const who = calls.length === 1 ? callerName(first) : `${calls.length} callers`;
   const isAway = (call: Call): boolean => run.open.has(call) && !run.troubles.isHealthy(call.worker, nowUs);
   const blocker = run.blockers.of(calls, fromUs + OUTLIVED_LEASES * unitUs, isAway);
-  // Whatever else has happened, a lease must end the claim of a call that no longer works.
+  // No fault excuses a blocker if the lock has a lease, because the lease should have removed it.
   const excuseIf = (ends: boolean): LimitCause | null =>
     blocker !== undefined && ttlUs !== Infinity ? null : excuseForWaiting(calls, run, ends);
   const excuses = { ifEnds: excuseIf(true), ifLasts: excuseIf(false) };

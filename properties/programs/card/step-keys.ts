@@ -1,4 +1,8 @@
-/** Keys that name a step of the library in every run, whichever caller makes it. */
+/**
+ * A *step* is a request or a file operation of the lock library under test. Its key, such as
+ * `releasing DEL lock:*`, is the same in every run and for every caller. So a checker can look up the source
+ * line of a step, and findings of different runs can be matched.
+ */
 import type { RequestFacts } from '../../../core/observe-requests.ts';
 
 /** A caller that has not entered is `asking`. `releasing` goes on after its call has returned. */

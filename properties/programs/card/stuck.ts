@@ -1,4 +1,9 @@
-/** Decides about a script that has waited in vain, although some callers may have been working. */
+/**
+ * Words the verdict when a scripted run of a report card has waited in vain for one of two goals. Either the
+ * callers of a semaphore never held all permits at once after a fault, so a permit is lost. Or callers did
+ * not get through while a minority of the servers was down. The usual check of progress can miss both,
+ * because some callers may be working meanwhile.
+ */
 import type { ObservationOf } from '../../../core/observe.ts';
 import { side } from '../../finding.ts';
 import { listed } from '../../listed.ts';
@@ -7,7 +12,7 @@ import { citingEntry, citingWait, isInside } from './calls.ts';
 import type { Verdict } from './cells.ts';
 import { excuseForWaiting, type Waits } from './stalls.ts';
 
-/** @param nameOfHost for people */
+/** @param nameOfHost returns the name by which reports call a host */
 export function stuckOf(
   { goal, waitedUs }: ObservationOf<'cardStuck'>,
   nowUs: number,

@@ -1,4 +1,8 @@
-/** The checkers of a card compare each run with these terms, which are fixed before the run. */
+/**
+ * The *terms* of a report card: what the user's lock promises, and what is known of its servers. They are
+ * fixed before a run, and the checkers compare the run with them. A *worker* is a process that calls the
+ * lock.
+ */
 import type { CardLayout } from '../../data/card.ts';
 
 /** The checkers know a fault only by its effect on the hosts or the process that it hits. */
@@ -20,16 +24,16 @@ export interface Terms {
   readonly kind: CardLayout['kind'];
   /** Infinity: the lock cannot expire. */
   readonly ttlUs: number;
-  /** The lease, or a usual one if there is none. Work and faults are multiples of it. */
+  /** The lease, or 2 s if there is none. The lengths of work and of faults are multiples of it. */
   readonly unitUs: number;
   readonly renews: boolean;
   /** For a barrier, the number of its parties. */
   readonly permits: number;
   readonly hasSeveralNames: boolean;
-  /** Null: it is not stated. */
+  /** The library's longest sleep between two attempts, or null if the user has not stated it. */
   readonly retryMaxUs: number | null;
   readonly dependsOnClocks: boolean;
-  /** A holder that is awake is told of a loss before another can get the lock. */
+  /** Whether the abort signal of a holder that is not paused fires before another can get the lock. */
   readonly signalsInTime: boolean;
   /** The lock must work while a minority of its servers is away. */
   readonly majoritySuffices: boolean;

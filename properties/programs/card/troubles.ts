@@ -1,41 +1,65 @@
-/** Keeps the faults of a run, each with the workers that it has hit. */
+/**
+ * Records the faults of one run of a report card, which tests a user's lock under faults. The checkers ask
+ * this record whether a fault explains what they have seen, such as two holders at once or a long wait.
+ *
+ * A *trouble* is one occurrence of a fault, with the workers that it affects. A *worker* is a process that
+ * calls the lock, and is known by its index. A *hindrance* is a trouble that keeps a worker from talking to
+ * its servers, such as a pause or a partition. Its effect outlasts it: after a partition has healed, TCP must
+ * still retransmit, and the client may have to reconnect.
+ *
+ * A `LimitCause` names a reason why even a correct lock may fail. Times are in virtual microseconds.
+ */
 import { sum } from 'd3-array';
 import type { LimitCause } from '../../data/card.ts';
 import type { Handlers, ProgramsPlan } from '../../property.ts';
 import type { Call } from './calls.ts';
 import type { FaultEffect, Terms } from './terms.ts';
 
-/** TCP doubles its wait after each lost segment, beginning with 200 ms. */
+/** A bound on TCP's first retransmission timeout, which is 200 ms and doubles after each further loss. */
 const FIRST_RESEND_US = 250_000;
-/** Drivers of databases look for a server that is back every ten seconds or more often. */
+/**
+ * A bound on the time that a client needs to reconnect. Database drivers retry at least every ten seconds.
+ */
 export const RECONNECT_US = 15_000_000;
 
+/** The faults that always break a worker's connections. The kill of a server does so, too. */
 const BREAKING: readonly FaultEffect[] = ['reset', 'lost-renewal', 'power-cut'];
 
 export interface Trouble {
   readonly effect: FaultEffect;
+  /** Whether the fault hits only servers, and no worker's own host or process. */
   readonly isOfServer: boolean;
-  /** A fault of a server or of a clock concerns all workers. */
+  /** The workers that the fault affects. A fault of a server, or the jump of any clock, affects all. */
   readonly workers: readonly number[];
+  /** The hosts that the fault was aimed at. Empty if it hits a process and not a whole host. */
   readonly hosts: readonly number[];
-  /** The servers that its workers cannot reach. Empty if it hits a worker as a whole, or cuts nothing off. */
+  /**
+   * The servers that this fault makes unreachable. Empty if it is aimed only at a worker, or is a delay or
+   * the jump of a clock.
+   */
   readonly away: readonly number[];
   readonly fromUs: number;
-  /** Infinity while it lasts. */
+  /** When the fault ended. Infinity while it lasts. */
   toUs: number;
   /** How far a clock has jumped. */
   readonly jumpUs: number;
   /** By worker: when a call that began after this fault first got the lock. */
   readonly recoveredUs: Map<number, number>;
-  /** The workers that have lost a connection during it, or right after it. */
+  /** The workers that lost a connection during the fault, or before TCP had caught up after it. */
   readonly disconnected: Set<number>;
-  /** By worker: when it first got data after this fault, from a server that the fault had taken away. */
+  /**
+   * By worker: when it first received data after the fault. If the fault made some servers unreachable, only
+   * data from those counts.
+   */
   readonly heardUs: Map<number, number>;
-  /** By worker: when a request that arrived after this fault was first followed by data from a server. */
+  /**
+   * By worker: when it first received data after one of its requests had reached a server since the end of
+   * the fault. Unlike `heardUs`, this shows that both directions work again.
+   */
   readonly answeredUs: Map<number, number>;
-  /** When one of its workers last got data while it lasted. */
+  /** When an affected worker last received data during the fault. Until then, it could renew a lease. */
   heardDuringUs: number;
-  /** How many calls its workers had open when it began. */
+  /** How many calls of the lock were in progress in the affected workers when the fault began. */
   readonly calls: number;
 }
 
@@ -44,7 +68,7 @@ type NewTrouble = Pick<
   'effect' | 'isOfServer' | 'workers' | 'hosts' | 'away' | 'fromUs' | 'toUs' | 'jumpUs'
 >;
 
-/** What the faults of a run need to know of its calls. */
+/** The owner of this record. It supplies the calls in progress, and is told when a fault begins. */
 interface Calls {
   readonly open: ReadonlySet<Call>;
   troubled(trouble: Trouble): void;
@@ -54,22 +78,30 @@ export function isActive({ toUs }: Trouble, nowUs: number): boolean {
   return nowUs < toUs;
 }
 
-/** Null: the fault does not keep a worker from talking to its servers. */
+/**
+ * Returns how the fault keeps a worker from talking to its servers, or null if it does not. The kill of a
+ * worker gives null, because its calls die with it.
+ */
 export function hindranceOf({ effect, isOfServer }: Trouble): LimitCause | null {
   if (effect === 'delay' || effect === 'clock') return null;
   if (isOfServer || effect === 'cut') return 'cut-off';
   return effect === 'kill' ? null : effect === 'pause' ? 'pause' : 'broken-connection';
 }
 
-/** When the retransmissions of TCP have caught up, and a lease from a clock that was ahead is over. */
+/**
+ * Returns when the after-effects of a fault are over. TCP doubles its timeout after each loss, so after a
+ * partition of 3 s, the next retransmission may take another 3 s. After a clock has jumped 5 s ahead, a lease
+ * that was computed from it may last 5 s too long.
+ */
 export function calmFromUs({ effect, fromUs, toUs, jumpUs }: Trouble): number {
   if (effect === 'delay' || effect === 'clock') return toUs + jumpUs;
   return toUs + (toUs - fromUs) + FIRST_RESEND_US;
 }
 
 /**
- * Nobody knows how long a client waits before it connects again. So a worker feels a hindrance until it has
- * shown that it reaches its servers, by getting the lock.
+ * Returns until when the fault may affect this worker. We cannot know how long a client waits before it
+ * reconnects. So a hindrance counts until the worker has proved that it reaches its servers, by getting the
+ * lock in a new call.
  */
 export function feltUntilUs(trouble: Trouble, worker: number): number {
   if (hindranceOf(trouble) === null) return trouble.toUs;
@@ -77,8 +109,9 @@ export function feltUntilUs(trouble: Trouble, worker: number): number {
 }
 
 export class Troubles {
-  /** These handlers begin and end the faults. `onNotes` only learns more about them. */
+  /** The handlers for the observations that begin and end a fault. */
   readonly on: Handlers;
+  /** The handlers that add details to known faults, such as a closed connection or a response. */
   readonly onNotes: Handlers;
   /** In the order of their starts. */
   readonly all: Trouble[] = [];
@@ -107,7 +140,10 @@ export class Troubles {
       calls.troubled(added);
       return added;
     };
-    /** A fault of one process says only in its next observation which one it has hit. */
+    /**
+     * For a lock on files, all workers share one host. `faultStarted` names only that host, so the fault is
+     * kept here until `processHit` names the worker.
+     */
     let ofProcess: { readonly effect: FaultEffect; readonly episode: number } | null = null;
     this.on = {
       faultStarted: ({ episode, fault, targets }, { at }) => {
@@ -167,7 +203,7 @@ export class Troubles {
     return this.all.filter((one) => one.workers.includes(worker) && hindranceOf(one) !== null);
   }
 
-  /** Whether no fault of its own holds up the worker now. Its servers may still be away. */
+  /** Whether the worker itself is neither paused nor cut off now. Its servers may still be down. */
   isHealthy(worker: number, nowUs: number): boolean {
     return this.#hindering(worker).every((one) => one.isOfServer || !isActive(one, nowUs));
   }
@@ -176,44 +212,51 @@ export class Troubles {
     return this.#hindering(worker).some((one) => one.effect === 'pause' && isActive(one, nowUs));
   }
 
-  /** From then on, the worker can use its servers again, as far as this fault is concerned. */
+  /** Returns the time from which this fault no longer keeps the worker from using its servers. */
   backUs(trouble: Trouble, worker: number): number {
     const { isOfServer, disconnected, heardUs, recoveredUs } = trouble;
     const { seesWrites, failsOver } = this.#terms;
     const calmUs = calmFromUs(trouble);
     if (!disconnected.has(worker)) return calmUs;
-    // Servers that replicate may respond long before they have agreed on a leader.
+    // Replicated servers may respond long before they have a leader, so only a grant proves recovery.
     const mayRespondEarly = isOfServer && (failsOver || !seesWrites);
     const connectedUs = (mayRespondEarly ? recoveredUs : heardUs).get(worker) ?? Infinity;
     return Math.max(calmUs, Math.min(connectedUs, calmUs + RECONNECT_US));
   }
 
   /**
-   * The calls that may have left a lease or a place in a queue behind, because a fault has hit them. A queue
-   * has got past them when a later call has entered.
+   * The number of calls that a fault has interrupted. Each may have left a lease or a place in a queue, which
+   * the others must wait out. A fault stops counting once a call that began after it has got the lock.
    */
   get strandedCalls(): number {
     const recent = this.all.filter(({ recoveredUs }) => recoveredUs.size === 0);
     return sum(recent, ({ effect, calls }) => (effect === 'delay' || effect === 'clock' ? 0 : calls));
   }
 
-  /** A call of this worker has got the lock. */
+  /**
+   * Records that a call has got the lock. Its worker has thus recovered from each fault that had ended before
+   * the call asked, at `askedUs`.
+   */
   entered(worker: number, askedUs: number, nowUs: number): void {
     for (const { toUs, recoveredUs } of this.all)
       if (toUs <= askedUs && !recoveredUs.has(worker)) recoveredUs.set(worker, nowUs);
   }
 
-  /** Those that the worker has felt at this time or later. */
+  /** Returns the faults that may have affected the worker at this time or later, with their after-effects. */
   feltSince(worker: number, us: number): readonly Trouble[] {
     return this.all.filter((one) => one.workers.includes(worker) && feltUntilUs(one, worker) >= us);
   }
 
-  /** Null: the fault takes nothing from a lock that is safely stored with a server. */
+  /**
+   * Returns how the fault may void a lock although its holder stays connected: a server loses its data, or a
+   * clock jumps so that the lease ends early. Returns null if it can do neither.
+   */
   lossOf(trouble: Trouble): LimitCause | null {
     const { effect, isOfServer } = trouble;
     const { isDurable, failsOver, dependsOnClocks, serverHosts } = this.#terms;
     if (effect === 'delay') return null;
-    // A lock in files also sees the clock in the times of its files.
+    // A clock's jump matters only if a worker has read that clock. A lock on files may read it indirectly,
+    // from the modification time of a file.
     const isSeen = this.#read.has(trouble) || serverHosts.length === 0;
     if (!isOfServer) return effect === 'clock' && dependsOnClocks && isSeen ? 'worker-clock' : null;
     if (effect === 'clock') return 'server-clock';
@@ -222,12 +265,15 @@ export class Troubles {
       : null;
   }
 
-  /** The first loss of the run so far. Counters and queues never get over one. */
+  /**
+   * The first result of `lossOf` in this run that is not null. It has no time limit, because a token counter
+   * or a queue that has lost data may stay wrong for good.
+   */
   get anyLoss(): LimitCause | null {
     return this.all.map((one) => this.lossOf(one)).find((cause) => cause !== null) ?? null;
   }
 
-  /** When the last fault so far is over for good; Infinity during one. */
+  /** When all faults so far and their after-effects are over. Infinity while a fault lasts. */
   get calmUs(): number {
     return Math.max(0, ...this.all.map(calmFromUs));
   }

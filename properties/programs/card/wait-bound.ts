@@ -1,6 +1,8 @@
 /**
- * Decides how long a healthy caller may wait while nobody works. Only what has happened to that caller, to
- * another that may have the lock, or to a server that it needs makes that time longer.
+ * Decides how long a caller of a lock may wait while nobody works in it, if the caller is *healthy*: neither
+ * paused nor cut off. The basic bound is two leases, because by then any abandoned lock has expired. It grows
+ * if the library sleeps between attempts, or if a fault (a `Trouble`) has hit this caller, a server that it
+ * needs, or another caller that may have the lock.
  */
 import type { LimitCause } from '../../data/card.ts';
 import type { Attempts } from './attempts.ts';
@@ -11,7 +13,10 @@ import { calmFromUs, isActive, RECONNECT_US, type Trouble } from './troubles.ts'
 
 /** Unless the user states `retryMaxMs`, a library may poll this slowly. */
 export const SLOW_POLL_US = 8_000_000;
-/** A waiter may have to see a record unchanged for a whole lease, and may first see it a lease late. */
+/**
+ * An abandoned lock must be free after this many leases. A waiter may have to see it unchanged for a whole
+ * lease before it takes over, and may first look at it a lease late.
+ */
 export const FREE_AFTER_LEASES = 2;
 
 export interface Wait {
@@ -68,7 +73,10 @@ function endsAtUs(trouble: Trouble, { troubles, open }: WaitRun): number {
   return Math.max(calmFromUs(trouble), ...hit.map(({ worker }) => troubles.backUs(trouble, worker)));
 }
 
-/** From then on, the others must get past a worker or a minority of servers that the fault has hit. */
+/**
+ * Returns the time from which a lock must make progress without the worker, or the minority of servers, that
+ * this fault has hit. The others need not wait for the fault's end.
+ */
 function passesAtUs(trouble: Trouble, nowUs: number, { terms }: Run): number {
   // The user's own servers may have a leader, and a client whose connection broke must then find the next.
   const mustSearch = !terms.seesWrites && trouble.disconnected.size > 0;
@@ -84,12 +92,12 @@ function hasOutlasted({ queue }: Wait, fromUs: number, nowUs: number, run: WaitR
   const freeUs = fromUs + leases * unitUs + expiresLateUs;
   if (nowUs <= freeUs + tryUs(run.terms)) return false;
   if (retryMaxUs !== null) return nowUs > freeUs + 2 * retryMaxUs + tryUs(run.terms);
-  // Sleep explains nothing if the callers have tried, and were refused.
+  // A slow poll cannot explain the wait if the callers have tried since the lock was free, and were refused.
   const healthy = queue.filter(({ worker }) => run.troubles.isHealthy(worker, nowUs));
   const retried = healthy.map((call) => run.attempts.retriedSince(call, freeUs));
   // Callers that split the votes of several servers may all fail for a while.
   if (serverHosts.length <= 1 && retried.every((one) => one === 'all')) return true;
-  // The last attempt before a sleep may have been refused rightly.
+  // A caller may have been refused rightly just before the lock became free, and then sleep for a whole poll.
   const sleepers = healthy.filter((_, i) => retried[i] === 'none');
   const sleptFromUs = sleepers.map(({ worker }) => Math.min(freeUs, run.stepsUs.get(worker) ?? 0));
   if (nowUs <= Math.max(fromUs, ...sleptFromUs) + SLOW_POLL_US + tryUs(run.terms)) return false;
