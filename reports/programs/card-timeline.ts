@@ -1,6 +1,11 @@
 /**
- * Chooses the steps for a finding of a report card. The workers do nothing but use the lock, so each of their
- * requests and system calls is the lock's own, and no key has to be found out.
+ * Builds the timeline for a finding of a report card, which tests a user's lock under faults. From the log of
+ * the whole run, it picks the few lines that explain the finding: those that the checker cites as evidence,
+ * the commands that gave each holder the lock, and the faults and commands since then.
+ *
+ * A *command* is a request to a server or a call of the file system. The processes under test do nothing but
+ * use the lock, so every command is relevant, and we need not work out which keys belong to the lock. A `Row`
+ * is an entry of the timeline here, and not a row of the card.
  */
 import type { OfSubprocess } from '../../core/text/subprocess.ts';
 import type { Finding } from '../../properties/finding.ts';
@@ -13,11 +18,12 @@ import type { Line } from './log/line.ts';
 import { notedIn, whenAndWho } from './log/noted.ts';
 import type { Row } from './rows.ts';
 
-/** A library may read, write and commit before its caller enters. */
+/** How many commands are shown before a caller enters the lock. A library may read, write and commit. */
 const LEADING_MAX = 3;
-/** With more rows, changes are folded, too. */
+/** Repeated reads are always folded into a summary. Above this many rows, similar writes are folded, too. */
 const ROWS_MAX = 40;
 
+/** Returns the rows of the timeline. The evidence and the commands that led to it are never folded. */
 export function cardRows(
   record: RunRecord,
   log: readonly Line[],
@@ -46,31 +52,40 @@ export function cardRows(
   return rows.length <= ROWS_MAX ? rows : foldAlike(rows, isPinned);
 }
 
-/** The requests of kind `file` are reads and writes of whole files, which the system calls show, too. */
+/**
+ * Whether the line is a command of the library. It leaves out what a driver sends for itself, such as a
+ * handshake, and the requests of kind `file`, which would repeat the system calls that read or write a file.
+ */
 function isCommand({ kind, request, isRoutine, fileCall }: Line): boolean {
   return (
     fileCall !== undefined || (kind === 'request' && isRoutine !== true && request?.facts.kind !== 'file')
   );
 }
 
+/** Whether the command has changed data on a server or in a file. */
 function changes({ request, fileCall }: Line): boolean {
   if (request === undefined) return fileCall?.changes ?? false;
   // A refused `SET NX` is a write by its command, but it leaves its key as it was.
   return changesData(request) && (request.used.length === 0 || keysWrittenBy(request).length > 0);
 }
 
-/** The step of a script's victim after which its fault has begun, as the headline names it. */
+/**
+ * A scripted run injects its fault at a chosen step of one worker process, and the finding says so: "caller 1
+ * was paused between GET and DEL". Returns that worker's command at this step, so that the timeline shows it.
+ * The step is the run's last `cardMoment`, because none is emitted once the fault has begun.
+ */
 function commandBeforeFault(record: RunRecord, commands: readonly Line[]): readonly Line[] {
   const moment = notedIn(record, 'cardMoment').at(-1);
   if (moment === undefined) return [];
   const { seq, host } = whenAndWho(record, moment);
   const own = commands.filter((one) => isBy(one, host, (moment as OfSubprocess).subprocess));
-  // A request that has left reaches its server only after the fault has begun.
+  // The log has a request when it arrives, which is after the moment at which it was sent.
   const command =
     moment.what === 'sends' ? own.find((one) => one.seq > seq) : own.findLast((one) => one.seq <= seq);
   return command === undefined ? [] : [command];
 }
 
+/** Whether this process of this host has issued the command. */
 function isBy(
   { request, host, subprocess }: Line,
   asker: number | null,
@@ -79,7 +94,12 @@ function isBy(
   return (request?.asker ?? host) === asker && (request?.askerSubprocess ?? subprocess) === process;
 }
 
-/** The commands of the try that let a caller in. An earlier try begins where a command comes again. */
+/**
+ * Returns the commands by which a caller got the lock. A library that polls repeats its commands, so of GET,
+ * SET, GET, SET, only the last two belong to the successful attempt. A `strand` is a causal chain, which
+ * tells the commands of this call from those of other calls in the same process.
+ * @param entry the line at which the caller entered the lock
+ */
 function leadingTo(entry: Line, commands: readonly Line[]): readonly Line[] {
   const own = commands.filter((one) => one.seq <= entry.seq && isBy(one, entry.host, entry.subprocess));
   const last = own.slice(-LEADING_MAX);
@@ -87,7 +107,8 @@ function leadingTo(entry: Line, commands: readonly Line[]): readonly Line[] {
   const isRepeated = (one: Line, i: number): boolean =>
     last.slice(i + 1).some(({ shape }) => shape === one.shape);
   const ofTry = last.slice(last.findLastIndex(isRepeated) + 1).filter(({ strand }) => strand?.key === work);
-  // A fault may have come between the grant and those commands.
+  // The write that took the lock may be older than that attempt, if a fault came in between. So the last
+  // writes of the same call are shown as well.
   const ofCall = own.filter((one) => work !== undefined && one.strand?.key === work && changes(one));
   return [...ofCall.slice(-LEADING_MAX), ...ofTry];
 }

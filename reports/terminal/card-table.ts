@@ -1,4 +1,7 @@
-/** Report cards for the terminal: each by itself, and several side by side. */
+/**
+ * Prints report cards in the terminal: each by itself, and several side by side. A card is a table with a row
+ * for each kind of fault, and a column for each promise of the user's lock.
+ */
 import { comparisonsOf, linesOf, type ComparedCell, type Comparison } from '../result/card/comparison.ts';
 import {
   inBrackets,
@@ -97,7 +100,7 @@ function mapCells<Cell>(
   }));
 }
 
-/** The first is that of the rows' titles. */
+/** Returns the width of each column, beginning with the one that has the titles of the rows. */
 function widthsOf(columns: readonly string[], groups: readonly RowGroup<Printed>[]): readonly number[] {
   const rows = groups.flatMap((group) => group.rows);
   const widest = (texts: readonly string[]): number => Math.max(...texts.map(({ length }) => length));

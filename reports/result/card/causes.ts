@@ -1,7 +1,11 @@
 /**
- * Makes one finding of all mistakes of a card that have one cause: the same command has destroyed a holder's
- * record, or the faults began at neighbouring steps. `scenarios/engine/sources/card-identity.ts` gives such
- * mistakes a common fingerprint.
+ * Merges the mistakes that a report card has found in a lock, so that one bug is one finding, although it
+ * fails many runs. Two mistakes have one cause if the same command has destroyed a holder's key, or if their
+ * faults were injected at neighbouring steps of the library. `scenarios/engine/sources/card-identity.ts`
+ * gives such mistakes a common fingerprint.
+ *
+ * A `ViolationKind` is a group of equal violations. It is *clear* if its run points to a command or a step. A
+ * *sample*, which is a run with random faults, often does not.
  */
 import { namesItsCause, witnesses } from '../../../properties/data/card.ts';
 import type { Identity, ScenarioTally, ViolationKind } from '../tally.ts';
@@ -14,7 +18,7 @@ export function mergeCauses(tally: ScenarioTally): void {
 
 type Cause = readonly [lead: ViolationKind, ...others: ViolationKind[]];
 
-/** Each begins with the run that explains it best. */
+/** Groups the kinds by cause. Each group begins with its *lead*, the kind whose run explains it best. */
 function byCause(kinds: readonly ViolationKind[]): readonly Cause[] {
   if (kinds.every(({ told }) => told.finding.card === undefined)) return kinds.map((kind) => [kind]);
   const sorted = kinds.toSorted(bestFirst);
@@ -25,7 +29,7 @@ function byCause(kinds: readonly ViolationKind[]): readonly Cause[] {
     causes = [...causes.filter((cause) => !neighbours.includes(cause)), [lead, ...others]];
   }
   causes.sort(([a], [b]) => bestFirst(a, b));
-  // A sample may fit several causes, and must not make one of them.
+  // An unclear sample may match several causes. It joins just one, so that it does not merge them.
   for (const kind of sorted.filter((one) => !isClear(one))) {
     const fitting = causes.filter((cause) => cause.some((one) => isMatch(kind, one)));
     const own = fitting.find(needsNoFault) ?? fitting[0];
@@ -61,8 +65,8 @@ function merged(kinds: Cause, tally: ScenarioTally): ViolationKind {
   const ids = kinds.map(({ told }) => told.finding.id);
   const { id } = lead.told.finding;
   tally.violations = tally.violations.map((one) => (ids.includes(one.id) ? { ...one, id } : one));
-  // A sample fits many causes. With its fingerprints, the known finding of another cause would cover this
-  // one.
+  // If the lead is clear, the fingerprints of unclear samples are left out. They match many causes, so a
+  // known finding with another cause would otherwise hide this one.
   const naming = kinds.filter((one) => isClear(one) === isClear(lead));
   const seeds = [...new Set(kinds.flatMap((one) => one.seeds))].sort((a, b) => a - b);
   return { ...lead, seeds, identity: joinedIdentity(lead, naming) };

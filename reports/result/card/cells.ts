@@ -1,4 +1,11 @@
-/** Works out the cells of a report card from the counters of its runs. */
+/**
+ * Works out the cells of a report card from the counters of its runs. A row is a kind of fault, and a column
+ * is a promise of the user's lock. A cell shows a *mistake* of the library, a *limit* that any lock of its
+ * kind has, a pass, or that it was not checked.
+ *
+ * A row consists either of *samples*, which are random runs, or of *scripts*, each of which injects the row's
+ * fault at one step of the library.
+ */
 import { max } from 'd3-array';
 import {
   CARD_RUNS_MIN,
@@ -79,7 +86,7 @@ export function cellsOfCard({ about: { card }, counters = {} }: CardRuns): reado
 
 interface Tried extends Pick<CardCell, 'of' | 'notTried' | 'missed'> {
   runsOf(this: void, outcome: Outcome): number;
-  /** Null: the runs are enough for a pass. */
+  /** Why the runs are not enough for a pass, or null if they are. */
   readonly lack: string | null;
 }
 
@@ -92,7 +99,7 @@ function ofSamples({ id }: Row, column: CardColumn, counts: Counters[string]): T
   };
 }
 
-/** A script counts once, however often the seeds have gone through the list. */
+/** A script counts once, even if a long campaign has run it with several seeds. */
 function ofScripts({ id }: Row, column: CardColumn, counters: Counters): Tried {
   const counts = counters[SCRIPTS_SECTION] ?? {};
   const names = Object.keys(counts)

@@ -1,4 +1,8 @@
-/** The cards of a campaign side by side, so that people can choose a library. */
+/**
+ * Puts the report cards of several locks into one table, so that people can choose a library. It has a column
+ * for each card, and a row for each kind of fault. A cell names the library's *mistakes*, and its *limits*,
+ * which are failures that the lock's stated promises allow.
+ */
 import { groups } from 'd3-array';
 import type { CardTime } from '../../../properties/data/card.ts';
 import { findingsOf } from '../findings.ts';
@@ -102,7 +106,8 @@ function cellOf(row: string, compared: Compared): ComparedCell {
       what,
     }));
   });
-  // Most libraries have no tokens and no generations, which the rows above and the card itself say.
+  // Most libraries have no fencing tokens, and most barriers are not reused. Those empty columns must not
+  // turn a pass into "not checked".
   const isAbsent = ({ column, runs }: CardCell): boolean =>
     runs === 0 && ['fencing', 'generations'].includes(column);
   const hasPassed = own.every((cell) => cell.answer === 'passed' || isAbsent(cell));

@@ -1,4 +1,8 @@
-/** Names what went wrong in a cell, in the few words that a table has room for. */
+/**
+ * Names what went wrong in a cell of a report card, in the few words that a table has room for. A cell is one
+ * promise of a lock under one kind of fault. Its failure is either a *mistake* of the library, or a *limit*
+ * that any lock of its kind has.
+ */
 import type { CardColumn, CardLayout } from '../../../properties/data/card.ts';
 import type { Counters } from '../counters.ts';
 import { hasBroken, hasTokens, type CardCell } from './cells.ts';
@@ -53,7 +57,10 @@ export function detailsOf(cell: CardCell, results: CardResults): readonly string
   return those({ crash: isCrash.includes(true), rejection: isCrash.includes(false) });
 }
 
-/** Tokens make an overlap harmless if they have risen in its row, and are not broken in any other. */
+/**
+ * Whether fencing tokens make the overlaps of this row harmless. They must have risen in this row, and must
+ * have no mistake in any other.
+ */
 function isFenced({ row }: CardCell, results: CardResults): boolean {
   const own = results.cells.find((one) => one.row === row && one.column === 'fencing');
   return own?.answer === 'passed' && tokensOf(results) !== 'broken';

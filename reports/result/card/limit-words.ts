@@ -1,4 +1,7 @@
-/** Says what a limit means for this very lock, and what protects against it. */
+/**
+ * The words with which a report card explains a *limit*: a failure that no lock of the stated kind could
+ * prevent, such as two holders after a long pause. They say when it happens, and what protects against it.
+ */
 import {
   limitWords,
   type CardColumn,
@@ -13,7 +16,7 @@ export interface Library extends Pick<CardLayout, 'kind' | 'permits'> {
   readonly tokens: 'passed' | 'absent' | 'unchecked';
 }
 
-/** Each goes on from `when`. */
+/** Each completes a sentence such as "There can be two holders at once when …". */
 export const conditions: { readonly [Cause in LimitCause]: string } = {
   'long-work': 'the work outlasts the lease',
   'late-start': 'the work outlasts the lease',
@@ -36,7 +39,7 @@ export const conditions: { readonly [Cause in LimitCause]: string } = {
   'rejects-after-work': 'a holder may have lost the lock',
 };
 
-/** The opening of a card says what tokens do against an overlap, so only other remedies stand here. */
+/** Advice for each cause. Fencing tokens are left out, because the card's first paragraph covers them. */
 const remedies: { readonly [Cause in LimitCause]?: string } = {
   'long-work': 'Choose a lease that is longer than any work, or a lock that renews it.',
   'late-start': 'Choose a lease that is much longer than the work.',

@@ -1,5 +1,7 @@
 /**
- * The footnotes of a report card: one for each finding, for each kind of limit, and for what is not checked.
+ * The footnotes of a report card, to which its cells refer by marks such as `[a]`. There is one for each
+ * *mistake* of the user's lock, one for each kind of *limit* that its design has, and one for each reason why
+ * a cell is not checked. A *script* is a run that injects one fault at one step of the library.
  */
 import { groups } from 'd3-array';
 import { cardProperties, limitCauses, type CardLayout } from '../../../properties/data/card.ts';
@@ -22,7 +24,7 @@ export interface NoteDraft {
   readonly cells: readonly CardCell[];
 }
 
-/** A note names so many scripts of a row. `result.json` has all. */
+/** A note names at most this many scripts of a row. `result.json` has all of them. */
 const NAMES_MAX = 3;
 
 export function notesOf(
@@ -47,7 +49,7 @@ function replayOf(row: string, repro: string | null | undefined, card: CardLayou
   return repro == null ? [] : [{ row: titleOf(row, card), command: reproCommand(repro) }];
 }
 
-/** In results of 0.8.0, the seeds went through the rows in a circle. */
+/** A result of 0.8.0 does not name the row. Its seeds take the rows in turn, so the seed tells it. */
 function rowOf({ row, seed }: ListedViolation, { rows }: CardLayout): string | undefined {
   return row ?? rows[(seed - 1) % rows.length]?.id;
 }

@@ -1,6 +1,7 @@
 /**
- * The verdict with which a card opens: its mistakes, its limits, its longest times, and what protects the
- * work. It says only what the cells show.
+ * Writes the paragraph with which a report card opens. It states the *mistakes* of the user's lock, the
+ * *limits* that any lock of its kind has, the longest wait, and whether fencing tokens protect the work. It
+ * says only what the cells of the card show.
  */
 import { safetyColumns, type CardColumn, type LimitCause } from '../../../properties/data/card.ts';
 import type { Finding } from '../../../properties/finding.ts';
@@ -15,14 +16,14 @@ export interface Results {
   readonly library: Library;
   /** The notes on mistakes. `cited`: its mark as the table writes it. Known mistakes have no `finding`. */
   readonly mistakes: readonly { readonly cited: string; readonly finding?: Finding | undefined }[];
-  /** The first cell in the row of scripted pauses, and the longest of these pauses. */
+  /** The first cell of the row "long pauses", which pauses a caller at each step, and its longest pause. */
   readonly pauses: { readonly cell: CardCell; readonly longestUs: number | undefined } | undefined;
   readonly wait: LongestTime | undefined;
-  /** Whether scripts or samples are left. */
+  /** Whether some cells still lack runs, so that the verdict holds only "so far". */
   readonly isPartial: boolean;
 }
 
-/** These stop a single caller or process, while the others go on. */
+/** These limits leave a single caller or process waiting, while the others go on. */
 const OF_ONE_CALLER: readonly LimitCause[] = ['half-open', 'lost-call', 'no-reconnect'];
 
 export function openingOf(results: Results): string {
@@ -48,7 +49,7 @@ function onMistakes({ mistakes, library, isPartial }: Results): string {
   ].join(' ');
 }
 
-/** The start of a sentence. */
+/** Returns what goes wrong, as the start of a sentence that the cause completes. */
 function harmOf({ property, rule = '' }: Finding, library: Library): string {
   const isElection = library.kind === 'election';
   const stall = `Callers wait while nobody ${isElection ? 'leads' : 'works'}`;

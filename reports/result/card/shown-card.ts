@@ -1,4 +1,8 @@
-/** A report card in words. The terminal, Markdown and the page of a campaign show the same. */
+/**
+ * Puts a report card into words, so that the terminal, Markdown and the page of a campaign show the same. A
+ * card is a table with a row for each kind of fault, and a column for each promise of the user's lock. A row
+ * consists either of *scripts*, which inject its fault at each step of the library, or of random *samples*.
+ */
 import {
   CARD_SECTION,
   REFUSED_WRITES,
@@ -23,9 +27,12 @@ import { lengthWords, openingOf } from './opening.ts';
 import { longestOfCard, timesLegend, timesOf, timeTitles, timeWords } from './times.ts';
 
 export interface ShownCell {
-  /** `none`: the cell has a time. */
+  /** It is `none` in the columns that show a time, such as "longest wait". */
   readonly answer: CardCell['answer'] | 'none';
-  /** The time or the answer. In a row of scripts of which only some have run, `passed` or `not tried`. */
+  /**
+   * The time or the answer. If not all scripts of the row have checked the cell, the word is `passed` for
+   * those that have, or `not tried` if none has run.
+   */
   readonly word: string;
   /** `6`, `2 of 6`, or `at 7 of 7 steps`. Empty if it has no run. */
   readonly runs: string;

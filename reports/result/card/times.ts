@@ -1,4 +1,8 @@
-/** The two times that a report card measures in each row. */
+/**
+ * A report card measures two times in each row, that is, under each kind of fault. The *wait* is how long a
+ * caller waited while nobody worked in the lock. The *overlap* is how long too many holders worked at once
+ * before the abort signal of one fired.
+ */
 import { greatest } from 'd3-array';
 import type { CardLayout, CardTime } from '../../../properties/data/card.ts';
 import { preciseDuration } from '../../words/figures.ts';
@@ -10,7 +14,9 @@ export const timeTitles: { readonly [Time in CardTime]: string } = {
   overlap: 'longest overlap',
 };
 
-/** Nobody is inside a barrier, and results of 0.9.0 have no times. */
+/**
+ * Returns the times that a card shows. A barrier has no holders to overlap, and a result of 0.9.0 has none.
+ */
 export function timesOf({ kind, waitBound }: CardLayout): readonly CardTime[] {
   if (waitBound === undefined) return [];
   return kind === 'barrier' ? ['wait'] : ['wait', 'overlap'];
