@@ -1,5 +1,10 @@
 /**
- * Makes the plans of a card's seeds. All but that of seed 1 need the steps of the library, which takes runs.
+ * Makes the plan for each seed of a report card, which tests a user's lock under faults. A seed is either a
+ * *sample*, with random calls and faults, or a *script*, which injects one fault at one step of the library.
+ *
+ * The steps are learnt first, by running each *scene* (a fixed sequence of calls) without the fault. Every
+ * seed but seed 1 needs them, so making a plan may itself take runs. The seeds go through one list of all
+ * scripts and samples again and again, and each time through is a *pass*.
  */
 import assert from 'node:assert';
 import { CARD_RUNS_MIN, scriptKey, SCRIPTS_SECTION } from '../../../properties/data/card.ts';
@@ -38,7 +43,9 @@ export class CardPlans {
     this.#card = card;
   }
 
-  /** So many seeds in a row try each script once, and give each row its samples. */
+  /**
+   * Returns how many consecutive seeds it takes to run each script once, and to give each row its samples.
+   */
   count(): number {
     return listOf(this.#card.rows, this.#scriptsOf(0)).length;
   }
@@ -88,7 +95,10 @@ export class CardPlans {
     return scripts;
   }
 
-  /** A later pass tries the same gap with other timing, unless the victim does not come to it there. */
+  /**
+   * A later pass learns the steps again with another seed, and so tries the same script with other timing. If
+   * the library does not reach that step there, the script of the first pass is repeated.
+   */
   #inPass(first: ListedScript, pass: number): ListedScript {
     const later = pass === 0 ? undefined : this.#scriptsOf(pass).find(({ key }) => key === first.key);
     return later === undefined ? first : renamed(later, first.script.aim.name);
@@ -125,7 +135,7 @@ export class CardPlans {
   }
 }
 
-/** To load a client library takes a good part of a run's time. */
+/** Leaves out the hosts of workers that get no call, because loading a library takes much of a run's time. */
 function withoutIdleWorkers(plan: ScenarioPlan, workerHosts: readonly number[]): ScenarioPlan {
   const calls = plan.clients.flatMap(({ operations }) => operations.map(({ op }) => op as CardCall));
   const absent = workerHosts.filter((host) => !calls.some((call) => workerHosts[workerOf(call)] === host));

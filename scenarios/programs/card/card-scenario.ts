@@ -1,4 +1,8 @@
-/** Whole scenarios for somebody's lock, election or barrier. Their result is a report card. */
+/**
+ * The scenarios that test a user's lock, election or barrier. Their result is a *report card*: a table with a
+ * row for each kind of fault, and a column for each promise. A run is either a random *sample*, or a
+ * *script*, which injects one fault at one step of the library. `README.md` gives an overview.
+ */
 import { propertiesOfCard } from '../../../properties/programs/card/properties.ts';
 import type { CardRun } from '../../../properties/programs/card/run-facts.ts';
 import { CARD_RUNS_MIN } from '../../../properties/data/card.ts';
@@ -140,14 +144,20 @@ function checkMajority({ kind, majoritySuffices, serverHosts: { length } }: Sett
   );
 }
 
-/** A plan of 0.8.0 has only its row, which may be one that has scripts today. It is checked as a sample. */
+/**
+ * Reads what the checkers must know from a plan. A repro of 0.8.0 names only its row, so it is checked as a
+ * sample, even if that row consists of scripts.
+ */
 function runOf({ configuration, seeks }: ScenarioPlan, rows: readonly SampleRow[]): CardRun {
   const { row: id = 'no-faults', script, ...given } = (configuration ?? {}) as Partial<CardConfiguration>;
   const needs = rows.find((row) => row.id === id)?.needs ?? 'fault';
   return { row: { id, needs }, aim: script?.aim, ...given, sought: seeks?.property };
 }
 
-/** The faults of these runs leave the lock with nobody, and let commands arrive late. */
+/**
+ * Whether the checkers should estimate each grant from the caller's first write. The faults of these runs can
+ * leave the lock free for a while, so the previous holder says little about when the next lease began.
+ */
 function needsGrantTimes({ row, aim }: CardRun): boolean {
   return aim !== undefined || ['long-pauses', 'partitions', 'late-then-cut'].includes(row.id);
 }

@@ -1,4 +1,8 @@
-/** Draws single faults of a card: at which moment each begins, whom it hits, and for how long. */
+/**
+ * Draws the faults for the random runs of a report card, which tests a user's lock: when each begins, whom it
+ * hits, and for how long. A *worker* is a process that calls the lock, and a *step* is a request or a file
+ * operation of the library. Most lengths are multiples of the lease (`Leases`).
+ */
 import type { StepKind } from '../../../core/observe-card.ts';
 import type { Random } from '../../../core/ports.ts';
 import { oneOf } from '../../../sim/random/distributions.ts';
@@ -17,7 +21,7 @@ type Aim = 'inside' | 'cardLeft' | StepKind;
 /** Draws the faults that begin at one moment, from this time on. */
 export type Draw = (random: Random, afterUs: number, turn: Turn) => readonly Draft[];
 
-/** The number of a fault in its run, and that of the run in its row. Both count from 0. */
+/** `index` numbers the faults of a run, and `round` the runs of a row of the card. Both count from 0. */
 interface Turn {
   readonly index: number;
   readonly round: number;
@@ -26,7 +30,11 @@ interface Turn {
 export const LONG: Leases = [1.1, 2.2];
 /** How long the old master stays cut off after the failover. */
 const TWO_MASTERS: Leases = [2, 3];
-/** A lock that renews must have this much to spare several times. Fixed margins get no longer with it. */
+/**
+ * The longest short delay: this share of a lease, and at most `maxUs`. Any lock that renews must survive
+ * several of them. The cap is there because a library's safety margin may be fixed, however long its lease
+ * is.
+ */
 const SHORT = { leases: 0.04, maxUs: 100_000 };
 /** Long enough for a server to carry out the request whose response is lost. */
 export const LOST_US = 40_000;
@@ -46,14 +54,16 @@ export function drawsOf(setting: Setting): { readonly [Name in DrawName]: Draw }
       ? ['stepToTake', 'stepToWait', 'stepToTake', 'inside']
       : ['stepToTake', 'stepToRelease', renews ? 'stepToKeep' : 'stepToTake', 'inside'];
   /**
-   * A few runs must try each aim, so the first faults take turns. Every library offers that of the second.
+   * The few runs of a row must try every aim, so the first fault of each run takes them in turn. The second
+   * fault aims at the work, because every library gets there, even one that lacks some kinds of step.
    */
   const drawAim = (random: Random, { index, round }: Turn): Aim =>
     index === 0 ? aims[round % aims.length]! : index === 1 ? 'inside' : oneOf(aims, random);
   const aimed = (fault: Fault, aim: Aim, afterUs: number, durationUs: number, random: Random): Draft => {
     const inside = kind === 'barrier' ? 'cardAsked' : 'cardEntered';
     const match = { on: 'observation', kind: aim === 'inside' ? inside : aim } as const;
-    // The shortest work takes longer than this delay. The last one at a barrier passes it at once.
+    // The delay is shorter than any work, so the fault begins inside it. A barrier gets no delay, because its
+    // last participant passes at once.
     const delayUs = aim === 'inside' && kind !== 'barrier' ? drawUs([0, 0.04], unitUs, random) : 0;
     const nth = aim.startsWith('step') ? oneOf([1, 1, 1, 2, 2, 3], random) : 1;
     return { fault: fault.id, when: { match, nth, afterUs, delayUs }, durationUs, target: matched, args: {} };
@@ -143,7 +153,7 @@ export function drawsOf(setting: Setting): { readonly [Name in DrawName]: Draw }
         { fault: hostFaults.lostResponse.id, ...moves, durationUs: LOST_US, args: {} },
       ];
     },
-    // The third worker has no caller in some runs.
+    // Only the first two workers are hit, because the third has no caller in some runs.
     workerClock: jump(workerHosts.slice(0, 2)),
     serverClock: jump(serverHosts),
   };

@@ -1,4 +1,7 @@
-/** The faults of report cards, each with what it means to the checkers. */
+/**
+ * The faults with which a report card tests a user's lock. A *worker* is a process that calls the lock.
+ * `effects` tells the checkers what each fault does, so that they know which failures it can excuse.
+ */
 import type { ProcessHit } from '../../../core/observe-card.ts';
 import type { FaultEffect } from '../../../properties/programs/card/terms.ts';
 import type { Fault, FaultControl } from '../../../sim/faults/faults.ts';
@@ -109,7 +112,10 @@ function onProcess(id: string, sentence: string, how: ProcessHit['how']): Fault 
 
 const PROLONG_US = 50_000;
 
-/** A process cannot be woken early, so a pause that an observation ends is made of many short ones. */
+/**
+ * A pause that lasts until a scripted run ends it. A process cannot be woken early, so this pause is made of
+ * many short ones.
+ */
 const freeze: Fault = {
   ...onEachHost(
     { id: 'process-pause', sentence: 'A worker freezes until its rivals are in place.' },

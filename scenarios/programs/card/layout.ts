@@ -1,4 +1,8 @@
-/** Works out the terms and the shape of a card from what its user has stated. */
+/**
+ * Works out three things from the options of `lockScenario()` and its siblings: how many callers and worker
+ * processes a run has (`staffingOf`), the promises and times with which runs are planned and checked
+ * (`settingOf`), and the rows and columns of the report card (`layoutOf`).
+ */
 import { resolve } from 'node:path';
 import { FREE_AFTER_LEASES, SLOW_POLL_US } from '../../../properties/programs/card/wait-bound.ts';
 import type { CardColumn, CardLayout } from '../../../properties/data/card.ts';
@@ -15,7 +19,7 @@ import type { Setting } from './setting.ts';
 
 /** Work and faults are scaled to this time if there is no lease. */
 const USUAL_LEASE_MS = 2_000;
-/** The adapter has connected by then. */
+/** The first call waits this long, so that the adapter has connected to its servers. */
 const CONNECTED_MS = 300;
 const WORKERS = 3;
 

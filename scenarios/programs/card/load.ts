@@ -1,4 +1,8 @@
-/** Draws the calls of a sample's callers. All times are in leases. */
+/**
+ * Draws the workload for the random runs of a report card: when each caller asks for the user's lock, and how
+ * long it works inside. A *worker* is the process in which a caller's calls run. The workload depends on the
+ * run's *row* of the card, which has no faults, long work, or some fault. Times are multiples of the lease.
+ */
 import { oneOf } from '../../../sim/random/distributions.ts';
 import type { Random } from '../../../core/ports.ts';
 import type { PlannedOperation, Workload } from '../../engine/author/scenario.ts';
@@ -10,7 +14,7 @@ import { drawUs, LENGTH, LONGEST_US, type Leases, type Setting } from './setting
 /** An operation of a plan. A repro stores it. */
 export interface CardCall {
   readonly f: string;
-  /** For people, from 1. Shrinking gives the clients other numbers. */
+  /** The caller's number in reports, from 1. It is stored because shrinking renumbers the clients. */
   readonly caller: number;
   /** From 1, as in the name of its host. */
   readonly worker: number;
@@ -19,7 +23,10 @@ export interface CardCall {
   readonly reads?: true;
   readonly nests?: true;
   readonly throws?: true;
-  /** The work ends early if the library makes a step in its second half, so a release meets a renewal. */
+  /**
+   * If set, the work ends as soon as the library sends something in its second half. That is most likely a
+   * renewal, with which the release then races.
+   */
   readonly endsAtStep?: true;
 }
 
@@ -35,17 +42,20 @@ const USUAL: Leases = [0.05, 0.6];
 const ALMOST_A_LEASE: Leases = [0.6, 0.9];
 const LONG: Leases = [1.15, 2.2];
 const VERY_LONG: Leases = [2.2, 3.5];
-/** This finds a lock that renews only so many times. */
+/** Work of this many leases finds a library that stops renewing after a fixed number of times. */
 const RENEWED_LEASES = 15;
 const works: { readonly [Needs in SampleRow['needs']]: readonly Leases[] } = {
   nothing: [BRIEF, BRIEF, BRIEF, BRIEF, USUAL, ALMOST_A_LEASE],
   'long-work': [USUAL, USUAL, USUAL, ALMOST_A_LEASE, LONG, LONG, VERY_LONG],
   fault: [BRIEF, USUAL, USUAL, USUAL, USUAL, USUAL, LONG, LONG],
 };
-/** More than a caller can make in the length of its row. */
+/** How many calls are planned for each lease of the run. It is more than a caller has time to make. */
 const CALLS_PER_LEASE = 3;
 const NAMES = ['a', 'b', 'c'];
-/** Without faults: when a caller asks after the first ones, when all ask at once, and how often they do. */
+/**
+ * The times in a run without faults. After the first holders, one more caller asks at `next`. From `all` on,
+ * all callers ask at once, at intervals of `every`.
+ */
 const CALM = { next: 0.15, all: 1.5, every: 1 };
 
 /** All that the calls of one caller are drawn from. */
@@ -101,7 +111,10 @@ function timedCalls({ client, setting, common, nextCall }: Caller): readonly Pla
   return [...lone, ...Array.from({ length }, (_, i) => at(CALM.all + i * CALM.every, nextCall()))];
 }
 
-/** In the row of long work, the first caller is certain to have some, or to come late to the barrier. */
+/**
+ * Each caller pauses between its calls for a random time. In the row of long work, the first caller always
+ * begins with work that outlasts the lease, or comes late to every other round of a barrier.
+ */
 function callsInTurn({ client, setting, row, round, random, nextCall }: Caller): readonly PlannedOperation[] {
   const { kind, startUs, unitUs } = setting;
   const isSlow = row.needs === 'long-work' && client === 0;
@@ -115,7 +128,10 @@ function callsInTurn({ client, setting, row, round, random, nextCall }: Caller):
   });
 }
 
-/** A lock that need not end is held for very long in one of the samples that a cell needs. */
+/**
+ * Returns the length of that long work. A lock that is renewed or has no lease must last for any time, so one
+ * in every `CARD_RUNS_MIN` runs holds it for very long.
+ */
 function firstLongWork({ ttlUs, unitUs, renews }: Setting, round: number): Leases {
   if (round % CARD_RUNS_MIN !== 0 || (ttlUs !== Infinity && !renews)) return LONG;
   const leases = renews ? RENEWED_LEASES : LONGEST_US / unitUs;

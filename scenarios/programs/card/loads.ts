@@ -1,6 +1,7 @@
 /**
- * Follows how the workers of one world first load the adapter. A load may fail for a while, for example
- * because a server is still starting, or because all workers create the same table at once.
+ * Decides when to give up on a worker process that fails to load the user's adapter, which is the module that
+ * calls the lock. A load may fail for a while, for example because a server is still starting, or because all
+ * workers create the same table at once.
  */
 import { madeAt } from '../../../properties/map-entries.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';

@@ -1,4 +1,8 @@
-/** The rows of random samples, and how often each has which faults. They try what no script reaches. */
+/**
+ * The rows of a report card whose runs are random *samples*, such as "server restarts" or "mixed faults".
+ * Each row says which faults it injects into a user's lock, and how often. Samples reach what the scripted
+ * runs do not, such as several faults in one run.
+ */
 import type { Random } from '../../../core/ports.ts';
 import type { CardRow } from '../../../properties/programs/card/run-facts.ts';
 import { oneOf } from '../../../sim/random/distributions.ts';
@@ -7,7 +11,7 @@ import { drawUs, LENGTH, type Leases, type Setting } from './setting.ts';
 
 export interface SampleRow extends CardRow {
   readonly title: string;
-  /** How long its callers begin new calls, and its faults begin. */
+  /** For how long new calls and new faults begin in a run of this row. */
   readonly lengthUs: number;
   /** @param round 0 for the first sample of this row, 1 for the second, and so on */
   draw(random: Random, round: number): readonly Draft[];
@@ -67,7 +71,10 @@ export function sampleRowsOf(setting: Setting): readonly [SampleRow, ...SampleRo
   ];
 }
 
-/** The last faults have time to end before the healing. */
+/**
+ * Draws faults of these kinds at intervals of `every`. None is due in the last lease of the run, so that the
+ * last ones have time to act before the healing ends all faults.
+ */
 function series(
   setting: Setting,
   every: Leases,

@@ -1,6 +1,7 @@
 /**
- * Decides what a seed tries. The seeds go through one list in a circle, so any stretch of seeds that is as
- * long as the list tries everything once.
+ * Decides what each seed of a report card tries: a *script*, which injects one fault at one step of the
+ * user's lock, or a random *sample* for one row of the card. The seeds go through one list in a circle, so
+ * any stretch of seeds that is as long as the list tries everything once.
  */
 import { CARD_RUNS_MIN } from '../../../properties/data/card.ts';
 import type { SampleRow } from './rows.ts';
@@ -13,8 +14,9 @@ export interface Sample {
 }
 
 /**
- * One sample without faults shows whether the adapter works at all. The pauses follow, because they show the
- * most. Then comes the first sample of each other row, so that a small budget reaches those, too.
+ * One sample without faults shows whether the adapter works at all. The scripts that pause a caller follow,
+ * because they find the most. Then comes the first sample of each other row, so that a short campaign reaches
+ * those, too.
  */
 export function listOf(
   rows: readonly SampleRow[],

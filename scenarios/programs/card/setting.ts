@@ -1,4 +1,8 @@
-/** The faults and the calls of a card are scaled to the times of this setting. */
+/**
+ * The `Setting` has what is needed to plan the runs of a report card: the promises of the user's lock
+ * (`Terms`), and a few times of its servers. Calls and faults are scaled to the lease, so that the same runs
+ * suit a lease of one second and one of a minute.
+ */
 import type { Random } from '../../../core/ports.ts';
 import type { Terms } from '../../../properties/programs/card/terms.ts';
 
@@ -14,11 +18,12 @@ export interface Setting extends Terms {
 /** A range of times, as multiples of the lease. */
 export type Leases = readonly [min: number, max: number];
 
-/** For so many leases, callers begin new calls, and faults begin. */
+/** The length of a random run, in leases. After it, no new call and no new fault begins. */
 export const LENGTH = 6;
 
 /**
- * A lock without a lease is held, and its holder is paused, for up to this long. It finds hidden timeouts.
+ * A lock without a lease is held, or its holder is paused, for up to this long. That finds a timeout in the
+ * library which ends the lock after all.
  */
 export const LONGEST_US = 60_000_000;
 

@@ -1,4 +1,9 @@
-/** Runs inside a worker: calls the user's adapter, and does the work that the adapter must protect. */
+/**
+ * A *worker* is a simulated process that runs a user's lock for its report card. This code calls the user's
+ * *adapter*, such as `withLock(name, work)`, and supplies the `work`. So it sees exactly when a caller enters
+ * and leaves the lock, and emits that for the checkers. A *step* is a request or a file operation of the
+ * library.
+ */
 import { inspect } from 'node:util';
 import type { CardObservation, StepKind } from '../../../core/observe-card.ts';
 import { idOfCall } from '../../../core/text/causes.ts';
@@ -18,7 +23,7 @@ export interface Task {
   phase: 'queued' | 'asking' | 'inside' | 'releasing';
   /** The number of its steps so far. */
   steps: number;
-  /** Set while its work would end at a step. */
+  /** Set while the library's next step should end the work, so that the release races with a renewal. */
   onStep?: (() => void) | undefined;
   /** The signal that its work has got, and a function that hears when it aborts. */
   signal?: AbortSignal | undefined;
@@ -26,7 +31,8 @@ export interface Task {
   /** Set while it waits at a barrier. */
   abandon?: () => void;
   /**
-   * Set if a script directs the call. It is told when the work begins, and gets the function that ends it.
+   * Set in a scripted run, which decides itself when the work ends. It is called when the work begins, with
+   * the function that ends it.
    */
   readonly onWork?: ((leave: () => void) => void) | undefined;
 }
@@ -68,7 +74,7 @@ export class Worker {
     this.#unitUs = unitUs;
   }
 
-  /** Code that runs when a process ends goes on to its next `await`, but has no effect. */
+  /** Emits nothing once the process has ended, although its code may still run up to the next `await`. */
   emit(observation: CardObservation): void {
     if (!this.guest.hasEnded) this.#tell(observation);
   }
@@ -77,7 +83,7 @@ export class Worker {
     this.#tell({ kind: 'cardCrashed', worker: this.number, process: this.process, error, place });
   }
 
-  /** As `emit`, for the observations that are notes. */
+  /** As `emit`, but the observation is left out of the run's hash. */
   note(observation: CardObservation): void {
     if (!this.guest.hasEnded) this.guest.ports.note?.(observation);
   }
@@ -100,7 +106,10 @@ export class Worker {
     });
   }
 
-  /** @returns whether the barrier has released it. A second call could count twice, so there is none */
+  /**
+   * Waits at the barrier. A failed call is not repeated, because the barrier might count both arrivals.
+   * @returns whether the barrier has released the caller
+   */
   wait(task: Task, { name, generation }: Round): Promise<boolean> {
     const { id, call } = task;
     const { parties = DEFAULT_PARTIES } = this.#stated;
@@ -127,7 +136,7 @@ export class Worker {
   async #try(task: Task): Promise<boolean> {
     const thrown = new Error('the work has failed on purpose');
     const state: { work: Promise<void> | null; isOver: boolean } = { work: null, isOver: false };
-    // An election may call it at each win, also after its caller has left.
+    // An election library may call `work` at each win, even after `lead()` has returned. It runs only once.
     const work = (given: unknown): Promise<void> =>
       state.isOver ? Promise.resolve() : (state.work ??= this.#work(task, given, thrown));
     this.#asks(task, task.call.names ?? [], 0);
@@ -151,7 +160,7 @@ export class Worker {
     return this.#adapter(name, work, { owner: `call-${id}`, mode: reads === true ? 'read' : 'write' });
   }
 
-  /** The work goes on when its signal aborts, because only then can it meet the next holder. */
+  /** The work ignores its abort signal, as real work can. If it stopped, no overlap could be seen. */
   async #work(task: Task, given: unknown, thrown: Error): Promise<void> {
     const { id, call } = task;
     const { names = [], workMs = 0, nests, throws = false } = call;
@@ -223,7 +232,7 @@ export class Worker {
     return { signal: isSignal(signal) ? signal : undefined, token: isWhole ? String(token) : null };
   }
 
-  /** Null: the call resolves, or rejects with the error of the work. */
+  /** Returns the text of the call's error, or null if it resolves or just passes on the error of the work. */
   async #errorOf(call: () => unknown, ofWork?: Error): Promise<string | null> {
     try {
       await call();

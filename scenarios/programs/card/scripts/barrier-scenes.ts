@@ -1,8 +1,11 @@
 /**
- * The scenes of a barrier. If the victim comes first or last, all others arrive during the fault, which shows
- * a lost wake-up or a lost arrival. If it comes in the middle, one of them stays away until the fault is
- * over, which shows an arrival that counts twice. A second round follows, in which the victim is late. Times
- * are in units of two seconds.
+ * The *scenes* for testing a user's barrier. A scene is a fixed sequence of calls, during which one fault
+ * hits one participant, the *victim*. It is a generator that yields what it waits for (`stage.ts`).
+ *
+ * If the victim arrives first or last, the others arrive before the fault ends, which shows a lost wake-up or
+ * a lost arrival. If it arrives in the middle, one of them stays away until the fault is over, which shows an
+ * arrival that counts twice. A second round follows, in which the victim is late. Times are in units of two
+ * seconds.
  */
 import { VICTIM } from '../../../../properties/programs/card/run-facts.ts';
 import { durationUsOf, recoversWithinUs } from './script.ts';
@@ -17,9 +20,12 @@ import {
   type Stage,
 } from './stage.ts';
 
-/** No round number, or participants that poll would do so in step, and race without any fault. */
+/**
+ * The time between two arrivals. With a round number, participants that poll would do so at the same
+ * instants, and race without any fault.
+ */
 const APART = 0.037;
-/** So long do participants wait for a late one. Libraries that poll have looked several times by then. */
+/** How long the others wait for a late participant. A library that polls has looked several times by then. */
 const LATE = 0.6;
 
 export function* playBarrier(stage: Stage): Playing {
@@ -100,7 +106,7 @@ function* round(stage: Stage): Playing<boolean> {
   return !isBroken();
 }
 
-/** One round must end while the servers are away. */
+/** The scene in which a minority of the servers goes away. One round must still end without them. */
 function* outage(stage: Stage): Playing {
   yield* round(stage);
   stage.watched = 'takes';

@@ -1,4 +1,8 @@
-/** Reads the requests and system calls of all workers from a record, each with the line of the library. */
+/**
+ * Reads the *commands* of a lock library from the record of a run: its requests to servers, and its file
+ * operations. Each gets the source line of the library that issued it, so that a report can say "between GET
+ * (lock.js:41) and DEL (lock.js:44)". In this file, a *script* is Lua code that a server runs.
+ */
 import type { CallStack } from '../../../../core/observe-requests.ts';
 import type { KnownObservation, Origin } from '../../../../core/observe.ts';
 import { causeWithId } from '../../../../core/text/causes.ts';
@@ -75,7 +79,7 @@ function ofRequests(
   notes: readonly Noted[],
   phaseAt: PhaseAt,
 ): readonly Command[] {
-  // A later note knows better who has asked.
+  // A later `requestTraced` has better information on which code sent a request, so it takes precedence.
   const traced = new Map(
     notes.flatMap((note) => (note.kind === 'requestTraced' ? [[note.request, note] as const] : [])),
   );
@@ -116,8 +120,9 @@ interface Asker extends Pick<Origin, 'place'> {
 }
 
 /**
- * The library's line is the one that decides what is sent, so few different commands pass it. Below it are
- * the driver and its pool, and above it is the adapter.
+ * Returns a function that picks the library's line from the call stack of a request. That is the line which
+ * decides what is sent, so the fewest different commands pass through it. All commands pass through the
+ * driver and its pool below it, and through the user's adapter above it.
  */
 function lineFinder(all: readonly Asker[]): (asker: Asker) => string {
   const labelsAt = new Map<string, Set<string>>();

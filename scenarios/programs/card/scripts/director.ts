@@ -1,4 +1,12 @@
-/** The one client of a scripted run. It plays the scene, and counts the moments of the victim. */
+/**
+ * The *director* is the only client of a scripted run, which tests a user's lock with one fault at one chosen
+ * point. It plays the run's *scene*: a generator that makes calls in a fixed order, and yields what it waits
+ * for.
+ *
+ * One worker process is the *victim*. Each time it sends a request, begins a file operation or starts its
+ * work, the director emits a `cardMoment`. The plan's fault is triggered by the nth of these *moments*. The
+ * *rivals* are the callers in other workers, which compete for the lock meanwhile.
+ */
 import type { CardObservation, Moment, VictimPhase } from '../../../../core/observe-card.ts';
 import type { Outcome } from '../../../../core/observe.ts';
 import type { Ports } from '../../../../core/ports.ts';
@@ -33,7 +41,8 @@ interface Thread {
 
 const TIMER = 0;
 /**
- * The checkers take a directed call for one with this short work, and a nested call works for a part of it.
+ * The length of work that each call declares, in leases. The scene decides when the work really ends. The
+ * checkers see this value, and a nested call works for a part of it.
  */
 const WORK_LEASES = 0.05;
 
@@ -60,7 +69,8 @@ class Director implements Stage {
   #waitsForWorkers = false;
   #moments = 0;
   /**
-   * On the victim's clock. Data that leaves at one instant is one step, also if it goes to several servers.
+   * The time of the victim's last step, on its own clock. Data that leaves at one instant is one step, even
+   * if it goes to several servers.
    */
   #steppedUs = -1;
 
@@ -118,7 +128,7 @@ class Director implements Stage {
       if (worker === VICTIM) this.#offer({ what: 'works' });
       this.#wake();
     });
-    // A further event would change the hash of an earlier release's repro.
+    // This wake-up is an event, so it would change the hash of a repro of 0.9.0, which is not `isTimed`.
     if (this.isTimed) part.task.onTold = () => this.#wake();
     return part;
   }
@@ -175,7 +185,10 @@ class Director implements Stage {
     thread.atUs = this.nowUs + forUs;
   }
 
-  /** The trigger of the script's fault counts these observations, too. */
+  /**
+   * Emits a moment of the victim. The fault's trigger counts the same observations, so the director knows
+   * when the fault begins.
+   */
   #offer(moment: Moment): void {
     const victim = this.#around.crew.workerAt(VICTIM);
     if (this.watched === null || this.hitUs !== Infinity || victim === undefined) return;

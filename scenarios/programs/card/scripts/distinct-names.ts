@@ -1,4 +1,7 @@
-/** Tells steps apart that have the same name and line, as when one helper sends all scripts of a library. */
+/**
+ * Gives distinct names to commands of a lock library that have the same name and source line, so that a
+ * report can tell them apart. For example, one helper may send all Lua scripts of a library with EVAL.
+ */
 import { group } from 'd3-array';
 
 export interface Sent {

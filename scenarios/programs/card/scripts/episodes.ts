@@ -1,4 +1,9 @@
-/** The faults of a script, as episodes of its plan. */
+/**
+ * Turns a *script*, which is a run that injects one fault at one step of a user's lock, into the fault
+ * episodes of a plan. Observations of the run trigger them. The fault begins at the nth `cardMoment`, which
+ * marks the step. Most faults end at `cardResumed`, when competing callers have taken the lock. The scene
+ * `orphan` also kills a holder beforehand, at `cardDoomed`.
+ */
 import type { CardObservation } from '../../../../core/observe-card.ts';
 import type { Fault } from '../../../../sim/faults/faults.ts';
 import { hosts, matched } from '../../../../sim/faults/targets.ts';
@@ -27,7 +32,7 @@ export function episodesOf(planned: Planned, setting: Setting): readonly Draft[]
   ];
 }
 
-/** The healing ends all faults, so it must come after that of the script. */
+/** Returns when the fault phase may end. Its end heals all faults, so it must not cut the script's short. */
 export function faultsEndUs({ script: { scene, fault, aim } }: Planned, setting: Setting): number {
   const beginsUs = aim.step?.atUs ?? setting.startUs + recoversWithinUs(setting);
   return beginsUs + (fault === undefined ? 0 : durationUsOf(scene, fault, setting)) + setting.unitUs / 10;

@@ -1,4 +1,10 @@
-/** Chooses the moments at which faults are tried, and puts them into words. */
+/**
+ * Chooses the points at which faults are injected into a user's lock, and words them for reports.
+ *
+ * A *scene* is a fixed sequence of calls, in which one worker process, the *victim*, is watched. Its *steps*
+ * are its requests, its file operations and the start of its work. A *gap* lies between two consecutive
+ * steps, such as GET and DEL. Each fault is tried once in each distinct gap.
+ */
 import { rollup } from 'd3-array';
 import type { VictimPhase } from '../../../../core/observe-card.ts';
 import { stepKey } from '../../../../properties/programs/card/step-keys.ts';
@@ -33,11 +39,13 @@ export function gapsOf(steps: readonly Step[], scene: Scene, kind: CardLayout['k
     const earlier = nearest(moment - 1, -1);
     const later = nearest(moment + 1, 1);
     const [before, after] = step.kind === 'calls' ? [earlier, step] : [step, later];
-    // These scenes arrange the others in a way of their own, so no other scene stands for them.
+    // In these scenes, the other callers are placed differently, so an equal gap of another scene does not
+    // make this one redundant.
     const isApart = kind === 'barrier' || (scene.name === 'company' && scene.victim === 'read');
     const phase = kind === 'barrier' ? '' : step.phase.replace('takes-over', 'takes');
     const where = [isApart ? scene.name : '', phase];
-    // Unread messages include heartbeats, which would pair up with every other message in time.
+    // In a protocol that we cannot decode, heartbeats look like any message, and would form a new gap with
+    // each of the others. So the key of such a gap has only its first step.
     const isAlone = step.kind === 'is-due' || (after?.isUnread === true && step.kind === 'sends');
     const ends = (isAlone ? [step] : [before, after]).map((one) => [
       one?.label,
@@ -58,7 +66,7 @@ export function gapsOf(steps: readonly Step[], scene: Scene, kind: CardLayout['k
 }
 
 export function canHit(fault: WorkerFault, { step, before }: Gap): boolean {
-  // Only a caller that has looked at the lock, and does not hold it yet, goes by what it has seen.
+  // `overtaken` tests whether a caller acts on a stale read. So it must have read, and not yet hold the lock.
   if (fault === 'overtaken') return isAsking(step) && before !== null;
   return (fault !== 'held' && fault !== 'dropped') || step.kind === 'sends';
 }
@@ -67,7 +75,7 @@ function isAsking({ phase }: Step): boolean {
   return phase !== 'keeps' && phase !== 'releases';
 }
 
-/** Gaps are neighbours if they share one of these. */
+/** Returns the keys of the steps around a gap. Equal mistakes in gaps that share a key are one finding. */
 export function endsOf({ before, after, step }: Gap): readonly string[] {
   const keyOf = (one: Step): string =>
     stepKey(isAsking(one) ? 'asking' : one.phase === 'keeps' ? 'inside' : 'releasing', one.label);

@@ -1,4 +1,9 @@
-/** Plays each scene once without a fault, to learn the steps of the library. */
+/**
+ * Learns the *steps* of a user's lock library, such as its requests, so that later runs can inject a fault at
+ * each of them. For that, it plays and records each *scene* once without that fault. A scene is a fixed
+ * sequence of calls around one watched worker process, the *victim*. A scene with a fault at one step is a
+ * *script*.
+ */
 import type { KnownObservation } from '../../../../core/observe.ts';
 import { signatureOf } from '../../../../properties/programs/card/causes.ts';
 import { VICTIM } from '../../../../properties/programs/card/run-facts.ts';
@@ -14,12 +19,13 @@ import { stepsIn, type Steps } from './steps.ts';
 
 export interface LearntScene extends Steps {
   readonly scene: Scene;
-  /** The seed of its world. Only with this one does a script have the same moments. */
+  /** The seed of the run. A script must use the same, or the victim's steps would come at other times. */
   readonly seed: number;
-  /** The victim's number for people. */
+  /** The number by which reports call the victim's caller. */
   readonly caller: number;
   /** Whether the victim got in. If not, its steps are those of a call that waits for ever. */
   readonly hasWorked: boolean;
+  /** Whether the scene ran to its end, with callers holding all permits at once. */
   readonly fills: boolean;
   /** When its holder was killed. Undefined: none was. */
   readonly doomedUs?: number | undefined;
@@ -61,7 +67,7 @@ export function learnScenes(
 function play(scenario: Scenario, plan: ScenarioPlan): Omit<LearntScene, 'scene' | 'seed'> {
   const recorder = recorderOf(scenario, plan);
   const options = { plan, recorder, goesOn: true, withTimeline: false, onProgress: heartbeat };
-  // The seeds report what Stormglass does not simulate.
+  // A use of something that Stormglass does not simulate is ignored here. The campaign's seeds report it.
   const { findings } = leavingRefusals(() => runSeed(scenario, plan.world.seed, options));
   const record = recorder.record(scenario.name, plan.world.seed, plan.world);
   const all = record.observations.map(({ observation }) => observation as KnownObservation);

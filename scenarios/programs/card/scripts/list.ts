@@ -1,4 +1,9 @@
-/** Lists the scripts of a card: one for each gap between two steps and each fault. */
+/**
+ * Lists the *scripts* of a report card. A script is a run that tests a user's lock with one fault in one
+ * *gap* between two steps of the library, such as a pause between GET and DEL. The gaps come from *scenes*,
+ * which are fixed sequences of calls that were played without the fault (`learn-scenes.ts`). The fault hits a
+ * server or the *victim*, which is one worker process. The callers that compete with it are its *rivals*.
+ */
 import { stepKey } from '../../../../properties/programs/card/step-keys.ts';
 import type { Stated } from '../options.ts';
 import type { Setting } from '../setting.ts';
@@ -16,7 +21,7 @@ import {
 import { outagesOf, serverHitsAt } from './server-scripts.ts';
 
 export interface ListedScript {
-  /** It is the same in every pass. */
+  /** Identifies the script, also when a long campaign repeats the list with other timing. */
   readonly key: string;
   readonly row: string;
   readonly script: Script;
@@ -24,11 +29,11 @@ export interface ListedScript {
   readonly seed?: number;
   /** The fault hits these servers, and not the victim. */
   readonly servers?: readonly number[];
-  /** It is the response to a renewal that is lost. */
+  /** Whether the step is a request during the work, which is taken for a renewal. */
   readonly isRenewal?: boolean;
 }
 
-/** In the order in which a budget should try them. */
+/** Returns the most revealing scripts first, because a campaign may end before it has tried all. */
 export function scriptsOf(
   learnt: readonly LearntScene[],
   stated: Stated,
@@ -77,13 +82,17 @@ function isOfLoneWriter({ name, victim, rivals }: Scene): boolean {
 }
 
 /**
- * Rivals that write already show the damage that a fault leaves. Readers add only races, which need pauses.
+ * Whether this fault is worth trying in this scene of a read-write lock. Rivals that write already show any
+ * damage that a fault leaves behind. Rivals that read add only races, and pauses find those.
  */
 function isTriedIn({ name, rivals }: Scene, fault: WorkerFault): boolean {
   return rivals === 'write' || name === 'company' || fault === 'pause';
 }
 
-/** Only a seed can report a mistake, so the scene that has shown one is played again. */
+/**
+ * Returns a script that repeats a scene which has failed while its steps were learnt. Such runs report
+ * nothing, so a seed of the campaign must show the mistake again.
+ */
 function withoutFault(
   { scene, seed, fills, doomedUs }: LearntScene,
   calmMistakes: readonly string[],
@@ -132,7 +141,7 @@ function atGap(
   };
 }
 
-/** Two scripts of Lua on one line may differ in nothing that a name shows. */
+/** Numbers the scripts that have equal names, as when one line sends two Lua scripts that look alike. */
 function withDistinctNames(scripts: readonly ListedScript[]): readonly ListedScript[] {
   return scripts.map((one, index) => {
     const { name } = one.script.aim;

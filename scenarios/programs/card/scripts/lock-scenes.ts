@@ -1,7 +1,12 @@
 /**
- * The scenes of a lock, a semaphore or an election. After the fault has begun, rivals take all permits, which
- * ends the fault. The victim then goes on while they are inside, and one more caller asks. Whatever the
- * victim has broken now lets in one holder too many. Times are in leases.
+ * The *scenes* for testing a user's lock, semaphore or election. A scene is a fixed sequence of calls, during
+ * which one fault hits one worker process, the *victim*. It is a generator that yields what it waits for
+ * (`stage.ts`).
+ *
+ * Once the fault has begun, callers in other workers, the *rivals*, take all permits, and that ends the
+ * fault. The victim goes on while they are inside, and then one more caller asks. If the victim has damaged
+ * the rivals' lock, for example by a late DEL, that caller gets in as one holder too many. Times are in
+ * leases.
  */
 import { VICTIM } from '../../../../properties/programs/card/run-facts.ts';
 import {
@@ -27,7 +32,7 @@ import {
   type Stage,
 } from './stage.ts';
 
-/** Each has one time for a lock that a holder may keep, and one for a lease that is not renewed. */
+/** `lasting` applies to a lock that is renewed or has no lease, and `plain` to a lease that just runs out. */
 const TIMES = {
   /** The victim's work when it is alone. A library has renewed its lease by then. */
   work: { lasting: 0.93, plain: BRIEF },
@@ -44,10 +49,16 @@ const TIMES = {
 const AFTERWARDS = 1.1;
 /** By then, the lease of a killed holder is over, so the victim finds its record stale at the first try. */
 const STALE = 1.3;
-/** No round number, or callers that poll would do so in step, and race without any fault. */
+/**
+ * The time between two calls. With a round number, callers that poll would do so at the same instants, and
+ * race without any fault.
+ */
 const APART = 0.113;
 
-/** A deposed holder works on for so long after TCP has caught up, and its client has connected again. */
+/**
+ * A victim that has lost the lock waits for its abort signal for this many leases, plus the time that TCP
+ * needs to catch up and its client to reconnect.
+ */
 const SIGNAL = { leases: 1.3, reconnectUs: 2_500_000 };
 
 interface Contest {
@@ -109,7 +120,7 @@ function workAfterFaultUs(stage: Stage): number {
   return timeOf(stage, 'workAfterOutage') + (isLasting(setting) ? setting.failoverUs : 0);
 }
 
-/** If the rivals have taken its place, the victim works on until it is told, or should long have been. */
+/** If the rivals have taken the lock, the victim works on until its abort signal fires or is overdue. */
 function* awaitSignal(stage: Stage, victim: Part, contest: Contest): Playing {
   const { scene } = stage.script;
   const mayShare = scene.victim === 'read' && scene.rivals === 'read';
@@ -121,6 +132,7 @@ function* awaitSignal(stage: Stage, victim: Part, contest: Contest): Playing {
   contest.isVictimDeposed = false;
 }
 
+/** The scene in which the victim waits behind the holders, and another caller waits behind the victim. */
 function* queue(stage: Stage, victim: Playing): Playing {
   const { scene } = stage.script;
   const mode = scene.victim === 'read' ? 'write' : scene.rivals;
@@ -141,6 +153,7 @@ function* queue(stage: Stage, victim: Playing): Playing {
   yield { until: () => hasVictimEnded() && hasLastEnded() };
 }
 
+/** The scene in which the victim enters beside another reader, or beside the holder of another permit. */
 function* company(stage: Stage, victim: Playing): Playing {
   const companion = yield* askAsRival(stage, stage.script.scene.rivals);
   yield hasBegunWork(companion);
@@ -151,6 +164,7 @@ function* company(stage: Stage, victim: Playing): Playing {
   yield { until: hasEnded };
 }
 
+/** Kills a holder in its work, and waits out its lease, so that the victim finds an abandoned lock. */
 function* killHolder(stage: Stage): Playing {
   const holder = yield* askAsRival(
     stage,
@@ -177,7 +191,8 @@ function* compete(stage: Stage, contest: Contest): Playing {
   contest.areRivalsInside = true;
   stage.cue(first.worker, 'cardResumed');
   const leaveUs = leaveUsOf(stage, holders, 'rivals');
-  // The next caller may try only once in this time, so it waits until the victim has done its worst.
+  // The next caller may get just one attempt while the rivals are inside. So it waits for the end of the
+  // victim's call, whose release is the step most likely to do damage.
   yield { until: () => victim?.isOver !== false, forUs: timeOf(stage, 'oneMore') };
   yield { forUs: leases(stage, BRIEF) };
   const haveEnded = lockNamesOf(stage).map((name) => stage.beside(visitAsRival(stage, 'write', [name])));

@@ -1,4 +1,8 @@
-/** The callers that compete with the victim of a lock. Times are in leases. */
+/**
+ * In a scripted test of a user's lock, one fault hits one worker process, the *victim*. The *rivals* are the
+ * callers in the other workers, which compete for the lock meanwhile. These generators make their calls, and
+ * yield what they wait for (`stage.ts`). A `Part` is one call. Times are in leases.
+ */
 import { least } from 'd3-array';
 import { VICTIM } from '../../../../properties/programs/card/run-facts.ts';
 import { FREE_AFTER_LEASES } from '../../../../properties/programs/card/wait-bound.ts';
@@ -10,10 +14,11 @@ export const BRIEF = 0.05;
 /** If a lease is not renewed, holders wait this long for the last permit. */
 const PATIENCE = 0.6;
 /**
- * Nobody knows when the lease of a call that has waited for longer began, so no overlap with it would count.
+ * A rival is *fresh* if it asked at most this long ago. For an older call, the checkers cannot tell when its
+ * lease began, so they would excuse any overlap with it. Such rivals leave and ask again.
  */
 const FRESH = 0.2;
-/** A library that is always slower than that is tried all the same. */
+/** How often rivals that are not fresh ask again. After that they stay, so a slow library is still tested. */
 const STALE_MAX = 2;
 /** After this time without a holder, every lease has run out. */
 const IDLE = 1.1;
@@ -84,12 +89,12 @@ export function* fill(
   }
 }
 
-/** The victim can renew nothing during these. */
+/** The faults during which the victim cannot renew its lease. */
 const SILENCING: readonly (ScriptFault | undefined)[] = ['pause', 'kill', 'cut'];
 
 /**
- * As `fill`, once the fault of the script has begun. While the other permits of a semaphore work, no caller
- * waits for long, so only this shows that the permit of a silent victim outlasts its lease.
+ * As `fill`, once the script's fault has begun. For a semaphore, it also checks that the permit of a victim
+ * that cannot renew is freed. The check of long waits would miss that, because the other permits still work.
  */
 export function* fillAfterFault(stage: Stage): Playing<readonly Part[] | null> {
   const { script, setting, hitUs } = stage;

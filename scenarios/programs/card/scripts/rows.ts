@@ -1,4 +1,7 @@
-/** The rows of a card whose runs are scripts. */
+/**
+ * The rows of a report card whose runs are *scripts*. A script tests a user's lock with one fault at one step
+ * of the library, and a row has the scripts of one kind of fault.
+ */
 import type { CardLayout } from '../../../../properties/data/card.ts';
 import type { Setting } from '../setting.ts';
 import type { WorkerFault } from './script.ts';
@@ -24,7 +27,7 @@ export const failoverRow: Row = {
   scripts: 'outages',
 };
 
-/** Two servers have no minority. */
+/** The fewest servers of which some can fail while a majority remains. */
 export const MAJORITY_FROM = 3;
 
 /** Pauses come first, because they show the most. */

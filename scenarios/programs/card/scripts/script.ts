@@ -1,4 +1,11 @@
-/** A script: one scene of callers, and one fault at one moment of its victim. A repro stores it. */
+/**
+ * A *script* describes one run that tests a user's lock or barrier with a single, precisely placed fault. It
+ * is plain data, which a repro stores.
+ *
+ * Its *scene* is a fixed sequence of calls around one worker process, the *victim*. The fault begins at one
+ * *moment* of the victim, such as the sending of its second request. The *rivals* are the callers in other
+ * workers. They are *in place* when they have taken all permits of the lock, which ends most faults.
+ */
 import type { Aim, CardRun } from '../../../../properties/programs/card/run-facts.ts';
 import { RECONNECT_US } from '../../../../properties/programs/card/troubles.ts';
 import { SLOW_POLL_US } from '../../../../properties/programs/card/wait-bound.ts';
@@ -81,7 +88,10 @@ export function isLasting({ renews, ttlUs }: Setting): boolean {
 /** The holders in front of the victim stay for this many leases. Its place in the queue expires meanwhile. */
 export const QUEUE_LEASES = { lasting: 2.5, plain: 0.6 };
 
-/** By then, the rivals have got a lock that has expired. A backoff that doubles may take two leases. */
+/**
+ * Returns how long the rivals may need to get a lock whose holder is silent. That is the lease, and the sleep
+ * of a backoff that doubles, which may take two more leases.
+ */
 export function rivalsWithinUs({ name }: Scene, setting: Setting): number {
   const { ttlUs, unitUs, retryMaxUs, expiresLateUs } = setting;
   if (ttlUs === Infinity) return LONGEST_US;
@@ -89,7 +99,10 @@ export function rivalsWithinUs({ name }: Scene, setting: Setting): number {
   return Math.round(leases * unitUs) + 2 * (retryMaxUs ?? 0) + expiresLateUs;
 }
 
-/** A fault that keeps the rivals out lasts this long, so that their wait can outlast its bound. */
+/**
+ * Returns how long a fault lasts if the rivals never get in. It exceeds the longest wait that the checkers
+ * allow, so that they can report the wait.
+ */
 function blockedForUs(scene: Scene, setting: Setting): number {
   const { ttlUs, failoverUs } = setting;
   const rivalsUs = rivalsWithinUs(scene, setting);

@@ -1,4 +1,7 @@
-/** Lists the scripts whose faults hit servers: while the lock is free, and at each step of a holder. */
+/**
+ * Lists the *scripts* whose faults hit the servers of a user's lock. A script is a run with one fault at one
+ * chosen point. Here, that is either while the lock is free, or in a `Gap` between two steps of a holder.
+ */
 import type { Setting } from '../setting.ts';
 import type { Gap } from './gaps.ts';
 import type { ListedScript } from './list.ts';
@@ -12,15 +15,18 @@ export interface ServerHit {
   readonly row: string;
 }
 
-/** Each server is part of as many of these as any other. */
+/** Returns the sets of servers that are taken away together. Each server is in equally many of them. */
 function minoritiesOf({ serverHosts, failoverUs }: Setting): readonly (readonly number[])[] {
   if (serverHosts.length < MAJORITY_FROM) return [];
-  // A master, its replicas and the servers that watch them form no single quorum.
+  // A master, its replicas and their monitors form no single quorum, so they fail one at a time.
   const size = failoverUs > 0 ? 1 : (serverHosts.length - 1) >> 1;
   return serverHosts.map((_, first) => [...serverHosts, ...serverHosts].slice(first, first + size));
 }
 
-/** Each minority is away once in silence, and once refusing connections, while callers take turns. */
+/**
+ * Returns two scripts for each minority, in which callers take turns without it. Servers that are cut off
+ * stay silent, whereas killed ones refuse connections, and a library may handle only one of the two.
+ */
 export function outagesOf(setting: Setting, hostNames: readonly string[]): readonly ListedScript[] {
   const scene = { name: 'outage', victim: 'write', rivals: 'write' } as const;
   return (['cut', 'kill'] as const).flatMap((fault) =>

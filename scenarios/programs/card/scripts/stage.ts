@@ -1,6 +1,17 @@
 /**
- * A scene can make calls, end their work, and wait. A scene is a generator, which the director
- * resumes whenever a call has changed or its time is up.
+ * The `Stage` is the interface against which *scenes* are written. A scene is a fixed sequence of calls of a
+ * user's lock, during which one fault hits one worker process, the *victim*. The callers in other workers are
+ * its *rivals*. A *moment* is a point at which that fault can begin, such as a request of the victim.
+ *
+ * A scene is a generator. It makes calls, ends their work, and yields a `Wait`. `director.ts` resumes it when
+ * that wait is over. For example, this holds the lock for half a lease:
+ *
+ * ```ts
+ * const part = stage.ask(VICTIM, { names: ['orders'] });
+ * yield { until: () => part.hasEntered };
+ * yield { forUs: leases(stage, 0.5) };
+ * part.leave();
+ * ```
  */
 import type { CardObservation, VictimPhase } from '../../../../core/observe-card.ts';
 import type { CardCall } from '../load.ts';
@@ -43,16 +54,19 @@ export interface Stage {
   readonly nowUs: number;
   /** All calls so far. */
   readonly parts: readonly Part[];
-  /** When the victim came to the moment of the script; Infinity: it has not. */
+  /** When the victim reached the moment at which the fault begins. Infinity if it has not yet. */
   readonly hitUs: number;
-  /** What the victim is doing until it enters. Null: its steps are no moments for a fault. */
+  /**
+   * The scene sets it to what the victim is doing until it enters. While it is null, the victim's steps do
+   * not count as moments.
+   */
   watched: Exclude<VictimPhase, 'keeps' | 'releases'> | null;
   ask(worker: number, call?: Pick<CardCall, 'names' | 'reads' | 'nests'>): Part;
   /** Plays a scene beside this one. @returns whether it has ended */
   beside(scene: Playing): () => boolean;
-  /** Offers a moment at which the victim makes no step itself. */
+  /** Adds a moment at which the victim makes no step itself, such as just before the lock is handed to it. */
   victimIsDue(): void;
-  /** The observations by which a scene begins or ends a fault come from a worker. */
+  /** Makes this worker emit a trigger: `cardDoomed` gets it killed, and `cardResumed` ends the fault. */
   cue(worker: number, kind: 'cardDoomed' | 'cardResumed'): void;
   emit(observation: CardObservation): void;
 }

@@ -1,4 +1,9 @@
-/** Gives each moment of the victim its command, from the record of a scene without a fault. */
+/**
+ * Reads the *steps* of a user's lock library from the record of a run. In that run, one worker process, the
+ * *victim*, has emitted a *moment* whenever a fault could have begun. A moment says only that it has sent
+ * some bytes, for example. This file finds the command that those bytes were, such as `SET`, and its source
+ * line.
+ */
 import { bisector } from 'd3-array';
 import type { Moment, VictimPhase } from '../../../../core/observe-card.ts';
 import { fileLabel, stepKey } from '../../../../properties/programs/card/step-keys.ts';
@@ -8,7 +13,7 @@ import { commandsIn, type Command, type Noted } from './commands.ts';
 
 interface Named
   extends Pick<Command, 'label' | 'name' | 'line'>, Partial<Pick<Command, 'isRoutine' | 'isScript'>> {
-  /** It is a message of a protocol that we do not read. */
+  /** Whether it is a message in a protocol that Stormglass cannot decode. */
   readonly isUnread?: boolean;
 }
 
@@ -81,7 +86,7 @@ interface Recorded {
   readonly commands: readonly Command[];
   readonly moments: readonly Noted<'cardMoment'>[];
   readonly writes: readonly Noted<'dataSent'>[];
-  /** The hosts that state all their commands. */
+  /** The hosts of databases, which report every command that they get. */
   readonly databases: ReadonlySet<number>;
 }
 
@@ -108,7 +113,7 @@ function ofSystemCall({ atUs, subprocess, call, path }: MomentOf<'calls'>, { com
 }
 
 function ofData({ atUs, host, to, bytes }: MomentOf<'sends'>, scene: Recorded): Named {
-  // Data that leaves before any response can be back is on its way together with this.
+  // Data that leaves before a response can be back travels with this step, so it does not end the search.
   const later = between(scene.moments, atUs + 2 * ON_THE_WAY_US, atUs + ARRIVED_US);
   const nextUs = later.find((one) => one.what === 'sends' && one.to === to)?.atUs ?? atUs + ARRIVED_US;
   const own = between(scene.commands, atUs + ON_THE_WAY_US, nextUs + ON_THE_WAY_US).filter(
