@@ -1,6 +1,6 @@
 /**
- * `stormglass init raft --node …`: starts the user's own Raft in the simulation, and writes a scenario for
- * it.
+ * `stormglass init raft --node …` starts the user's own Raft in a few short simulations, the *trial runs*. It
+ * measures what a scenario needs, such as the ports and the election timeout, and writes that scenario.
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
@@ -89,7 +89,7 @@ export async function initRaft(dir: string, choices: RaftChoices, outlet: Outlet
   }).finally(() => thread.stop());
   checkProcesses(measured);
 
-  // A slip in a flag must not cost the user what an earlier try has measured.
+  // If the replicas did not start, perhaps because of a typo, keep the scenario of an earlier `init raft`.
   if (isOurs && !hasStarted(measured.start))
     throw notStarted(measured, `Correct that and repeat init raft. ${path} stays as it was`);
   if (isOurs) rmSync(path);
@@ -117,7 +117,10 @@ export async function initRaft(dir: string, choices: RaftChoices, outlet: Outlet
   return isServed(measured) || hasLeader(measured) ? exitCodes.held : exitCodes.undecided;
 }
 
-/** A build may take minutes, and so must not count towards the time of a trial run. @throws InputError */
+/**
+ * Builds the Go programs beforehand, because a build may take longer than a trial run is allowed to.
+ * @throws InputError
+ */
 function buildGoPrograms({ root }: Project, { replicas }: Cluster, outlet: Outlet): void {
   for (const { run, goBuild } of replicas) {
     const entry = findGoProgram(root, run);
@@ -189,7 +192,10 @@ function givenBy({ node, compose, write, read, client }: RaftChoices): Omit<Give
   };
 }
 
-/** No scenario can part the replicas of one process. @throws InputError */
+/**
+ * Refuses a Raft that runs in a single process, because no fault could come between its replicas.
+ * @throws InputError
+ */
 function checkProcesses({ options, start }: Measured): void {
   if (Object.keys(options.replicas).length > 1) return;
   const { failure, sharesHost } = start;
@@ -213,7 +219,7 @@ function checkProcesses({ options, start }: Measured): void {
 
 function notStarted({ start, leftOut }: Measured, next: string): InputError {
   const lines = start.failure?.lines ?? [];
-  // The advice of a refusal names options of a scenario, and here flags do the same.
+  // The error for a native addon suggests options of a scenario. Suggest the matching flags instead.
   const reasons = start.refusedAddons.length === 0 ? lines : [...lines.slice(0, 1), ...addonAdvice(start)];
   return new InputError(
     'RAFT_NOT_STARTED',
@@ -231,7 +237,7 @@ function addonAdvice({ refusedAddons }: SeenRaft): readonly string[] {
   ]);
 }
 
-/** Null if the scenario can work. */
+/** Returns what the user must correct before `run` can pass, or null if nothing is known to be wrong. */
 function whatToCorrect(measured: Measured, path: string): string | null {
   const { options, start } = measured;
   if (isServed(measured))

@@ -1,4 +1,8 @@
-/** Lists where clients may reach a Raft, the likeliest place first. Only a write that works decides. */
+/**
+ * `init raft` must find out where the user's Raft serves its clients. This file lists the candidates, called
+ * *entrances*, from the ports on which the hosts were seen to listen. The likeliest comes first, and the
+ * first one at which a write works is chosen.
+ */
 import type { PlainOptions, SeenHost } from './contract.ts';
 
 /** One port of each replica, or the address of another host, such as a gateway. */
@@ -21,8 +25,9 @@ export function entrancesOf(
 }
 
 /**
- * Replicas open their ports in the same order. A port that no peer uses is the likeliest, and then one that
- * carries Raft over HTTP.
+ * Returns lists with one port of each replica. Port numbers may differ between replicas, so they are matched
+ * by the order in which they were opened. A port that no peer uses is the likeliest to serve clients, and
+ * then one that carries Raft over HTTP.
  */
 function portsOfReplicas(hosts: readonly SeenHost[]): (readonly number[])[] {
   const all = hosts.map(portsOf);

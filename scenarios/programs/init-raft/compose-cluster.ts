@@ -1,4 +1,8 @@
-/** Turns a Compose file into the hosts of a Raft, with the names by which they find each other there. */
+/**
+ * For `init raft --compose`, turns a Compose file into the hosts of the user's Raft, with the names by which
+ * they find each other. While the file is read, a placeholder called a *mark* stands for each private value,
+ * such as one from `.env`, so that no secret is written into the scenario (`compose-variables.ts`).
+ */
 import { basename, dirname, posix, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { definitions } from '../../../sim/programs/servers/index.ts';
@@ -16,8 +20,9 @@ import type { BuiltInServer } from './contract.ts';
 import { nodeExample, programsIn, startOf, UNKNOWN_FILE, type Cluster, type Start } from './start-lines.ts';
 
 /**
- * All programs are taken as replicas, until trial runs show which of them are. If no container's file is
- * known, the replicas are those that the project builds, so that the user only has to fill in the file.
+ * All programs are taken as replicas, until short simulations show which of them are. If no container's start
+ * file is known, the replicas are the containers that the project builds, so that the user only has to fill
+ * in that file.
  *
  * @throws InputError
  */
@@ -110,8 +115,9 @@ function withBuild(container: Container, all: readonly Container[]): Container {
 }
 
 /**
- * `whyUnknown` is a clause. With it, the program has its variables, but not its file.
- * @param resolved replaces the marks of private values
+ * Returns the program that a container runs. If its start file was not found, `whyUnknown` is a clause that
+ * gives the reason, and the program has only its variables.
+ * @param resolved replaces the marks by the private values
  */
 function programOf(
   project: Project,
@@ -165,7 +171,10 @@ function foldersOf(project: Project, { build, mounts, workingDir }: Container, i
   return [...new Set([...folders.filter(hasFiles), '.'])];
 }
 
-/** It keeps the marks, unless a private value names the file or is split into several arguments. */
+/**
+ * Finds the Node program that a command line starts. The result keeps the marks, unless they change its
+ * meaning: a private value may name the file, or stand for several arguments.
+ */
 function stepOf(
   project: Project,
   line: string,

@@ -65,7 +65,7 @@ function inNetworks({ networks }: Container, names: readonly string[], project?:
   );
 }
 
-/** The project may be started under any name. */
+/** Returns the names `NAME.PROJECT_NETWORK` that the services mention, whatever they call the project. */
 function mentionedInNetworks({ networks }: Container, names: readonly string[], naming: Naming): string[] {
   const anyName = names.map(escaped).join('|');
   return networks.flatMap(({ key, name }) => {
@@ -74,7 +74,11 @@ function mentionedInNetworks({ networks }: Container, names: readonly string[], 
   });
 }
 
-/** Of `links` and `extra_hosts`. All hosts share their names here, so a name must have only one meaning. */
+/**
+ * Returns the names that other containers give this one in `links` and `extra_hosts`. In Docker, each is
+ * valid in one container, but in the simulation all hosts see it. So a name with several meanings is left
+ * out.
+ */
 function localNamesOf(container: Container, all: readonly Container[]): string[] {
   const hasName = ({ aliases }: Container, name: string): boolean => aliases.includes(name);
   const isOwn = (target: string): boolean =>

@@ -1,6 +1,7 @@
 /**
- * The values that Compose takes from `.env` and from private `env_file`s. They must not be written into the
- * scenario. So a mark stands for each of them while the project is read, and becomes `${NAME}` in the end.
+ * The values that Compose takes from `.env` and from private `env_file`s. They may be secrets, so `init raft`
+ * must not write them into the scenario. While the project is read, a placeholder called a *mark* stands for
+ * each of them. In the end, each mark becomes `${NAME}`.
  */
 import { posix } from 'node:path';
 import type { VariableSource } from '../project/compose.ts';
@@ -24,7 +25,7 @@ export class ComposeVariables implements VariableSource {
   readonly #project: Project;
   readonly #dotEnv: string | undefined;
   readonly #values: ReadonlyMap<string, string>;
-  /** They stand in for a missing `.env`. */
+  /** The values of files such as `.env.example`, which are used if there is no `.env`. */
   readonly #examples: Variables;
   readonly #marked: Marked[] = [];
   /** The private `env_file`s that take a value from `.env`. */
@@ -104,7 +105,7 @@ export class ComposeVariables implements VariableSource {
   readonly #marksIn = (text: string): Marked[] =>
     [...text.matchAll(marks)].map(([, number]) => this.#marked[Number(number)]!);
 
-  /** The host gets those from its `envFiles`. */
+  /** Removes the variables that come unchanged from a private `env_file`. The host reads those itself. */
   #withoutValuesOfFiles(start: Start): Start {
     const isFromFile = (name: string, text: string): boolean =>
       this.#marksIn(text).some(

@@ -1,6 +1,7 @@
 /**
- * The input and the result of one trial run of `init raft`. Both are plain data, because it has a thread of
- * its own.
+ * `init raft` learns about a user's Raft from *trial runs*: short simulations, each of which answers one
+ * question, such as how long an election takes. `RaftTry` orders such a run, and `SeenRaft` is its result.
+ * Both are plain data, because the runs happen in a worker thread.
  */
 import type { RaftMessage } from '../../../core/observe-messages.ts';
 import type { Gap } from '../messages/gaps.ts';
@@ -62,7 +63,7 @@ export interface SeenHost {
   readonly speaksRaft?: boolean;
 }
 
-/** It stands for all requests of one kind from one host to another. */
+/** One entry stands for all requests of one kind from one host to another. Hosts are given by index. */
 export interface SeenRequest {
   readonly from: number;
   readonly to: number;
@@ -71,7 +72,7 @@ export interface SeenRequest {
   readonly isUnprompted: boolean;
 }
 
-/** What a client has found out, without any message between the replicas. */
+/** What a client has found out from outside, without reading the messages between the replicas. */
 export interface SeenByClient {
   readonly canRead: boolean;
   /** When a write was first read back, or acknowledged if there is no read. Null: never. */
@@ -91,9 +92,11 @@ export interface SeenRaft extends SeenByClient {
   readonly hosts: readonly SeenHost[];
   /** The types of the messages between hosts. */
   readonly types: readonly (RaftMessage['type'] | 'pre-vote')[];
+  /** The kinds of message that could not be decoded, each with a sample. */
   readonly gaps: readonly Gap[];
-  /** Only of a trial run `requests`. */
+  /** Set only by a trial run of the kind `requests`. */
   readonly requests?: readonly SeenRequest[];
+  /** Whether the replicas report their votes or leaders themselves, through `stormglass/notes`. */
   readonly hasNotes: boolean;
   /** A program has ended, and was started again. */
   readonly hasRestarts?: boolean;

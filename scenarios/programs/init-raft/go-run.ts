@@ -1,4 +1,7 @@
-/** Reads the command `go run` in a start line. It runs nothing. */
+/**
+ * Reads `go run` in the command that starts a replica, as in `init raft --node 'go run ./cmd/kv --id 1'`. It
+ * finds the package, the flags for the build and the program's arguments, and runs nothing.
+ */
 import { posix } from 'node:path';
 import { InputError } from '../../engine/input/input-error.ts';
 import { findGoProgram } from '../go/target.ts';
@@ -10,7 +13,10 @@ import { findFile, type Service } from '../services/service.ts';
 export type StartStep = Step & { readonly go?: Pick<Service, 'goBuild' | 'goFolder'> };
 
 const WITH_VALUE = /^--?(C|p|tags|mod|modfile|ldflags|gcflags|asmflags|compiler|exec|toolexec|pgo|overlay)$/;
-/** WebAssembly has no detector of races, and the others are about running or printing. */
+/**
+ * The flags that are not passed on to the build. Go programs are compiled to WebAssembly, which has no race
+ * detector and no sanitizers. The other flags concern only how and where `go` itself runs, or what it prints.
+ */
 const LEFT_OUT = /^--?(C|race|msan|asan|exec|v|x|n|a|work)$/;
 
 /** Each step `go run` gets its package, or its first file, as `file`. */
@@ -43,7 +49,7 @@ function goRunIn(project: Project, from: string, words: readonly string[]): Part
       ['try: name the folder of the package main, relative to the current folder'],
     );
   const goBuild = [...flags, ...others.map((file) => posix.basename(file))];
-  // Then only this option tells the scenario which of the two programs is meant.
+  // If the path also names a Node program, `goBuild` tells the scenario that the one in Go is meant.
   const isAlsoForNode = !first.endsWith('.go') && findFile(project.root, first) !== null;
   const go = {
     ...((goBuild.length > 0 || isAlsoForNode) && { goBuild }),

@@ -1,6 +1,8 @@
 /**
- * Finds the options of `raftScenario()` by trial runs. A client finds the ports, the time of a failover and
- * the use of a disk. Messages that Stormglass understands only add to that.
+ * Finds the options of `raftScenario()` for `init raft`, by *trial runs*: short simulations of the user's
+ * Raft. A client finds out from outside which port serves it, how long a failover takes, and whether data
+ * survives a restart. So this works for any Raft. If Stormglass can decode the replicas' messages, those add
+ * to it.
  */
 import type { RaftOptions } from '../own-raft/options.ts';
 import { parseTemplate } from '../own-raft/request-template.ts';
@@ -30,7 +32,7 @@ export interface Measured {
 const PATIENCE_MS = 60_000;
 /** How long it tries otherwise: for so many election timeouts, and some seconds for the rest of a start. */
 const PATIENCE = { timeouts: 30, plusMs: 5_000 };
-/** A write is this late for other reasons than an election. */
+/** A shorter delay of a write is ordinary latency, and shows no election. */
 const FAILOVER_MS_MIN = 20;
 
 export async function measure(given: Given, cluster: Cluster, attempt: Attempt): Promise<Measured> {
@@ -76,12 +78,17 @@ export function hasClients({ write, client }: Pick<Given, 'write' | 'client'>): 
   return (write ?? client) !== undefined;
 }
 
-/** Either sign is enough: a Raft that keeps only its log, or only its term, is meant to survive a crash. */
+/**
+ * Whether the replicas keep their state in a restart, or null if that was not seen. It is enough that a value
+ * was read again, or that the terms went on: a Raft that stores either is meant to survive a crash.
+ */
 export function keepsState(clients: SeenRaft | null): boolean | null {
   return clients?.keepsValue === true ? true : (clients?.keepsState ?? clients?.keepsValue ?? null);
 }
 
-/** If no candidate works, the likeliest one stays. */
+/**
+ * Returns the first candidate with which a write works. If none does, it returns the first, the likeliest.
+ */
 async function firstServed(
   candidates: readonly PlainOptions[],
   limitMs: number,
@@ -110,6 +117,7 @@ async function longestFailover(
   return longestMs < FAILOVER_MS_MIN ? null : longestMs;
 }
 
+/** Returns how much the checkers can learn from the replicas' messages: logs, only elections, or nothing. */
 function shownBy(
   start: SeenRaft,
   clients: SeenRaft | null,

@@ -1,6 +1,10 @@
 /**
- * The client of a trial run. It measures a Raft from outside, as Jepsen would, so it needs no message between
- * the replicas. It knows no time of that Raft yet, so its attempts overlap, at growing intervals.
+ * The client with which `init raft` measures a user's Raft in a short simulation, a *trial run*. It writes
+ * until a write works. The run then pauses one replica or restarts all, and the client measures how long
+ * writes fail, or whether its value has survived.
+ *
+ * It works from outside, as Jepsen would, so it need not understand the replicas' messages. It does not know
+ * the Raft's timeouts yet, so it starts attempts at growing intervals, without waiting for the earlier ones.
  */
 import { formatError } from '../../../core/text/errors.ts';
 import { firstOfEach } from '../../../properties/map-entries.ts';
@@ -16,7 +20,7 @@ export const DOWN_MS = 100;
 /** Each interval is at least this long, and at least this share of the time so far. */
 const INTERVAL_MS = 10;
 const INTERVAL_SHARE = 1 / 8;
-/** The client waits four of these for a response. */
+/** The election timeout that the client assumes. It waits four times as long for a response. */
 const PATIENT_ELECTION_MS = 2_500;
 /** The attempts that are still on their way end within this time, or are late anyway. */
 const SETTLE_MS = 500;
@@ -94,7 +98,8 @@ export class Prober {
     // A Raft commits the entries of earlier terms only together with a new one.
     const canWrite = !canRead || templates === null || hasKeys(templates.write);
     const isUp = await (canWrite ? this.#untilServed(at, 'k1', new Set()) : this.#until(guest, read));
-    // The messages of the first election may still show it.
+    // Without reads, the client cannot tell. The messages of the election after the restart may still show
+    // it.
     if (!canRead) return null;
     for (let round = 0; round < READS; round += 1) {
       for (const replica of this.#replicas) void read(replica);

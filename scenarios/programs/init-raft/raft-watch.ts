@@ -1,4 +1,8 @@
-/** Collects what the messages and the notes of the replicas show in one trial run. */
+/**
+ * Watches a user's Raft in one of the short simulations of `init raft`. From the replicas' messages, or from
+ * what they report through `stormglass/notes`, it learns when the first leader came, how long the election
+ * timeout is, and whether terms and logs survive a restart.
+ */
 import type { MessageOf, RaftMessage } from '../../../core/observe-messages.ts';
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import type { Handlers } from '../../../properties/property.ts';
@@ -37,7 +41,10 @@ export class RaftWatch {
   readonly #types = new Set<SeenRaft['types'][number]>();
   /** By follower: when it last read an AppendEntries. */
   readonly #heardLeaderUs = new Map<number, number>();
-  /** The replicas that have read a message since the restart. A broker may have kept it, with its term. */
+  /**
+   * The replicas that have read a message since the restart. Their terms prove nothing about a disk, because
+   * a message that a broker has kept may have told them the old term.
+   */
   readonly #told = new Set<number>();
   #hasNotes = false;
   #sharesHost = false;
@@ -49,7 +56,7 @@ export class RaftWatch {
   #hasRestarted = false;
   #keepsState: boolean | null = null;
 
-  /** Whether the trial run has shown what it is for. */
+  /** Whether the run can end: it has shown an election after the pause, or the state after the restart. */
   get isDone(): boolean {
     return this.#electionUs !== undefined || this.#keepsState !== null;
   }
@@ -93,7 +100,7 @@ export class RaftWatch {
     const first = (this.#first ??= { ...request, atUs });
     if (this.#pausedUs !== undefined)
       this.#electionUs ??= atUs - (this.#heardLeaderUs.get(node) ?? this.#pausedUs);
-    // A replica without a disk asks again as it did at its first start.
+    // After a restart, a replica without a disk asks for votes with the same term and log as at first.
     if (this.#hasRestarted && !this.#told.has(node))
       this.#keepsState ??= request.term > first.term || (request.lastIndex ?? -1) > (first.lastIndex ?? -1);
   }

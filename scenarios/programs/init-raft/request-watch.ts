@@ -1,4 +1,7 @@
-/** Notes the kinds of request that programs send each other, without knowing what the requests mean. */
+/**
+ * Notes the kinds of request that programs send each other, without knowing what they mean. If `init raft`
+ * cannot decode a Raft's messages, `roles.ts` tells the replicas from other programs by these patterns.
+ */
 import type { Ports } from '../../../core/ports.ts';
 import { isRecord, jsonIn } from '../../../core/text/plain-data.ts';
 import type { OnRead, SentPayload, Wiretap } from '../../../sim/programs/index.ts';
@@ -45,8 +48,9 @@ export class RequestWatch implements Wiretap {
 }
 
 /**
- * Null for a request such as `GET /status`, which has no room for a term.
- * @param portNumber which of its host's ports it went to. The ports themselves may differ between replicas
+ * Returns a key that is equal for requests of one kind. Returns null for a request such as `GET /status`,
+ * which carries no term and so cannot be Raft's.
+ * @param portNumber the index of the port among those of its host. The ports may differ between replicas
  */
 function kindOf({ transport, route, data }: SentPayload['payload'], portNumber: number): string | null {
   if (data.length === 0 && !/\?|\/\d+(\/|$)/.test(route)) return null;

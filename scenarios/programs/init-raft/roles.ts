@@ -1,6 +1,7 @@
 /**
- * Decides from what the programs send which of them are replicas. A gateway may run the same file as the
- * replicas, and each replica may have a file of its own.
+ * Decides which of the user's programs are Raft replicas, and which are other services, such as a gateway.
+ * The files do not tell: a gateway may run the same file as the replicas, and each replica may have its own.
+ * So `init raft` watches what the programs send in short simulations, the *trial runs*.
  */
 import { greatest } from 'd3-array';
 import { groupBy } from '../../../properties/map-entries.ts';
@@ -37,9 +38,10 @@ export async function replicasAmong(
 }
 
 /**
- * For a Raft whose messages cannot be read. Once the leader has been paused, two hosts have asked for votes:
- * they have sent requests of one kind by themselves, to each other or through a relay. A gateway gets other
- * requests than it sends, and a relay sends nothing by itself.
+ * Finds the replicas of a Raft whose messages cannot be decoded. Each program is paused in one run, so at
+ * least two hosts have asked for votes. We look for that pattern: hosts that send requests of one kind
+ * unprompted, to each other or through a relay. A gateway does not fit, because it gets other requests than
+ * it sends. Nor does a relay, because it sends nothing unprompted.
  */
 function peersIn(requests: readonly SeenRequest[]): ReadonlySet<number> {
   const active = new Set(requests.filter(({ isUnprompted }) => isUnprompted).map(({ from }) => from));

@@ -118,6 +118,7 @@ function crashesText({ clients }: Measured): string {
     : 'crashes: false, // a guess: set it to true if the replicas keep their state on a disk';
 }
 
+/** Returns a stub of `message()` for the user to complete, with a sample of each message not understood. */
 function stubOf(measured: Measured): readonly string[] {
   const gaps = gapsOf(measured);
   if (gaps.length === 0) return [];

@@ -1,4 +1,11 @@
-/** Starts the hosts of a Raft in trial runs, and changes them for as long as a run shows what they lack. */
+/**
+ * Gets a user's Raft to start in the simulation, for `init raft`. It makes a short *trial run*, corrects the
+ * cluster by what that run shows, and tries again. For example, if a replica looks in vain for a database
+ * that Stormglass simulates, it adds that server.
+ *
+ * A cluster from a Compose file is *unsorted* at first: all its programs count as replicas, until `sort` has
+ * found out which of them are.
+ */
 import { posix } from 'node:path';
 import { greatest } from 'd3-array';
 import { groupBy } from '../../../properties/map-entries.ts';
@@ -32,7 +39,7 @@ const corrections: readonly Correction[] = [
   withChildren,
   withoutOutsiders,
 ];
-/** A gateway among them may be silent, and is still no outsider. */
+/** The corrections that remove no host. Until the roles are known, a silent program may be a gateway. */
 const whileUnsorted: readonly Correction[] = [withRareNames, withMissingServer, withChildren];
 const TRIES_MAX = 8;
 /** With their default timeouts, the usual libraries elect a single replica within four seconds. */
@@ -56,8 +63,9 @@ interface Tried {
 }
 
 /**
- * A replica may join the first one, and need it to lead by then. People start those in turn, each in a
- * terminal. That is kept only if it lets all replicas start and talk.
+ * If the replicas form no cluster when they start together, tries to start them one by one, as people do in
+ * terminals. In some Rafts, the others join the first replica, which must lead by then. The delays are kept
+ * only if all replicas then start and talk.
  */
 async function orOneByOne(tried: Tried, attempt: Attempt): Promise<Tried> {
   const { replicas } = tried.cluster;
@@ -94,8 +102,8 @@ async function sort(tried: Tried, attempt: Attempt): Promise<{ sorted: Tried; ar
 }
 
 /**
- * Stands in for missing evidence: the largest group that runs one file, or else files of one name, or else a
- * program that forks the replicas.
+ * Guesses the replicas if their messages have not shown them. It takes the largest group that runs one file,
+ * or else files of one name, or else a program that forks several children.
  */
 function likelyReplicas({ cluster: { replicas }, start }: Tried): readonly Start[] {
   const largestBy = (keyOf: (one: Start) => string): readonly Start[] =>
@@ -128,6 +136,7 @@ async function withoutFailing(tried: Tried, attempt: Attempt): Promise<Tried> {
   return hasStarted(rest.start) && !isMissed ? rest : tried;
 }
 
+/** Applies one correction after another, each with a new trial run, until none applies. */
 async function settle(tried: Tried, allowed: readonly Correction[], attempt: Attempt): Promise<Tried> {
   let { cluster, start } = tried;
   for (let tries = 1; tries < TRIES_MAX; tries += 1) {
@@ -135,7 +144,7 @@ async function settle(tried: Tried, allowed: readonly Correction[], attempt: Att
     const next = corrected ?? withBuilds(cluster, start);
     if (next === null) break;
     const seen = await attempt(hostsOf(next), START);
-    // The error of the source tells its author more than that of an old build.
+    // If the built files fail too, keep the source, whose error tells its author more.
     if (
       corrected === undefined &&
       !hasStarted(seen) &&
@@ -163,7 +172,10 @@ function hostsOf({ replicas, programs, servers, interpolateFrom }: Cluster): Hos
   };
 }
 
-/** The others get theirs, too, because a program may look for them only after a failover. */
+/**
+ * If a program has looked in vain for one of Compose's rarer host names, such as `PROJECT-SERVICE-1`, adds
+ * those names to all hosts. A program may look for the other hosts only after a failover.
+ */
 function withRareNames({ rareNames = {}, ...cluster }: Cluster, { inVain }: SeenRaft): Cluster | null {
   const sought = inVain.map((name) => name.toLowerCase().replace(/\.$/, ''));
   const all = Object.values(rareNames).flat();
@@ -182,7 +194,7 @@ function withRareNames({ rareNames = {}, ...cluster }: Cluster, { inVain }: Seen
   };
 }
 
-/** A replica has looked for a built-in server at its usual port of `localhost`, or by its usual name. */
+/** Adds a built-in server that a replica has looked for, by its usual name or its usual local port. */
 function withMissingServer(cluster: Cluster, { inVain }: SeenRaft): Cluster | null {
   const present = Object.values(cluster.servers).map(({ server }) => server);
   for (const { name: server, detection } of definitions) {
@@ -198,7 +210,7 @@ function withMissingServer(cluster: Cluster, { inVain }: SeenRaft): Cluster | nu
   return null;
 }
 
-/** A program that fails or listens nowhere, such as a test client, would only disturb the replicas. */
+/** Removes a service that fails or listens nowhere, such as a test client. It would only disturb the runs. */
 function withoutIdleService(cluster: Cluster, seen: SeenRaft): Cluster | null {
   const first = cluster.replicas.length + Object.keys(cluster.servers).length;
   const failed = cluster.programs.find(({ host }) => host === seen.failure?.host);
@@ -213,7 +225,7 @@ function withoutIdleService(cluster: Cluster, seen: SeenRaft): Cluster | null {
   return { ...cluster, programs, leftOut: [...cluster.leftOut, `${idle.host}, because ${why}`] };
 }
 
-/** A single program has forked the replicas. */
+/** If the only program has forked the replicas, gives each child a host, so that faults can part them. */
 function withChildren(cluster: Cluster, { hosts }: SeenRaft): Cluster | null {
   const [parent, other] = cluster.replicas;
   const children = hosts[0]?.processes.slice(1) ?? [];
@@ -239,7 +251,10 @@ function withChildren(cluster: Cluster, { hosts }: SeenRaft): Cluster | null {
   return { ...cluster, replicas, isUnsorted: false };
 }
 
-/** A spare replica is a cluster of its own, and clients that asked both would get contradicting answers. */
+/**
+ * Removes a minority of replicas that exchange no message with any other. Such a spare one is a cluster of
+ * its own, and clients that asked both would get contradicting answers.
+ */
 function withoutOutsiders(cluster: Cluster, { hosts, failure }: SeenRaft): Cluster | null {
   const outsiders = cluster.replicas.filter((_, at) => hosts[at]?.isSilent === true);
   const replicas = cluster.replicas.filter((one) => !outsiders.includes(one));
@@ -250,7 +265,7 @@ function withoutOutsiders(cluster: Cluster, { hosts, failure }: SeenRaft): Clust
   return { ...cluster, replicas, leftOut: [...cluster.leftOut, ...reasons] };
 }
 
-/** The source may need a step of the build, such as a generator of code. */
+/** If the source does not start, tries the built files. The build may have a step that generates code. */
 function withBuilds(cluster: Cluster, seen: SeenRaft): Cluster | null {
   if (hasStarted(seen) || cluster.replicas.every(({ built }) => built === undefined)) return null;
   const asBuilt = ({ built, ...start }: Start): Start => ({ ...start, run: built ?? start.run });

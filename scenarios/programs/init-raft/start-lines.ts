@@ -1,4 +1,7 @@
-/** Turns the author's start lines into the programs of the replicas. It runs nothing. */
+/**
+ * Turns the commands that start the replicas, as in `init raft --node 'PORT=7101 node server.js'`, into the
+ * file, the arguments and the variables of each. It runs nothing.
+ */
 import { InputError } from '../../engine/input/input-error.ts';
 import type { RaftReplica } from '../own-raft/options.ts';
 import { merged, type Variables } from '../project/env-files.ts';
@@ -8,13 +11,13 @@ import { StepFinder, type Step } from '../project/steps.ts';
 import type { BuiltInServer } from './contract.ts';
 import { withGoRuns } from './go-run.ts';
 
-/** Paths are relative to the project. */
+/** How one program is started, and on which host. Paths are relative to the project. */
 export interface Start extends Pick<
   RaftReplica,
   'run' | 'goBuild' | 'goFolder' | 'joinsAfterMs' | 'aliases' | 'addresses' | 'addons' | 'modules'
 > {
   readonly host: string;
-  /** The file that the line names, if `run` is its source. */
+  /** The built file that the command names, such as `dist/main.js`, if `run` is the source of that file. */
   readonly built?: string | undefined;
   readonly args: readonly string[];
   readonly env: { readonly [name: string]: string };

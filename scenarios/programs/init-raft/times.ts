@@ -1,17 +1,27 @@
-/** Turns what the trial runs have measured into the times of a scenario. */
+/**
+ * Turns what `init raft` has measured of a user's Raft into the times of its scenario: the election timeout,
+ * the time that the replicas need to start, and the length of a run.
+ */
 import { LENGTH, type RaftOptions } from '../own-raft/options.ts';
 import type { SeenRaft } from './contract.ts';
 
-/** It stands until one has been measured. */
+/** The election timeout that is assumed until one has been measured. */
 export const USUAL_ELECTION_MS = 150;
 const ELECTION_MIN_MS = 20;
-/** A start that takes more election timeouts than this has a delay of its own. */
+/** If the start takes more election timeouts than this, the scenario gets a `startMs` to wait for it. */
 const START_TIMEOUTS = 5;
-/** Replicas that are busy while they idle get shorter runs, but of at least so many election timeouts. */
+/**
+ * If idle replicas would cause more events than this in a run, for example by heartbeats, the run is
+ * shortened. It still lasts at least `LENGTH_MIN` election timeouts.
+ */
 const EVENTS_MAX = 5_000;
 const LENGTH_MIN = 15;
 
-/** @param joinedMs a client has begun only then, when all replicas had joined */
+/**
+ * @param start the simulation that started the replicas
+ * @param clients the one with a client, if it was made
+ * @param joinedMs when all replicas had joined. The client began only then
+ */
 export function timesOf(
   start: SeenRaft,
   clients: SeenRaft | null,

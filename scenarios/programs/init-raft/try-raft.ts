@@ -1,4 +1,8 @@
-/** Makes one trial run of `init raft`, in a network without faults. */
+/**
+ * Makes one *trial run* for `init raft`: a short simulation of the user's Raft that answers one question,
+ * such as which ports it opens or how long an election takes. The network is reliable. The only fault is the
+ * pause or the restart that the question needs.
+ */
 import { relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { Property } from '../../../properties/property.ts';
@@ -47,7 +51,7 @@ const PRINTED_MAX = 5;
 
 type Machines = Kernel['machine'][];
 
-/** Call it outside of promises. */
+/** Call it outside of promises, because simulated programs cannot run inside one. */
 export function tryRaft(order: RaftTry): SeenRaft {
   const machines: Machines = [];
   try {
@@ -58,7 +62,7 @@ export function tryRaft(order: RaftTry): SeenRaft {
   }
 }
 
-/** @param machines gets that of each start, because a kernel drops its machine when its program ends */
+/** @param machines collects the machine of each start, because a kernel drops it when its program ends */
 function run(order: RaftTry, machines: Machines): SeenRaft {
   const { from } = order.options;
   const options = withServers(order.options);
@@ -117,7 +121,8 @@ function run(order: RaftTry, machines: Machines): SeenRaft {
     );
   };
   const runOnce = (): SeedResult => runSeed(exactly(base, plan), 1, { eachSecond, withTimeline: false });
-  // Packages of Go often probe for a feature. Without a client, nothing shows yet whether they need it.
+  // Go packages often probe for a feature that Stormglass does not simulate, and do without it. So that is no
+  // error yet. Only a run with a client shows whether they need it.
   const { findings, events } = system.goFolders && prober === null ? leavingRefusals(runOnce) : runOnce();
   const [crash] = findings;
   const states = kernels.map((kernel) => kernel.describe());

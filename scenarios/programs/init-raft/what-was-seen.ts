@@ -1,4 +1,7 @@
-/** The end of `init raft`: what the trial runs have shown, each with its label. A guess is called a guess. */
+/**
+ * The summary that `init raft` prints at its end, in labelled lines such as `Elections:`. It says what the
+ * short simulations of the user's Raft, the *trial runs*, have shown, and which values are only guesses.
+ */
 import { duration } from '../../../reports/words/figures.ts';
 import { joinedMsOf, type SeenHost } from './contract.ts';
 import { gapsOf, hasLeader, isServed, isTimeMeasured, typesOf } from './conclusions.ts';

@@ -1,10 +1,13 @@
-/** The thread of the trial runs. It keeps compiled files from one run to the next. */
+/**
+ * The worker thread in which `init raft` simulates the user's Raft. One thread serves all of its runs, so
+ * that each file is compiled only once.
+ */
 import { parentPort, workerData } from 'node:worker_threads';
 import { heartbeat, onHeartbeat } from '../../../sim/heartbeat.ts';
 import type { RaftTry } from './contract.ts';
 import { tryRaft } from './try-raft.ts';
 
-// From this count, the main thread sees whether an event ends.
+// The main thread watches this count. If it stops rising, a program is stuck in an endless loop.
 onHeartbeat(() => Atomics.add(workerData as Int32Array, 0, 1));
 heartbeat();
 // Programs cannot run inside a promise.
