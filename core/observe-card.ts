@@ -2,6 +2,9 @@
  * The observations of the harness that makes report cards. The harness owns the critical section, so each of
  * them is made at the instant of its event. `worker` numbers the processes that load the user's adapter, from
  * 0. `call` is the `id` of a caller's operation.
+ *
+ * A *script* is a run that tries one fault at one moment of one caller, its *victim*. The other callers that
+ * want the lock meanwhile are its *rivals*.
  */
 
 /**
@@ -70,7 +73,7 @@ export type CardObservation =
   /** A worker ended by itself, after it had loaded the adapter. `place`: the innermost frame, or empty. */
   | { kind: 'cardCrashed'; worker: number; process: string; error: string; place: string }
   | ({ kind: 'cardMoment'; phase: VictimPhase } & Moment)
-  /** The script asks for the death of this holder. */
+  /** The script is ready for this holder to be killed. */
   | { kind: 'cardDoomed' }
   /** The rivals are in place, so the fault of the script may end. */
   | { kind: 'cardResumed' }

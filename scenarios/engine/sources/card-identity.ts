@@ -1,6 +1,10 @@
 /**
  * Names the mistakes of a report card by their causes. `reports/result/card/causes.ts` makes one finding of
  * those that match each other.
+ *
+ * A scripted run tries one fault at one command, so it knows the cause of its mistake. A *sample* is a run
+ * with random callers, and with random faults unless it is *calm*. It may not know the cause, so its mistake
+ * is matched with one that a script has found, and the same bug is not reported twice.
  */
 import { cardProperties, type CardCause } from '../../../properties/data/card.ts';
 import type { Finding } from '../../../properties/finding.ts';
