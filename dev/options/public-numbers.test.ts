@@ -138,7 +138,7 @@ const { exports } = JSON.parse(readFileSync(here('../../package.json'), 'utf8'))
 };
 const files = Object.entries(exports)
   .filter(([entry]) => !otherEntries.includes(entry))
-  .map(([, built]) => here(built.default.replace(/^\.\/dist\/(.*)\.js$/, '../../../$1.ts')));
+  .map(([, built]) => here(built.default.replace(/^\.\/dist\/(.*)\.js$/, '../../$1.ts')));
 const options = publicNumbers(files, madeTypes).filter(
   (one) => !noOptions.some((not) => not.test(idOf(one))),
 );

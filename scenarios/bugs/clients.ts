@@ -25,7 +25,7 @@ export const readsStickToRemoved: PlantedBug = {
   id: 'reads-stick-to-removed',
   mistake:
     'After a removed replica has refused a read, the client asks it for the current members, and keeps sending it reads.',
-  source: 'Stormglass f16cced, core/host/client/client-promise.ts',
+  source: 'Stormglass f16cced, core/host/client-promise.ts',
   breaks: ['progress'],
   alsoOff: 'a client leaves replicas that are no members (usesOthers)',
   scenarios: ['removed-stay-up'],
@@ -42,7 +42,7 @@ export const clientsLoseGroup: PlantedBug = {
   id: 'clients-lose-group',
   mistake:
     'A client refreshes its list of members only after a hint that it has changed, so an idle client can lose track of the cluster.',
-  source: 'Stormglass f16cced, core/host/client/client-links.ts',
+  source: 'Stormglass f16cced, core/host/client-links.ts',
   breaks: ['progress'],
   scenarios: ['removed-go-away'],
   parts: rosterRule({ waitBeforeQuestion: () => never }),

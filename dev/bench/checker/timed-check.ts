@@ -14,7 +14,7 @@ export interface TimedCheck {
 
 /** @throws Error if the process has crashed */
 export function timedCheck(file: string): TimedCheck {
-  const command = ['--import', reportsUsage, built('../../cli/main'), 'check', file];
+  const command = ['--import', reportsUsage, built('../../scenarios/cli/main'), 'check', file];
   const { status, stdout, stderr } = spawnSync(process.execPath, command, { encoding: 'utf8' });
   const last = stderr.trim().split('\n').at(-1) ?? '';
   if (!last.startsWith('{')) throw new Error(`check ${file} has crashed:\n${stdout}${stderr}`);

@@ -214,7 +214,7 @@ describe("Jepsen's log lines", () => {
     expect(short(text)).toEqual([[0, { f: 'write', value: 4 }, '1–2', 'ok', null]]);
   });
 
-  test('are read from hitimeline.txt alone, with any error text after them', () => {
+  test('are read from history.txt alone, with any error text after them', () => {
     const text = `:nemesis\t:info\t:start\tnil
 0\t:invoke\t:write\t1
 0\t:info\t:write\t1\tjava.lang.Exception: no {route

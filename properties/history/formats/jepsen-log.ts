@@ -3,7 +3,7 @@
  * they follow other text, which ends with the name of a namespace: `jepsen.util`, today `jepsen.print`. On
  * the console there may be a space after it (`INFO [2026-08-01 10:00:00,123] jepsen worker 0 -
  * jepsen.print 0 :invoke :read nil`), in a file there is a colon, and in old versions a dash. There are other
- * lines: the test map before the events, the results after them. In `hitimeline.txt` each event has its own
+ * lines: the test map before the events, the results after them. In `history.txt` each event has its own
  * line.
  */
 import { EdnForms } from './edn/edn-forms.ts';
@@ -34,7 +34,7 @@ export function isJepsenLog(line: string): boolean {
   return found !== null && beginning.test(line.slice(found.index + found[0].length));
 }
 
-/** Whether a line has the format of `hitimeline.txt`. */
+/** Whether a line has the format of `history.txt`. */
 export function isJepsenText(line: string): boolean {
   return beginning.test(line) && /^\S+\s+:(invoke|ok|fail|info)(\s|$)/.test(line);
 }

@@ -20,9 +20,8 @@ const names = [':kill', ':fault/kill', '[:kill :all]', '"kill all"', 'nil'];
 
 /** A write of 1 by process 0 in each format, around a line of the nemesis. */
 const formats: { readonly [title: string]: (f: string, value: string) => string } = {
-  'hitimeline.txt': (f, value) =>
-    `0\t:invoke\t:write\t1\n:nemesis\t:info\t${f}\t${value}\n0\t:ok\t:write\t1\n`,
-  'hitimeline.txt, first': (f, value) =>
+  'history.txt': (f, value) => `0\t:invoke\t:write\t1\n:nemesis\t:info\t${f}\t${value}\n0\t:ok\t:write\t1\n`,
+  'history.txt, first': (f, value) =>
     `:nemesis\t:info\t${f}\t${value}\n0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n`,
   'jepsen.log': (f, value) =>
     `jepsen.util: 0\t:invoke\t:write\t1\njepsen.util: :nemesis\t:info\t${f}\t${value}\njepsen.util: 0\t:ok\t:write\t1\n`,

@@ -174,7 +174,7 @@ const jsonLine = ({ process, type, f, value, error }: HistoryEvent): string => {
 
 /** A history as other tools write it. */
 const converted: { readonly [title: string]: (event: HistoryEvent) => string } = {
-  'hitimeline.txt': textLine,
+  'history.txt': textLine,
   'jepsen.log': (event) => `INFO [jepsen worker 1] jepsen.util: ${textLine(event)}`,
   'JSON from Jepsen': jsonLine,
   'EDN of others': ({ process, type, f, value, error }) =>

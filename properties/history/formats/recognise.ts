@@ -113,7 +113,7 @@ function unknown(first: string, head: string, place: TextPlace): HistoryError {
     'UNKNOWN_FORMAT',
     place,
     `it has an unknown format, and begins with ${quoted(first)} (first bytes ${units})`,
-    "pass Jepsen's history.edn, hitimeline.txt or jepsen.log, or JSON Lines; docs/histories/check.md#formats shows each format",
+    "pass Jepsen's history.edn, history.txt or jepsen.log, or JSON Lines; docs/histories/check.md#formats shows each format",
   );
 }
 

@@ -28,7 +28,7 @@ const rowCharacters = 8;
 /** Values are cut to a length between these two. */
 const valueMax = 65_536;
 const valueMin = 64;
-/** The kept events radius less far after the violation than before it, because its causes matter more. */
+/** The kept events extend less far after the violation than before it, because its causes matter more. */
 const afterPart = 0.25;
 
 /** How much of a run a table has. */

@@ -10,7 +10,7 @@ const write = (value: number, end = 'ok'): string => `0 :invoke :write ${value}\
 const cas = (pair: string): string => `0 :invoke :cas ${pair}\n0 :ok :cas ${pair}\n`;
 
 const checked = (text: string, more: Partial<HistoryCheckOptions> = {}) =>
-  checkOperations('hitimeline.txt', parseHistory(text), { ...options, ...more }, { readMs: 0 });
+  checkOperations('history.txt', parseHistory(text), { ...options, ...more }, { readMs: 0 });
 
 test.each([read('0'), cas('[0 3]'), cas('[0 0]')])(
   'a register that shows 0 first begins with 0: %j',

@@ -38,7 +38,7 @@ test('a lock with an owner is stricter than a semaphore only while it refuses no
 function checked(...calls: readonly (readonly [f: string, asked: string, answer: string])[]) {
   const lines = calls.map(([f, asked, answer]) => `0 :invoke :${f} ${asked}\n0 :ok :${f} ${answer}\n`);
   const options = { named: null, maxStates: undefined, howFar: false, onProgress() {} };
-  return checkOperations('hitimeline.txt', parseHistory(lines.join('')), options, { readMs: 0 });
+  return checkOperations('history.txt', parseHistory(lines.join('')), options, { readMs: 0 });
 }
 
 test('if the models disagree, the error has the verdict of each', () => {
@@ -50,7 +50,7 @@ test('if the models disagree, the error has the verdict of each', () => {
 test('a violation that depends on whether pairs have keys is not reported', () => {
   expect(() =>
     checked(['write', '[1 5]', '[1 5]'], ['write', '[2 6]', '[2 6]'], ['read', '[1 0]', '[1 5]']),
-  ).toThrow('hitimeline.txt does not show whether its values are [key value]');
+  ).toThrow('history.txt does not show whether its values are [key value]');
   expect(checked(['write', '[1 5]', '[1 5]'], ['read', 'nil', '[2 6]']).result.verdict).toBe('violation');
 });
 
@@ -73,7 +73,7 @@ test('with the model named, a read of nil gets advice, and an unknown read a war
   const withRead = (f: string) => {
     const history = parseHistory(`0 :invoke :add 1\n0 :ok :add 1\n0 :invoke :${f} nil\n0 :ok :${f} nil\n`);
     const options = { named, maxStates: undefined, howFar: false, onProgress() {} };
-    return checkOperations('hitimeline.txt', history, options, { readMs: 0 });
+    return checkOperations('history.txt', history, options, { readMs: 0 });
   };
   expect(withRead('read').result).toHaveProperty(
     'message',
