@@ -59,13 +59,10 @@ export interface ClientProcess extends Process {
    * @param ended receives the thrown error, or null, and what to do about it. With `obstacle`, such as `db
    *   refused the connection`, the function could not run: it is tried again
    */
-  finalCheck?(
-    name: string,
-    ended: (error: unknown, advice?: readonly string[], obstacle?: string) => void,
-  ): void;
-  /** @deprecated Use `finalCheck`, which wins if both are set. */
-  judge?(name: string, ended: (error: unknown, advice?: readonly string[], obstacle?: string) => void): void;
+  judge?(name: string, ended: FinalCheckEnded): void; // released name
 }
+
+type FinalCheckEnded = (error: unknown, advice?: readonly string[], obstacle?: string) => void;
 
 /** The options of a system that a varied scenario may draw, because it has not fixed them. @internal */
 export interface Knobs<C> {

@@ -17,10 +17,10 @@ test('a runtime of an earlier release gets the options by the names that it know
   expect(withReleasedOptions(run).options).toMatchObject({ tellStory: false, judgeHistory: false });
 });
 
-test.each(['finalCheck', 'judge'])('a client makes final checks with its method %s', (method) => {
+test('a client makes the final checks with its released method', () => {
   const client = {
     names: [] as string[],
-    [method](name: string) {
+    judge(name: string) {
       this.names.push(name);
     },
   };

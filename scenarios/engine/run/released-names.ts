@@ -53,7 +53,13 @@ export function isUnchecked(plan: { readonly world: object; readonly isUnjudged?
 
 export const uncheckedField = { isUnjudged: true } as const;
 
-/** The method with which a client makes the final checks, by either of its names. */
-export function finalCheckOf(client: ClientProcess): ClientProcess['finalCheck'] {
-  return (client.finalCheck ?? client.judge)?.bind(client);
+type FinalCheck = NonNullable<ClientProcess['judge']>;
+
+/** The method with which a client makes the checks at the end of a run. */
+export function finalCheckOf(client: ClientProcess): FinalCheck | undefined {
+  return client.judge?.bind(client);
+}
+
+export function finalCheckField(finalCheck: FinalCheck): { judge: FinalCheck } {
+  return { judge: finalCheck };
 }

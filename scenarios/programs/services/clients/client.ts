@@ -26,6 +26,7 @@ import {
   workOn,
 } from '../../../../sim/programs/index.ts';
 import type { ClientProcess, Done } from '../../../engine/author/scenario.ts';
+import { finalCheckField } from '../../../engine/run/released-names.ts';
 import { CheckTraffic } from './check-traffic.ts';
 import type { ClientState } from '../../runtime/unserved.ts';
 import { Callee } from './callee.ts';
@@ -101,7 +102,7 @@ export function clientOf(
         );
       });
     },
-    finalCheck(name: string, ended: (error: unknown, advice?: readonly string[], obstacle?: string) => void) {
+    ...finalCheckField((name, ended) => {
       traffic.begin();
       const earlier = new Set(kernel.endpoints.connections.filter((one) => one.awaitsReply));
       const leftOpen = (): boolean =>
@@ -124,7 +125,7 @@ export function clientOf(
           },
         );
       });
-    },
+    }),
   });
 }
 
