@@ -205,11 +205,10 @@ const orders = {
   reports: [['words'], ['timeline'], ['result'], ['terminal', 'trace'], ['ci', 'page'], ['programs']],
   scenarios: [
     ['engine'],
-    ['coverage-goals'],
+    ['coverage-goals', 'programs'],
     ['replica'],
     ['catalogue'],
     ['bugs'],
-    ['programs'],
     ['backends'],
     ['worker'],
     ['testing'],
@@ -313,7 +312,12 @@ const entryZones = [
     message: "Only engine/ reads Node's private parts. Add a typed function to engine/private-parts.ts.",
   },
   {
-    target: ['./scenarios/*.ts', './scenarios/!(cli)/**'],
+    target: './properties/!(run|programs|backends)/**',
+    from: './properties/run',
+    message: 'A mistake in what reports derive from a run must not hide a violation (ARCHITECTURE.md).',
+  },
+  {
+    target: ['./scenarios/*.ts', './scenarios/!(cli)/**', './{core,sim,properties,reports}/**'],
     from: './dev',
     message: 'dev/ is not in the package. Only the command `consensus-bench` uses some of its benchmarks.',
   },

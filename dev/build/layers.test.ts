@@ -24,6 +24,14 @@ test.each([
 });
 
 test.each([
+  ['sim/new.ts', '../dev/bench/table.ts', 'dev/ is not in the package'],
+  ['scenarios/engine/new.ts', '../../dev/bench/table.ts', 'dev/ is not in the package'],
+  ['properties/locks/new.ts', '../run/locks.ts', 'must not hide a violation'],
+])('%s must not import %s either', async (file, imported, reason) => {
+  expect(await refusalsOf(file, imported)).toEqual([expect.stringContaining(reason)]);
+});
+
+test.each([
   ['properties/programs/new.ts', '../property.ts'],
   ['properties/backends/new.ts', '../programs/patterns.ts'],
 ])('%s may import %s', async (file, imported) => {
