@@ -159,9 +159,9 @@ export type {
   AnyRunRecord as RunRecord,
   StepColumns,
 } from '../properties/run/run-record.ts';
-export type { Counters, Counts } from '../reports/result/counters.ts';
-export type { Histogram } from '../reports/result/histogram.ts';
-export type { Measure, Measures } from '../reports/result/measures.ts';
+export type { Counters, Counts } from '../reports/result/counts/counters.ts';
+export type { Histogram } from '../reports/result/counts/histogram.ts';
+export type { Measure, Measures } from '../reports/result/counts/measures.ts';
 export type { FaultData, FaultData as FaultInForce } from '../reports/result/tally.ts';
 export type { Beside, Explanation, Wait } from '../reports/timeline/explanation.ts';
 export type {

@@ -5,7 +5,7 @@ import { formatAnnotations } from './annotations.ts';
 import { formatJunit } from './junit.ts';
 import { formatMarkdown } from './markdown.ts';
 import { fromRunDocument, toRunDocument } from '../result/json.ts';
-import { emptyMeasures } from '../result/measures.ts';
+import { emptyMeasures } from '../result/counts/measures.ts';
 import { runDocument } from '../result/result.ts';
 import { addSeed, emptyTally, noCounts, type CampaignTally, type SeedOutcome } from '../result/tally.ts';
 import { verdictOf } from '../result/verdict.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { matrixHtml } from '../page/campaign/campaign-matrix-html.ts';
 import { campaignPageOf } from '../page/campaign/campaign-page-of.ts';
 import { campaign, lostEntry, outcome } from '../result/campaign.test-support.ts';
-import type { Counts } from '../result/counters.ts';
+import type { Counts } from '../result/counts/counters.ts';
 import { toRunDocument } from '../result/json.ts';
 import type { CampaignTally, ScenarioAbout, ScenarioTally } from '../result/tally.ts';
 import { exitCodes } from '../result/exit-codes.ts';

@@ -1,7 +1,7 @@
 /** Campaigns for tests of reports, with plausible figures. */
-import { HistogramRecorder } from './histogram.ts';
-import type { Histogram } from './histogram.ts';
-import { emptyMeasures } from './measures.ts';
+import { HistogramRecorder } from './counts/histogram.ts';
+import type { Histogram } from './counts/histogram.ts';
+import { emptyMeasures } from './counts/measures.ts';
 import { addSeed, emptyTally } from './tally.ts';
 import type { Finding } from '../../properties/finding.ts';
 import type { CampaignTally, SeedOutcome } from './tally.ts';

@@ -2,10 +2,10 @@
 import type { CardLayout } from '../../properties/data/card.ts';
 import { kindOfViolation, type Finding } from '../../properties/finding.ts';
 import { cellsOfCard } from './card/cells.ts';
-import { zeroCounts, addCounters, ignoredIn } from './counters.ts';
-import { isConsistent } from './histogram.ts';
+import { zeroCounts, addCounters, ignoredIn } from './counts/counters.ts';
+import { isConsistent } from './counts/histogram.ts';
 import { storedSmallest, withoutKnownSmallest } from './known-smallest.ts';
-import { measures } from './measures.ts';
+import { measures } from './counts/measures.ts';
 import type { RunDocument, Unwritten } from './result.ts';
 import { resultSchemaVersion } from './schema-versions.ts';
 import type { CampaignTally, ExplainedViolation, ScenarioTally, Trouble, ViolationKind } from './tally.ts';

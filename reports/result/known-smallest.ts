@@ -4,8 +4,8 @@
  * repeat the finding.
  */
 import type { Explanation } from '../timeline/explanation.ts';
-import type { Counters } from './counters.ts';
-import { isRaftOfProgram } from './raft-messages.ts';
+import type { Counters } from './counts/counters.ts';
+import { isRaftOfProgram } from './counts/raft-messages.ts';
 import type { ExplainedViolation, ViolationKind } from './tally.ts';
 
 type Runs = Pick<ViolationKind, 'told' | 'smallest'>;

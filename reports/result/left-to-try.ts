@@ -1,7 +1,7 @@
 /** Decides whether a campaign has tried all that its scenarios offer, and what is left. */
 import { sum } from 'd3-array';
-import { callsByFunction, wasCalled } from './call-counts.ts';
-import type { Counters } from './counters.ts';
+import { callsByFunction, wasCalled } from './counts/call-counts.ts';
+import type { Counters } from './counts/counters.ts';
 import { isPartial, skippedSeedsOf } from './selection.ts';
 import type { CampaignTally, ScenarioTally } from './tally.ts';
 

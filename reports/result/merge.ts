@@ -5,7 +5,7 @@
  */
 import { exact } from '../words/figures.ts';
 import { mergeCauses } from './card/causes.ts';
-import { ignoredIn } from './counters.ts';
+import { ignoredIn } from './counts/counters.ts';
 import { dropRepeatedWarnings } from './findings.ts';
 import { fromRunDocument } from './json.ts';
 import { goalHitsOf } from './released-names.ts';

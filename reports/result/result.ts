@@ -7,8 +7,8 @@ import { z } from 'zod';
 import { cardColumns, limitCauses } from '../../properties/data/card.ts';
 import { fixKinds, fixVerdicts } from '../../properties/data/fixes.ts';
 import { hasFormerDetails, isOfFormerRelease, runWithFacts, withDetailFacts } from './former-sentences.ts';
-import { binCount } from './histogram.ts';
-import { byMeasure } from './measures.ts';
+import { binCount } from './counts/histogram.ts';
+import { byMeasure } from './counts/measures.ts';
 import { resultSchemaVersion } from './schema-versions.ts';
 import { explanation, timeline } from './timeline.ts';
 import { maxSlowest, noCounts, type CountData } from './tally.ts';
@@ -186,7 +186,7 @@ const warning = violationRun.pick({ seed: true, servers: true, hostNames: true, 
   past: z.array(z.string()).optional(),
 });
 
-/** Lengths of time in fixed bins (`histogram.ts`): those that count any, by number. */
+/** Lengths of time in fixed bins (`counts/histogram.ts`): those that count any, by number. */
 const histogram = z.strictObject({
   count,
   maxUs: us,
@@ -307,7 +307,7 @@ const scenario = z.strictObject({
   suspicions: z.array(warning).optional(),
   /** Why no operation succeeded, in the lowest seed that knows. */
   unserved: z.strictObject({ seed, why: z.string() }).optional(),
-  /** In virtual time; what is measured says `measures.ts`. */
+  /** In virtual time; what is measured says `counts/measures.ts`. */
   measures: z.strictObject(byMeasure(() => histogram)),
   /** By wall time, slowest first. */
   slowest: z

@@ -13,14 +13,14 @@ import type { RunSize, ShrunkFrom } from '../words/shrunk-words.ts';
 import { addHashes, emptyHash } from './campaign-hash.ts';
 import { joinedIdentity } from './card/causes.ts';
 import { addLimits } from './card/cells.ts';
-import { whyCallsFailed } from './call-errors.ts';
-import { addCounters, ignoredIn, type Counters } from './counters.ts';
-import { addMeasures, emptyMeasures, type Measures } from './measures.ts';
+import { whyCallsFailed } from './counts/call-errors.ts';
+import { addCounters, ignoredIn, type Counters } from './counts/counters.ts';
+import { addMeasures, emptyMeasures, type Measures } from './counts/measures.ts';
 import { betterSample, sampleOf, type SampleRun } from './sample-run.ts';
 import { isPartial, type Selection } from './selection.ts';
 import { addWarnings, type WarningKind } from './warnings.ts';
 import type { CodePlace } from './places.ts';
-import { mayLackMessages, undecodedIn, whyTooFewWrites } from './raft-messages.ts';
+import { mayLackMessages, undecodedIn, whyTooFewWrites } from './counts/raft-messages.ts';
 import {
   checkedOperationsOf,
   goalHitsField,
@@ -34,7 +34,7 @@ import {
   type TimelineKey,
 } from './released-names.ts';
 import { uncheckedGroups, unnotedRoles } from './unchecked.ts';
-import { whyNothingWritten } from './writes.ts';
+import { whyNothingWritten } from './counts/writes.ts';
 
 /** A fault in force around a violation; `toUs` is Infinity while it lasts. */
 export interface FaultData {

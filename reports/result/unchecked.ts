@@ -5,7 +5,7 @@
 import { missingNote } from '../../core/text/note-words.ts';
 import { CHECKED_SECTION, MAY_CHECK_NOTHING_SECTION } from '../../properties/data/released-names.ts';
 import { checkerGroups, type CheckerGroup } from './checker-groups.ts';
-import { isOfOwnRaft, wasHeard } from './raft-messages.ts';
+import { isOfOwnRaft, wasHeard } from './counts/raft-messages.ts';
 import type { ScenarioAbout, ScenarioTally } from './tally.ts';
 
 /** The runs of a scenario, or one run. */

@@ -1,5 +1,5 @@
 /** The verdict of a campaign. */
-import { hasNeverSynchronised } from './sync-counts.ts';
+import { hasNeverSynchronised } from './counts/sync-counts.ts';
 import type { exitCodes } from './exit-codes.ts';
 import { isSkipped } from './selection.ts';
 import { coverageMissed, type CampaignTally, type ScenarioTally } from './tally.ts';

@@ -1,7 +1,7 @@
 /** The warnings of a scenario, by kind. */
 import { kindOfWarning, type Warning } from '../../properties/finding.ts';
 import type { RunHosts } from '../../properties/run/hosts.ts';
-import { ignoredIn, type Counters } from './counters.ts';
+import { ignoredIn, type Counters } from './counts/counters.ts';
 import type { CodePlace } from './places.ts';
 
 /** A warning as its lowest seed shows it. */

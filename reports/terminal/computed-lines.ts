@@ -1,5 +1,5 @@
 /** The lines about programs that compute for a long real time. */
-import type { Counts } from '../result/counters.ts';
+import type { Counts } from '../result/counts/counters.ts';
 import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
 import { exact, preciseDuration } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';

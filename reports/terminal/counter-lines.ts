@@ -1,9 +1,9 @@
 /** The lines of the summary for what runs have counted. A section without an entry here is only stored. */
 import { CHECKED_SECTION } from '../../properties/data/released-names.ts';
 import { SYNC_SECTION } from '../../properties/data/sync-notes.ts';
-import type { Counters, Counts } from '../result/counters.ts';
-import { newestOf } from '../result/refusals.ts';
-import { syncSentences } from '../result/sync-counts.ts';
+import type { Counters, Counts } from '../result/counts/counters.ts';
+import { newestOf } from '../result/counts/refusals.ts';
+import { syncSentences } from '../result/counts/sync-counts.ts';
 import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
 import { counted, hanging, label } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { campaign, lostEntry, outcome } from '../result/campaign.test-support.ts';
-import type { Counters } from '../result/counters.ts';
+import type { Counters } from '../result/counts/counters.ts';
 import { verdictOf } from '../result/verdict.ts';
 import { verdictSentence } from './terminal.ts';
 

@@ -1,5 +1,5 @@
 /** The lines of the summary about `record()` and `sometimes()`. */
-import type { Counts } from '../result/counters.ts';
+import type { Counts } from '../result/counts/counters.ts';
 import type { ScenarioTally } from '../result/tally.ts';
 import { unexpectedlyUnchecked } from '../result/unchecked.ts';
 import { exact } from '../words/figures.ts';

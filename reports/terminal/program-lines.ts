@@ -1,5 +1,5 @@
 /** The lines of the summary about what programs ran with, and what they looked for in vain. */
-import type { Counts } from '../result/counters.ts';
+import type { Counts } from '../result/counts/counters.ts';
 import { oneLine } from '../words/visible-text.ts';
 
 type Lines = readonly (readonly [label: string, text: string])[];

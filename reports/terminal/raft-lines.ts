@@ -2,7 +2,7 @@
  * The lines of the summary about the messages of a program's Raft, and the rules that they let be checked.
  */
 import { checkerGroups } from '../result/checker-groups.ts';
-import type { Counts } from '../result/counters.ts';
+import type { Counts } from '../result/counts/counters.ts';
 import {
   gapsIn,
   mayLackMessages,
@@ -10,7 +10,7 @@ import {
   whatMessagesLack,
   wasHeard,
   WITHIN_ONE_HOST,
-} from '../result/raft-messages.ts';
+} from '../result/counts/raft-messages.ts';
 import type { ScenarioTally } from '../result/tally.ts';
 import { checkedIn, uncheckedIn } from '../result/unchecked.ts';
 import { counted, exact } from '../words/figures.ts';

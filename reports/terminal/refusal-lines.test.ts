@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { zeroCounts } from '../result/counters.ts';
-import { refusalKey, type StoredRefusal } from '../result/refusals.ts';
+import { zeroCounts } from '../result/counts/counters.ts';
+import { refusalKey, type StoredRefusal } from '../result/counts/refusals.ts';
 import { refusalLines } from './refusal-lines.ts';
 
 function textsOf(refusals: readonly (Partial<StoredRefusal> & { route: string })[], most?: number): string[] {

@@ -1,7 +1,7 @@
 /** The writes of `discovered()` that do not work, grouped by their causes. */
 import { group } from 'd3-array';
-import type { Counters } from '../result/counters.ts';
-import { refusalsIn, type StoredRefusal } from '../result/refusals.ts';
+import type { Counters } from '../result/counts/counters.ts';
+import { refusalsIn, type StoredRefusal } from '../result/counts/refusals.ts';
 import { counted, exact } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
 

@@ -6,9 +6,9 @@ import {
   failedWithoutFaults,
   wasCalled,
   type FunctionCalls,
-} from '../result/call-counts.ts';
-import { usualError } from '../result/call-errors.ts';
-import type { Counts } from '../result/counters.ts';
+} from '../result/counts/call-counts.ts';
+import { usualError } from '../result/counts/call-errors.ts';
+import type { Counts } from '../result/counts/counters.ts';
 import type { ScenarioTally } from '../result/tally.ts';
 import { counted, exact } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';

@@ -1,6 +1,6 @@
 /** The lines of the summary that say what `production()` has tried, and what is left. */
 import { shownCall } from '../../core/text/call-names.ts';
-import type { Counts } from '../result/counters.ts';
+import type { Counts } from '../result/counts/counters.ts';
 import type { ScenarioTally } from '../result/tally.ts';
 import { counted, exact } from '../words/figures.ts';
 import { oneLine } from '../words/observation-words.ts';

@@ -26,7 +26,7 @@ import type { CampaignTally, ScenarioTally, Trouble, ViolationKind } from '../re
 import { isPartial } from '../result/selection.ts';
 import { unexpectedlyUnchecked, uncheckedGroups } from '../result/unchecked.ts';
 import { lacksRuns, uncalledChecks, verdictOf } from '../result/verdict.ts';
-import { whyNothingWritten } from '../result/writes.ts';
+import { whyNothingWritten } from '../result/counts/writes.ts';
 import { formatUncalled } from '../words/uncalled-checks.ts';
 import { busiestSentences } from './computed-lines.ts';
 import { counterLines, warningLinesOf } from './counter-lines.ts';

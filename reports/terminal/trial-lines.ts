@@ -1,6 +1,6 @@
 /** The lines of the summary that say what `atomicCalls()` has tried, and what is left. */
 import { CHECKED_SECTION } from '../../properties/data/released-names.ts';
-import { NEVER_SUCCEEDED, type Counts } from '../result/counters.ts';
+import { NEVER_SUCCEEDED, type Counts } from '../result/counts/counters.ts';
 import type { ScenarioTally } from '../result/tally.ts';
 import { counted, exact } from '../words/figures.ts';
 import { oneLine as shortLine } from '../words/observation-words.ts';

@@ -1,8 +1,8 @@
 /** Names the properties and the waits that were not checked, and the notes that a program lacks. */
 import { sum } from 'd3-array';
 import { checkerGroups, formatCodeLine, type CheckerGroup } from '../result/checker-groups.ts';
-import type { Counters } from '../result/counters.ts';
-import { isOfOwnRaft } from '../result/raft-messages.ts';
+import type { Counters } from '../result/counts/counters.ts';
+import { isOfOwnRaft } from '../result/counts/raft-messages.ts';
 import type { ScenarioTally } from '../result/tally.ts';
 import {
   groupOf,

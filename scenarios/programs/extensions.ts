@@ -4,7 +4,7 @@
  * without this file.
  */
 import type { Finding } from '../../properties/finding.ts';
-import type { Counters } from '../../reports/result/counters.ts';
+import type { Counters } from '../../reports/result/counts/counters.ts';
 import type { Words } from '../../sim/random/distributions.ts';
 import type { Refusal } from '../../sim/programs/index.ts';
 import type { Scenario, ScenarioPlan } from '../engine/author/scenario.ts';

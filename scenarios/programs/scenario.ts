@@ -2,7 +2,7 @@
  * The `scenario()` that the package exports. It adds to that of the engine what programs and backends need:
  * workloads that ask the running system, and experiments that faults and properties offer (`schedule/`).
  */
-import { addCounters } from '../../reports/result/counters.ts';
+import { addCounters } from '../../reports/result/counts/counters.ts';
 import { scenario as plainScenario } from '../engine/author/define.ts';
 import type { Scenario, ScenarioSpec, System, WrittenSpec } from '../engine/author/scenario.ts';
 import { plainPlans } from '../engine/author/vary.ts';

@@ -8,7 +8,7 @@ import { goalSentencesField, goalsField, warningsOf } from '../../reports/result
 import { unquoted } from '../../sim/faults/nemesis/option-numbers.ts';
 import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
 import { addSeed, coverageMissed, emptyTally, missedIn } from '../../reports/result/tally.ts';
-import { syncSentences } from '../../reports/result/sync-counts.ts';
+import { syncSentences } from '../../reports/result/counts/sync-counts.ts';
 import { isNeverSynchronised } from '../../reports/result/verdict.ts';
 import { warningLines } from '../../reports/terminal/counter-lines.ts';
 import { formatWarnings } from '../../reports/terminal/warnings.ts';

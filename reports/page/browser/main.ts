@@ -13,7 +13,7 @@ import type { RunPage } from '../run-page.ts';
 import { openingMoment } from '../lanes/moment.ts';
 import { mountCopy } from './copy.ts';
 import { mountKeys } from './keys.ts';
-import { mountLanes } from './lanes.ts';
+import { mountLanes } from './lanes/lanes.ts';
 import { mountLinearizability, mountObject, mountReplicas, mountState } from './panels.ts';
 import { mountSliceHead } from './slice-head.ts';
 import { mountTimeline } from './timeline.ts';

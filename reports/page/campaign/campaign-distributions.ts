@@ -3,9 +3,9 @@
  * stand below.
  */
 import { max } from 'd3-array';
-import { ascending, binOf, binsPerDecade, edgesUs, quantileUs } from '../../result/histogram.ts';
-import type { Histogram } from '../../result/histogram.ts';
-import { addMeasures, emptyMeasures, measures, type Measure } from '../../result/measures.ts';
+import { ascending, binOf, binsPerDecade, edgesUs, quantileUs } from '../../result/counts/histogram.ts';
+import type { Histogram } from '../../result/counts/histogram.ts';
+import { addMeasures, emptyMeasures, measures, type Measure } from '../../result/counts/measures.ts';
 import type { CampaignTally } from '../../result/tally.ts';
 import type { Distribution, DistributionPlot } from './campaign-page.ts';
 

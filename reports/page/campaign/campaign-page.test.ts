@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { campaign, lengths, lostEntry, outcome } from '../../result/campaign.test-support.ts';
-import { edgesUs, emptyHistogram } from '../../result/histogram.ts';
+import { edgesUs, emptyHistogram } from '../../result/counts/histogram.ts';
 import { campaignOf, scenario, states } from '../state/states.test-support.ts';
 import type { CampaignTally } from '../../result/tally.ts';
 import { plotOf } from './campaign-distributions.ts';

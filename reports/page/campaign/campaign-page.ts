@@ -5,7 +5,7 @@
  */
 import type { Comparison } from '../../result/card/comparison.ts';
 import type { ShownCard } from '../../result/card/shown-card.ts';
-import type { Measure } from '../../result/measures.ts';
+import type { Measure } from '../../result/counts/measures.ts';
 import type { CampaignTally, SlowSeed, Trouble } from '../../result/tally.ts';
 import type { Verdict } from '../../result/verdict.ts';
 

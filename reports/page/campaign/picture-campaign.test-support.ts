@@ -3,9 +3,9 @@
  * undecided.
  */
 import { campaign, outcome } from '../../result/campaign.test-support.ts';
-import { binCount, binOf, edgesUs } from '../../result/histogram.ts';
-import type { Histogram } from '../../result/histogram.ts';
-import { emptyMeasures } from '../../result/measures.ts';
+import { binCount, binOf, edgesUs } from '../../result/counts/histogram.ts';
+import type { Histogram } from '../../result/counts/histogram.ts';
+import { emptyMeasures } from '../../result/counts/measures.ts';
 import { addSeed, emptyTally } from '../../result/tally.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { CampaignTally, ScenarioTally } from '../../result/tally.ts';

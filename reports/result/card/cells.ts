@@ -29,7 +29,7 @@ import {
   type ScriptOutcome,
   type SeenLimit,
 } from '../../../properties/data/card.ts';
-import type { Counters } from '../counters.ts';
+import type { Counters } from '../counts/counters.ts';
 
 /** The parts of a scenario's tally that its card needs. */
 export interface CardRuns {

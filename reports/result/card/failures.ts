@@ -4,7 +4,7 @@
  * that any lock of its kind has.
  */
 import type { CardColumn, CardLayout } from '../../../properties/data/card.ts';
-import type { Counters } from '../counters.ts';
+import type { Counters } from '../counts/counters.ts';
 import { hasBroken, hasTokens, type CardCell } from './cells.ts';
 
 export interface CardResults {

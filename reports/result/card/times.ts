@@ -6,7 +6,7 @@
 import { greatest } from 'd3-array';
 import type { CardLayout, CardTime } from '../../../properties/data/card.ts';
 import { preciseDuration } from '../../words/figures.ts';
-import type { Counters } from '../counters.ts';
+import type { Counters } from '../counts/counters.ts';
 import { timeUsIn } from './cells.ts';
 
 export const timeTitles: { readonly [Time in CardTime]: string } = {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { campaign, outcome } from '../../result/campaign.test-support.ts';
-import type { Counters } from '../../result/counters.ts';
+import type { Counters } from '../../result/counts/counters.ts';
 import { exitCodes } from '../../result/exit-codes.ts';
 import { verdictOf } from '../../result/verdict.ts';
 import { style } from '../../words/style.ts';

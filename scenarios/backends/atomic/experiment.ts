@@ -1,6 +1,6 @@
 /** Connects `atomicCalls()` to a campaign: turns a seed into the plan for one batch of its race tests. */
 import { isDeepStrictEqual } from 'node:util';
-import { addCounters } from '../../../reports/result/counters.ts';
+import { addCounters } from '../../../reports/result/counts/counters.ts';
 import type { Experiment, PlanContext } from '../../programs/schedule/experiments.ts';
 import type { Scenario, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';

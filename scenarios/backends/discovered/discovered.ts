@@ -1,5 +1,5 @@
 /** A workload that asks the running application for its routes, fields, logins and roles. */
-import { zeroCounts } from '../../../reports/result/counters.ts';
+import { zeroCounts } from '../../../reports/result/counts/counters.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Workload } from '../../engine/author/scenario.ts';
 import { showOperations } from '../../engine/run/phases.ts';

@@ -2,7 +2,7 @@
  * The search for `openApi()`. The routes and the first guess of their fields come from documents, and the
  * clients log in with the scenario's own function.
  */
-import { zeroCounts } from '../../../reports/result/counters.ts';
+import { zeroCounts } from '../../../reports/result/counts/counters.ts';
 import type { ScenarioPlan, System } from '../../engine/author/scenario.ts';
 import type { Script } from '../atomic/world/harness.ts';
 import type { Explored } from '../atomic/world/route-search.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { addCounters } from '../../../reports/result/counters.ts';
-import { workingWrites } from '../../../reports/result/writes.ts';
+import { addCounters } from '../../../reports/result/counts/counters.ts';
+import { workingWrites } from '../../../reports/result/counts/writes.ts';
 import { writeLinesOf } from '../../../reports/terminal/counter-lines.ts';
 import { refusalLines } from '../../../reports/terminal/refusal-lines.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';

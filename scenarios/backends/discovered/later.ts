@@ -1,5 +1,5 @@
 /** Gives later seeds a longer search for working requests. The first is short, so that tests begin soon. */
-import { zeroCounts, type Counters } from '../../../reports/result/counters.ts';
+import { zeroCounts, type Counters } from '../../../reports/result/counts/counters.ts';
 import { exact } from '../../../reports/words/figures.ts';
 import type { Workload } from '../../engine/author/scenario.ts';
 import type { Learner } from '../../programs/extensions.ts';

@@ -1,6 +1,6 @@
 /** The summary of `discovered()`: which writing routes work, why others do not, and how the user can help. */
-import { zeroCounts, type Counters } from '../../../reports/result/counters.ts';
-import { refusalKey } from '../../../reports/result/refusals.ts';
+import { zeroCounts, type Counters } from '../../../reports/result/counts/counters.ts';
+import { refusalKey } from '../../../reports/result/counts/refusals.ts';
 import { refusalLines } from '../../../reports/terminal/refusal-lines.ts';
 import { counted, exact } from '../../../reports/words/figures.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';

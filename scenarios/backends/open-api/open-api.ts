@@ -1,6 +1,6 @@
 /** A workload that calls the routes of an OpenAPI document. */
 import { inspect } from 'node:util';
-import { zeroCounts } from '../../../reports/result/counters.ts';
+import { zeroCounts } from '../../../reports/result/counts/counters.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import type { Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';

@@ -16,7 +16,7 @@ import { overtakenStatement, slowStatement } from '../../../sim/faults/nemesis/s
 import { BadFaultError, withDefaults } from '../../../sim/faults/nemesis/storm.ts';
 import { streamOf } from '../../../sim/random/random.ts';
 import { confined, earliestUs } from '../../../sim/faults/targets.ts';
-import { addCounters, zeroCounts } from '../../../reports/result/counters.ts';
+import { addCounters, zeroCounts } from '../../../reports/result/counts/counters.ts';
 import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { Experiment, PlanContext } from '../../programs/schedule/experiments.ts';

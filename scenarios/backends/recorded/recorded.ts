@@ -1,7 +1,7 @@
 /** `recorded()`: a workload that replays a HAR file, split into short sequences of requests (*journeys*). */
 import { inspect } from 'node:util';
 import { sum } from 'd3-array';
-import { zeroCounts, type Counters } from '../../../reports/result/counters.ts';
+import { zeroCounts, type Counters } from '../../../reports/result/counts/counters.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import type { System, Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';

@@ -1,7 +1,7 @@
 /** Tells in a campaign's summary which recorded requests can be replayed, and why the others were dropped. */
 import { basename } from 'node:path';
 import { group } from 'd3-array';
-import { zeroCounts, type Counters } from '../../../reports/result/counters.ts';
+import { zeroCounts, type Counters } from '../../../reports/result/counts/counters.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
 import type { JourneyStep } from '../../programs/services/journeys/journey.ts';
 import { signaturesOf, variableOf } from '../../programs/services/clients/signing.ts';

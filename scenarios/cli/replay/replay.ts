@@ -4,7 +4,7 @@ import { hostsOf } from '../../../properties/run/hosts.ts';
 import { goOnCommand, replayCommand, seedCommand } from '../../../reports/words/commands.ts';
 import { columns, counted, duration, wrap } from '../../../reports/words/figures.ts';
 import { changeOfStormglass, formatReplay, replayAnswer } from '../../../reports/terminal/replay-answer.ts';
-import { whyCallsFailed } from '../../../reports/result/call-errors.ts';
+import { whyCallsFailed } from '../../../reports/result/counts/call-errors.ts';
 import { whyIdle } from '../../../reports/result/tally.ts';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
 import { timelineField, timelineOf, warningsOf } from '../../../reports/result/released-names.ts';

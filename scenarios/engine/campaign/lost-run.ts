@@ -1,7 +1,7 @@
 /** Makes the result of a run that has lost its worker, for example to an event that never ended. */
 import type { Finding } from '../../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
-import { emptyMeasures } from '../../../reports/result/measures.ts';
+import { emptyMeasures } from '../../../reports/result/counts/measures.ts';
 import { checkMsField, goalHitsField } from '../../../reports/result/released-names.ts';
 import { noCounts } from '../../../reports/result/tally.ts';
 import { exact } from '../../../reports/words/figures.ts';

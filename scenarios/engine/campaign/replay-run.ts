@@ -4,7 +4,7 @@
  */
 import type { Finding } from '../../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
-import { hadAddons } from '../../../reports/result/counters.ts';
+import { hadAddons } from '../../../reports/result/counts/counters.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import type { ReplayFacts } from '../../../reports/terminal/replay-answer.ts';
 import type { WorldPlan } from '../../../sim/plan.ts';

@@ -1,6 +1,6 @@
 /** Runs the tasks of a campaign in workers. A task whose worker is lost is run again, to find out why. */
 import type { Finding } from '../../../properties/finding.ts';
-import { hadAddons } from '../../../reports/result/counters.ts';
+import { hadAddons } from '../../../reports/result/counts/counters.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import { inputError } from '../input/input-error.ts';
 import type { CampaignOptions, CampaignWatch } from './campaign-options.ts';

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, posix } from 'node:path';
 import { kindOfViolation } from '../../../properties/finding.ts';
-import { callsByFunction } from '../../../reports/result/call-counts.ts';
+import { callsByFunction } from '../../../reports/result/counts/call-counts.ts';
 import { isAmong, newFindingsOf } from '../../../reports/result/findings.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { addSeed, emptyTally } from '../../../reports/result/tally.ts';
 import type { CampaignTally, SeedOutcome } from '../../../reports/result/tally.ts';
-import { emptyMeasures } from '../../../reports/result/measures.ts';
+import { emptyMeasures } from '../../../reports/result/counts/measures.ts';
 import { existingPages } from './existing-pages.ts';
 import { runPageName } from './page-names.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Observation } from '../../../core/observe.ts';
 import type { GroupFacts, Handlers } from '../../../properties/property.ts';
-import { quantileUs } from '../../../reports/result/histogram.ts';
-import type { Histogram } from '../../../reports/result/histogram.ts';
-import type { Measures } from '../../../reports/result/measures.ts';
+import { quantileUs } from '../../../reports/result/counts/histogram.ts';
+import type { Histogram } from '../../../reports/result/counts/histogram.ts';
+import type { Measures } from '../../../reports/result/counts/measures.ts';
 import { RunMeasures } from './run-measures.ts';
 import { runSeed } from './run-seed.ts';
 import { catalogued } from '../../bugs/catch.ts';

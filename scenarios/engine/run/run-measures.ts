@@ -9,8 +9,8 @@ import { LogOrder } from '../../../properties/run/log-order.ts';
 import { Leaders } from '../../../properties/run/leaders.ts';
 import { routed } from '../../../properties/per-group.ts';
 import type { GroupFacts, Handlers } from '../../../properties/property.ts';
-import { HistogramRecorder } from '../../../reports/result/histogram.ts';
-import type { Measures } from '../../../reports/result/measures.ts';
+import { HistogramRecorder } from '../../../reports/result/counts/histogram.ts';
+import type { Measures } from '../../../reports/result/counts/measures.ts';
 
 export class RunMeasures {
   readonly #leader = new HistogramRecorder();

@@ -1,5 +1,5 @@
 /** Runs the experiments on a violation in a worker. What is known is kept, whatever ends them. */
-import { isRaftOfProgram } from '../../../reports/result/raft-messages.ts';
+import { isRaftOfProgram } from '../../../reports/result/counts/raft-messages.ts';
 import type { Explained } from '../../../reports/timeline/explanation.ts';
 import { FEW_FAULTS } from '../../engine/shrink/limits.ts';
 import { orLost, unexpected } from '../../engine/campaign/replies.ts';

@@ -1,5 +1,5 @@
 /** Runs one seed of a campaign. For programs, that does more than `runSeed`. */
-import { addCounters, zeroCounts } from '../../../reports/result/counters.ts';
+import { addCounters, zeroCounts } from '../../../reports/result/counts/counters.ts';
 import { experimentWords } from '../../../reports/words/experiment-words.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { withId } from '../../engine/run/same-violation.ts';

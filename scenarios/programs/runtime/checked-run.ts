@@ -4,7 +4,7 @@ import { withEditLine } from '../../../properties/programs/edit-line.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { processAlive } from '../../../properties/process-alive.ts';
 import type { Property } from '../../../properties/property.ts';
-import { addCounters } from '../../../reports/result/counters.ts';
+import { addCounters } from '../../../reports/result/counts/counters.ts';
 import { warningsField, warningsOf } from '../../../reports/result/released-names.ts';
 import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { selectorOf } from '../../../sim/faults/targets.ts';

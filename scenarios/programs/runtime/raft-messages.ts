@@ -71,7 +71,7 @@ export function checkListener(world: World, count: Count): void {
       count('raft-gaps', JSON.stringify([kind, missing, sample]));
 }
 
-/** reports/result/raft-messages.ts reads the sections `raft-messages` and `raft-writes`. */
+/** reports/result/counts/raft-messages.ts reads the sections `raft-messages` and `raft-writes`. */
 export function raftCounter({ ownRaft }: System, count: Count): Counter {
   const committed = new Set<string>();
   /** The value of each write, by the id of its operation. */

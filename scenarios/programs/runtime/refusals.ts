@@ -10,7 +10,7 @@
  */
 import type { Finding } from '../../../properties/finding.ts';
 import { processAlive } from '../../../properties/process-alive.ts';
-import { whyCallsFailed } from '../../../reports/result/call-errors.ts';
+import { whyCallsFailed } from '../../../reports/result/counts/call-errors.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Refusal } from '../../../sim/programs/index.ts';
 import type { Episode } from '../../../sim/plan.ts';

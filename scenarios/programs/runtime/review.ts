@@ -4,7 +4,7 @@
  */
 import type { Count } from '../../../properties/counters.ts';
 import type { Finding } from '../../../properties/finding.ts';
-import { errorKey } from '../../../reports/result/call-errors.ts';
+import { errorKey } from '../../../reports/result/counts/call-errors.ts';
 import type { SeedOutcome } from '../../../reports/result/tally.ts';
 import { caughtRefusals, takeRefusals, undoLatePatches } from '../../../sim/programs/index.ts';
 import type { Refusal } from '../../../sim/programs/index.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert';
 import type { Finding } from '../../../properties/finding.ts';
 import { textsIn } from '../../../properties/former-messages.ts';
-import { addCounters } from '../../../reports/result/counters.ts';
+import { addCounters } from '../../../reports/result/counts/counters.ts';
 import { warningsField, warningsOf } from '../../../reports/result/released-names.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { isUnchecked, wantsTimeline } from '../../engine/run/released-names.ts';

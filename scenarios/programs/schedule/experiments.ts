@@ -1,7 +1,7 @@
 /** Faults and properties offer experiments. This makes the plan of the one that a seed is dealt. */
 import assert from 'node:assert';
 import type { Property } from '../../../properties/property.ts';
-import { addCounters, type Counters } from '../../../reports/result/counters.ts';
+import { addCounters, type Counters } from '../../../reports/result/counts/counters.ts';
 import type { SchemaLine } from '../../../sim/store.ts';
 import type { HandedOver, HandOver } from '../extensions.ts';
 import {

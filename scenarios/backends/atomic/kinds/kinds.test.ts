@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { addCounters } from '../../../../reports/result/counters.ts';
+import { addCounters } from '../../../../reports/result/counts/counters.ts';
 import { projectWith } from '../../../../sim/programs/harness.test-support.ts';
 import { filesOf, newNamesOf, type Style } from '../../../../dev/programs/renaming/rename.test-support.ts';
 import { inMacrotask, runSeed, type Scenario } from '../../../index.ts';

@@ -1,6 +1,6 @@
-/** Counts which writing routes work and which are refused, for the summary (`reports/result/writes.ts`). */
+/** Counts which writing routes work and which are refused, for the summary (`reports/result/counts/writes.ts`). */
 import { isRoute } from '../../../../core/text/call-names.ts';
-import { zeroCounts, type Counters } from '../../../../reports/result/counters.ts';
+import { zeroCounts, type Counters } from '../../../../reports/result/counts/counters.ts';
 import { mayWrite, type Survey } from '../requests/operations.ts';
 import { sessionRoutesIn } from './sessions.ts';
 

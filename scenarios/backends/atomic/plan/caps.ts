@@ -1,6 +1,6 @@
 /** The limits on the work of `atomicCalls()`, and the log of skipped work that the summary prints. */
 import type { LeftOut } from '../../../../properties/backends/atomic/left-out.ts';
-import type { Counters } from '../../../../reports/result/counters.ts';
+import type { Counters } from '../../../../reports/result/counts/counters.ts';
 
 /** Each with what it counts. The option `effort` multiplies all of them. */
 const CAPS = {

@@ -3,8 +3,8 @@
  * race tests has a survey with a fixed seed, so that all workers and shards get the same list of tests.
  */
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
-import type { Counters } from '../../../../reports/result/counters.ts';
-import { refusedRoutes } from '../../../../reports/result/writes.ts';
+import type { Counters } from '../../../../reports/result/counts/counters.ts';
+import { refusedRoutes } from '../../../../reports/result/counts/writes.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import type { SchemaLine } from '../../../../sim/store.ts';
 import { runSteered } from '../../../programs/runtime/run-programs.ts';

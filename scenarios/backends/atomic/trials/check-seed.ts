@@ -6,7 +6,7 @@ import type { Finding, Warning } from '../../../../properties/finding.ts';
 import { oldestMessageOf } from '../../../../properties/former-messages.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
-import { addCounters, type Counts } from '../../../../reports/result/counters.ts';
+import { addCounters, type Counts } from '../../../../reports/result/counts/counters.ts';
 import { warningsField, warningsOf } from '../../../../reports/result/released-names.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { OwnRun, SeedResult } from '../../../engine/run/run-contract.ts';

@@ -1,5 +1,5 @@
 /** The type of `Workload.searchRoutes`, by which `openApi()` finds working requests for `atomicCalls()`. */
-import type { Counters } from '../../../../reports/result/counters.ts';
+import type { Counters } from '../../../../reports/result/counts/counters.ts';
 import type { ScenarioPlan, System, Workload } from '../../../engine/author/scenario.ts';
 import type { PlannedCall } from '../plan/trial.ts';
 

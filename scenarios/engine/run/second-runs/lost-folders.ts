@@ -9,7 +9,7 @@
 import type { Finding, Warning } from '../../../../properties/finding.ts';
 import { textsIn } from '../../../../properties/former-messages.ts';
 import { lostFolderFinding, type FolderLoss } from '../../../../properties/raft/lost-folder.ts';
-import { addCounters } from '../../../../reports/result/counters.ts';
+import { addCounters } from '../../../../reports/result/counts/counters.ts';
 import { warningsField, warningsOf, withoutTimeline } from '../../../../reports/result/released-names.ts';
 import { FOLDERS_SYNCED } from '../../../../reports/words/near-miss-words.ts';
 import { hostName } from '../../../../sim/plan.ts';

@@ -13,7 +13,7 @@ import { leaderCompleteness } from '../../../../properties/raft/leader-completen
 import type { NearMiss } from '../../../../properties/raft/near-misses/near-miss.ts';
 import { NearMisses } from '../../../../properties/raft/near-misses/near-misses.ts';
 import { stateMachineSafety } from '../../../../properties/raft/state-machine-safety.ts';
-import { addCounters, type Counters } from '../../../../reports/result/counters.ts';
+import { addCounters, type Counters } from '../../../../reports/result/counts/counters.ts';
 import {
   timelineField,
   timelineOf,

@@ -1,7 +1,7 @@
 /** Several workloads in one scenario, such as a recording and an OpenAPI document. */
 import { sum } from 'd3-array';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
-import { addCounters, type Counters } from '../../../../reports/result/counters.ts';
+import { addCounters, type Counters } from '../../../../reports/result/counts/counters.ts';
 import { streamOf } from '../../../../sim/random/random.ts';
 import type { PlannedOperation, Workload } from '../../../engine/author/scenario.ts';
 import { operationsMax } from '../../../engine/author/workload.ts';
