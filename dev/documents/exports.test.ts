@@ -28,10 +28,9 @@ test('the manual names each export that is not deprecated, or the function whose
   expect(current.filter((name) => !namesInManual.has(name) && !name.endsWith('Options'))).toEqual([]);
 });
 
-test('the others point to their new name, or to an entry that has them', () => {
+test('the others point to an entry that has them', () => {
   const properties = exportsOf('properties');
-  const isRenamed = (name: string): boolean => main.has(/^Use `(\w+)`/.exec(main.get(name)!)?.[1] ?? '');
-  const moved = [...main.keys()].filter((name) => main.get(name) !== undefined && !isRenamed(name));
+  const moved = [...main.keys()].filter((name) => main.get(name) !== undefined);
   expect(main.get('voteOnce')).toBe('Import it from `stormglass/properties`.');
   expect(moved.filter((name) => !properties.has(name) || properties.get(name) !== undefined)).toEqual([]);
 });

@@ -146,9 +146,12 @@ test('IndexedDB keeps what was committed, with its indexes and its next key, thr
 
 test.each([
   [{ browser: true }, 'client must be a file, or have one as run; got { browser: true }'],
-  [{ run: './client.ts', browser: 'yes' }, "browser of the client must be true or false; got 'yes'"],
-  [{ run: './client.ts', env: 'A=1' }, "env of the client must be an object or a function; got 'A=1'"],
-  [{ run: './client.ts', brower: true }, 'the client of services() has no "brower"'],
+  [{ run: '../clients/client.ts', browser: 'yes' }, "browser of the client must be true or false; got 'yes'"],
+  [
+    { run: '../clients/client.ts', env: 'A=1' },
+    "env of the client must be an object or a function; got 'A=1'",
+  ],
+  [{ run: '../clients/client.ts', brower: true }, 'the client of services() has no "brower"'],
 ])('the client %j is refused', (client, message) => {
-  expect(() => services({ server: './services.ts' }, { client: client as never })).toThrow(message);
+  expect(() => services({ server: '../services.ts' }, { client: client as never })).toThrow(message);
 });
