@@ -1,4 +1,7 @@
-/** Counts which writing routes work and which are refused, for the summary (`reports/result/counts/writes.ts`). */
+/**
+ * Counts which writing routes work and which are refused, for the summary
+ * (`reports/result/counts/writes.ts`).
+ */
 import { isRoute } from '../../../../core/text/call-names.ts';
 import { zeroCounts, type Counters } from '../../../../reports/result/counts/counters.ts';
 import { mayWrite, type Survey } from '../requests/operations.ts';
