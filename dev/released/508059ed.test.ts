@@ -1,0 +1,89 @@
+/** Files of release 0.10.0 still open. README.md in this folder says what each is. `npm test` builds first. */
+import { describe, expect, test } from 'vitest';
+import { GroupClient, startReplica } from '../../core/host/index.ts';
+import { needGo } from '../../scenarios/programs/go/go.test-support.ts';
+import { freePorts } from '../bench/host/free-ports.ts';
+import { hideKnownFindings, releasedProject } from './project.test-support.ts';
+import { missingPaths } from './result-paths.test-support.ts';
+
+const stormglass = releasedProject('508059ed');
+
+const campaign = 'core lock tab --seeds 2';
+const onlyReplay = '--other-seeds 0 --no-what-if';
+
+// Later releases may hash the same events in another way, so these compare only the violation.
+test.each([
+  ['repros/core.json', 'linearizable-register', 'c1’s “get k0” returned 10, though it began 150 ms after'],
+  ['repros/rounds.json', 'no-ticket-twice', 'Ticket 21 was issued twice.'],
+  ['stormglass-known/3b9332b41a86.json', 'card-progress', 'Nobody worked in the lock from 0.311 s to 20.412 s'],
+  ['repros/tab.json', 'converges', 'The edit op1005, which client-2 made at 1.307 s before a restart, is missing'],
+])('%s replays to the same violation of %s', async (repro, property, message) => {
+  const { code, out } = await stormglass(`replay ${repro} ${onlyReplay}`);
+  expect(out).toContain(`✗ ${property}`);
+  expect(out).toContain(message);
+  expect(code).toBe(1);
+});
+
+describe('the Raft in Go', () => {
+  needGo();
+  const inGo = releasedProject('508059ed/go');
+
+  test('its repro replays to the same violation', { timeout: 600_000 }, async () => {
+    const { code, out } = await inGo(`replay raft-1.shrunk.json ${onlyReplay}`);
+    expect(out).toContain('✗ leader-completeness');
+    expect(out).toContain('raft.go:108');
+    expect(code).toBe(1);
+  });
+});
+
+test.each(['e2d8f4a66a3b', '790997dbdb1c', '3b9332b41a86'])(
+  'the repro of the known finding %s still fails, and is known',
+  async (finding) => {
+    const { code, out } = await stormglass(`replay stormglass-known/${finding}.json --allow-known ${onlyReplay}`);
+    expect(out).toContain('Known:');
+    expect(code).toBe(0);
+  },
+);
+
+test('the result has its three findings and its hash', async () => {
+  const { code, out } = await stormglass('report result.json');
+  for (const property of ['converges', 'linearizable-register', 'card-progress'])
+    expect(out).toContain(`✗ ${property}`);
+  expect(out).toContain('hash ba1a4bb53b81');
+  expect(code).toBe(1);
+});
+
+test('the findings of the same campaign are still known', async () => {
+  const { code, out } = await stormglass(`run ${campaign} --no-shrink --workers 1 --json`);
+  expect(JSON.parse(out)).toMatchObject({ findings: Array(3).fill({ status: 'known' }) });
+  expect(code).toBe(0);
+});
+
+test('the same campaign has each path of the result', async () => {
+  // The result was made without the accepted findings.
+  hideKnownFindings(stormglass);
+  expect(await missingPaths(stormglass, 'result.json', campaign)).toEqual([]);
+});
+
+test('a replica starts from its folder of format 4, with all keys, its barriers and its lock', async () => {
+  const [port] = await freePorts(1);
+  const peers = [`127.0.0.1:${port}`];
+  const movedFrom = ['127.0.0.1:42917'];
+  const replica = await startReplica({ id: 0, peers, movedFrom, folder: stormglass.pathOf('replica-folder') });
+  const client = new GroupClient({ peers });
+  try {
+    const { entries } = await client.list('');
+    expect(Object.fromEntries(entries.map(({ key, value, version }) => [key, [value, version]]))).toEqual({
+      ...Object.fromEntries(Array.from({ length: 12 }, (_, n) => [`k${n + 1}`, [n + 1, n + 10]])),
+      'workers/a': ['before', 3],
+    });
+    expect(await client.barriers()).toMatchObject([
+      { name: 'dawn', participants: ['worker-1'] },
+      { name: 'dusk', participants: ['worker-1'] },
+    ]);
+    expect(await client.leader('door')).toEqual({ name: 'h1', token: 27 });
+  } finally {
+    client.close();
+    await replica.stop();
+  }
+});
