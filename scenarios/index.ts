@@ -207,7 +207,7 @@ export { ScenarioError } from './engine/input/scenario-error.ts';
 export { inMacrotask } from './engine/run/macrotask.ts';
 export type * from './engine/run/run-contract.ts';
 export { RunRecorder } from './engine/run/run-recorder.ts';
-export { runSeed } from './engine/run/run-seed.ts';
+export { runAloud as runSeed } from './engine/run/run-aloud.ts';
 export { verifySeed } from './engine/run/verify-run.ts';
 export type { Verification } from './engine/run/verify-run.ts';
 export type { Envelope, Observation } from '../core/observe.ts';

@@ -26,7 +26,7 @@ import { orSayWhere } from '../programs/runtime/endless.ts';
 import { ignoring } from '../engine/run/ignoring.ts';
 import { inMacrotask } from '../engine/run/macrotask.ts';
 import type { SeedResult } from '../engine/run/run-contract.ts';
-import { runSeed } from '../engine/run/run-seed.ts';
+import { runAloud } from '../engine/run/run-aloud.ts';
 import { masked, maskedError, takeEnvWarning } from '../engine/secrets/mask.ts';
 import { currentTest, testDeadline } from './current-test.ts';
 import { HandingOver, handOverFolder } from './vitest-hand-over.ts';
@@ -127,9 +127,9 @@ async function cardWarning(scenario: Scenario, tally: ScenarioTally): Promise<re
 
 /** Programs may loop for ever, and a test's own thread has nobody else who stops them. */
 function runGuarded(scenario: Scenario, seed: number): SeedResult {
-  if (!traitsOf(scenario.system).isAsynchronous) return runSeed(scenario, seed);
+  if (!traitsOf(scenario.system).isAsynchronous) return runAloud(scenario, seed);
   try {
-    return orSayWhere((eachSecond) => runSeed(scenario, seed, { eachSecond }));
+    return orSayWhere((eachSecond) => runAloud(scenario, seed, { eachSecond }));
   } catch (error) {
     if (!(error instanceof CannotRun)) throw error;
     // Test runners show only the message.

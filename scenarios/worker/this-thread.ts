@@ -6,6 +6,7 @@ import type { AcquireWorker } from '../engine/campaign/worker-thread.ts';
 import { masking } from '../engine/campaign/masking.ts';
 import { heartbeats, type Part } from '../engine/campaign/worker-messages.ts';
 import { WorkerService } from '../engine/campaign/worker-service.ts';
+import { withRealConsole } from '../engine/run/console-lines.ts';
 import { allJobs } from './prepare.ts';
 
 /**
@@ -17,7 +18,9 @@ export function workerInThisThread(onBeforeLast: () => void): AcquireWorker {
   return () => {
     let onPart: ((part: Part) => void) | undefined;
     const life = new Int32Array(heartbeats.slots);
-    const service = new WorkerService(life, (part) => onPart?.(part), allJobs(), onBeforeLast);
+    // Both are called in the middle of a run, and print for the command.
+    const send = (part: Part): void => withRealConsole(() => onPart?.(part));
+    const service = new WorkerService(life, send, allJobs(), () => withRealConsole(onBeforeLast));
     return masking({
       ask(request, _watchdogMs, given) {
         onPart = given;

@@ -73,6 +73,7 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
     };
     const recorded = {
       ...what,
+      isAloud: true,
       history: target !== null,
       ...(targets.length > 0 && { exports: targets.map((one) => one.format) }),
       ...(page !== null && { page: pageRequest(what, args.what, command, args['what-if']) }),

@@ -13,12 +13,12 @@ import { seedEpoch } from '../author/draw-plan.ts';
 import { isOwnProtocol } from '../author/own-protocol.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { changeLines, standsAmongChanges } from '../replay/change-lines.ts';
-import { withConsole } from '../replay/console-lines.ts';
 import { exportRun } from '../replay/export-run.ts';
 import { LastStates } from '../replay/last-states.ts';
 import type { pageOfRun } from '../replay/page-of-run.ts';
 import { ProtocolTrace } from '../replay/protocol-trace.ts';
 import type { TraceLine, TraceLines } from '../replay/trace-lines.ts';
+import { printAsText } from '../run/print-as-text.ts';
 import type { RunOptions, SeedResult } from '../run/run-contract.ts';
 import { explainSeed, runSeed } from '../run/run-seed.ts';
 import type { Run } from '../run/system-runtime.ts';
@@ -91,13 +91,10 @@ export function replayJob(
     }),
   };
   const isOwnTrace = request.trace && isOwnProtocol(scenario.system);
-  const printingTo = <T>(print: (line: string) => void, work: () => T): T =>
-    isOwnTrace ? withConsole(print, work) : work();
+  const toTrace = (text: string): void => text.split('\n').forEach((line) => lines.printed(line));
+  const onPrint = isOwnTrace ? toTrace : request.isAloud === true ? printAsText : undefined;
   const runOnce = (): SeedResult =>
-    printingTo(
-      (line) => lines.printed(line),
-      () => run(scenario, seed, { ...options, secondRuns: false, withTimeline: !request.trace }),
-    );
+    run(scenario, seed, { ...options, onPrint, secondRuns: false, withTimeline: !request.trace });
   const own = request.isWhole === true ? withWholeMessages(runOnce) : runOnce();
   const linesAfter = isOwnTrace ? lines.linesAfter(own.events, own.virtualUs) : [];
   const { secondRun, warnings = [], undecided } = request.nearMisses ?? {};
@@ -113,15 +110,7 @@ export function replayJob(
   const [finding] = ran.findings;
   // The run for the timeline is not traced.
   const needsTimeline = request.trace && finding !== undefined;
-  const told = needsTimeline
-    ? {
-        ...ran,
-        ...printingTo(
-          () => {},
-          () => explainSeed(scenario, seed, finding, options),
-        ),
-      }
-    : ran;
+  const told = needsTimeline ? { ...ran, ...explainSeed(scenario, seed, finding, options) } : ran;
   const result =
     told.hash === request.explained?.hash ? { ...told, ...request.explained, hash: told.hash } : told;
   worker.beginReports();

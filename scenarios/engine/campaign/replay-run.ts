@@ -25,7 +25,7 @@ const patience = 10;
 
 export interface ReplayOptions extends Pick<
   ReplayRequest,
-  'ref' | 'seed' | 'until' | 'history' | 'exports' | 'page' | 'print' | 'changes' | 'isWhole'
+  'ref' | 'seed' | 'until' | 'history' | 'exports' | 'page' | 'print' | 'changes' | 'isWhole' | 'isAloud'
 > {
   /** From a repro; null: draw the plan from the seed. */
   readonly repro: Repro | null;
@@ -132,7 +132,9 @@ async function askPatiently(
   watchdogMs: number,
 ): Promise<Reply | null> {
   try {
-    const reply = await orLost(worker.ask({ ...request, trace: false }, patience * watchdogMs));
+    const reply = await orLost(
+      worker.ask({ ...request, trace: false, isAloud: false }, patience * watchdogMs),
+    );
     return reply instanceof WorkerLost ? null : reply;
   } finally {
     await worker.stop();
@@ -150,6 +152,7 @@ function requestOf(options: ReplayOptions, pinned: Pinned | null, plan: Scenario
     pinned,
     trace: onEvents !== undefined,
     locate,
+    isAloud: options.isAloud,
     listsAllFaults: options.repro?.shrunkFrom !== undefined,
     ...asked,
     explained: explainedIn(options),

@@ -6,6 +6,7 @@ import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { boundsFor, type Bounds } from '../explore/bounds.ts';
 import type { Explorer } from '../explore/explorer.ts';
 import { inPhase } from '../run/phases.ts';
+import { printAsText } from '../run/print-as-text.ts';
 import { explainSeed, runSeed } from '../run/run-seed.ts';
 import { hasSecondRuns, NEAR_MISS } from '../run/second-runs/second-runs.ts';
 import { usedMs } from '../run/thread-time.ts';
@@ -122,7 +123,7 @@ export function runJob(
     secondRuns: true,
     withTimeline: false,
     onProgress: beat,
-    ...(locate && { onEntering, onSecondRun: announcing(send) }),
+    ...(locate ? { onEntering, onSecondRun: announcing(send) } : { onPrint: printAsText }),
   });
   beat(result.virtualUs);
   // A violation stops its run early, so that its hash cannot be compared. One with a subject had its own run.

@@ -135,6 +135,8 @@ type TestbedRequest =
       readonly changes?: boolean | undefined;
       /** With `trace`: do not cut the messages and observations of a protocol. */
       readonly isWhole?: boolean | undefined;
+      /** The user has asked for this very run, and sees what it prints. */
+      readonly isAloud?: boolean | undefined;
       /** The results of experiments on the run with this hash. */
       readonly explained?: (Explained & { readonly hash: string | null }) | undefined;
       /** A replay is one run, so it takes this from the reply to `second-run`. */

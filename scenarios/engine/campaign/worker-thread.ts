@@ -5,6 +5,8 @@
 import { Worker } from 'node:worker_threads';
 import { freeLocksOf } from '../../../sim/platform/once.ts';
 import { joinThreads } from '../../../sim/platform/shared-map.ts';
+import { WholeLines } from '../run/console-lines.ts';
+import { printAsText } from '../run/print-as-text.ts';
 import { goLoopIn, whereBusy } from '../run/where-busy.ts';
 import { masked } from '../secrets/mask.ts';
 import { masking } from './masking.ts';
@@ -109,8 +111,11 @@ class WorkerThread implements RunWorker {
       stderr: true,
       resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMb },
     });
-    for (const output of [worker.stdout, worker.stderr])
-      output.setEncoding('utf8').on('data', (text: string) => process.stderr.write(masked(text)));
+    for (const output of [worker.stdout, worker.stderr]) {
+      const lines = new WholeLines((text) => printAsText(text, 'stderr'));
+      output.setEncoding('utf8').on('data', (piece: string) => lines.add(piece));
+      worker.on('exit', () => lines.end());
+    }
     worker.on('message', (message: Reply | Part | ThreadState) => {
       if (isPart(message)) this.#onPart?.(message);
       else if (message.type === 'busy') this.#isBusy = true;

@@ -9,6 +9,7 @@ import { typeOfMessage } from '../../../sim/rounds/message-type.ts';
 import type { SentMessage } from '../../../sim/world.ts';
 import { withWorld } from '../author/plan-parts.ts';
 import type { Scenario } from '../author/scenario.ts';
+import { silently } from '../run/console-lines.ts';
 import { isolated } from '../run/leak-detector.ts';
 import { makeWorld, type Observe } from '../run/make-world.ts';
 
@@ -75,6 +76,6 @@ function paceOf(scenario: Scenario, seed: number): { readonly [Name in keyof Pac
     const isReady = kind === 'readinessTold' && 'whyNot' in observation && observation.whyNot === null;
     if (isReady && !readyAt.has(node)) readyAt.set(node, at);
   };
-  isolated(() => makeWorld(run, observe).world.run(2 * cutUs));
+  silently(() => isolated(() => makeWorld(run, observe).world.run(2 * cutUs)));
   return { timeoutUs: max(reactions.values()), readyUs: max(readyAt.values()) };
 }

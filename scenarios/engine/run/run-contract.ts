@@ -11,6 +11,7 @@ import type { HeldBack } from '../../../sim/faults/held-back.ts';
 import type { HostView } from '../../../sim/inspect.ts';
 import type { Decision, Resolution } from '../../../sim/plan.ts';
 import type { DeliveredMessage, ReseedAt, SentMessage } from '../../../sim/world.ts';
+import type { Print } from './console-lines.ts';
 import type { DataPattern, FoundData } from './dump-data.ts';
 import type { RunRecorder } from './run-recorder.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
@@ -69,6 +70,8 @@ export interface RunOptions {
    * ends, it is the last one reported. Costs time.
    */
   readonly onEntering?: (seq: number, atUs: number, host: number) => void;
+  /** Gets what the run prints. Its second runs and the run for its timeline print nothing. @internal */
+  readonly onPrint?: Print | undefined;
   /** Receives the observations too, after the properties. */
   readonly listener?: Handlers;
   /** Records the run with its causality. Costs time and memory. */

@@ -8,6 +8,7 @@ import { checkNumbers, checkSeed } from '../author/check-numbers.ts';
 import { runtimeOf } from '../author/runtime-of.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { Checkers } from './checkers.ts';
+import { silently, withConsole } from './console-lines.ts';
 import { isolated } from './leak-detector.ts';
 import { makeWorld } from './make-world.ts';
 import { propertiesFor } from './properties-for.ts';
@@ -20,15 +21,7 @@ import { hasSecondRuns, withSecondRuns } from './second-runs/second-runs.ts';
 import type { Run } from './system-runtime.ts';
 import { whatLedTo, type LedTo } from './what-led-to.ts';
 
-/**
- * Runs one seed of a scenario and checks it. Secrets in the result are not masked.
- * @param seed 1 … 2^53−1; with `options.plan`, the seed of the random streams
- * @throws GuestError (`GUEST_IN_PROMISE`) if the system runs programs and the call is inside a promise: use
- *   `await inMacrotask(() => runSeed(…))`. CannotRun if a program needs what is not simulated
- *   (`UNSUPPORTED`), if this Node is not supported (`UNSUPPORTED_NODE`), or if Stormglass fails
- *   (`CANNOT_RUN`). Errors of the scenario while it draws its plan are thrown too; errors of its processes
- *   are violations of `process-alive`
- */
+/** Prints nothing, unless the options have `onPrint`. Users call `runAloud` under this name. */
 export function runSeed(scenario: Scenario, seed: number, options: RunOptions = {}): SeedResult {
   seed = checkSeed('runSeed()', seed);
   // Shrinking and reports compute these, so they may be fractions, or lie before the first event.
@@ -44,6 +37,12 @@ export function runSeed(scenario: Scenario, seed: number, options: RunOptions = 
 
 /** One run from its start to its result. */
 function runOnce(run: Run): SeedResult {
+  // A run that another one causes may get the same options, and must not print.
+  const { onPrint, ...options } = run.options;
+  return withConsole(onPrint, () => runAndCheck({ ...run, options }));
+}
+
+function runAndCheck(run: Run): SeedResult {
   const { scenario, options } = run;
   // Ordinary Node programs bring a runtime. Synchronous processes, such as the Raft core, need none.
   const runtime = runtimeOf(scenario.system);
@@ -59,7 +58,7 @@ function runOnce(run: Run): SeedResult {
     // A campaign asks for timelines later, and only for the violations that it shows.
     const [violation] = result.findings;
     if (violation === undefined || !wantsTimeline(options)) return result;
-    return { ...result, ...whatLedTo(run, violation) };
+    return { ...result, ...explain(run, violation) };
   });
 }
 
@@ -74,7 +73,7 @@ function runForVerdict(run: Run): SeedResult {
  * of a finding from a second run.
  */
 function asksOnlyForVerdict(options: RunOptions): boolean {
-  const ofVerdict = [...timelineOptions, 'findIsolation', 'onProgress', 'eachSecond'];
+  const ofVerdict = [...timelineOptions, 'findIsolation', 'onProgress', 'eachSecond', 'onPrint'];
   return Object.entries(options).every(([name, value]) => value === undefined || ofVerdict.includes(name));
 }
 
@@ -92,8 +91,8 @@ export function explainSeed(
 }
 
 function explain(run: Run, finding: Finding): LedTo {
-  return (
-    runtimeOf(run.scenario.system)?.explain(withReleasedOptions(run), finding) ??
-    isolated(() => whatLedTo(run, finding))
+  const runtime = runtimeOf(run.scenario.system);
+  return silently(
+    () => runtime?.explain(withReleasedOptions(run), finding) ?? isolated(() => whatLedTo(run, finding)),
   );
 }

@@ -6,6 +6,7 @@ import { checkSeed } from '../author/check-numbers.ts';
 import { runtimeOf } from '../author/runtime-of.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { settlesFromUs } from '../author/settle-plan.ts';
+import { silently } from './console-lines.ts';
 import { isolated } from './leak-detector.ts';
 import { makeWorld } from './make-world.ts';
 import { checkedHashField, checkedHashOf } from './released-names.ts';
@@ -41,8 +42,9 @@ export function verifyRun(
   if ((scenario.system.addons ?? []).length > 0) return { same: true };
   const run = { scenario, seed: plan.world.seed, plan, options: choices };
   const options = { onProgress, ...checkedHashField(checked), events, heartbeat };
-  return (
-    runtimeOf(scenario.system)?.verify(run, options) ?? isolated(() => runTwice(run, options, makeWorld))
+  return silently(
+    () =>
+      runtimeOf(scenario.system)?.verify(run, options) ?? isolated(() => runTwice(run, options, makeWorld)),
   );
 }
 
