@@ -17,6 +17,7 @@ import { formatCommands, usageOf } from './command-list.ts';
 import { commands, commonOptions, type ArgumentsOf, type CommandName } from './commands.ts';
 import type { Command } from './option-kinds.ts';
 import { standardInput } from './check/history-input.ts';
+import { inProject } from './in-project.ts';
 import { markLiterals, unmarked, withoutMarks } from './group/literal-words.ts';
 import { checkMachine, exitCodeOf, problemOf } from './problems.ts';
 import { endWithNpm } from './npm-above.ts';
@@ -136,7 +137,8 @@ async function main(words: readonly string[], caller: Caller): Promise<number> {
       false,
       (y) => y,
       async ({ color, debug }) => {
-        exitCode = await (await import('./main-job.ts')).runMainJob(color, debug);
+        const { runMainJob } = await import('./main-job.ts');
+        exitCode = await inProject('run', {}, () => runMainJob(color, debug));
       },
     );
   for (const [name, command] of Object.entries<Command>(commands)) {
@@ -158,7 +160,8 @@ async function main(words: readonly string[], caller: Caller): Promise<number> {
       },
       async (args) => {
         refuseBothNames(command, words);
-        exitCode = await actions[name as CommandName](args as never, caller);
+        const action = actions[name as CommandName];
+        exitCode = await inProject(name as CommandName, args, (moved) => action(moved as never, caller));
       },
     );
   }

@@ -8,7 +8,7 @@ import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { Script } from 'node:vm';
 import { readCached, writeCached } from '../../sim/platform/cache-folder.ts';
-import { configNames } from '../engine/project/config-names.ts';
+import { configIn, projectFolder } from '../engine/project/project-folder.ts';
 import type * as commandLine from './command-line.ts';
 
 type CommandLine = typeof commandLine;
@@ -40,7 +40,7 @@ export function quickCommandLine(command: string, words: readonly string[]): Com
  */
 function mayImportPackage(command: string, words: readonly string[]): boolean {
   if (command === 'check') return words.some((word) => /\.[cm]?[jt]s$/.test(word));
-  const config = configNames.find((name) => existsSync(name));
+  const config = configIn(projectFolder());
   if (config === undefined) return false;
   try {
     const code = readFileSync(config, 'utf8').replace(/^\/\*\* @type .*\*\/$|^import type .*$/gm, '');

@@ -32,7 +32,7 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
       'A field of the scenario or of the configuration is unknown, or has an invalid value.',
     'UNKNOWN_SCENARIO, SCENARIO_TWICE': 'No scenario has this name, or two scenarios have it.',
     SCENARIO_GONE: 'A repro file refers to a scenario that has since been moved, renamed or deleted.',
-    NO_SCENARIO_FILES: 'No file matches the option `scenarios` of the configuration.',
+    NO_SCENARIO_FILES: 'A pattern in the option `scenarios` of the configuration matches no file.',
     'SCENARIO_FILE_NOT_FOUND, MODEL_FILE_NOT_FOUND': 'The file of the scenario or the model does not exist.',
     'SCENARIO_FILE_KIND, MODEL_FILE_KIND':
       "The file's name does not end in `.js`, `.mjs`, `.cjs`, `.ts`, `.mts` or `.cts`.",

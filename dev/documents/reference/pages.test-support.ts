@@ -94,7 +94,8 @@ export const withOptions = {
 };
 
 export const configuration = {
-  scenarios: 'A glob pattern for your scenario files, or a list of patterns, relative to this file.',
+  scenarios:
+    'A glob pattern for your scenario files, or a list of patterns, relative to this file. A pattern that begins with `!` excludes files. Each pattern must match a file. Wildcards skip `node_modules`, and names that begin with a dot.',
   out: 'The folder for reports and repro files. Default: `stormglass-out`.',
   workers: 'The number of worker threads that run seeds. It changes no result.',
   ignore: 'A list of texts, as for `run --ignore`.',

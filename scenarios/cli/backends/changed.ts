@@ -12,7 +12,7 @@ import { acquireWorker, WorkerLost } from '../../engine/campaign/worker-thread.t
 import { mayNeedOldSchema } from '../../backends/changed/edits.ts';
 import { checkOutBase, changesSince, type Changes } from '../../backends/changed/git.ts';
 import type { OldSchema } from '../../backends/changed/old-schema.ts';
-import { knownFile, knownFolder } from '../../engine/findings/known-names.ts';
+import { knownFile, knownFolder } from '../../engine/project/known-names.ts';
 import { standardOut, type Outlet } from '../../engine/output/outlet.ts';
 import type { ScenarioDescription, ScenarioRef } from '../../engine/project/scenario-ref.ts';
 import { Progress } from '../progress.ts';

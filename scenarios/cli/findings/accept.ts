@@ -20,7 +20,7 @@ import {
   knownReproName,
   knownReproPath,
   releaseOf,
-} from '../../engine/findings/known-names.ts';
+} from '../../engine/project/known-names.ts';
 import { openLastRun } from '../../engine/findings/last-run.ts';
 import { wideEntriesOf, type WideEntry } from '../../engine/findings/wide-entries.ts';
 import { InputError } from '../../engine/input/input-error.ts';

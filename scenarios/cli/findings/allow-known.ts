@@ -6,7 +6,7 @@ import { columns, wrap } from '../../../reports/words/figures.ts';
 import { describeSources } from '../../engine/campaign/describe-sources.ts';
 import { replayRun, type Replayed, type ReplayOptions } from '../../engine/campaign/replay-run.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
-import { knownFile } from '../../engine/findings/known-names.ts';
+import { knownFile } from '../../engine/project/known-names.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import { sourceOf, type ScenarioDescription } from '../../engine/project/scenario-ref.ts';
 import { reproWithSeed } from '../../engine/replay/with-seed.ts';

@@ -8,7 +8,7 @@ import type { CampaignOptions } from '../../engine/campaign/campaign-options.ts'
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
 import type { Known } from '../../engine/findings/former-entries.ts';
 import type { KnownFinding } from '../../engine/findings/known-file.ts';
-import { knownFile, releaseOf } from '../../engine/findings/known-names.ts';
+import { knownFile, releaseOf } from '../../engine/project/known-names.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 
 const replayedStates = { fails: 'still-fails', gone: 'gone', lost: 'not-seen' } as const;

@@ -20,7 +20,7 @@ import { openRepro } from '../replay/open-repro.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { isSameViolation, soughtOf } from '../run/same-violation.ts';
 import type { KnownFinding } from './known-file.ts';
-import { knownReproPath } from './known-names.ts';
+import { knownReproPath } from '../project/known-names.ts';
 import { remove, writeWhole } from '../input/whole-file.ts';
 import { wideEntriesOf } from './wide-entries.ts';
 

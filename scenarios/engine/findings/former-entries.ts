@@ -21,7 +21,7 @@ import { asConsequences, identityOf, idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import { stateAfter } from './apply-known.ts';
 import type { KnownFinding } from './known-file.ts';
-import { knownReproPath, releaseOf } from './known-names.ts';
+import { knownReproPath, releaseOf } from '../project/known-names.ts';
 
 export interface Known {
   readonly entry: KnownFinding;

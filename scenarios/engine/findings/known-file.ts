@@ -18,7 +18,7 @@ import { defined } from '../../../sim/defined.ts';
 import { decodeText } from '../input/decode-text.ts';
 import { InputError } from '../input/input-error.ts';
 import { writeWhole } from '../input/whole-file.ts';
-import { knownFile } from './known-names.ts';
+import { knownFile } from '../project/known-names.ts';
 
 const HEADER = `# Findings of Stormglass that the team knows of. \`stormglass run\` fails only for others.
 # Comment them as you like. Delete an entry, and its finding fails the run again.

@@ -2,8 +2,8 @@
 import { z } from 'zod';
 
 export const configSchema = z.strictObject({
-  /** Patterns of scenario files, relative to the folder of the configuration: `*`, `**`, `?`. */
-  scenarios: z.union([z.string(), z.array(z.string())]).optional(),
+  /** Glob patterns of scenario files, relative to the configuration. One that begins with `!` excludes. */
+  scenarios: z.union([z.string().min(1), z.array(z.string().min(1)).min(1)]).optional(),
   /** Folder for repro files. */
   out: z.string().min(1).optional(),
   /** Runs go on past findings that contain one of these texts. */

@@ -1,14 +1,18 @@
 /**
  * Loads `stormglass.config.js`, `.mjs`, `.ts` …: where scenarios are, where repros go, how many workers run.
  */
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-import { configNames } from './config-names.ts';
+import { realpathSync } from 'node:fs';
+import { dirname } from 'node:path';
 import type { StormglassConfig } from './config-schema.ts';
-import { filesMatching } from './glob.ts';
 import { InputError } from '../input/input-error.ts';
 import { importFile } from './load-scenario.ts';
+import { configIn } from './project-folder.ts';
+import { takeConsole } from '../run/console-lines.ts';
+import { printAsText } from '../run/print-as-text.ts';
 import { shownPath } from '../input/shown-path.ts';
+
+/** The start of a pattern that excludes files. `!(a|b)` is an ordinary pattern. */
+const EXCLUDES = /^!(?!\()/;
 
 /** A configuration with its patterns resolved to files. */
 export interface LoadedConfig {
@@ -19,12 +23,14 @@ export interface LoadedConfig {
 
 /**
  * Loads the configuration of a folder, or an empty one if there is no file.
- * @throws InputError BAD_CONFIG, CONFIG_FILE_THREW; NO_SCENARIO_FILES if no file matches the patterns
+ * @throws InputError BAD_CONFIG, CONFIG_FILE_THREW; NO_SCENARIO_FILES if one of the patterns matches no file
  */
 export async function loadConfig(folder: string): Promise<LoadedConfig> {
-  const file = configNames.map((name) => join(folder, name)).find((path) => existsSync(path));
+  const file = configIn(folder);
   if (file === undefined) return { files: [], config: {} };
-  const exports = await importFile(file, 'CONFIG_FILE', 'configuration file');
+  // Standard output is for reports, and a package such as dotenv prints when it is loaded.
+  const giveBack = takeConsole((lines) => printAsText(lines, 'stderr'));
+  const exports = await importFile(file, 'CONFIG_FILE', 'configuration file').finally(giveBack);
   const { configSchema } = await import('./config-schema.ts');
   const result = configSchema.safeParse(exports['default']);
   if (!result.success) {
@@ -37,14 +43,32 @@ export async function loadConfig(folder: string): Promise<LoadedConfig> {
       ["try: export default { scenarios: 'scenarios/**/*.js', out: 'stormglass-out', workers: 2 }"],
     );
   }
-  const patterns = [result.data.scenarios ?? []].flat();
-  const files = [...new Set(patterns.flatMap((pattern) => filesMatching(folder, pattern)))];
-  if (patterns.length > 0 && files.length === 0) {
-    throw new InputError(
-      'NO_SCENARIO_FILES',
-      `no file matches ${patterns.join(', ')} of ${shownPath(file)}.`,
-      ['try: patterns relative to the folder of the configuration: scenarios/**/*.js'],
-    );
-  }
-  return { files, config: result.data };
+  const { scenarios } = result.data;
+  return { files: scenarios === undefined ? [] : await scenarioFiles(file, scenarios), config: result.data };
+}
+
+/** A pattern that matches nothing is a mistake, and the scenarios that it should name would not be tested. */
+async function scenarioFiles(configFile: string, given: string | readonly string[]): Promise<string[]> {
+  const { filesMatching } = await import('./glob.ts');
+  const refused = (pattern: string, problem: string): InputError =>
+    new InputError('NO_SCENARIO_FILES', `the pattern "${pattern}" of ${shownPath(configFile)} ${problem}.`, [
+      'try: correct or remove it. It starts at the folder of the configuration, as in scenarios/**/*.js',
+    ]);
+  const filesOf = (pattern: string): string[] => {
+    const files = filesMatching(dirname(configFile), pattern.replace(EXCLUDES, ''));
+    if (files.length === 0) throw refused(pattern, 'matches no file');
+    // Symbolic links can give one file several names.
+    return files.map((file) => realpathSync(file));
+  };
+  const patterns = [given].flat();
+  const including = patterns.filter((pattern) => !EXCLUDES.test(pattern));
+  const excluded = new Set(patterns.filter((pattern) => EXCLUDES.test(pattern)).flatMap(filesOf));
+  if (including.length === 0)
+    throw refused(patterns.join(', '), 'only excludes files, and no other pattern includes any');
+  const files = including.flatMap((pattern) => {
+    const kept = filesOf(pattern).filter((file) => !excluded.has(file));
+    if (kept.length === 0) throw refused(pattern, 'matches only files that a pattern with "!" excludes');
+    return kept;
+  });
+  return [...new Set(files)];
 }

@@ -1,44 +1,15 @@
-/**
- * Matches the file patterns of `stormglass.config`: `*` and `?` within a folder, `**` across folders. Own
- * code, because the oldest supported Node has no matcher.
- */
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
-
-/** Converts a pattern to a regular expression for paths with `/`, relative to the folder of the pattern. */
-export function globExpression(pattern: string): RegExp {
-  let source = '';
-  for (let i = 0; i < pattern.length; i += 1) {
-    const char = pattern.charAt(i);
-    if (pattern.startsWith('**/', i)) {
-      source += '(?:[^/]+/)*';
-      i += 2;
-    } else if (pattern.startsWith('**', i)) {
-      source += '.*';
-      i += 1;
-    } else if (char === '*') source += '[^/]*';
-    else if (char === '?') source += '[^/]';
-    else source += char.replace(/[\\^$.|+()[\]{}]/, '\\$&');
-  }
-  return new RegExp(`^${source}$`);
-}
+/** Finds the files that the glob patterns of a configuration or of a workspace name. */
+import { normalize, posix } from 'node:path';
+import { globSync } from 'tinyglobby';
 
 /**
- * Files under `folder` that match, as absolute paths sorted by name. Skips `node_modules` and folders that
- * start with a dot.
+ * The files that match, as absolute paths sorted by name. Wildcards skip `node_modules`, and names that begin
+ * with a dot.
+ * @param folder from which a relative pattern starts
  */
 export function filesMatching(folder: string, pattern: string): string[] {
-  const expression = globExpression(pattern.replace(/^\.\//, ''));
-  const found: string[] = [];
-  const visit = (relative: string): void => {
-    const entries = readdirSync(join(folder, relative), { withFileTypes: true });
-    for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-      const path = relative === '' ? entry.name : `${relative}/${entry.name}`;
-      if (entry.isDirectory()) {
-        if (entry.name !== 'node_modules' && !entry.name.startsWith('.')) visit(path);
-      } else if (expression.test(path)) found.push(join(folder, path));
-    }
-  };
-  visit('');
-  return found;
+  const above = /^(\.\.\/)*/.exec(posix.normalize(pattern))?.[0] ?? '';
+  const ignore = pattern.includes('node_modules') ? [] : [`${above}**/node_modules/**`];
+  const files = globSync(pattern, { cwd: folder, absolute: true, expandDirectories: false, ignore });
+  return files.sort().map((file) => normalize(file));
 }

@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import { decodeText } from '../../engine/input/decode-text.ts';
-import { filesMatching, globExpression } from '../../engine/project/glob.ts';
+import { filesMatching } from '../../engine/project/glob.ts';
 
 export interface Member {
   readonly folder: string;
@@ -52,14 +52,16 @@ export function usedBy({ members }: Workspace, folder: string): Member[] {
 
 function membersOf(top: string, patterns: readonly string[]): Member[] {
   const fileOf = (pattern: string): string => posix.join(pattern.replace(/^!/, ''), 'package.json');
-  const excluded = patterns.filter((one) => one.startsWith('!')).map((one) => globExpression(fileOf(one)));
+  const excluded = patterns
+    .filter((one) => one.startsWith('!'))
+    .flatMap((one) => filesMatching(top, fileOf(one)));
   const files = patterns
     .filter((one) => !one.startsWith('!'))
     .flatMap((one) => filesMatching(top, fileOf(one)));
   return [...new Set(files)].flatMap((file) => {
     const path = slashed(relative(top, dirname(file)));
     const { data } = memberSchema.safeParse(contentOf(file, JSON.parse));
-    if (data === undefined || path === '' || excluded.some((one) => one.test(fileOf(path)))) return [];
+    if (data === undefined || path === '' || excluded.includes(file)) return [];
     return { ...data, scripts: Object.keys(data.scripts), folder: join(top, path), path };
   });
 }

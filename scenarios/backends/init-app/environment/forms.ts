@@ -1,7 +1,7 @@
 /** Makes up a value in the format of a given one, so that no private env value gets into a scenario. */
 import { posix } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { globExpression } from '../../../engine/project/glob.ts';
+import ignore from 'ignore';
 import { isSecret, looksRandom } from '../../../engine/secrets/signs.ts';
 import { isAddress, local, urlParts } from './addresses.ts';
 import type { Container } from '../../../programs/project/compose.ts';
@@ -71,12 +71,14 @@ function ofSameSize(name: string, digits: string): string {
 /** For a pattern of the project's code, such as that of its models: a new one for the same sources. */
 export function ofSameFiles(value: string, sources: readonly string[]): string | null {
   const stem = /^(?:\.\/)?\w+\/([\w./-]*\*[\w./*-]*?)\.?(?:[jt]s|\{.*\})$/.exec(value)?.[1];
-  const [first, ...others] = stem ? sources.filter((file) => globExpression(`**/${stem}.*`).test(file)) : [];
+  if (stem === undefined) return null;
+  const pattern = ignore({ ignorecase: false, allowRelativePaths: true }).add(`**/${stem}.*`);
+  const [first, ...others] = sources.filter((file) => pattern.ignores(file));
   if (first === undefined) return null;
   let folder = posix.dirname(first);
   while (folder !== '.' && !others.every((file) => file.startsWith(`${folder}/`)))
     folder = posix.dirname(folder);
-  return `${folder}/**/*${stem?.split('*').at(-1)}${posix.extname(first)}`;
+  return `${folder}/**/*${stem.split('*').at(-1)}${posix.extname(first)}`;
 }
 
 /** Whether a value is more than a text, as `8080` is, and `your_port` is not. */

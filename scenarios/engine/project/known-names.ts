@@ -1,4 +1,4 @@
-/** Where known findings are kept: in the folder in which commands run. Teams commit both. */
+/** Where known findings are kept: in the folder of the project. Teams commit both. */
 
 export const knownFile = 'stormglass-known.yaml';
 export const knownFolder = 'stormglass-known';
