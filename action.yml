@@ -66,5 +66,9 @@ runs:
       uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.artifact }}
-        path: ${{ steps.stormglass.outputs.pattern }}
-        if-no-files-found: ignore
+        # The folder itself may be hidden, as .stormglass is. Hidden files in it, such as .env, stay out.
+        include-hidden-files: true
+        path: |
+          ${{ steps.stormglass.outputs.pattern }}
+          !${{ steps.stormglass.outputs.pattern }}/**/.*
+        if-no-files-found: warn

@@ -25,6 +25,14 @@ describe('action.yml', () => {
     expect(validateAction(text.replace('shell: bash', 'shel: bash')).errors).not.toEqual([]);
   });
 
+  test('uploads a hidden folder, but no hidden file in it', () => {
+    const { runs } = parse(text) as { runs: { steps: { with?: object }[] } };
+    expect(runs.steps.at(-1)?.with).toMatchObject({
+      'include-hidden-files': true,
+      path: expect.stringMatching(/^(.+)\n!\1\/\*\*\/\.\*\n$/),
+    });
+  });
+
   test('has no inputs in the text of its script, where a shell would run them', () => {
     expect(step!.run).not.toContain('${{');
   });
