@@ -118,3 +118,28 @@ test('the text of a user is no link, no placeholder and no code for a terminal',
     { message: { text: expect.stringContaining(String.raw`\[click\](1) {{0}}`) } },
   ]);
 });
+
+test('a run without a verdict does not make code scanning reject the findings of the others', () => {
+  const failures = [{ scenario: 'shop', seed: 7, message: 'Its property threw.', file: null, trace: null }];
+  const text = 'Seed 7 of shop has no verdict: Its property threw.';
+  expect(runOf({ ...campaignWith({ topic: '14' }), failures })).toMatchObject({
+    invocations: [
+      {
+        executionSuccessful: true,
+        toolExecutionNotifications: expect.arrayContaining([{ level: 'warning', message: { text } }]),
+      },
+    ],
+    results: [{ ruleId: 'committed-durable' }],
+  });
+  expect(runOf({ ...campaignWith(), failures })).toMatchObject({
+    invocations: [{ executionSuccessful: false }],
+  });
+});
+
+test('a campaign of --changed has a category of its own, so that it closes no other alerts', () => {
+  const whole = campaignWith({ topic: '14' });
+  const changed = { since: 'main', isAll: false, reasons: [], unreached: [], skippedSeeds: 0 };
+  const scenarios = whole.scenarios.map((one) => ({ ...one, changed }));
+  expect(runOf({ ...whole, scenarios })).toHaveProperty('automationDetails.id', 'stormglass-changed/');
+  expect(runOf(whole)).not.toHaveProperty('automationDetails');
+});

@@ -4,6 +4,7 @@
  */
 import { causeOf, commandOf, findingsOf, fingerprintsOf, type ListedFinding } from '../result/findings.ts';
 import { formatPlace, type CodePlace } from '../result/places.ts';
+import { isPartial } from '../result/selection.ts';
 import { shownRun, type CampaignTally, type ScenarioTally } from '../result/tally.ts';
 import { cellsOf, type Cell } from '../result/matrix.ts';
 import { rerunCommand } from '../words/commands.ts';
@@ -20,6 +21,8 @@ export interface Checkout {
 }
 
 const messageMax = 1_000;
+/** Each of a million seeds may have failed, and code scanning limits the size of a file. */
+const failuresMax = 20;
 /** With its escapes, the name of a check must fit into a description of 1,024 characters. */
 const nameMax = 200;
 
@@ -28,12 +31,17 @@ export function formatSarif(campaign: CampaignTally, checkout: Checkout): string
   // Code scanning ignores `suppressions`, and would open an alert for a known finding.
   const findings = findingsOf(campaign).filter(({ status }) => status !== 'known');
   const checks = [...new Set(findings.map(({ finding }) => finding.property))];
-  const notices = campaign.scenarios.flatMap(noticesOf);
+  const gaps = gapsOf(campaign);
+  const notices = [...gaps, ...campaign.scenarios.flatMap(noticesOf)];
   const run = {
     tool: { driver: { name: 'Stormglass', version: campaign.version, rules: checks.map(ruleOf) } },
+    // An upload closes the alerts of its category that it lacks, and --changed has not looked for most.
+    ...(campaign.scenarios.some(isPartial) && { automationDetails: { id: 'stormglass-changed/' } }),
     invocations: [
       {
-        executionSuccessful: campaign.failures.length === 0 && !campaign.interrupted,
+        // Code scanning rejects the whole file of a failed execution. That must not cost a finding, but
+        // without findings it keeps a campaign that has no verdict from closing all alerts.
+        executionSuccessful: findings.length > 0 || gaps.length === 0,
         ...(notices.length > 0 && { toolExecutionNotifications: notices }),
       },
     ],
@@ -42,6 +50,17 @@ export function formatSarif(campaign: CampaignTally, checkout: Checkout): string
   };
   const $schema = 'https://json.schemastore.org/sarif-2.1.0.json';
   return `${plainJson({ $schema, version: '2.1.0', runs: [run] }, 1)}\n`;
+}
+
+/** Why the campaign may have missed findings. */
+function gapsOf({ failures, interrupted }: CampaignTally): object[] {
+  const texts = [
+    ...failures
+      .slice(0, failuresMax)
+      .map(({ scenario, seed, message }) => `Seed ${seed} of ${scenario} has no verdict: ${message}`),
+    ...(interrupted ? ['The campaign was interrupted.'] : []),
+  ];
+  return texts.map((text) => ({ level: 'warning', message: { text: literal(text) } }));
 }
 
 /** A file without results reads as a pass, so it names each property that has no verdict. */

@@ -50,7 +50,7 @@ export const commands = {
         changed: {
           type: 'string',
           describe:
-            'for backends: run only the tests that your edits since this commit or branch can affect. Without a value: your uncommitted edits. It needs the history back to the merge base. Upload no SARIF from such a run, because that closes the alerts of the bugs that it did not test',
+            'for backends: run only the tests that your edits since this commit or branch can affect. Without a value: your uncommitted edits. It needs the history back to the merge base. Its SARIF file has a category of its own, so that it does not close the alerts of the bugs that it did not test',
         },
       }),
       ...variation,
