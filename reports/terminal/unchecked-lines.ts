@@ -33,7 +33,7 @@ function formatUncheckedProgress(all: readonly CountedRuns[]): string[] {
   const ends = new Set(all.flatMap(({ counters }) => Object.keys(counters?.['unchecked-ends'] ?? {})));
   const texts = [
     ends.size > 0 &&
-      `what ${[...ends].map((id) => oneLine(id, 60)).join(', ')} would check at the end of a run, because runs in rounds end early`,
+      `what ${[...ends].map((id) => oneLine(id, 60)).join(', ')} would check at the end of a run, because this run in rounds ends early`,
     waits > 0 && `${counted(waits, 'wait')} of clients (${why})`,
     servers > 0 &&
       `${counted(servers, 'server')} that ${servers === 1 ? 'was' : 'were'} not ready when the run ended, but not yet for as long as progressBoundMs`,

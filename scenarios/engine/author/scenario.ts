@@ -352,8 +352,8 @@ export interface Scenario {
   readonly spec?: ScenarioSpec;
   /** @internal */
   readonly mixed?: Mixed | undefined;
-  /** Its runs end soon after the healing, so only a property that can wait may check their end. @internal */
-  readonly endsEarly?: boolean;
+  /** Whether a run ends so soon after its faults that only a property that can wait may check it. @internal */
+  readonly endsEarly?: (plan: ScenarioPlan) => boolean;
   /** Set if its result is a report card. @internal */
   readonly card?: CardLayout;
   readonly reach: readonly CoverageGoal[]; // released name

@@ -152,12 +152,20 @@ describe('a short run', () => {
     expect(verdictsOf(Infinity, [one])).toEqual(new Set([one.id]));
   });
 
-  test('does not check the end of a property that cannot wait, and says so', () => {
-    const never = property('never', { start: () => 0, on: {}, end: (_, fail) => fail('It ended.') });
-    expect(runSeed(inRounds(usual({ properties: [never] })), 1)).toMatchObject({
-      findings: [],
-      counters: { 'unchecked-ends': { never: 1 } },
+  test('checks the end of a property that cannot wait, after the time of a usual run', () => {
+    const isRecovered = property('is-recovered', {
+      scope: 'node',
+      start: () => false,
+      on: { readinessTold: (_, { whyNot }) => whyNot === null },
+      end: (isReady, fail) => void (isReady || fail('It has not recovered.')),
     });
+    expect(verdictsOf(5_000_000, [isRecovered])).toEqual(new Set());
+    expect(verdictsOf(Infinity, [isRecovered])).toEqual(new Set([isRecovered.id]));
+  });
+
+  test('stays short without such a property', () => {
+    const { phases } = inRounds(usual({ properties: [progress, recovered] })).plan(1).world;
+    expect(phases.settlesAfterUs).toBe(100_000);
   });
 });
 

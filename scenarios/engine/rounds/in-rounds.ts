@@ -5,7 +5,9 @@ import type { Property } from '../../../properties/property.ts';
 import { withoutGoals } from '../../../reports/result/released-names.ts';
 import type { Nemesis } from '../../../sim/faults/faults.ts';
 import { count } from '../../../sim/faults/nemesis/number-rules.ts';
+import { planLengthUs } from '../../../sim/plan.ts';
 import { streamOf } from '../../../sim/random/random.ts';
+import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { argsOf, round, type AllowedRestarts } from '../../../sim/rounds/round.ts';
 import { drawRounds } from '../../../sim/rounds/themes.ts';
 import { checkNames } from '../author/check-names.ts';
@@ -18,6 +20,7 @@ import type { Scenario, ScenarioPlan, ScenarioSpec } from '../author/scenario.ts
 import { settlesFromUs, settlingPlan } from '../author/settle-plan.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { allowedRestarts } from './allowed-restarts.ts';
+import { checksEndAtOnce } from './checks-end.ts';
 import { measuredPace, type Pace } from './pace.ts';
 
 /** The options of `inRounds()`. */
@@ -34,7 +37,7 @@ const ROUNDS = 34;
 /** Bugs mostly show with the fewest servers, and soonest. One seed in so many has up to five. */
 const LARGER_EVERY = 8;
 const LARGER = 5;
-/** Clients go on for so long after the healing. The run ends once they have their answers. */
+/** Clients go on for at least so long after the healing. The run ends once they have their answers. */
 const HEALED_MS = 100;
 
 const restarted = seen(
@@ -80,15 +83,32 @@ export function inRounds(usual: Scenario, options: RoundsOptions = {}): Scenario
     properties: spec.properties.map((one) => waiting(one, usual)),
     vary: false,
   };
+  let knownHealedMs: number | undefined;
   const bySize = new Map<number, Scenario>();
   const plan = (seed: number): ScenarioPlan => {
     const nodes = streamOf(seed, 'rounds/servers').below(LARGER_EVERY) === 0 ? larger : fewest;
     const { readyUs, timeoutUs } = pace();
     const durationMs = Math.ceil((readyUs + TIMEOUTS * timeoutUs) / 1_000);
-    const drawn = madeAt(bySize, nodes, () => scenario({ ...short, nodes, durationMs })).plan(seed);
+    knownHealedMs ??= HEALED_MS + (checksEndAtOnce(usual, short.properties) ? lengthMsOf(usual) : 0);
+    const healMs = { quorum: 0, all: knownHealedMs };
+    const drawn = madeAt(bySize, nodes, () => scenario({ ...short, nodes, durationMs, healMs })).plan(seed);
     return settlesFromUs(drawn) === null ? settlingPlan(drawn, [{ settleMs: 0 }]) : drawn;
   };
-  return { ...scenario(short), endsEarly: true, plan };
+  return { ...scenario(short), endsEarly, plan };
+}
+
+/**
+ * For how long the clients of a usual run work. The `end` of a property was written for such a run, and may
+ * expect all of its work. So it gets that much time after the rounds, without faults.
+ */
+function lengthMsOf(usual: Scenario): number {
+  const plan = usual.plan(1);
+  return Math.ceil((settlesFromUs(plan) ?? planLengthUs(plan.world)) / 1_000);
+}
+
+/** Also true of a plan whose healing was cut off by shrinking. */
+function endsEarly(plan: ScenarioPlan): boolean {
+  return (settlesFromUs(plan) ?? 0) <= faultPhaseUsOf(plan.world.phases) + HEALED_MS * 1_000;
 }
 
 /** Faults at the start of a run find bugs, too. So rounds wait for the servers only if those take long. */

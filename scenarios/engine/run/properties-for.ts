@@ -50,7 +50,7 @@ export function propertiesFor(
     const checksHistory = property.id.startsWith('linearizable-');
     const isCut =
       property.settleMs !== undefined ? settlesFromUs(plan) === null : plan.world.schedule !== undefined;
-    const endsEarly = property.settleMs === undefined && scenario.endsEarly === true;
+    const endsEarly = property.settleMs === undefined && scenario.endsEarly?.(plan) === true;
     const isUnfit =
       property.assumes.some((assumption) => broken.has(assumption)) ||
       (skipsHealing && asksForSpeed(property.id));
