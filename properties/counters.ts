@@ -1,4 +1,5 @@
 /** Counts of a run by section and key. */
+import { keyOfProperty, propertyAndRest } from './data/heard.ts';
 import { CHECKED_SECTION } from './data/released-names.ts';
 import { madeAt } from './map-entries.ts';
 import type { Handlers, CheckedCount } from './property.ts';
@@ -32,15 +33,21 @@ export class RunCounters {
     return checked;
   }
 
+  /** Whether a property has started a count of what it checks. */
+  hasCountOf(property: string): boolean {
+    if (this.#checked.at(-1)?.property === property) return true;
+    return [...this.of(CHECKED_SECTION).keys()].some((key) => propertyAndRest(key)[0] === property);
+  }
+
+  of(section: string): ReadonlyMap<string, number> {
+    return this.#sections.get(section) ?? new Map();
+  }
+
   /** Undefined: nothing was counted. */
   taken(): { [section: string]: { [key: string]: number } } | undefined {
     for (const checked of this.#checked) {
-      // reports/result/unchecked.ts reads these keys. The first space ends the id.
-      this.count(
-        CHECKED_SECTION,
-        `${checked.property.replaceAll(' ', '\u00a0')} ${checked.things}`,
-        checked.count,
-      );
+      // reports/result/unchecked.ts reads these keys.
+      this.count(CHECKED_SECTION, keyOfProperty(checked.property, checked.things), checked.count);
       checked.count = 0;
     }
     if (this.#sections.size === 0) return undefined;

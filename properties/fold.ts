@@ -3,7 +3,7 @@ import { isError, isPromise } from '../core/text/realms.ts';
 import type { CustomObservation, KnownObservation, ObservationOf, Envelope } from '../core/observe.ts';
 import { evidence, violationOf, type Evidence, type Violation } from './finding.ts';
 import { checkedCount } from './checked-count.ts';
-import { MAY_CHECK_NOTHING_SECTION } from './data/released-names.ts';
+import { countingCalls } from './heard-handlers.ts';
 import {
   badProperty,
   type Assumption,
@@ -39,6 +39,11 @@ export interface FoldSpec<S> {
   readonly needs?: Need;
   /** As in `Property`. */
   readonly acrossGroups?: boolean;
+  /**
+   * Set it if the property only waits for something bad. By default, a campaign has not passed if none of the
+   * handlers has run.
+   */
+  readonly mayNeverRun?: boolean;
   readonly on: {
     readonly [K in KnownObservation['kind']]?: FoldStep<S, ObservationOf<K>>;
   } & { readonly [kind: string]: FoldStep<S, CustomObservation> | undefined };
@@ -118,6 +123,7 @@ export function property<S>(id: string, spec: FoldSpec<S>): Property {
     assumes: spec.assumes ?? [],
     needs: spec.needs ?? 'nothing',
     ...(spec.acrossGroups === undefined ? {} : { acrossGroups: spec.acrossGroups }),
+    ...(spec.mayNeverRun === true && { mayNeverRun: true }),
     watch: (context) => watchFold(id, spec, context),
   };
 }
@@ -130,6 +136,7 @@ const specNames: { readonly [K in keyof FoldSpec<unknown>]-?: true } = {
   assumes: true,
   needs: true,
   acrossGroups: true,
+  mayNeverRun: true,
   on: true,
   end: true,
 };
@@ -155,6 +162,9 @@ function checkSpec<S>(id: string, spec: FoldSpec<S>): void {
       throw badProperty(id, `${name === 'end' ? name : `on.${name}`} is no function`, example);
     }
   }
+  if (spec.mayNeverRun !== undefined && typeof spec.mayNeverRun !== 'boolean') {
+    throw badProperty(id, 'mayNeverRun takes true or false', 'Write mayNeverRun: true, or leave it out.');
+  }
   if (!['boot', 'node', 'world'].includes(scope)) {
     throw badProperty(id, `there is no scope "${scope}"`, 'Write boot, node or world.');
   }
@@ -172,14 +182,6 @@ export function nameThrower(error: unknown, id: string, name: string): unknown {
 }
 
 function watchFold<S>(id: string, spec: FoldSpec<S>, context: WatchContext): Watch {
-  const checked = checkedCount(
-    context,
-    spec.end === undefined
-      ? `observations of ${Object.keys(spec.on).join(' or ')}`
-      : 'observations and final states',
-  );
-  // A fold may wait for an observation that must never come. reports/result/unchecked.ts reads this key.
-  if (spec.end === undefined) context.count(MAY_CHECK_NOTHING_SECTION, id, 0);
   const states = new FoldStates(spec);
   /** For a state that all hosts share: the last change, and the last one by another host. */
   let last: Evidence | null = null;
@@ -189,7 +191,6 @@ function watchFold<S>(id: string, spec: FoldSpec<S>, context: WatchContext): Wat
     const step = spec.on[kind];
     if (step === undefined) continue;
     on[kind] = (observation, envelope) => {
-      checked.count += 1;
       const slot = states.slotOf(envelope);
       const { at, node } = envelope;
       try {
@@ -227,9 +228,12 @@ function watchFold<S>(id: string, spec: FoldSpec<S>, context: WatchContext): Wat
     };
   }
   const end = spec.end;
-  if (end === undefined) return { on };
+  const counted = countingCalls(id, on, context);
+  if (end === undefined) return { on: counted };
+  // Without a call of a handler, `end` sees only what `start` has made, which checks nothing.
+  const checked = Object.keys(on).length === 0 ? checkedCount(context, 'final states') : { count: 0 };
   return {
-    on,
+    on: counted,
     end: () => {
       states.last(context.servers).forEach((state) => {
         checked.count += 1;

@@ -219,6 +219,11 @@ export interface Property {
   /** Whether one instance watches all groups of a run. Default: each group has its own instance. */
   readonly acrossGroups?: boolean;
   /**
+   * Set it if the property only waits for something bad, such as an observation `corrupted`. By default, a
+   * campaign has not passed if the property had nothing to check in any run.
+   */
+  readonly mayNeverRun?: boolean;
+  /**
    * Whether it needs what only recorded runs tell of programs, such as their requests to databases. This
    * costs time.
    */

@@ -1,9 +1,11 @@
 /** Checks the properties of one run. */
 import type { CustomObservation, Envelope, Observation } from '../core/observe.ts';
 import { RunCounters } from './counters.ts';
+import { MAY_CHECK_NOTHING_SECTION } from './data/released-names.ts';
 import { kindOfWarning, referenceTo, violationOf } from './finding.ts';
 import { textsIn } from './former-messages.ts';
 import type { Evidence, Finding, Warning, Violation } from './finding.ts';
+import { countingCalls } from './heard-handlers.ts';
 import { madeAt } from './map-entries.ts';
 import {
   badProperty,
@@ -56,6 +58,8 @@ export class Watchers {
    */
   shownOperations = 0;
   checkedOperations = 0;
+  /** If it is set, it collects the kinds of all observations. @internal */
+  kinds: Set<string> | null = null;
 
   private readonly properties: readonly Property[];
   private readonly facts: RunFacts;
@@ -106,9 +110,14 @@ export class Watchers {
       if (ids.has(one.id))
         throw badProperty(one.id, 'another one has that id', 'Give each an id of its own.');
       ids.add(one.id);
-      const watch = one.watch(this.contextOf(owner));
+      const context = this.contextOf(owner);
+      const watch = one.watch(context);
       this.watches.push(watch);
-      this.subscribe(watch, owner);
+      if (one.mayNeverRun === true) context.count(MAY_CHECK_NOTHING_SECTION, one.id, 0);
+      // A user's own `watch` need not count what it checks, and must not pass without running.
+      const isCounted =
+        one.family !== undefined || one.mayNeverRun === true || this.counters.hasCountOf(one.id);
+      this.subscribe(watch, owner, isCounted ? watch.on : countingCalls(one.id, watch.on, context));
     });
   }
 
@@ -120,6 +129,7 @@ export class Watchers {
   /** Passes an observation to the handlers of its kind. */
   observe(observation: Observation, envelope: Envelope, kind = observation.kind): void {
     this.observations += 1;
+    this.kinds?.add(kind);
     const handlers = this.handlersOf(kind);
     if (handlers === undefined) return;
     this.now = envelope;
@@ -182,9 +192,9 @@ export class Watchers {
     return madeAt(this.audiences, kind, () => ({ all: [], live: [] }));
   }
 
-  private subscribe(watch: Watch, owner: number): void {
-    for (const kind of Object.keys(watch.on)) {
-      const handle = watch.on[kind];
+  private subscribe(watch: Watch, owner: number, on = watch.on): void {
+    for (const kind of Object.keys(on)) {
+      const handle = on[kind];
       if (handle === undefined) continue;
       const audience = this.audienceOf(kind);
       audience.all.push({ owner, handle });

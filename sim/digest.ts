@@ -104,7 +104,9 @@ function mixedObject(h: number, value: object, depth: number): number {
         ? mixedName(mixed(x, 2), field, false)
         : mixedValue(x, field, depth + 1);
   }
-  return x === empty && isMapOrSet(value) ? mixedItems(h, value, depth) : x;
+  if (x !== empty) return x;
+  if (value instanceof Date) return mixedNumber(x, value.getTime());
+  return isMapOrSet(value) ? mixedItems(h, value, depth) : x;
 }
 
 function mixedItems(h: number, items: Iterable<unknown> & { readonly size: number }, depth: number): number {

@@ -19,6 +19,7 @@ import type { Detail, Probe } from './faults/steering.ts';
 import type { Supervisor } from './supervisor.ts';
 import type { HostTimers } from './timers.ts';
 import { HostTouches } from './faults/touches.ts';
+import { BUILT_IN } from './built-in-hash.ts';
 
 /** The world has no host with this number. */
 export class NoSuchNodeError extends Error {
@@ -36,7 +37,7 @@ export interface Surroundings {
   readonly nowUs: number;
   readonly lan: object;
   send(from: Host, to: number, message: unknown): void;
-  observe(host: Host, observation: Observation, group: number): void;
+  observe(host: Host, observation: Observation, group: number, isBuiltIn: boolean): void;
   readonly note?: ((host: Host, observation: Observation) => void) | undefined;
   readonly isTold: boolean;
   readonly probe?: Probe | undefined;
@@ -198,10 +199,10 @@ export function portsOf(host: Host, around: Surroundings): HostPorts {
         if (host.connected === boot) around.send(host, to, message);
       },
     },
-    emit(observation, group = 0) {
+    emit(observation, group = 0, origin?: unknown) {
       if (host.running !== boot) return;
       host.hasEmitted = true;
-      around.observe(host, observation, group);
+      around.observe(host, observation, group, origin === BUILT_IN);
     },
     note: note && ((observation) => note(host, observation)),
     isTold: around.isTold,

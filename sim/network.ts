@@ -107,6 +107,11 @@ export class Network {
     }
   }
 
+  /** How many messages one host has sent to another. */
+  sentBetween(from: number, to: number): number {
+    return this.links[from * this.hosts + to]?.sent ?? 0;
+  }
+
   /**
    * Decides what happens to the next message of a link.
    * @returns how many copies arrive; their delays are in `firstDelayUs` and `secondDelayUs`

@@ -214,6 +214,8 @@ export function syncReplica<Call extends { readonly id: string }>(
     if (typeof replica?.[name] !== 'function')
       throw new TypeError(`syncReplica() needs a function "${name}".`);
   let isOpen = false;
+  /** Why `open()` last failed. Edits fail with it, so that reports can name its line. */
+  let refusal: unknown;
   let last: string | undefined;
   // The names of these notes, and the longest pause, are those of properties/data/sync-notes.ts.
   const isOldPlan = hook?.sentBySync?.() === undefined;
@@ -247,6 +249,7 @@ export function syncReplica<Call extends { readonly id: string }>(
     try {
       await replica.open();
     } catch (error) {
+      refusal = error;
       record('sync.not-opened', { error });
       return void setTimeout(() => void open(), REOPEN_MS);
     }
@@ -258,7 +261,7 @@ export function syncReplica<Call extends { readonly id: string }>(
   void open();
   return async (call) => {
     // An edit that waited for the replica could come after the faults, and heal what they have broken.
-    if (!isOpen) return;
+    if (!isOpen) throw refusal ?? new Error('The replica is not open yet.');
     record('sync.edits', { id: call.id, ...traffic() });
     await replica.edit(call.id, call);
     record('sync.edited', { id: call.id });

@@ -98,7 +98,7 @@ export interface Pattern {
   readonly on: 'fsync' | 'rename' | 'send' | 'observation' | 'request' | 'statement';
   /** For observations: the kind. For requests: `reads`, `writes` or `commits`; absent: any. */
   readonly kind?: string;
-  /** For sends: the field `type` of the message; absent: any. @internal */
+  /** For sends: the field `type` of the message. For notes: their name. Absent: any. @internal */
   readonly type?: string;
   /** For requests: their sender or their server, which may also be a client. */
   readonly host?: number;

@@ -30,6 +30,8 @@ export const syncCounts = {
   sentInIsolation: 'sent in isolated runs',
   /** The finished edits that no replica has after a crash of their author. */
   vanished: 'vanished edits',
+  /** The runs in which that happened, although the scenario does not state `durable`. */
+  unchosen: 'runs that need a choice of durable',
   /** Only with `durable`: the finished edits whose author has crashed afterwards. */
   outliving: 'edits before a crash',
 } as const;

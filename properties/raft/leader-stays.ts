@@ -5,6 +5,7 @@ import { property } from '../fold.ts';
 export const leaderStays = property('leader-stays', {
   sentence: 'A leader that has committed an entry does not step down while it can reach a majority.',
   family: 'raft',
+  mayNeverRun: true,
   scope: 'boot',
   start: () => false,
   on: {

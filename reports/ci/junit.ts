@@ -20,6 +20,9 @@ import { formatWarningKind } from '../terminal/warnings.ts';
 import { style } from '../words/style.ts';
 import { cut } from '../words/visible-text.ts';
 import { element } from './xml.ts';
+import { checkedRunsIn, whyRunsWereIdle } from '../result/untested.ts';
+import { vanishedSentence } from '../result/counts/sync-counts.ts';
+import { NOT_THIS_PROJECT } from '../terminal/no-failure.ts';
 
 /** Undecided searches, seeds that cannot be trusted, and things untried that are told one by one. */
 const listedMax = 5;
@@ -47,6 +50,7 @@ function suite(campaign: CampaignTally, tally: ScenarioTally, cases: readonly Ca
     commit: campaign.commit,
     node: campaign.node,
     seeds: `${tally.seeds} of ${tally.planned}, from ${tally.firstSeed} on`,
+    'checked runs': String(checkedRunsIn(tally)),
     hash: tally.hash,
     'campaign hash': campaignHash(campaign),
   };
@@ -73,6 +77,7 @@ function casesOf(campaign: CampaignTally, tally: ScenarioTally, inRepository: In
     ...determinismCase(tally, mine(campaign.nondeterminism)),
     ...troubleCase('run', 'internal-error', mine(campaign.failures)),
     ...seedsCase(campaign, tally),
+    ...weakeningCases(campaign, tally),
   ];
 }
 
@@ -89,6 +94,19 @@ function unselectedCase({ changed }: ScenarioTally): Case[] {
   const why = lines(['They were not tried.', ...formatSelection(changed)]);
   // CI systems track a case by its name, so this one keeps an older word for "tests".
   return [{ name: 'experiments that no change selects', outcome: { as: 'skipped', why } }];
+}
+
+/** What the headline of a pass admits. */
+function weakeningCases(campaign: CampaignTally, tally: ScenarioTally): Case[] {
+  const idle = whyRunsWereIdle(tally);
+  const vanished = vanishedSentence([tally]);
+  const isFallback = campaign.isFallback === true && tally === campaign.scenarios[0];
+  const skipped = (name: string, why: string): Case => ({ name, outcome: { as: 'skipped', why } });
+  return [
+    ...(idle === null ? [] : [skipped('runs that did no work', idle)]),
+    ...(vanished === null ? [] : [skipped('edits survive a crash', vanished)]),
+    ...(isFallback ? [skipped('this project', NOT_THIS_PROJECT)] : []),
+  ];
 }
 
 function knownCases({ known = [] }: ScenarioTally): Case[] {
@@ -182,6 +200,8 @@ function coverageCase(tally: ScenarioTally): Case[] {
     ];
   }
   if (isPartial(tally)) return [{ name, outcome: { as: 'skipped', why: 'Not checked with --changed.' } }];
+  if (tally.part === 'shard')
+    return [{ name, outcome: { as: 'skipped', why: 'It is checked when the shards are merged.' } }];
   const why = `Coverage is checked only with ${counted(tally.about.minSeeds, 'seed')} or more; ${exact(tally.seeds)} were run.`;
   return [{ name, outcome: { as: 'skipped', why } }];
 }

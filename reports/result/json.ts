@@ -36,6 +36,7 @@ export function toRunDocument(campaign: CampaignTally): Unwritten<RunDocument> {
     findings: findingsOf(campaign).map(toListed),
     unseen: campaign.unseen,
     complete,
+    isFallback: campaign.isFallback,
     interrupted,
     hash: campaignHash(campaign),
     first,
@@ -95,6 +96,7 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
     firstSeed,
     planned,
     seeds,
+    part: tally.part,
     lastSeed: tally.lastSeed,
     changed: tally.changed,
     isBaselineIdle: tally.isBaselineIdle,
@@ -205,6 +207,7 @@ export function fromRunDocument(document: RunDocument): CampaignTally {
     failures: document.failures.map(trouble),
     reproLost: document.reproLost,
     wallMs: document.wallMs,
+    ...(document.isFallback && { isFallback: true }),
     ...(document.unseen !== undefined && { unseen: document.unseen }),
   };
 }
@@ -243,6 +246,7 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
     firstSeed,
     planned,
     seeds,
+    ...(document.part !== undefined && { part: document.part }),
     ...scheduleIn(document),
     ...(document.changed !== undefined && { changed: document.changed }),
     verified,

@@ -4,8 +4,9 @@
  */
 import { goalHitsOf } from './released-names.ts';
 import { isSkipped } from './selection.ts';
-import { coverageChecked, missedIn, untriedIn, type ScenarioTally, type ViolationKind } from './tally.ts';
+import type { ScenarioTally, ViolationKind } from './tally.ts';
 import { checkedIn, uncheckedIn, type CheckedProperty } from './unchecked.ts';
+import { coverageChecked, inWords, missedIn, untestedIn, untriedIn } from './untested.ts';
 
 /** Readers look for these first, so no table folds them into a column with others. */
 const headlineProperties = [
@@ -63,7 +64,14 @@ export type Cell = { readonly property: string } & (
 export function cellsOf(tally: ScenarioTally): readonly Cell[] {
   const { about, kinds, known = [], undecided } = tally;
   const more = [...kinds, ...known, ...undecided].map(({ property }) => property);
-  return [...new Set([...about.properties, ...more])].map((property) => cellOf(tally, property));
+  const idle = untestedIn(tally).find(({ isIdle }) => isIdle);
+  return [...new Set([...about.properties, ...more])].map((property): Cell => {
+    const cell = cellOf(tally, property);
+    // No rule has passed in runs that did not do their work.
+    return cell.state === 'held' && idle !== undefined
+      ? { property, state: 'unchecked', why: `Too little was tested: ${idle.why}.` }
+      : cell;
+  });
 }
 
 /** As `cellsOf`, with one cell for each kind of violation. */
@@ -102,7 +110,7 @@ export type Coverage =
   | { readonly state: 'missed' | 'unchecked'; readonly untried: readonly string[] };
 
 export function coverageOf(tally: ScenarioTally): Coverage | null {
-  const missed = missedIn(tally);
+  const missed = missedIn(tally).map(inWords);
   if (missed.length > 0) return { state: 'missed', untried: missed };
   if (Object.keys(tally.faults).length + Object.keys(goalHitsOf(tally)).length === 0) return null;
   return coverageChecked(tally) ? { state: 'met' } : { state: 'unchecked', untried: untriedIn(tally) };

@@ -19,7 +19,7 @@ import {
   type CampaignTally,
   type ScenarioTally,
 } from './tally.ts';
-import { verdictOf } from './verdict.ts';
+import { verdictOf, type Verdict } from './verdict.ts';
 
 /** A result document, and what it is called in what is said of it: the path of its file. */
 export interface NamedResult {
@@ -104,7 +104,12 @@ function open({ name, document }: NamedResult): Part {
   const hash = campaignHash(campaign);
   if (hash !== document.hash) throw bad(`its hash is ${document.hash}, its scenarios add up to ${hash}`);
   const verdict = verdictOf(campaign);
-  if (verdict !== document.verdict)
+  // An earlier release may have passed runs that have tested too little by today's rule.
+  const withoutFailure: readonly Verdict[] = ['held', 'coverage-not-met', 'undecided'];
+  if (
+    verdict !== document.verdict &&
+    ![verdict, document.verdict].every((one) => withoutFailure.includes(one))
+  )
     throw bad(`its verdict is ${document.verdict}, its scenarios say ${verdict}`);
   return { name, document, campaign };
 }
@@ -238,6 +243,7 @@ function dealtIn(tally: ScenarioTally): number {
 }
 
 function addScenario(into: ScenarioTally, tallies: readonly ScenarioTally[]): ScenarioTally {
+  if (tallies[0]?.part === 'one-seed') into.part = 'one-seed';
   const changed = tallies[0]?.changed;
   if (changed !== undefined) into.changed = { ...changed, skippedSeeds: 0 };
   for (const tally of tallies) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { verdictSentence } from '../terminal/terminal.ts';
 import { campaign, outcome } from './campaign.test-support.ts';
-import { NOT_READY } from './tally.ts';
+import { NOT_READY } from './idle-runs.ts';
 
 test('one seed whose clients could not begin misses its coverage, and the verdict says why', () => {
   const idle = outcome(1);

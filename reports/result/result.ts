@@ -259,6 +259,7 @@ const scenario = z.strictObject({
   /** What `--changed` has selected. */
   changed: selection.optional(),
   /** Set if no call has succeeded in the baseline run. */
+  part: z.enum(['shard', 'one-seed']).optional(),
   isBaselineIdle: z.literal(true).optional(),
   /** The folders from which its findings name their places. */
   folders: z.array(z.string()).optional(),
@@ -373,6 +374,8 @@ export const runDocument = z.strictObject({
   unseen: z.array(unseen).optional(),
   /** False where fewer seeds were done than asked for. */
   complete: z.boolean(),
+  /** Set if it has run the built-in scenarios, because the user's project lists none. */
+  isFallback: z.literal(true).optional(),
   interrupted: z.boolean(),
   hash,
   /** The first seed and how many a scenario, over all shards. */

@@ -8,21 +8,18 @@ import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
 import type { Explanation } from '../timeline/explanation.ts';
 import type { Timeline, TimelineCalls } from '../timeline/step.ts';
 import type { FailingRun, ScenarioTest } from '../words/commands.ts';
-import { counted } from '../words/figures.ts';
 import type { RunSize, ShrunkFrom } from '../words/shrunk-words.ts';
 import { addHashes, emptyHash } from './campaign-hash.ts';
 import { joinedIdentity } from './card/causes.ts';
 import { addLimits } from './card/cells.ts';
-import { whyCallsFailed } from './counts/call-errors.ts';
 import { addCounters, ignoredIn, type Counters } from './counts/counters.ts';
 import { addMeasures, emptyMeasures, type Measures } from './counts/measures.ts';
 import { betterSample, sampleOf, type SampleRun } from './sample-run.ts';
-import { isPartial, type Selection } from './selection.ts';
+import { withIdleRun } from './idle-runs.ts';
+import type { Selection } from './selection.ts';
 import { addWarnings, type WarningKind } from './warnings.ts';
 import type { CodePlace } from './places.ts';
-import { mayLackMessages, undecodedIn, whyTooFewWrites } from './counts/raft-messages.ts';
 import {
-  checkedOperationsOf,
   goalHitsField,
   goalHitsOf,
   goalsOf,
@@ -33,8 +30,6 @@ import {
   warningsOf,
   type TimelineKey,
 } from './released-names.ts';
-import { uncheckedGroups, unnotedRoles } from './unchecked.ts';
-import { whyNothingWritten } from './counts/writes.ts';
 
 /** A fault in force around a violation; `toUs` is Infinity while it lasts. */
 export interface FaultData {
@@ -274,6 +269,11 @@ export interface Unserved {
 export interface ScenarioTally {
   readonly about: ScenarioAbout;
   readonly firstSeed: number;
+  /**
+   * Set if these runs are no whole campaign, but one of its shards, or one seed that was asked for by its
+   * number. Other seeds may test what these have not.
+   */
+  part?: 'shard' | 'one-seed' | undefined;
   /** Seeds that were asked for, and seeds done. */
   planned: number;
   seeds: number;
@@ -344,6 +344,8 @@ export interface CampaignTally {
   /** How long one event could take, if it is more than the standard limit. */
   readonly eventLimitMs?: number;
   readonly scenarios: ScenarioTally[];
+  /** Set if it has run the built-in scenarios only because the user's project lists none of its own. */
+  readonly isFallback?: true | undefined;
   /** False where a time limit, an interruption or the first violation ended it early. */
   complete: boolean;
   interrupted: boolean;
@@ -431,6 +433,7 @@ export function addSeed(
   ];
   addTally(tally, {
     ...outcome,
+    counters: withIdleRun(outcome),
     limits: undefined,
     seeds: 1,
     verified: 0,
@@ -581,134 +584,4 @@ function addCounts(into: { [name: string]: number }, from: { readonly [name: str
 
 export function campaignHash(tally: CampaignTally): string {
   return tally.scenarios.reduce((sum, scenario) => addHashes(sum, scenario.hash), emptyHash);
-}
-
-/** Faults that never fired or had no effect, and reaches that were never reached, each in a few words. */
-export function untriedIn(tally: ScenarioTally): readonly string[] {
-  const { about, faults, touched } = tally;
-  const goals = goalHitsOf(tally);
-  const untouched = Object.keys(faults).filter(
-    (name) => (faults[name] === 0 || touched[name] === 0) && about.optionalFaults?.includes(name) !== true,
-  );
-  return [
-    ...untouched.map((name) => {
-      const fired = faults[name] ?? 0;
-      return fired === 0
-        ? `the fault ${name} never occurred`
-        : `the fault ${name} occurred ${counted(fired, 'time')} but had no effect`;
-    }),
-    ...Object.keys(goals)
-      .filter((name) => goals[name] === 0)
-      .map((name) => `the state ${name} was never reached`),
-  ];
-}
-
-/** Begins the reason why clients have waited in place of calling. */
-export const NOT_READY = 'the clients could not begin';
-
-const AFTER_REASON = '. ';
-
-/** Results store why clients were not served as one text: the reason, and then further facts. */
-export function unservedText(reason: string, facts: string): string {
-  return reason + AFTER_REASON + facts;
-}
-
-/** The reason in such a text, without the further facts. */
-export function unservedReason(text: string): string {
-  const [reason = text] = text.split(AFTER_REASON);
-  return reason;
-}
-
-/**
- * Why runs that violated nothing say nothing: nobody was served who asked, no process did anything, or no
- * model knows what was asked for. Null where they do say something.
- * @param unserved why no operation succeeded, where that is known
- */
-export function whyIdle(counts: CountData, unserved?: string): string | null {
-  const { operationsOk, operationsFail, operationsInfo, operationsOpen } = counts;
-  const asked = operationsOk + operationsFail + operationsInfo + operationsOpen;
-  if (asked > 0 && operationsOk === 0) {
-    return `none of ${counted(asked, 'operation')} succeeded${unserved === undefined ? '' : `: ${unserved}`}`;
-  }
-  if (asked === 0 && unserved?.startsWith(NOT_READY) === true) return unserved;
-  if (counts.activeRuns === 0) return 'no process did anything';
-  return counts.operationsShown > 0 && checkedOperationsOf(counts) === 0
-    ? 'no linearizability model handles the operations of the workload'
-    : null;
-}
-
-/** Whether it is checked what fired and was reached: from a scenario's `minSeeds` on. */
-export function coverageChecked(tally: ScenarioTally): boolean {
-  return tally.seeds >= tally.about.minSeeds && !isPartial(tally);
-}
-
-/**
- * Why the runs of a scenario say nothing of what clients were answered, or of its writes; null where they do,
- * or a violation says enough.
- */
-export function idleIn({ seeds, kinds, counts, unserved, counters }: ScenarioTally): string | null {
-  if (seeds === 0 || kinds.length > 0) return null;
-  return (
-    whyIdle(counts, unserved?.why ?? whyCallsFailed(counters)) ??
-    whyNothingWritten(counters) ??
-    whyOnlyErrors(counts, counters) ??
-    whyTooFewWrites(counters)
-  );
-}
-
-/** The section `error-responses` counts the calls that have returned to clients which got only errors. */
-function whyOnlyErrors({ operationsOk }: CountData, counters: Counters | undefined): string | null {
-  const statuses = Object.entries(counters?.['error-responses'] ?? {});
-  const calls = statuses.reduce((total, [, count]) => total + count, 0);
-  return calls === 0 || calls < operationsOk
-    ? null
-    : `no call got a successful response, only errors such as ${statuses[0]?.[0]}`;
-}
-
-/** Why no client was served, if they waited in vain for a service or a login. */
-export function whyNotBegun(tally: ScenarioTally): string | null {
-  const why = tally.unserved?.why;
-  return why?.startsWith(NOT_READY) === true && idleIn(tally) !== null ? why : null;
-}
-
-/**
- * Whether runs that say nothing are checked. One seed of a protocol, or a run that its author wrote
- * (`exactly()`), may well be short and have few operations. Users run one seed of programs to see whether
- * they work.
- */
-export function idlenessChecked(tally: ScenarioTally): boolean {
-  const { seeds, about } = tally;
-  const ofPrograms = about.ofPrograms === true || whyNotBegun(tally) !== null;
-  return (seeds > 1 || ofPrograms) && about.minSeeds < Number.MAX_SAFE_INTEGER;
-}
-
-/** Ordinary programs show Raft, locks and barriers only by notes. Checkers and aimed faults need them. */
-export function missedNotes(tally: ScenarioTally): readonly string[] {
-  if (tally.about.ofPrograms !== true || tally.kinds.length > 0 || isPartial(tally)) return [];
-  if (mayLackMessages(tally.counters)) return [];
-  const groups = uncheckedGroups(tally).map(({ name }) => name);
-  const lack =
-    undecodedIn(tally.counters) > 0
-      ? 'no note and no message that could be decoded showed one'
-      : 'no program reported one with a note';
-  return [
-    ...(groups.length === 0
-      ? []
-      : [`the checkers of ${new Intl.ListFormat('en-GB').format(groups)} had nothing to check`]),
-    ...unnotedRoles(tally).map((role) => `a fault aims at the ${role}, but ${lack}`),
-  ];
-}
-
-/** Untried faults and coverage goals, and runs that checked nothing, if there were enough seeds to say so. */
-export function missedIn(tally: ScenarioTally): readonly string[] {
-  const idle = idlenessChecked(tally) ? idleIn(tally) : null;
-  return [
-    ...missedNotes(tally),
-    ...(coverageChecked(tally) ? untriedIn(tally) : []),
-    ...(idle === null ? [] : [idle]),
-  ];
-}
-
-export function coverageMissed(tally: ScenarioTally): boolean {
-  return missedIn(tally).length > 0;
 }

@@ -3,8 +3,10 @@
  * without a count: results of earlier releases have few counts, and a user's own `watch` may keep none.
  */
 import { missingNote } from '../../core/text/note-words.ts';
+import { HANDLERS_SECTION, propertyAndRest } from '../../properties/data/heard.ts';
 import { CHECKED_SECTION, MAY_CHECK_NOTHING_SECTION } from '../../properties/data/released-names.ts';
 import { checkerGroups, type CheckerGroup } from './checker-groups.ts';
+import { whatWasEmitted } from './counts/emitted.ts';
 import { isOfOwnRaft, wasHeard } from './counts/raft-messages.ts';
 import type { ScenarioAbout, ScenarioTally } from './tally.ts';
 
@@ -53,6 +55,11 @@ function whyNothing({ property, things }: CheckedProperty, runs: CountedRuns): s
     .flatMap(([id, names]) => (id === property ? [names.split('|')] : []))
     .find((names) => !names.some((name) => heard.includes(name)));
   if (missing !== undefined) return missingNote(missing, heard);
+  const handlers = handlersIn(runs).flatMap((one) => (one.property === property ? one.kind : []));
+  if (handlers.length > 0 && !mayCheckNothing(property, runs) && violatedIn(runs).length === 0) {
+    const which = `${handlers.length === 1 ? 'handler' : 'handlers'} for ${handlers.join(', ')}`;
+    return `Its ${which} never ran. ${whatWasEmitted(counters, handlers)} If it only waits for something bad, give it mayNeverRun: true.`;
+  }
   const late = whyNotedTooLate(property, runs);
   if (late !== undefined) return late;
   const none =
@@ -68,6 +75,31 @@ function whyNothing({ property, things }: CheckedProperty, runs: CountedRuns): s
   return calls === undefined
     ? none
     : `${none} It needs ${new Intl.ListFormat('en-GB').format(calls)} of stormglass/notes.`;
+}
+
+/** The handlers of the properties that a user has written. */
+function handlersIn({ counters }: CountedRuns): readonly { property: string; kind: string; runs: number }[] {
+  return Object.entries(counters?.[HANDLERS_SECTION] ?? {}).map(([key, runs]) => {
+    const [property, kind] = propertyAndRest(key);
+    return { property, kind, runs };
+  });
+}
+
+/** Why a property that a user has written has never run. Null if it has, or if it need not. */
+export function neverRan(property: string, runs: CountedRuns): string | null {
+  if (!handlersIn(runs).some((one) => one.property === property)) return null;
+  return unexpectedlyUnchecked(runs).find((one) => one.property === property)?.why ?? null;
+}
+
+/** The handlers that never ran, although others of their property did. A rare event can be the reason. */
+export function idleHandlersIn(runs: CountedRuns): readonly { property: string; kind: string }[] {
+  const all = handlersIn(runs).filter(({ property }) => !mayCheckNothing(property, runs));
+  const hasRun = (property: string): boolean => all.some((one) => one.property === property && one.runs > 0);
+  return all.filter(({ property, runs }) => runs === 0 && hasRun(property));
+}
+
+function mayCheckNothing(property: string, { counters }: CountedRuns): boolean {
+  return counters?.[MAY_CHECK_NOTHING_SECTION]?.[property] !== undefined;
 }
 
 /** For a property that has checked nothing. Undefined unless notes of grants came after their lease. */
@@ -131,13 +163,15 @@ const listedChecks = [
   'stops-in-time',
 ];
 
-/** Those that point to a mistake in the scenario. They get a warning, and reports only list the others. */
+/** Those that point to a mistake in the scenario. They keep it from passing, and reports only list the others. */
 export function unexpectedlyUnchecked(runs: CountedRuns): readonly Unchecked[] {
   const hasHistory = checkedIn(runs).some(
     ({ property, count }) => count > 0 && familyOf(property, runs) === 'histories',
   );
   return uncheckedIn(runs).filter(({ property }) => {
-    if (runs.counters?.[MAY_CHECK_NOTHING_SECTION]?.[property] !== undefined) return false;
+    if (mayCheckNothing(property, runs)) return false;
+    // A user's own property is in no list, whatever its id and its family are.
+    if (handlersIn(runs).some((one) => one.property === property)) return true;
     const family = familyOf(property, runs);
     if (family === 'histories') return !hasHistory;
     return !listedFamilies.includes(family) && !listedChecks.includes(property);
@@ -150,9 +184,4 @@ function familyOf(property: string, { about }: CountedRuns): string | undefined 
 
 function violatedIn({ kinds = [], known = [] }: CountedRuns): readonly string[] {
   return [...kinds, ...known].map(({ property }) => property);
-}
-
-function propertyAndRest(key: string): readonly [property: string, rest: string] {
-  const at = key.indexOf(' ');
-  return [key.slice(0, at).replaceAll('\u00a0', ' '), key.slice(at + 1)];
 }

@@ -1,45 +1,54 @@
-/** The verdict of a campaign. */
-import { hasNeverSynchronised } from './counts/sync-counts.ts';
+/** The one rule that decides a pass, for campaigns, replays, recorded histories and test runners. */
 import type { exitCodes } from './exit-codes.ts';
 import { isSkipped } from './selection.ts';
-import { coverageMissed, type CampaignTally, type ScenarioTally } from './tally.ts';
+import type { CampaignTally, ScenarioTally } from './tally.ts';
+import { missedIn, uncalledChecksIn } from './untested.ts';
 
 export type Verdict = keyof typeof exitCodes;
 
-/** The `atEnd()` functions that no run of their scenario has called, because it has no healed phase. */
+/** What is known of the runs or the histories. A fact that is left out does not apply. */
+export interface Evidence {
+  readonly interrupted?: boolean;
+  readonly nondeterministic?: boolean;
+  /** Stormglass itself could not finish a run. */
+  readonly failed?: boolean;
+  readonly violated?: boolean;
+  /** A check could not finish. */
+  readonly undecided?: boolean;
+  /** The reasons for which too little was tested. */
+  readonly untested?: readonly unknown[];
+}
+
+/** Nondeterminism outweighs a violation, because what cannot be replayed proves nothing. */
+export function decide(evidence: Evidence): Verdict {
+  const { interrupted, nondeterministic, failed, violated, undecided, untested = [] } = evidence;
+  if (interrupted) return 'interrupted';
+  if (nondeterministic) return 'nondeterministic';
+  if (failed) return 'internal-error';
+  if (violated) return 'violated';
+  if (undecided) return 'undecided';
+  return untested.length > 0 ? 'coverage-not-met' : 'held';
+}
+
+export function verdictOf(campaign: CampaignTally): Verdict {
+  const { scenarios } = campaign;
+  return decide({
+    interrupted: campaign.interrupted,
+    nondeterministic: campaign.nondeterminism.length > 0,
+    failed: campaign.failures.length > 0,
+    violated: scenarios.some(({ kinds }) => kinds.length > 0),
+    undecided: scenarios.some((one) => one.undecided.length > 0 || lacksRuns(one, campaign)),
+    untested: scenarios.flatMap(missedIn),
+  });
+}
+
+/** The `atEnd()` functions that no run of their scenario has called. */
 export function uncalledChecks({ scenarios }: CampaignTally): readonly string[] {
-  const checks = scenarios.flatMap(({ about, switchedOff, seeds }) =>
-    about.assumptions
-      .filter(({ assumes }) => assumes.includes('healed-at-end'))
-      .map(({ property }) => property)
-      .filter((property) => switchedOff.some((off) => off.property === property && off.seeds === seeds)),
-  );
-  return [...new Set(checks)];
+  return [...new Set(scenarios.flatMap(uncalledChecksIn))];
 }
 
 /** A campaign that ends early may have skipped its first seeds, and not have come to the selected ones. */
 export function lacksRuns(tally: ScenarioTally, { complete }: CampaignTally): boolean {
   const needsNone = isSkipped(tally) && (complete || tally.changed?.reasons.length === 0);
   return tally.seeds === 0 && (!needsNone || tally.changed?.isStale === true);
-}
-
-/** A known violation of a sync engine has ended its run before that could count as synchronised. */
-export function isNeverSynchronised(tally: ScenarioTally): boolean {
-  return hasNeverSynchronised(tally) && tally.violations.length === 0 && (tally.known ?? []).length === 0;
-}
-
-/**
- * Nondeterminism outweighs a violation: what cannot be replayed proves nothing. A campaign that ran nothing
- * of a scenario is undecided, never held.
- */
-export function verdictOf(campaign: CampaignTally): Verdict {
-  if (campaign.interrupted) return 'interrupted';
-  if (campaign.nondeterminism.length > 0) return 'nondeterministic';
-  if (campaign.failures.length > 0) return 'internal-error';
-  if (campaign.scenarios.some((s) => s.kinds.length > 0)) return 'violated';
-  if (campaign.scenarios.some((s) => s.undecided.length > 0)) return 'undecided';
-  if (campaign.scenarios.some((s) => lacksRuns(s, campaign))) return 'undecided';
-  if (campaign.scenarios.some(isNeverSynchronised)) return 'undecided';
-  if (campaign.scenarios.some(coverageMissed)) return 'coverage-not-met';
-  return 'held';
 }

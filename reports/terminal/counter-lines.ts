@@ -1,5 +1,4 @@
 /** The lines of the summary for what runs have counted. A section without an entry here is only stored. */
-import { CHECKED_SECTION } from '../../properties/data/released-names.ts';
 import { SYNC_SECTION } from '../../properties/data/sync-notes.ts';
 import type { Counters, Counts } from '../result/counts/counters.ts';
 import { newestOf } from '../result/counts/refusals.ts';
@@ -8,7 +7,7 @@ import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
 import { counted, hanging, label } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
 import { computedLines } from './computed-lines.ts';
-import { noteLines, sometimesLines, nothingToCheckLines } from './note-lines.ts';
+import { noteLines, sometimesLines } from './note-lines.ts';
 import { addonLines, inVainLines } from './program-lines.ts';
 import { groupLines, raftMessageLines, raftRuleLines, undecodedLines } from './raft-lines.ts';
 import { refusalLines } from './refusal-lines.ts';
@@ -63,7 +62,6 @@ const formats: { readonly [section: string]: Format } = {
   notes: noteLines,
   sometimes: sometimesLines,
   [SYNC_SECTION]: (_, tally) => syncSentences(tally).map((text) => ['sync', text]),
-  [CHECKED_SECTION]: nothingToCheckLines,
   excused: excusedLines,
   unchecked: uncheckedLines,
   ignored: ignoredLines,

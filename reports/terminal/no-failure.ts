@@ -2,23 +2,47 @@
 import { sum } from 'd3-array';
 import { shownCall } from '../../core/text/call-names.ts';
 import { cellsLeft } from '../result/card/cells.ts';
+import { vanishedSentence, whyDurabilityUntried } from '../result/counts/sync-counts.ts';
+import { idleIn } from '../result/idle-runs.ts';
 import { findingsOf } from '../result/findings.ts';
 import { isSelectionCovered, leftToTry } from '../result/left-to-try.ts';
 import { isPartial, isSkipped } from '../result/selection.ts';
-import { idleIn, type CampaignTally } from '../result/tally.ts';
+import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
 import { unexpectedlyUnchecked, uncheckedGroups } from '../result/unchecked.ts';
+import { untestedIn, whyRunsWereIdle } from '../result/untested.ts';
 import { uncalledChecks } from '../result/verdict.ts';
 import { counted, exact } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
 import { countedTests, experimentWords } from '../words/experiment-words.ts';
 import { BOUNDS } from './trial-lines.ts';
 
+export const NOT_THIS_PROJECT =
+  'These runs have tested the built-in Raft, and not this project, because no stormglass.config.mjs lists a scenario. To test your own code, start with npx stormglass init, or pass --scenario FILE.';
+
+/** Whether the runs of a scenario without a failure have left something unchecked that it asks for. */
+export function isPartlyChecked(tally: ScenarioTally): boolean {
+  const unchecked =
+    untestedIn(tally).length + unexpectedlyUnchecked(tally).length + uncheckedGroups(tally).length;
+  return unchecked > 0 || idleIn(tally) !== null || whyDurabilityUntried(tally) !== null;
+}
+
+/** What a pass must admit right after its figures. Sentences, each after a space. */
+export function whatWeakens({ shard, scenarios }: CampaignTally): string {
+  return [
+    shard.of > 1 ? 'stormglass report decides whether all shards together have tested enough.' : null,
+    whyRunsWereIdle(...scenarios),
+    vanishedSentence(scenarios),
+  ]
+    .map((sentence) => (sentence === null ? '' : ` ${sentence}`))
+    .join('');
+}
+
 export function noFailureTitle(campaign: CampaignTally): string {
   const { scenarios } = campaign;
   const hasKnown = findingsOf(campaign).some(({ status }) => status === 'known');
-  const isUnchecked = scenarios.some(
-    (one) => unexpectedlyUnchecked(one).length + uncheckedGroups(one).length > 0 || idleIn(one) !== null,
-  );
+  const isUnchecked = scenarios.some(isPartlyChecked);
+  if (campaign.isFallback === true) return 'This project was not tested';
+  if (campaign.shard.of > 1) return `No ${hasKnown ? 'new ' : ''}failure in this shard`;
   if (scenarios.length > 0 && scenarios.every(isSkipped)) return 'Nothing was tried';
   // A selection that was cut short may have no counters yet.
   const isCut = scenarios.some(isPartial) && !campaign.complete;
@@ -28,6 +52,7 @@ export function noFailureTitle(campaign: CampaignTally): string {
   if (scenarios.some((one) => cellsLeft(one) > 0)) return 'Not all was checked';
   if (isUnchecked || uncalledChecks(campaign).length > 0) return 'Not all was checked';
   const ignored = sum(scenarios, ({ counters }) => sum(Object.values(counters?.['ignored'] ?? {})));
+  if (vanishedSentence(scenarios) !== null) return 'Passed, with lost edits';
   if (ignored > 0) return 'All but the ignored findings passed';
   // A card may have limits, and cells that no run can check.
   return scenarios.some(({ about }) => about.card !== undefined) ? 'No mistake' : 'Passed';

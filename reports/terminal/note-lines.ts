@@ -1,7 +1,5 @@
 /** The lines of the summary about `record()` and `sometimes()`. */
 import type { Counts } from '../result/counts/counters.ts';
-import type { ScenarioTally } from '../result/tally.ts';
-import { unexpectedlyUnchecked } from '../result/unchecked.ts';
 import { exact } from '../words/figures.ts';
 import { oneLine } from '../words/observation-words.ts';
 
@@ -13,15 +11,6 @@ export function noteLines(counts: Counts): Lines {
   const all = Object.entries(counts).map(([name, count]) => `${oneLine(name)} ×${exact(count)}`);
   const more = all.length > NAMES_MAX ? [`and ${exact(all.length - NAMES_MAX)} more names`] : [];
   return [['notes', [...all.slice(0, NAMES_MAX), ...more].join(', ')]];
-}
-
-export function nothingToCheckLines(_: Counts, tally: ScenarioTally): Lines {
-  // A violation ends its run before other properties have had their turn.
-  if (tally.kinds.length > 0) return [];
-  return unexpectedlyUnchecked(tally).map(({ property, why }) => [
-    'warning',
-    `${property} had nothing to check. ${oneLine(why)}`,
-  ]);
 }
 
 /** @param counts the number of runs that reached each text */

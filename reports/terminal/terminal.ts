@@ -10,23 +10,20 @@ import { counted, duration, exact, hanging, label, short, columns, wrap } from '
 import { rerunCommand, seedCommand } from '../words/commands.ts';
 import { isFailedAssertion } from '../words/heading.ts';
 import type { Style } from '../words/style.ts';
-import {
-  campaignHash,
-  coverageChecked,
-  coverageMissed,
-  idleIn,
-  idlenessChecked,
-  whyNotBegun,
-  missedNotes,
-  missedIn,
-  unservedReason,
-  untriedIn,
-} from '../result/tally.ts';
+import { idleIn, unservedReason, whyNotBegun } from '../result/idle-runs.ts';
+import { campaignHash } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble, ViolationKind } from '../result/tally.ts';
 import { isPartial } from '../result/selection.ts';
 import { unexpectedlyUnchecked, uncheckedGroups } from '../result/unchecked.ts';
+import {
+  checkedRunsIn,
+  coverageChecked,
+  inWords,
+  missedIn,
+  untestedIn,
+  untriedIn,
+} from '../result/untested.ts';
 import { lacksRuns, uncalledChecks, verdictOf } from '../result/verdict.ts';
-import { whyNothingWritten } from '../result/counts/writes.ts';
 import { formatUncalled } from '../words/uncalled-checks.ts';
 import { busiestSentences } from './computed-lines.ts';
 import { counterLines, warningLinesOf } from './counter-lines.ts';
@@ -36,7 +33,7 @@ import { hasTrials } from './trial-lines.ts';
 import { formatAllUnchecked } from './unchecked-lines.ts';
 import { someSeeds, formatKind } from './why.ts';
 import { injectedFaults } from './injected-faults.ts';
-import { noFailureTitle, whatIsLeft } from './no-failure.ts';
+import { noFailureTitle, NOT_THIS_PROJECT, whatIsLeft, whatWeakens } from './no-failure.ts';
 import { isCovered } from '../result/left-to-try.ts';
 import { checkedOperationsOf, goalHitsOf, warningsOf } from '../result/released-names.ts';
 
@@ -107,7 +104,7 @@ export function formatScenario(tally: ScenarioTally, style: Style): string[] {
 
 function mark(tally: ScenarioTally, style: Style): string {
   if (tally.kinds.length + tally.troubled > 0) return style.bad('✗');
-  if (tally.undecided.length > 0 || coverageMissed(tally)) return style.warn('?');
+  if (tally.undecided.length > 0 || untestedIn(tally).length > 0) return style.warn('?');
   return tally.seeds < tally.planned || tally.known !== undefined || isPartial(tally)
     ? style.faint('·')
     : style.good('✓');
@@ -283,7 +280,7 @@ export function hashLine(campaign: CampaignTally): string {
 export function paint(line: string, campaign: CampaignTally, style: Style): string {
   const verdict = verdictOf(campaign);
   const colon = line.indexOf(':') + 1;
-  const isPassed = verdict === 'held' && isCovered(campaign);
+  const isPassed = verdict === 'held' && isCovered(campaign) && campaign.isFallback !== true;
   const brush = isPassed ? style.good : verdict === 'violated' ? style.bad : style.warn;
   return brush(line.slice(0, colon)) + line.slice(colon);
 }
@@ -292,8 +289,13 @@ const sum = (campaign: CampaignTally, of: (tally: ScenarioTally) => number): num
   sumOf(campaign.scenarios, of);
 
 export function verdictSentence(campaign: CampaignTally): string {
+  return verdictOfRuns(campaign) + (campaign.isFallback === true ? ` ${NOT_THIS_PROJECT}` : '');
+}
+
+function verdictOfRuns(campaign: CampaignTally): string {
   const runs = sum(campaign, (s) => s.seeds);
-  const did = `${counted(runs, 'run')}, ${duration(sum(campaign, (s) => s.virtualUs))} of virtual time in ${duration(campaign.wallMs * 1000)} of real time.`;
+  const times = `${duration(sum(campaign, (s) => s.virtualUs))} of virtual time in ${duration(campaign.wallMs * 1000)} of real time.`;
+  const did = `${counted(runs, 'run')}, ${times}`;
   const cut = campaign.complete
     ? ''
     : ` Cut short: ${exact(runs)} of ${exact(sum(campaign, (s) => s.planned))} runs done.`;
@@ -303,26 +305,15 @@ export function verdictSentence(campaign: CampaignTally): string {
   switch (verdictOf(campaign)) {
     case 'held':
       if (runs === 0) return `${noFailureTitle(campaign)}: the changes select no test.`;
-      return `${noFailureTitle(campaign)}: ${did}${cut}${whatIsLeft(campaign)}${whatIsUnchecked(campaign) ?? seeWarnings(campaign)}`;
+      return `${noFailureTitle(campaign)}: ${counted(sum(campaign, checkedRunsIn), 'run')}, ${times}${cut}${whatWeakens(campaign)}${whatIsLeft(campaign)}${whatIsUnchecked(campaign) ?? seeWarnings(campaign)}`;
     case 'violated':
       return `Violated: ${counted(violations, 'kind')} of violation in ${exact(failingSeeds(campaign))} of ${did}${cut}`;
     case 'interrupted':
       return `Interrupted: ${resultSoFar(campaign)}; ${did}${cut}`;
-    case 'coverage-not-met': {
-      const [notBegun] = campaign.scenarios.flatMap((tally) => whyNotBegun(tally) ?? []);
-      const [untried = 'nothing was violated, but the runs missed something that a scenario requires'] =
-        campaign.scenarios.flatMap((tally) => whyNothingWritten(tally.counters) ?? missedNotes(tally));
-      // The line `not covered` has the further sentences.
-      const why = campaign.scenarios.some(hasNoWorkingCall)
-        ? notBegun === undefined
-          ? 'no call succeeded, not even in the baseline run without faults'
-          : unservedReason(notBegun)
-        : (notBegun ?? untried);
-      return `Coverage not met: ${why}; ${did}${cut}`;
-    }
+    case 'coverage-not-met':
+      return `Coverage not met: ${whyNotCovered(campaign)}; ${did}${cut}`;
     case 'undecided':
       if (runs === 0) return `Undecided: nothing was run.${cut}`;
-      if (open + idle === 0) return `Undecided: no replica ever showed an edit of another one; ${did}${cut}`;
       return open === 0
         ? `Undecided: nothing was violated, but ${counted(idle, 'scenario')} did not run; ${did}${cut}`
         : `Undecided: nothing was violated, but ${counted(open, 'check')} could not reach a verdict; ${did}${cut}`;
@@ -331,6 +322,17 @@ export function verdictSentence(campaign: CampaignTally): string {
     case 'internal-error':
       return `No verdict: Stormglass could not finish ${counted(campaign.failures.length, 'run')}; ${did}${cut}`;
   }
+}
+
+/** The first reason. The lines `not covered` have all of them, with their details. */
+function whyNotCovered({ scenarios }: CampaignTally): string {
+  const [notBegun] = scenarios.flatMap((tally) => whyNotBegun(tally) ?? []);
+  if (notBegun !== undefined) return unservedReason(notBegun);
+  if (scenarios.some(hasNoWorkingCall))
+    return 'no call succeeded, not even in the baseline run without faults';
+  const [first, ...others] = scenarios.flatMap(missedIn);
+  const more = others.length === 0 ? '' : ` (and ${counted(others.length, 'more reason')})`;
+  return unservedReason(first?.why ?? '') + more;
 }
 
 function resultSoFar(campaign: CampaignTally): string {
@@ -357,7 +359,9 @@ function whatIsUnchecked(campaign: CampaignTally): string | null {
     ...new Set(campaign.scenarios.flatMap(unexpectedlyUnchecked).map(({ property }) => property)),
   ];
   if (unchecked.length > 0) return ` ${unchecked.join(', ')} had nothing to check.`;
-  if (campaign.scenarios.some((s) => idleIn(s) !== null || uncheckedGroups(s).length > 0))
+  if (
+    campaign.scenarios.some((s) => idleIn(s) !== null || untestedIn(s).length + uncheckedGroups(s).length > 0)
+  )
     return ' See the line "not checked".';
   const uncalled = uncalledChecks(campaign);
   return uncalled.length > 0 ? ` ${formatUncalled(uncalled)}` : null;
@@ -470,21 +474,15 @@ function totals(
  * undecided searches.
  */
 export function formatOpen(campaign: CampaignTally, countsUntried: boolean): string[] {
-  const missed = campaign.scenarios.filter(coverageMissed);
   const unchecked = campaign.scenarios.filter(
-    (tally) => !coverageChecked(tally) && !isPartial(tally) && untriedIn(tally).length > 0,
+    (tally) =>
+      !coverageChecked(tally) && !isPartial(tally) && tally.part !== 'shard' && untriedIn(tally).length > 0,
   );
   const few = sumOf(unchecked, (tally) => untriedIn(tally).length);
   return [
-    ...missed.flatMap((tally) =>
-      hanging(label('not covered'), `${tally.about.name}: ${missedIn(tally).join(', ')}`),
-    ),
+    ...campaign.scenarios.flatMap(formatUntested),
     ...formatAllUnchecked(campaign.scenarios),
     ...(few === 0 || !countsUntried ? [] : hanging(label('not checked'), fewSeedsSentence(few, unchecked))),
-    ...campaign.scenarios.flatMap((tally) => {
-      const idle = idlenessChecked(tally) ? null : idleIn(tally);
-      return idle === null ? [] : hanging(label('not checked'), `${tally.about.name}: ${idle}`);
-    }),
     ...campaign.scenarios.flatMap((tally) =>
       tally.undecided
         .slice(0, maxOpenNamed)
@@ -495,6 +493,22 @@ export function formatOpen(campaign: CampaignTally, countsUntried: boolean): str
           ),
         ),
     ),
+  ];
+}
+
+/** `not covered` if it keeps the scenario from passing, and else `not checked`. */
+export function formatUntested(tally: ScenarioTally): string[] {
+  const untested = untestedIn(tally);
+  const name = missedIn(tally).length > 0 ? 'not covered' : 'not checked';
+  const short = untested.filter(({ details }) => details === undefined).map(inWords);
+  const long = untested.filter(({ details }) => details !== undefined).map(inWords);
+  // The author of a written run may mean it to be idle, so that is no reason, but worth a line.
+  const idle = untested.some(({ isIdle }) => isIdle) ? null : idleIn(tally);
+  return [
+    ...[...(short.length === 0 ? [] : [short.join(', ')]), ...long].flatMap((text) =>
+      hanging(label(name), `${tally.about.name}: ${text}`),
+    ),
+    ...(idle === null ? [] : hanging(label('not checked'), `${tally.about.name}: ${idle}`)),
   ];
 }
 

@@ -1,11 +1,11 @@
 /** Names the properties and the waits that were not checked, and the notes that a program lacks. */
 import { sum } from 'd3-array';
 import { checkerGroups, formatCodeLine, type CheckerGroup } from '../result/checker-groups.ts';
-import type { Counters } from '../result/counts/counters.ts';
 import { isOfOwnRaft } from '../result/counts/raft-messages.ts';
 import type { ScenarioTally } from '../result/tally.ts';
 import {
   groupOf,
+  idleHandlersIn,
   isForCoreOnly,
   uncheckedGroups,
   uncheckedIn,
@@ -15,23 +15,29 @@ import {
 } from '../result/unchecked.ts';
 import { counted, hanging, label } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
+import { untestedIn } from '../result/untested.ts';
 
 const scenariosNamedMax = 4;
 
 /** Beside a violation, it does not matter what was not checked. */
 export function formatAllUnchecked(scenarios: readonly ScenarioTally[]): string[] {
   const passing = scenarios.filter(({ kinds }) => kinds.length === 0);
-  return [...formatIdleProperties(passing, scenarios.length === 1), ...formatUncheckedProgress(passing)];
+  return [...formatIdleProperties(passing, scenarios.length === 1), ...formatPartlyChecked(passing)];
 }
 
-function formatUncheckedProgress(all: readonly CountedRuns[]): string[] {
+export function formatPartlyChecked(all: readonly CountedRuns[]): string[] {
   const countOf = (section: string): number =>
     sum(all, ({ counters }) => sum(Object.values(counters?.[section] ?? {})));
   const waits = countOf('unchecked-waits');
   const servers = countOf('unchecked-servers');
   const why = `${waits === 1 ? 'its' : 'their'} time had not run out, or the run could not show what ${waits === 1 ? 'it' : 'they'} waited for`;
   const ends = new Set(all.flatMap(({ counters }) => Object.keys(counters?.['unchecked-ends'] ?? {})));
+  const handlers = new Set(
+    all.flatMap(idleHandlersIn).map(({ property, kind }) => oneLine(`${kind} of ${property}`, 120)),
+  );
   const texts = [
+    handlers.size > 0 &&
+      `${handlers.size === 1 ? 'the handler' : 'the handlers'} ${[...handlers].join(', ')} (no run emitted such an observation)`,
     ends.size > 0 &&
       `what ${[...ends].map((id) => oneLine(id, 60)).join(', ')} would check at the end of a run, because this run in rounds ends early`,
     waits > 0 && `${counted(waits, 'wait')} of clients (${why})`,
@@ -58,10 +64,13 @@ function formatIdleProperties(passing: readonly ScenarioTally[], isOnlyScenario:
 }
 
 /** @param whose the scenario and a colon, if there are several */
-export function formatUnchecked(runs: CountedRuns, whose = ''): string[] {
+export function formatUnchecked(runs: ScenarioTally, whose = ''): string[] {
+  // `formatUntested` has a line of its own for each of these.
+  const explained = untestedIn(runs).map(({ property }) => property);
   const groups = uncheckedGroups(runs);
   const single = uncheckedIn(runs)
     .map(({ property }) => property)
+    .filter((property) => !explained.includes(property))
     .filter((property) => !groups.some((group) => group === groupOf(property, runs)));
   const ofCore = single.filter((property) => isForCoreOnly(property, runs));
   const names = [
@@ -127,19 +136,4 @@ function linesFor({ lines }: CheckerGroup, listed: readonly string[]): readonly 
   const [property, code] = all.find(([id]) => listed.includes(id)) ?? all[0]!;
   const own = code.map(formatCodeLine);
   return listed.includes(property) ? own : [...own, `// The scenario also needs the property ${property}.`];
-}
-
-/** For a replay. `isUnchecked`: a whole group has checked nothing, so the run has not passed. */
-export function uncheckedInRun(run: {
-  readonly result: { readonly counters?: Counters | undefined };
-  readonly hostNames?: readonly string[] | undefined;
-}): { readonly isUnchecked: boolean; readonly lines: readonly string[] } {
-  const runs: CountedRuns = {
-    counters: run.result.counters,
-    about: { ofPrograms: run.hostNames !== undefined || undefined },
-  };
-  return {
-    isUnchecked: uncheckedGroups(runs).length > 0,
-    lines: [...formatUnchecked(runs), ...formatUncheckedProgress([runs])],
-  };
 }

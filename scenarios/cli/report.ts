@@ -17,6 +17,7 @@ import {
 } from '../engine/output/reporters.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { standardOut } from '../engine/output/outlet.ts';
+import { markName } from '../engine/output/unfinished.ts';
 import { keepLastRun } from '../engine/findings/last-run.ts';
 import { Printer } from './findings/printer.ts';
 
@@ -24,7 +25,8 @@ const resultFile = /^result(-\d+of\d+)?\.json$/;
 
 /**
  * Merges and prints the results. Returns the exit code that one run of all seeds would have had.
- * @throws InputError BAD_REPORTER, OUT_NOT_WRITABLE, RESULT_NOT_FOUND, BAD_RESULT, and those of `mergeShards`
+ * @throws InputError BAD_REPORTER, OUT_NOT_WRITABLE, RESULT_NOT_FOUND, RESULT_UNFINISHED, BAD_RESULT, and
+ *   those of `mergeShards`
  */
 export async function report(args: ArgumentsOf<'report'>): Promise<number> {
   const reporters = reportersOf(args.reporter);
@@ -79,9 +81,20 @@ function resultsIn(path: string): string[] {
     .filter((entry) => entry.isDirectory())
     .map((entry) => join(path, entry.name))
     .sort();
+  for (const folder of [path, ...folders]) refuseUnfinished(folder);
   const found = [path, ...folders].flatMap(inside);
   if (found.length > 0) return found;
   throw notFound(`${path} and its subfolders contain no result.json of a run.`);
+}
+
+function refuseUnfinished(folder: string): void {
+  const mark = entriesOf(folder).find(({ name }) => markName.test(name));
+  if (mark === undefined) return;
+  throw new InputError(
+    'RESULT_UNFINISHED',
+    `the last campaign in ${folder} did not finish, as ${mark.name} shows. It is still running, or it was killed, or it could not write its result.`,
+    ['try: wait for that campaign, or run it again'],
+  );
 }
 
 /** @throws InputError RESULT_NOT_FOUND if the folder cannot be read */

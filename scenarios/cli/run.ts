@@ -18,6 +18,7 @@ import { acquireWorker, stopReleasedWorkers, type AcquireWorker } from '../engin
 import { stopOnSignal } from '../engine/input/stop-on-signal.ts';
 import { checkWritable } from '../engine/input/whole-file.ts';
 import { standardOut } from '../engine/output/outlet.ts';
+import { markUnfinished } from '../engine/output/unfinished.ts';
 import {
   asksForFiles,
   report,
@@ -27,6 +28,7 @@ import {
 } from '../engine/output/reporters.ts';
 import type { PagedViolation } from '../engine/page/page-names.ts';
 import type { RunPages } from '../engine/page/run-pages.ts';
+import { isInOtherProject } from '../engine/project/build-identity.ts';
 import { loadConfig } from '../engine/project/config.ts';
 import { writeRepro } from '../engine/replay/repro-file.ts';
 import { writeShrunkRepro, type FoundIn, type ShrunkRun } from '../engine/replay/shrunk-repro.ts';
@@ -82,6 +84,7 @@ export async function run(
   const printer = new Printer(outlet, args, given.scenarios, entries.length === 0);
   const header = formatHeader(emptyCampaign(given), given.untilCovered !== undefined, changed !== undefined);
   outlet.say([...introduce(given), header, '']);
+  markUnfinished(plan);
   const stop = stopOnSignal();
   const known = await coversOfKnown(entries, given, outlet, stop);
   // V8 counts only the code that it compiles later, and a replay of a known finding has compiled some.
@@ -231,6 +234,7 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
         : shardOf(args.shard, args['until-covered'] ? Infinity : seeds),
     verifyEvery: args.verify === undefined ? 0 : verifyEvery(args.verify),
     timeLimitMs: wallTime(args['time-limit'], '--time-limit', 'BAD_TIME_LIMIT') ?? Infinity,
+    isOneSeed: seeds === 1 && (args.seed ?? args.first ?? 'random') !== 'random',
     failFast: args['fail-fast'],
     willShrink: args.shrink,
   };
@@ -280,8 +284,10 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   // A bug often shows in the first seed of the right scenario. A worker that changes between scenarios of
   // programs, however, has to keep all their programs and databases in memory.
   const isBySeed = !runsPrograms;
+  const isFallback =
+    !args.names?.length && scenarios.every(({ ref }) => ref.from === 'catalogue') && isInOtherProject();
   return {
-    options: { ...asked, ...range, isBySeed, graceMs, workers, watchdogMs, scenarios },
+    options: { ...asked, ...range, isFallback, isBySeed, graceMs, workers, watchdogMs, scenarios },
     plan,
     entries,
     changed,

@@ -16,7 +16,13 @@ import * as fc from 'fast-check';
 import { sidesOf } from '../../reports/words/about-words.ts';
 import { counted, duration, instant } from '../../reports/words/figures.ts';
 import { hostName } from '../../properties/run/hosts.ts';
-import { whyIdle } from '../../reports/result/tally.ts';
+import { lacksChoiceOfDurability } from '../../reports/result/counts/sync-counts.ts';
+import { whyIdle } from '../../reports/result/idle-runs.ts';
+import { addSeed, type ScenarioTally } from '../../reports/result/tally.ts';
+import { inWords, missedIn } from '../../reports/result/untested.ts';
+import { describeScenario } from '../engine/project/load-scenario.ts';
+import { emptyTallyOf } from '../engine/project/scenario-tally.ts';
+import type { SeedResult } from '../engine/run/run-contract.ts';
 import { reduce, sizeOf } from '../engine/replay/reduce.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import { masked } from '../engine/secrets/mask.ts';
@@ -104,12 +110,15 @@ export function planArbitrary(scenario: Scenario): fc.Arbitrary<PlannedRun> {
  * Runs a plan in the thread of the test.
  * @returns true if no property is violated. Some runs do not count (`fc.pre`): those with an undecided
  *   property, those in which no operation succeeded or no model of `linearizable()` knows the operations, and
- *   shrunk ones that violate another property than the original plan
- * @throws Error with the property, what happened and the observations that prove it
+ *   shrunk ones that violate another property than the original plan. No run counts before each property
+ *   has had something to check
+ * @throws Error with the property, what happened and the observations that prove it, or if a property has
+ *   had nothing to check in a hundred runs
  */
 export function holds(scenario: Scenario, run: PlannedRun): true {
   const { seed, plan } = run;
-  const { findings, undecided, counts } = masked(runSeed(scenario, seed, { plan }));
+  const result = masked(runSeed(scenario, seed, { plan }));
+  const { findings, undecided, counts } = result;
   // If the author runs a counterexample again, perhaps after a fix, any violation is reported.
   const sought = run instanceof Planned && run.tried.violated === undefined ? run.larger.violated : undefined;
   const finding = findings.find(({ property }) => property === sought) ?? findings[0];
@@ -125,11 +134,29 @@ export function holds(scenario: Scenario, run: PlannedRun): true {
       ].join('\n'),
     );
   }
+  const isTested = sought !== undefined || hasTestedEnough(scenario, result);
   // Neither held nor violated: a search ran out of budget, or no operation was left to show progress.
   fc.pre(undecided.length === 0);
   // A run does not count either if no operation succeeded or none was checked.
-  fc.pre(whyIdle(counts) === null);
+  fc.pre(whyIdle(counts) === null && isTested);
   return true;
+}
+
+/** fast-check tells nobody when its runs are over, so they are added up here for each scenario. */
+const tallies = new WeakMap<Scenario, ScenarioTally>();
+/** So many runs may go by before a property of the scenario first has something to check. */
+const PATIENCE_RUNS = 100;
+
+/** Whether the runs so far would pass as a campaign. Until they do, none counts. */
+function hasTestedEnough(scenario: Scenario, result: SeedResult): boolean {
+  const tally = tallies.get(scenario) ?? emptyTallyOf(describeScenario(scenario), { first: 1, seeds: 0 });
+  tallies.set(scenario, tally);
+  addSeed(tally, { ...result, undecided: [] }, { servers: 0 }, null);
+  if (lacksChoiceOfDurability(result.counters)) throw new Error(result.undecided[0]?.message);
+  // fast-check draws more plans in place of idle ones, and demands no coverage of faults and goals.
+  const [untested] = missedIn(tally).filter(({ property }) => property !== undefined);
+  if (untested === undefined || tally.seeds < PATIENCE_RUNS) return untested === undefined;
+  throw new Error(`Coverage not met after ${counted(tally.seeds, 'run')}: ${inWords(untested)}.`);
 }
 
 export { reduce, sizeOf } from '../engine/replay/reduce.ts';

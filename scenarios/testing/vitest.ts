@@ -4,29 +4,36 @@
  */
 import { badOption, isBlank, shown } from '../../core/text/bad-option.ts';
 import { cellsLeft } from '../../reports/result/card/cells.ts';
-import { goalSentencesField, goalsField, warningsOf } from '../../reports/result/released-names.ts';
+import { warningsOf } from '../../reports/result/released-names.ts';
 import { unquoted } from '../../sim/faults/nemesis/option-numbers.ts';
 import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
-import { addSeed, coverageMissed, emptyTally, missedIn } from '../../reports/result/tally.ts';
-import { syncSentences } from '../../reports/result/counts/sync-counts.ts';
-import { isNeverSynchronised } from '../../reports/result/verdict.ts';
+import { addSeed } from '../../reports/result/tally.ts';
+import { syncSentences, vanishedSentence } from '../../reports/result/counts/sync-counts.ts';
+import { hasNoWorkingCall } from '../../reports/result/idle-baseline.ts';
+import { inWords, missedIn, whyRunsWereIdle } from '../../reports/result/untested.ts';
+import { verdictOf } from '../../reports/result/verdict.ts';
+import { formatUntested } from '../../reports/terminal/terminal.ts';
+import { logLines } from '../../reports/words/visible-text.ts';
 import { warningLines } from '../../reports/terminal/counter-lines.ts';
 import { formatWarnings } from '../../reports/terminal/warnings.ts';
-import { formatUnchecked, notesToAdd } from '../../reports/terminal/unchecked-lines.ts';
+import { formatPartlyChecked, formatUnchecked, notesToAdd } from '../../reports/terminal/unchecked-lines.ts';
 import type { ScenarioTest } from '../../reports/words/commands.ts';
 import { counted, hanging, label } from '../../reports/words/figures.ts';
 import { style } from '../../reports/words/style.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
 import { traitsOf } from '../engine/author/runtime-of.ts';
-import type { Scenario } from '../engine/author/scenario.ts';
+import type { Scenario, ScenarioPlan } from '../engine/author/scenario.ts';
 import { buildIdentity } from '../engine/project/build-identity.ts';
 import { testLine } from '../engine/project/definition-line.ts';
 import { describeScenario } from '../engine/project/load-scenario.ts';
+import { emptyTallyOf } from '../engine/project/scenario-tally.ts';
+import { withCalmRun } from '../programs/start/calm-run.ts';
 import { orSayWhere } from '../programs/runtime/endless.ts';
 import { ignoring } from '../engine/run/ignoring.ts';
 import { inMacrotask } from '../engine/run/macrotask.ts';
-import type { SeedResult } from '../engine/run/run-contract.ts';
 import { runAloud } from '../engine/run/run-aloud.ts';
+import type { SeedResult } from '../engine/run/run-contract.ts';
+import { runSeed } from '../engine/run/run-seed.ts';
 import { masked, maskedError, takeEnvWarning } from '../engine/secrets/mask.ts';
 import { currentTest, testDeadline } from './current-test.ts';
 import { HandingOver, handOverFolder } from './vitest-hand-over.ts';
@@ -81,9 +88,10 @@ async function runSeeds(given: Scenario, options: ExpectHoldsOptions): Promise<v
   const handing =
     folder === null || current === null ? null : new HandingOver(folder, current.test, current.fullName);
   const tally = tallyOf(scenario, first, seeds, test);
+  if (seeds === 1 && (options.first !== undefined || process.env['STORMGLASS_SEED'])) tally.part = 'one-seed';
   const campaign = (): CampaignTally => campaignOf(tally, first, seeds);
   handing?.report(campaign());
-  for (let seed = first; seed < first + seeds; seed += 1) {
+  for (let seed = first; seed < first + seeds && !hasNoWorkingCall(tally); seed += 1) {
     const result = masked(await inMacrotask(() => runGuarded(scenario, seed)));
     const failed = result.findings.length + result.undecided.length > 0;
     const isTold = failed || warningsOf(result) !== undefined;
@@ -100,18 +108,19 @@ async function runSeeds(given: Scenario, options: ExpectHoldsOptions): Promise<v
     // A runner that was stopped leaves its processes to themselves: seeds that nobody waits for are not run.
     if (process.connected === false) throw new Error('the test runner has gone');
   }
+  const failure = verdictOf(campaign()) === 'held' ? null : formatCoverage(tally);
   const warnings = [
     ...formatWarnings(tally, style(false)),
     ...warningLines(tally),
     ...formatUnchecked(tally, `${scenario.name}: `),
+    ...formatPartlyChecked([tally]),
+    ...(failure === null ? formatUntested(tally) : []),
+    ...[whyRunsWereIdle(tally), vanishedSentence([tally])].flatMap((text) =>
+      text === null || failure !== null ? [] : hanging(label('warning'), `${scenario.name}: ${text}`),
+    ),
     ...(await cardWarning(scenario, tally)),
   ];
-  if (warnings.length > 0) process.stderr.write(`${warnings.join('\n')}\n`);
-  const failure = isNeverSynchronised(tally)
-    ? `${scenario.name}: ${syncSentences(tally).join(' ')}`
-    : coverageMissed(tally)
-      ? formatCoverage(tally)
-      : null;
+  if (warnings.length > 0) process.stderr.write(`${logLines(warnings.join('\n'))}\n`);
   handing?.report(campaign(), { failure, hash: null, page: null, pageProblem: null });
   if (failure !== null) throw new Error(failure);
 }
@@ -129,7 +138,10 @@ async function cardWarning(scenario: Scenario, tally: ScenarioTally): Promise<re
 function runGuarded(scenario: Scenario, seed: number): SeedResult {
   if (!traitsOf(scenario.system).isAsynchronous) return runAloud(scenario, seed);
   try {
-    return orSayWhere((eachSecond) => runAloud(scenario, seed, { eachSecond }));
+    const result = orSayWhere((eachSecond) => runAloud(scenario, seed, { eachSecond }));
+    const runCalm = (plan: ScenarioPlan): SeedResult =>
+      orSayWhere((eachSecond) => runSeed(scenario, seed, { plan, eachSecond }));
+    return withCalmRun(scenario, () => scenario.plan(seed), result, runCalm);
   } catch (error) {
     if (!(error instanceof CannotRun)) throw error;
     // Test runners show only the message.
@@ -142,18 +154,8 @@ function runGuarded(scenario: Scenario, seed: number): SeedResult {
 }
 
 function tallyOf(scenario: Scenario, first: number, seeds: number, test: ScenarioTest | null): ScenarioTally {
-  const description = describeScenario(scenario);
-  const about = {
-    ...description,
-    progressBoundUs: null,
-    digest: null,
-    file: test?.file ?? null,
-    line: test === null ? null : testLine(test),
-    ...goalsField(description.goals.map(({ name }) => name)),
-    ...goalSentencesField(description.goals),
-    ...(test !== null && { test }),
-  };
-  return emptyTally(about, first, seeds);
+  const place = test === null ? undefined : { file: test.file, line: testLine(test), test };
+  return emptyTallyOf(describeScenario(scenario), { first, seeds }, place);
 }
 
 /** The call as a campaign of one scenario. */
@@ -197,6 +199,6 @@ function wholeSeed(name: string, value: number): number {
 }
 
 function formatCoverage(tally: ScenarioTally): string {
-  const missed = `Coverage not met after ${counted(tally.seeds, 'seed')} of ${tally.about.name}: ${missedIn(tally).join(', ')}`;
-  return [missed, ...notesToAdd(tally)].join('\n');
+  const missed = `Coverage not met after ${counted(tally.seeds, 'seed')} of ${tally.about.name}: ${missedIn(tally).map(inWords).join(', ')}`;
+  return [missed, ...syncSentences(tally), ...notesToAdd(tally)].join('\n');
 }

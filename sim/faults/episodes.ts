@@ -167,10 +167,11 @@ export class Episodes {
     this.count(this.onRenames, host, nowUs);
   }
 
-  observed(kind: string, host: number, nowUs: number): void {
+  /** @param name that of a note */
+  observed(kind: string, host: number, nowUs: number, name?: unknown): void {
     if (this.ending.size > 0 && host < this.plan.servers) this.endThoseUntil(kind, nowUs);
     const triggers = this.onObservations.get(kind);
-    if (triggers !== undefined) this.count(triggers, host, nowUs);
+    if (triggers !== undefined) this.count(triggers, host, nowUs, name);
   }
 
   /** A note or a message of a program stands for an observation of this kind. */

@@ -158,6 +158,7 @@ function runWorld(programs: readonly Program[], options: RunOptions): Run {
   // An earlier run that was cut short may have left one.
   takeRefusals();
   const world = new World({
+    hasBuiltInProcesses: true,
     plan: planOf(hosts, options),
     factory: (ports) => new Kernel(ports, programs[ports.node]!),
     codec: machineCodec(protocols),

@@ -20,6 +20,8 @@ export interface NotesCheck {
   end?(all: readonly Note[], fail: FailNotes): unknown;
   /** How long `end` may fail after the faults and the calls are over, in virtual ms (default 180,000). */
   readonly settleMs?: number;
+  /** Set it if correct programs make no note at all. By default, such a campaign has not passed. */
+  readonly mayNeverRun?: boolean;
 }
 
 class Failure extends Error {
@@ -48,7 +50,13 @@ const fail: FailNotes = (message, ...cited) => {
  *   returns a promise, or throws a `TypeError` or a `ReferenceError`
  */
 export function checkNotes(id: string, check: NotesCheck): Property {
-  checkOptions(id, check, { sentence: 'text', each: 'function', end: 'function', settleMs: 'ms' });
+  checkOptions(id, check, {
+    sentence: 'text',
+    each: 'function',
+    end: 'function',
+    settleMs: 'ms',
+    mayNeverRun: 'boolean',
+  });
   const { sentence = id, each, end, settleMs = end && SETTLE_MS } = check;
   if (each === undefined && end === undefined)
     throw badProperty(id, 'it checks nothing', 'Give it a function each(note, all, fail) or end(all, fail).');
@@ -58,6 +66,7 @@ export function checkNotes(id: string, check: NotesCheck): Property {
     checks: 'notes',
     needs: [],
     settleMs,
+    mayNeverRun: check.mayNeverRun,
     watch(run) {
       const all: Note[] = [];
       /** A mistake of the check must not reach the program whose note is being checked. */

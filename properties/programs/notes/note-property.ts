@@ -21,6 +21,7 @@ export interface NoteSpec {
   /** The property checks nothing without these notes. One name of each list is enough. */
   readonly needs: readonly NoteNames[];
   readonly settleMs?: number | undefined;
+  readonly mayNeverRun?: boolean | undefined;
   watch(run: NoteRun): Partial<Watch> | void;
 }
 
@@ -35,6 +36,7 @@ export function noteProperty(spec: NoteSpec): Property {
     needs: 'virtual-time',
     acrossGroups: true,
     ...(settleMs !== undefined && { settleMs }),
+    ...(spec.mayNeverRun === true && { mayNeverRun: true }),
     watch(context) {
       const run = new NoteRun(spec, context);
       const { on, ...rest } = spec.watch(run) ?? {};

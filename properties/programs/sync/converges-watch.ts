@@ -24,7 +24,8 @@ const stormWords = `The run was ended early, because the programs kept each othe
 
 interface Terms {
   readonly additions: boolean;
-  readonly durable: boolean;
+  /** Undefined: the scenario does not say. */
+  readonly durable: boolean | undefined;
   readonly settleUs: number;
 }
 
@@ -122,7 +123,11 @@ export class ConvergesWatch {
   }
 
   #divergence(when = 'at the end of the run'): ReturnType<typeof divergenceOf> {
-    return divergenceOf([...this.#replicas.values()], [...this.#edits.values()], { ...this.#terms, when });
+    return divergenceOf([...this.#replicas.values()], [...this.#edits.values()], {
+      additions: this.#terms.additions,
+      durable: this.#terms.durable === true,
+      when,
+    });
   }
 
   #settled(): void {
@@ -188,12 +193,24 @@ export class ConvergesWatch {
     }
     this.#run.tried();
     context.count(SYNC_SECTION, syncCounts.synchronised);
-    if (this.#terms.additions)
-      context.count(SYNC_SECTION, syncCounts.vanished, vanishedFrom(replicas[0]?.state, this.#done).length);
+    if (this.#terms.additions) this.#countVanished(vanishedFrom(replicas[0]?.state, this.#done));
     if (!this.#terms.durable) return;
     const living = new Set(replicas.map(({ started }) => started.process));
     const outliving = this.#done.filter(({ note }) => !living.has(note.process));
     context.count(SYNC_SECTION, syncCounts.outliving, outliving.length);
+  }
+
+  /** Many engines promise to keep such edits and many do not, so only the user can say if this is a bug. */
+  #countVanished(vanished: readonly Edit[]): void {
+    const { context } = this.#run;
+    context.count(SYNC_SECTION, syncCounts.vanished, vanished.length);
+    const [first] = vanished;
+    if (first === undefined || this.#terms.durable !== undefined) return;
+    context.count(SYNC_SECTION, syncCounts.unchosen);
+    const more = vanished.length > 1 ? `, and so did ${vanished.length - 1} more` : '';
+    context.undecided(
+      `The finished edit ${first.id} vanished with a crash of ${authorOf(first.note)}${more}. If your engine promises to keep such edits, give converges() the option durable: true. If it may lose them, write durable: false.`,
+    );
   }
 }
 

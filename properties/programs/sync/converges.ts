@@ -12,8 +12,9 @@ export interface ConvergesOptions extends NoteOptions {
    */
   readonly additions?: boolean;
   /**
-   * An edit survives a crash of its author once `edit()` has resolved. It needs `additions`. Default: false,
-   * so such an edit may vanish from all replicas, which the summary counts.
+   * An edit survives a crash of its author once `edit()` has resolved. It needs `additions`. With
+   * `false`, such an edit may vanish from all replicas, which the verdict counts. Default: neither, so a run in
+   * which one vanishes is undecided.
    */
   readonly durable?: boolean;
   /**
@@ -36,7 +37,7 @@ export function converges(options: ConvergesOptions = {}): Property {
     durable: 'boolean',
     settleMs: 'ms',
   });
-  const { id = 'converges', additions = false, durable = false, settleMs = SETTLE_MS } = options;
+  const { id = 'converges', additions = false, durable, settleMs = SETTLE_MS } = options;
   if (durable && !additions)
     throw badProperty(
       'converges',

@@ -40,6 +40,7 @@ export const hostedMembers = property<Member>('hosted-members', {
   sentence:
     'A host of several groups runs a member from its start to its removal, and refuses only requests that no member has got.',
   family: 'raft',
+  mayNeverRun: true,
   scope: 'boot',
   start: () => ({ state: 'absent', attempts: new Set() }),
   on: {

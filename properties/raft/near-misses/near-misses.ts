@@ -24,6 +24,7 @@ export class NearMisses {
     id: 'near-misses',
     sentence: 'Collects the states that a correct Raft never reaches.',
     assumes: [],
+    mayNeverRun: true,
     needs: 'nothing',
     watch: (context) => ({
       on: context.programs === undefined ? this.#watchCore(context) : this.#watchPrograms(context),

@@ -4,11 +4,12 @@
  */
 import { groups, sum } from 'd3-array';
 import { counted, exact } from '../../words/figures.ts';
-import { idleIn, type CampaignTally, type ScenarioTally } from '../../result/tally.ts';
+import type { CampaignTally, ScenarioTally } from '../../result/tally.ts';
+import { checkedRunsIn, inWords, missedIn } from '../../result/untested.ts';
 import { verdictOf, type Verdict } from '../../result/verdict.ts';
 import type { CampaignMatrix, CampaignVerdict, MatrixCell } from './campaign-page.ts';
 import { cellsOf } from '../../result/matrix.ts';
-import { noFailureTitle, whatIsLeft } from '../../terminal/no-failure.ts';
+import { noFailureTitle, NOT_THIS_PROJECT, whatIsLeft, whatWeakens } from '../../terminal/no-failure.ts';
 
 const labels: { readonly [V in Verdict]: string } = {
   held: 'Passed',
@@ -20,7 +21,7 @@ const labels: { readonly [V in Verdict]: string } = {
   interrupted: 'Interrupted',
 };
 
-const idleListedMax = 3;
+const untestedListedMax = 3;
 
 export function campaignVerdict(tally: CampaignTally, matrix: CampaignMatrix): CampaignVerdict {
   const state = verdictOf(tally);
@@ -35,12 +36,13 @@ export function campaignVerdict(tally: CampaignTally, matrix: CampaignMatrix): C
     };
   }
   const counts = properties(tally);
+  const runs = { ...matrix, runs: state === 'held' ? sum(tally.scenarios, checkedRunsIn) : matrix.runs };
   const sentence = areCards(tally.scenarios)
-    ? mistakesSentence(tally, matrix)
-    : propertiesSentence({ ...counts, all: sum(Object.values(counts)) }, matrix) + partlyChecked(tally);
+    ? mistakesSentence(tally, runs)
+    : propertiesSentence({ ...counts, all: sum(Object.values(counts)) }, runs) + partlyChecked(tally);
   if (state !== 'held')
     return { state, label: labels[state], sentence: leading(tally, sentence), notes: notesOf(tally) };
-  const left = whatIsLeft(tally).trim();
+  const left = (whatWeakens(tally) + whatIsLeft(tally)).trim();
   return {
     state,
     label: noFailureTitle(tally),
@@ -145,13 +147,11 @@ function leading(tally: CampaignTally, sentence: string): string {
   return sentence;
 }
 
-/** Scenarios whose runs say nothing, the first few: no table of faults and coverage goals shows that. */
-function idleNotes(scenarios: readonly ScenarioTally[]): readonly string[] {
+/** The first few reasons for which too little was tested. */
+function untestedNotes(scenarios: readonly ScenarioTally[]): readonly string[] {
   return scenarios
-    .map((one) => ({ name: one.about.name, why: idleIn(one) }))
-    .filter(({ why }) => why !== null)
-    .slice(0, idleListedMax)
-    .map(({ name, why }) => `Of ${name.slice(0, 80)}: ${why}.`);
+    .flatMap((one) => missedIn(one).map((reason) => `Of ${one.about.name.slice(0, 80)}: ${inWords(reason)}.`))
+    .slice(0, untestedListedMax);
 }
 
 function notesOf(tally: CampaignTally): readonly string[] {
@@ -162,6 +162,7 @@ function notesOf(tally: CampaignTally): readonly string[] {
   const state = verdictOf(tally);
   const untrusted = tally.nondeterminism.length + tally.failures.length > 0;
   return [
+    ...(tally.isFallback === true ? [NOT_THIS_PROJECT] : []),
     ...(untrusted && runs > 0 ? ['The figures below were counted nevertheless.'] : []),
     ...(complete
       ? []
@@ -172,7 +173,7 @@ function notesOf(tally: CampaignTally): readonly string[] {
     ...(state === 'coverage-not-met'
       ? [
           'Nothing was violated, but the runs missed something that a scenario requires.',
-          ...idleNotes(scenarios),
+          ...untestedNotes(scenarios),
         ]
       : []),
     ...(reproLost === null

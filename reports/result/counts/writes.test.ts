@@ -4,7 +4,8 @@ import { verdictSentence } from '../../terminal/terminal.ts';
 import { campaign, lostEntry, outcome } from '../campaign.test-support.ts';
 import { zeroCounts, type Counters } from './counters.ts';
 import { leftToTry } from '../left-to-try.ts';
-import { missedIn, type CampaignTally } from '../tally.ts';
+import type { CampaignTally } from '../tally.ts';
+import { inWords, missedIn } from '../untested.ts';
 import { exitCodes } from '../exit-codes.ts';
 import { verdictOf } from '../verdict.ts';
 
@@ -28,7 +29,7 @@ test.each([
   const tally = oneSeed(writes);
   expect(exitCodes[verdictOf(tally)]).toBe(4);
   expect(verdictSentence(tally)).toContain(`Coverage not met: ${why};`);
-  expect(tally.scenarios.flatMap(missedIn)).toContain(why);
+  expect(tally.scenarios.flatMap(missedIn).map(inWords)).toContain(why);
 });
 
 test.each([

@@ -1,12 +1,13 @@
 /** The end of a campaign in a few lines: the verdict, what was really tried, and what was left out. */
 import { sum } from 'd3-array';
 import { isRoute } from '../../../core/text/call-names.ts';
-import { CHECKED_SECTION } from '../../../properties/data/released-names.ts';
 import { callsByFunction, failedWithoutFaults } from '../../result/counts/call-counts.ts';
 import { newFindingsOf } from '../../result/findings.ts';
 import { hasNoWorkingCall } from '../../result/idle-baseline.ts';
 import { leftToTry } from '../../result/left-to-try.ts';
-import { campaignHash, idleIn, missedIn, type CampaignTally } from '../../result/tally.ts';
+import { idleIn } from '../../result/idle-runs.ts';
+import { campaignHash, type CampaignTally } from '../../result/tally.ts';
+import { missedIn } from '../../result/untested.ts';
 import { syncSentences } from '../../result/counts/sync-counts.ts';
 import { verdictOf } from '../../result/verdict.ts';
 import { countedTests } from '../../words/experiment-words.ts';
@@ -85,13 +86,11 @@ function formatWrites({ scenarios }: CampaignTally): string[] {
 /** Lists all that weakens the verdict, such as a function that never succeeded. */
 function formatNotes(campaign: CampaignTally): string[] {
   const { scenarios } = campaign;
-  // Beside a failure, it does not matter which checks had nothing to check.
-  const hidden = verdictOf(campaign) === 'violated' ? { [CHECKED_SECTION]: {} } : {};
   // If no call works, the line `not covered` has the cause, and warnings would only repeat its effects.
   const withWarnings = scenarios.filter((tally) => !hasNoWorkingCall(tally) || idleIn(tally) === null);
   const isMentioned = verdictMentionsWarnings(campaign);
   const notes = (isMentioned ? scenarios : withWarnings).flatMap((tally) =>
-    warningLinesOf({ ...tally, counters: { ...tally.counters, ...hidden } })
+    warningLinesOf(tally)
       // The summary already counts what a list would show, so its heading is usually left out.
       .flatMap(([, text, withoutList]) =>
         withoutList === undefined ? [text] : isMentioned ? [withoutList] : [],

@@ -1,6 +1,6 @@
 /** Fetches the OpenAPI document that a service serves, in a run of its own without faults. */
 import type { Finding } from '../../../properties/finding.ts';
-import { NOT_READY } from '../../../reports/result/tally.ts';
+import { NOT_READY } from '../../../reports/result/idle-runs.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { scenario } from '../../programs/scenario.ts';
 import type { PlannedOperation, Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';

@@ -1,6 +1,6 @@
 /** Sends the requests of a recording's dry run, in a simulation without faults and with a fixed seed. */
 import type { Property } from '../../../properties/property.ts';
-import { NOT_READY } from '../../../reports/result/tally.ts';
+import { NOT_READY } from '../../../reports/result/idle-runs.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { streamOf } from '../../../sim/random/random.ts';

@@ -127,6 +127,7 @@ export const noFalseAlarms: Property = {
   id: 'no-false-alarms',
   sentence: 'No replica logs an internal error, damaged data, a wrong data directory or an invalid message.',
   assumes: [],
+  mayNeverRun: true,
   needs: 'nothing',
   acrossGroups: true,
   watch: (context) => ({

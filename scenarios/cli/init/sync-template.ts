@@ -30,6 +30,7 @@ export const edit = syncReplica<{ id: string; kind: string; at: number }>({
 const engine = `\
 // A small sync engine with one mistake. The server puts all edits into one order, and sends them to
 // everybody.
+import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 
@@ -47,11 +48,15 @@ export class Engine {
   #socket: Socket | null = null;
 
   constructor(host: string, port: number) {
+    if (existsSync('outbox.json')) this.#outbox = new Map(JSON.parse(readFileSync('outbox.json', 'utf8')));
     this.#connect(host, port);
   }
 
   change(edit: Edit): void {
     this.#outbox.set(edit.id, edit);
+    // The saved outbox survives a crash of this client.
+    writeFileSync('outbox.tmp', JSON.stringify([...this.#outbox]));
+    renameSync('outbox.tmp', 'outbox.json');
     this.#send(edit);
   }
 
@@ -159,8 +164,8 @@ export default sg.scenario({
     // sg.silentConnections(),
   ],
   // Each edit only adds its id here, so none may be lost or doubled. Remove additions if yours overwrite.
-  // If your engine saves an edit before edit() resolves, write durable: true. It must then survive a crash.
-  properties: [sg.converges({ additions: true, durable: false })],
+  // An edit must survive a crash once edit() has resolved. If your engine may lose it, write durable: false.
+  properties: [sg.converges({ additions: true, durable: true })],
 });
 `;
 

@@ -2,17 +2,13 @@
 import { existsSync } from 'node:fs';
 import { hostsOf } from '../../../properties/run/hosts.ts';
 import { goOnCommand, replayCommand, seedCommand } from '../../../reports/words/commands.ts';
-import { columns, counted, duration, wrap } from '../../../reports/words/figures.ts';
+import { columns, wrap } from '../../../reports/words/figures.ts';
 import { changeOfStormglass, formatReplay, replayAnswer } from '../../../reports/terminal/replay-answer.ts';
-import { whyCallsFailed } from '../../../reports/result/counts/call-errors.ts';
-import { whyIdle } from '../../../reports/result/tally.ts';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
 import { timelineField, timelineOf, warningsOf } from '../../../reports/result/released-names.ts';
 import { formatProtocolFailure, screenLines } from '../../../reports/terminal/protocol-failure.ts';
 import { formatWarning } from '../../../reports/terminal/warnings.ts';
-import { uncheckedInRun } from '../../../reports/terminal/unchecked-lines.ts';
 import { formatViolation } from '../../../reports/terminal/why.ts';
-import { formatUncalled } from '../../../reports/words/uncalled-checks.ts';
 import { loadConfig } from '../../engine/project/config.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
 import { InputError } from '../../engine/input/input-error.ts';
@@ -35,6 +31,7 @@ import { oneSeed } from '../arguments.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { checkedRef } from './checked-ref.ts';
 import { replayOtherSeeds } from './replay-other-seeds.ts';
+import { concludeRepro, concludeSeed, formatUncheckedOfRun } from './run-verdict.ts';
 import { eventLimitOf } from '../event-limit.ts';
 import { exportTargets, writeExports } from './export-file.ts';
 import { KnownInReplay } from '../findings/allow-known.ts';
@@ -119,15 +116,20 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
     const what = { ref, seed, repro: reproWithSeed(repro, seed), isOtherSeed, watchdogMs };
     return perform(what, command, (replayed) => printSeed(replayed, ref, args.what, outlet, verbose));
   }
-  const code = await perform({ ref, seed, repro, watchdogMs }, command, (replayed) =>
-    printRepro(replayed, repro, ref, args.what, outlet, verbose),
-  ).catch((error: unknown) => {
+  let passed: Replayed | undefined;
+  const code = await perform({ ref, seed, repro, watchdogMs }, command, (replayed) => {
+    const verdict = printRepro(replayed, repro, ref, args.what, outlet, verbose);
+    if (verdict === exitCodes.held) passed = replayed;
+    return verdict;
+  }).catch((error: unknown) => {
     // An earlier build may have taken this refusal for a violation.
     if (error instanceof InputError && error.problem.code === 'UNSUPPORTED') sayIfChanged(repro, ref, outlet);
     throw error;
   });
-  if (code !== exitCodes.held || looksInside(args) || otherSeeds === 0 || repro.plan.trials !== undefined)
-    return code;
+  if (code !== exitCodes.held || looksInside(args)) return code;
+  const tested =
+    passed === undefined ? code : await concludeRepro(passed, repro, { ref, watchdogMs }, outlet);
+  if (tested !== exitCodes.held || otherSeeds === 0 || repro.plan.trials !== undefined) return tested;
   if (known?.hasAllowed(repro.violation) === true) return code;
   const { what, scenario } = args;
   return replayOtherSeeds({ repro, ref, what, scenario, runs: otherSeeds, watchdogMs, known }, outlet);
@@ -212,27 +214,7 @@ function printSeed(
     outlet.say(formatFindings(replayed, ref, { repro, isOtherSeed: repro !== null }, outlet, verbose));
     return exitCodes.violated;
   }
-  const summary = `${counted(result.events, 'event')}, ${duration(result.virtualUs)} of virtual time, hash ${result.hash}.`;
-  const [open] = result.undecided;
-  if (open !== undefined) {
-    const why = `${open.property}: ${open.message.replace(/\.$/, '')}`;
-    outlet.say([`${outlet.style.warn('Undecided:')} ${why}. ${summary}`]);
-    return exitCodes.undecided;
-  }
-  // This is not a verdict: other seeds of the scenario may have answers, and `run` checks that.
-  const idle = whyIdle(result.counts, result.unserved ?? whyCallsFailed(result.counters));
-  const uncalled = replayed.uncalled ?? [];
-  const unchecked = uncheckedInRun(replayed);
-  const notCalled = uncalled.length === 0 ? '' : ` ${formatUncalled(uncalled)}`;
-  outlet.say([
-    uncalled.length === 0 && !unchecked.isUnchecked
-      ? `${outlet.style.good('Passed:')} ${summary}`
-      : `${outlet.style.warn('Not all was checked:')} nothing was violated in ${summary}${notCalled}`,
-    ...(idle === null ? [] : [`This run does not test the responses of the system: ${idle}.`]),
-    ...(result.switchedOff.includes('progress') ? ['This seed does not check progress.'] : []),
-    ...unchecked.lines,
-  ]);
-  return exitCodes.held;
+  return concludeSeed(replayed, outlet);
 }
 
 function printWarnings(replayed: Replayed, ref: ScenarioRef, outlet: Outlet): void {
@@ -291,7 +273,7 @@ function printRepro(
         ? wrap(others, columns)
         : [];
   outlet.say([...wrap(formatReplay(facts), columns), ...lines]);
-  if (findings.length === 0) outlet.say(uncheckedInRun(replayed).lines);
+  if (findings.length === 0) outlet.say(formatUncheckedOfRun(replayed));
   return findings.length === 0 ? exitCodes.held : exitCodes.violated;
 }
 

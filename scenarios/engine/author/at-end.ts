@@ -3,7 +3,7 @@
  * something is wrong.
  */
 import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../../core/released-names.ts';
-import { CHECKED_SECTION } from '../../../properties/data/released-names.ts';
+import { checkedCount } from '../../../properties/checked-count.ts';
 import { evidence } from '../../../properties/finding.ts';
 import type { Property } from '../../../properties/property.ts';
 import { checkNames } from './check-names.ts';
@@ -41,6 +41,7 @@ export function atEnd(name: string, options: AtEndOptions = {}): AtEndProperty {
     calls: name,
     ...(settleMs !== undefined && { settleMs }),
     watch(context) {
+      const checked = checkedCount(context, 'final checks');
       let state: 'not called' | 'called' | 'ended' = 'not called';
       return {
         on: {
@@ -50,7 +51,7 @@ export function atEnd(name: string, options: AtEndOptions = {}): AtEndProperty {
           [FINAL_CHECK_ENDED]: (o, e) => {
             if (o.name !== name) return;
             state = 'ended';
-            context.count(CHECKED_SECTION, `${name} final checks`);
+            checked.count += 1;
             if (o.problem === null) return;
             const { compared, couldNotRun, ...problem } = o.problem;
             if (couldNotRun !== undefined) {

@@ -35,7 +35,7 @@ import type { ClientPlan, Range, ScenarioPlan, System, Workload } from './scenar
 import { drawRange } from './workload.ts';
 
 /** Increase this whenever a seed draws another plan than before. dev/golden/plans.txt guards it. */
-export const seedEpoch = 12;
+export const seedEpoch = 13;
 
 /** The checked and complete fields of a scenario from which a plan is drawn. */
 export interface PlanSource {

@@ -10,15 +10,7 @@ import { builtInFaults } from '../../../sim/faults/nemesis/built-in.ts';
 import { count, forAll, integer } from '../../../sim/faults/nemesis/number-rules.ts';
 import type { NamesOf } from '../../../sim/faults/nemesis/option-names.ts';
 import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
-import type {
-  ClockPlan,
-  Decision,
-  DelaySpec,
-  Episode,
-  NetworkPlan,
-  Pattern,
-  Target,
-} from '../../../sim/plan.ts';
+import type { ClockPlan, Decision, DelaySpec, Episode, NetworkPlan, Target } from '../../../sim/plan.ts';
 import { streamOf } from '../../../sim/random/random.ts';
 import { faultPhaseField } from '../../../sim/released-names.ts';
 import { MATCHED, REQUEST } from '../../../sim/faults/targets.ts';
@@ -31,6 +23,7 @@ import { checkNames } from './check-names.ts';
 import { drawClocks } from './conditions.ts';
 import { checkDisk, damagePlanOf, diskOf } from './disk-plan.ts';
 import { cutOffRest } from './draw-plan.ts';
+import { patternOf, triggerWords } from './exact-trigger.ts';
 import { hostNamesOf } from './host-names.ts';
 import { traitsOf } from './runtime-of.ts';
 import type { ClientPlan, PlannedOperation, Scenario, ScenarioPlan } from './scenario.ts';
@@ -92,10 +85,13 @@ export interface ExactFault {
   readonly forMs?: number;
   /**
    * Wait from `atMs` on for an event: `fsync`, `send`, `request` (its response is sent), `statement` (SQL is
-   * about to write or lock a row), `rename` (or removal of a file), or an observation such as `voted`.
+   * about to write or lock a row), `rename` (or removal of a file), `note` (a program calls `record()`), or
+   * an observation such as `voted`. A test has not passed if the event comes in none of its seeds.
    */
   readonly on?: {
     readonly event: string;
+    /** With `note`: only notes of this name. */
+    readonly name?: string;
     /** This and the next fields narrow down the request or the statement, as in `Pattern`. */
     readonly step?: string;
     readonly text?: string;
@@ -331,7 +327,23 @@ class Exactly {
       ...goalsField([]),
       faults: [...used],
       mixed: undefined,
+      written: this.#namesOfEntries(decisions),
       plan: allUs === 0 ? plan : settling,
+    };
+  }
+
+  #namesOfEntries(decisions: readonly Decision[]): NonNullable<Scenario['written']> {
+    const { faults = [], messages = [] } = this.#run;
+    const ofFault = ({ fault, on }: ExactFault): string => (on ? `${fault} ${triggerWords(on)}` : fault);
+    const ofMessage = ({ from, to, nth }: ExactMessage): string => `message ${nth} from ${from} to ${to}`;
+    return {
+      faults: new Map(faults.map((one, i) => [i + 1, `faults[${i}] (${ofFault(one)})`])),
+      messages: new Map(
+        decisions.map(({ link, n }, i) => [
+          `${link} ${n}`,
+          `messages[${i}] (${ofMessage(defined(messages[i], 'each decision comes from a message'))})`,
+        ]),
+      ),
     };
   }
 
@@ -378,19 +390,9 @@ class Exactly {
     };
   }
 
-  #trigger(
-    entry: string,
-    { event, host, nth = 1, afterMs = 0, ...request }: NonNullable<ExactFault['on']>,
-    afterUs: number,
-  ): Episode['when'] {
-    const match: Pattern =
-      event === 'fsync' ||
-      event === 'rename' ||
-      event === 'send' ||
-      event === 'request' ||
-      event === 'statement'
-        ? { on: event, ...request }
-        : { on: 'observation', kind: event };
+  #trigger(entry: string, on: NonNullable<ExactFault['on']>, afterUs: number): Episode['when'] {
+    const { host, nth = 1, afterMs = 0 } = on;
+    const match = patternOf(entry, on, this.#scenario.system);
     return {
       match: { ...match, ...(host !== undefined && { host: this.#host(entry, host) }) },
       nth,

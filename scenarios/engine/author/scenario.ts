@@ -356,6 +356,14 @@ export interface Scenario {
   readonly endsEarly?: (plan: ScenarioPlan) => boolean;
   /** Set if its result is a report card. @internal */
   readonly card?: CardLayout;
+  /**
+   * Set by `exactly()`: how reports name the faults that it lists. The keys are the ids of episodes, and the
+   * links and numbers of messages, as in `0>1 3`. @internal
+   */
+  readonly written?: {
+    readonly faults: ReadonlyMap<number, string>;
+    readonly messages: ReadonlyMap<string, string>;
+  };
   readonly reach: readonly CoverageGoal[]; // released name
   readonly progressBoundUs: number;
   /** Bound of the clocks' drift. A plan that exceeds it switches off properties that assume `drift<=rho`. */

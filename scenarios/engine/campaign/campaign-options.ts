@@ -23,6 +23,10 @@ export interface CampaignOptions {
   readonly selections?: readonly Selection[];
   /** This shard takes the seeds with (seed − first) mod of = index − 1. */
   readonly shard: { readonly index: number; readonly of: number };
+  /** The user has asked for one seed by its number. */
+  readonly isOneSeed?: boolean;
+  /** The scenarios are the built-in ones only because the user's project lists none. */
+  readonly isFallback?: boolean;
   readonly workers: number;
   /** Every nth seed of this shard, from its first on, is run twice more in lockstep; 0 none. */
   readonly verifyEvery: number;

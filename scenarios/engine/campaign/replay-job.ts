@@ -8,7 +8,7 @@ import { warningsField, warningsOf } from '../../../reports/result/released-name
 import { defined } from '../../../sim/defined.ts';
 import { withWholeMessages } from '../../../sim/digest.ts';
 import { planLengthUs } from '../../../sim/plan.ts';
-import { isAtEnd } from '../author/at-end.ts';
+import { describeScenario } from '../project/load-scenario.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import { isOwnProtocol } from '../author/own-protocol.ts';
 import type { Scenario } from '../author/scenario.ts';
@@ -138,10 +138,7 @@ export function replayJob(
     suspected: warningsOf(result)
       ?.slice(0, result.runs === undefined ? warningsToldMax : 0)
       .map((one) => explainSeed(scenario, seed, one.finding, { ...options, findIsolation: false })),
-    uncalled: scenario.properties
-      .filter(isAtEnd)
-      .map(({ id }) => id)
-      .filter((id) => result.switchedOff.includes(id)),
+    described: describeScenario(scenario),
     ...made,
     ...(record !== undefined && { exports: Object.fromEntries(exported) }),
     ...(recorder !== null &&

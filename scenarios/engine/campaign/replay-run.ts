@@ -48,7 +48,7 @@ export interface Replayed
     RunHosts,
     Pick<
       RanReply,
-      'result' | 'history' | 'exports' | 'page' | 'whatIf' | 'notPrinted' | 'uncalled' | 'suspected'
+      'result' | 'history' | 'exports' | 'page' | 'whatIf' | 'notPrinted' | 'described' | 'suspected'
     > {
   readonly ended: boolean;
   /** The plan of the run, and the epoch in which seeds draw such plans; null if no worker reported it. */
@@ -118,8 +118,8 @@ async function secondRunOf(
 }
 
 function replayedOf(reply: RanReply, known: RunHosts & Pick<Replayed, 'drawn'>): Replayed {
-  const { result, history, exports, page, whatIf, notPrinted, uncalled, suspected } = reply;
-  return { ...known, result, ended: true, history, exports, page, whatIf, notPrinted, uncalled, suspected };
+  const { result, history, exports, page, whatIf, notPrinted, described, suspected } = reply;
+  return { ...known, result, ended: true, history, exports, page, whatIf, notPrinted, described, suspected };
 }
 
 /**

@@ -131,6 +131,7 @@ function needsRepro({ violations, kinds }: ScenarioTally, finding: Finding): boo
 
 export function emptyCampaign(options: CampaignOptions): CampaignTally {
   const { count, seed } = shardSeeds(options.first, options.seeds, options.shard);
+  const part = options.shard.of > 1 ? 'shard' : options.isOneSeed === true ? 'one-seed' : undefined;
   return {
     ...buildIdentity(),
     workers: options.workers,
@@ -151,8 +152,10 @@ export function emptyCampaign(options: CampaignOptions): CampaignTally {
         seed(0),
         count,
       ),
+      ...(part !== undefined && { part }),
       ...(options.selections && { changed: options.selections[i] }),
     })),
+    ...(options.isFallback === true && { isFallback: true }),
     complete: false,
     interrupted: false,
     nondeterminism: [],

@@ -203,8 +203,8 @@ type TestbedReply =
       readonly notPrinted?: readonly string[] | undefined;
       /** A replay also says what led to each of its first warnings. */
       readonly suspected?: readonly LedTo[] | undefined;
-      /** The `atEnd()` functions that the plan does not call. */
-      readonly uncalled?: readonly string[] | undefined;
+      /** A replay needs it to say what its run has left unchecked. */
+      readonly described?: Omit<ScenarioDescription, 'ref'> | undefined;
     }
   | { readonly type: 'last-seed'; readonly seed: number; readonly ofTrials: readonly number[] }
   /** The seed has no selected experiment. */

@@ -6,7 +6,6 @@ import { callsByFunction } from '../../../reports/result/counts/call-counts.ts';
 import { isAmong, newFindingsOf } from '../../../reports/result/findings.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import {
-  whyIdle,
   type CampaignTally,
   type ListedViolation,
   type UnseenFinding,
@@ -23,6 +22,7 @@ import type { KnownFinding } from './known-file.ts';
 import { knownReproPath } from '../project/known-names.ts';
 import { remove, writeWhole } from '../input/whole-file.ts';
 import { wideEntriesOf } from './wide-entries.ts';
+import { whyIdle } from '../../../reports/result/idle-runs.ts';
 
 /** @returns the known findings that no run has shown */
 export function setKnownAside<

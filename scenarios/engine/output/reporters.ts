@@ -33,6 +33,7 @@ import { writeWhole } from '../input/whole-file.ts';
 import { inRepository, openCheckout } from './checkout.ts';
 import { Outlet, sayProblem } from './outlet.ts';
 import { formatSarif } from '../../../reports/ci/sarif.ts';
+import { markFinished } from './unfinished.ts';
 
 /** All reporters, by the names for `--reporter`. */
 export const reporterNames = ['terminal', 'junit', 'markdown', 'html', 'github', 'sarif'] as const;
@@ -108,6 +109,7 @@ export async function report(
     if (plan.reporters.has('sarif'))
       written.push(write(plan, 'findings.sarif', formatSarif(tally, openCheckout())));
   }
+  if (written[0] !== null) markFinished(plan);
   const made = plan.reporters.has('html') ? makePages() : null;
   // Await only a promise: while the process exits, asynchronous code no longer runs.
   const pages = made instanceof Promise ? await made : made;

@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import type { Hash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readCached, writeCached } from '../../../sim/platform/cache-folder.ts';
 import { withLf } from '../../../sim/platform/line-ends.ts';
@@ -34,6 +34,13 @@ export function buildIdentity(): BuildIdentity {
 /** The folder that contains `core`, `sim` …: `dist`, or the sources in tests. */
 function root(): string {
   return fileURLToPath(new URL('../../..', import.meta.url));
+}
+
+/** Whether the current folder is outside Stormglass's own folder, such as a clone of its repository. */
+export function isInOtherProject(): boolean {
+  const own = [root(), join(root(), '..')].find((folder) => existsSync(join(folder, 'package.json')));
+  const path = relative(own ?? root(), process.cwd());
+  return path.startsWith('..') || isAbsolute(path);
 }
 
 /** From `package.json`; `unknown` if it is missing. */

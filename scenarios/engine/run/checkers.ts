@@ -3,11 +3,13 @@
  * violation, and the counters for coverage and measurements. At the end they make the run's result.
  */
 import type { Envelope, Observation } from '../../../core/observe.ts';
+import { EMITTED_SECTION, HANDLERS_SECTION } from '../../../properties/data/heard.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { isLinearizability } from '../../../properties/history/linearizability/linearizable.ts';
 import { perGroup, routed } from '../../../properties/per-group.ts';
 import type { Handlers, Property } from '../../../properties/property.ts';
 import { Watchers, type RunFacts } from '../../../properties/watchers.ts';
+import { WRITTEN_FAULTS_SECTION } from '../../../reports/result/counts/written-faults.ts';
 import {
   checkMsField,
   goalHitsField,
@@ -32,6 +34,7 @@ import { countsOf, faultsAround, Tally } from './run-tally.ts';
 import type { Run } from './system-runtime.ts';
 import { describeThrown } from './thrown.ts';
 import { happenedAtUs } from './what-led-to.ts';
+import { countWrittenFaults } from './written-faults.ts';
 
 /** Most states that a linearizability search visits: about two seconds. */
 export const STATES_MAX = 8_000_000;
@@ -40,6 +43,8 @@ export const STATES_MAX = 8_000_000;
  * an order all the same, which tests the checker itself.
  */
 const SEARCH_EVERY = 16;
+/** A system may put ids into the kinds of its observations. */
+const KINDS_MAX = 200;
 
 export class Checkers {
   readonly properties: ChosenProperties;
@@ -74,6 +79,9 @@ export class Checkers {
       ...goals.handlers,
       noteCounter(this.watchers.counters.count).on,
     ]);
+    // Collecting them costs time, and only the message about a user's handler or fault needs them.
+    const hasOwnHandlers = this.watchers.counters.of(HANDLERS_SECTION).size > 0;
+    if (hasOwnHandlers || scenario.written !== undefined) this.watchers.kinds = new Set();
   }
 
   readonly observe = (observation: Observation, envelope: Envelope, kind: string): void =>
@@ -122,6 +130,7 @@ export class Checkers {
     const { watchers } = this;
     const faults = byFault(scenario, world.fired);
     const warnings = [...watchers.warnings.values()];
+    this.#countWhatNeverCame(world);
     const counters = watchers.counters.taken();
     return {
       scenario: scenario.name,
@@ -148,6 +157,18 @@ export class Checkers {
       ...(options.dump !== undefined && { views: options.dump.map((host) => world.inspect(host)) }),
       ...(options.dumpData !== undefined && { data: options.dumpData.map((one) => findData(one, world)) }),
     };
+  }
+
+  /** If a handler or a fault has waited in vain, the report lists what the system emitted instead. */
+  #countWhatNeverCame(world: World): void {
+    const { counters, kinds } = this.watchers;
+    if (kinds === null) return;
+    countWrittenFaults(this.#run, world, counters.count);
+    const awaited = [HANDLERS_SECTION, WRITTEN_FAULTS_SECTION].flatMap((one) => [
+      ...counters.of(one).values(),
+    ]);
+    if (!awaited.includes(0)) return;
+    for (const kind of [...kinds].slice(0, KINDS_MAX)) counters.count(EMITTED_SECTION, String(kind), 0);
   }
 
   #factsOf({ scenario, seed, plan, options }: Run): RunFacts {

@@ -16,6 +16,7 @@ import type { ClientProcess, ScenarioPlan } from '../author/scenario.ts';
 import { FINAL_CALLS_TIMER } from './load-timer.ts';
 import type { Load } from './load-driver.ts';
 import { finalCheckOf } from './released-names.ts';
+import { emitBuiltIn } from '../../../sim/built-in-hash.ts';
 
 /** How often to check whether the clients are done. */
 const LOOK_US = 50_000;
@@ -124,7 +125,7 @@ export class FinalCalls {
         error === null
           ? null
           : { ...problemOf(error, [...this.#framesOf(error), ...advice]), ...couldNotRun };
-      ports.emit({ kind: FINAL_CHECK_ENDED, name, problem });
+      emitBuiltIn(ports, { kind: FINAL_CHECK_ENDED, name, problem });
       this.#call(ports, client, { i: i + 1, tries: 1 }, again);
     });
   }

@@ -15,6 +15,7 @@ import { LastRead } from '../author/last-read.ts';
 import type { Ask, ClientPlan, ClientProcess, Done, Waits } from '../author/scenario.ts';
 import { LOAD_TIMER } from './load-timer.ts';
 import { Repeats } from './repeats.ts';
+import { emitBuiltIn } from '../../../sim/built-in-hash.ts';
 
 /** An open loop pauses at this many operations in flight: the window of a session is 128 numbers. */
 const IN_FLIGHT_MAX = 120;
@@ -265,7 +266,8 @@ export class Load {
     this.#inFlight.set(id, { slot, group, op, asked });
     if (!asked) this.#planned += 1;
     const process = this.#processOf(slot);
-    ports.emit(
+    emitBuiltIn(
+      ports,
       repeats === undefined
         ? { kind: 'invoked', process, id, op }
         : { kind: 'invoked', process, id, op, repeats },
@@ -294,7 +296,10 @@ export class Load {
     if (outcome !== 'info') this.#freeSlots.push(pending.slot);
     else if (!pending.asked) this.#repeats?.met('unknown', id);
     const process = this.#processOf(pending.slot);
-    ports.emit({ kind: 'completed', process, id, outcome, value, place, session, number }, pending.group);
+    const completed = { kind: 'completed', process, id, outcome, value, place, session, number } as const;
+    // The hash of a built-in observation leaves an object out, but this one may come from a user's client.
+    if (typeof value === 'object' && value !== null) ports.emit(completed, pending.group);
+    else emitBuiltIn(ports, completed, pending.group);
     if (!pending.asked && outcome === 'ok') this.#skipRetries();
     if (!pending.asked && (this.#plan.mode === 'closed' || wasFull)) this.#armNext(ports);
   }

@@ -71,6 +71,7 @@ export function worldSpecOf(
       return isServer ? system.process(ports, plan.configuration, groups) : clients.boot(ports);
     },
     codec: system.codec ?? plainCodec,
+    hasBuiltInProcesses: !isOwnProtocol(system),
     faults: knownFaults(scenario),
     // The author of a written run means each of its faults.
     awayMax: isHandWritten(scenario)

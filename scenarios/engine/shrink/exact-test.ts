@@ -324,6 +324,7 @@ function faultOf(episode: Episode, nameOf: (host: number) => string): ExactFault
 }
 
 function eventOf({ on, kind, type, step, text, row }: Pattern): NonNullable<ExactFault['on']> {
+  if (kind === 'recorded') return { event: 'note', ...(type !== undefined && { name: type }) };
   if (on !== 'request' && on !== 'statement')
     return { event: kind ?? on, ...(type !== undefined && { type }) };
   return {

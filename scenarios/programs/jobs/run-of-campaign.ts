@@ -8,6 +8,8 @@ import type { RunOptions, SeedResult } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { inPhase } from '../../engine/run/phases.ts';
 import { withFewerCalls } from './fewer-calls.ts';
+import { signsOfLife } from '../runtime/timeline.ts';
+import { withCalmRun } from '../start/calm-run.ts';
 
 /** Each finding gets its id, and the counters say what there is to try. */
 export function runOfCampaign(
@@ -32,7 +34,9 @@ export function runOfCampaign(
   const run = (): SeedResult => runSeed(scenario, seed, { ...options, plan, goesOn: isGoingOn, onFinding });
   const result = inPhase('try', `seed ${seed}${kindIn(plan)}`, run);
   if (isGoingOn && result.findings.length > 0) onFinding(result);
-  return completed(withFewerCalls(scenario, result, options));
+  const runCalm = (calm: ScenarioPlan): SeedResult =>
+    runSeed(scenario, seed, { ...signsOfLife(options), plan: calm, withTimeline: false });
+  return completed(withCalmRun(scenario, () => plan, withFewerCalls(scenario, result, options), runCalm));
 }
 
 function kindIn({ counters }: ScenarioPlan): string {

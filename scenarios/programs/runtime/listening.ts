@@ -6,6 +6,7 @@ export function listening(on: Handlers): Property {
     id: 'listener',
     sentence: 'It only listens.',
     assumes: [],
+    mayNeverRun: true,
     needs: 'virtual-time',
     watch: () => ({ on }),
   };

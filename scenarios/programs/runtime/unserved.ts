@@ -3,7 +3,7 @@
  * that port, or clients ask for a host that does not exist.
  */
 import type { Finding } from '../../../properties/finding.ts';
-import { NOT_READY, unservedText } from '../../../reports/result/tally.ts';
+import { NOT_READY, unservedText } from '../../../reports/result/idle-runs.ts';
 import type { MachineState } from '../../../sim/programs/index.ts';
 import type { World } from '../../../sim/world.ts';
 

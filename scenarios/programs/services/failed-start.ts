@@ -1,6 +1,6 @@
 /** Words for a program that has failed at its start. Their first line has the cause. */
 import { inOneLine } from '../../../core/text/visible.ts';
-import { NOT_READY } from '../../../reports/result/tally.ts';
+import { NOT_READY } from '../../../reports/result/idle-runs.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { MISSING_VARIABLES, PRINTED_LAST } from '../../../sim/programs/index.ts';
 

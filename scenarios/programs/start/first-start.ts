@@ -3,7 +3,7 @@
  * that shows why, and the campaign ends after the first of them.
  */
 import { madeAt } from '../../../properties/map-entries.ts';
-import { NOT_READY } from '../../../reports/result/tally.ts';
+import { NOT_READY } from '../../../reports/result/idle-runs.ts';
 import { scenario as define } from '../scenario.ts';
 import { experimentsBehind, type Experiments } from '../schedule/experiments.ts';
 import { usualPlanOf } from '../../engine/author/plan-parts.ts';

@@ -16,6 +16,7 @@ import type { Outcome } from '../../../../core/observe.ts';
 import type { Ports } from '../../../../core/ports.ts';
 import { idOfCall, idOfCheck } from '../../../../core/text/causes.ts';
 import { formatError } from '../../../../core/text/errors.ts';
+import { isError } from '../../../../core/text/realms.ts';
 import type { Program } from '../../../../sim/programs/index.ts';
 import {
   adviceForCauses,
@@ -95,7 +96,7 @@ export function clientOf(
             blameSimulatorFor(client, error);
             const hasSent = kernel.endpoints.sentData > sentData || kernel.endpoints.hasUnsent;
             ports.note?.({ kind: 'callRejected', id, error: errorText(error), sign: signOf(error) });
-            if (errors.get(called) !== null) errors.set(called, errorText(error));
+            if (errors.get(called) !== null) errors.set(called, errorText(error) + whereMade(error));
             warn(called, error);
             done(id, callee.isOfLogin(error) ? 'fail' : outcomeOf(error, hasSent), null);
           },
@@ -127,6 +128,14 @@ export function clientOf(
       });
     }),
   });
+}
+
+/** ` at replica.mjs:5`, if the stack of the error has a line of the user's own files. */
+function whereMade(error: unknown): string {
+  const frames = isError(error) ? String(error.stack).split('\n    at ').slice(1) : [];
+  const own = frames.find((frame) => !frame.includes('/node_modules/'));
+  const [, place] = /([^/\\]+:\d+)\)$/.exec(own ?? '') ?? [];
+  return place === undefined ? '' : ` at ${place}`;
 }
 
 function failingIn(errors: ReadonlyMap<string, string | null>): Pick<ClientState, 'failing'> {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { whyIdle } from '../../../../reports/result/tally.ts';
+import { whyIdle } from '../../../../reports/result/idle-runs.ts';
 import type { Files } from '../../../../sim/programs/harness.test-support.ts';
 import { projectWith } from '../../../../sim/programs/harness.test-support.ts';
 import { atEnd, calls, deployments, healthy, scenario, services, smtp } from '../../../index.ts';

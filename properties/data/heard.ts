@@ -1,0 +1,16 @@
+/** Sections of a result's counters that show whether the properties of a user have run. */
+
+/** The keys have the id of a property and the kind of one of its handlers. It counts the runs that called it. */
+export const HANDLERS_SECTION = 'handlers';
+/** The kinds of observation of the runs in which a handler or a fault has waited in vain. */
+export const EMITTED_SECTION = 'emitted';
+
+/** The first space of a key ends the id of its property. */
+export function keyOfProperty(id: string, rest: string): string {
+  return `${id.replaceAll(' ', '\u00a0')} ${rest}`;
+}
+
+export function propertyAndRest(key: string): readonly [property: string, rest: string] {
+  const at = key.indexOf(' ');
+  return [key.slice(0, at).replaceAll('\u00a0', ' '), key.slice(at + 1)];
+}

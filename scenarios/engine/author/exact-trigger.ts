@@ -1,0 +1,76 @@
+/** Reads the field `on` of a fault of `exactly()`: the event for which the fault waits. */
+import { nearest } from '../../../core/text/nearest.ts';
+import type { NamesOf } from '../../../sim/faults/nemesis/option-names.ts';
+import type { Pattern } from '../../../sim/plan.ts';
+import { ScenarioError } from '../input/scenario-error.ts';
+import { checkNames } from './check-names.ts';
+import type { ExactFault } from './exactly.ts';
+import { kindsOfPrograms } from './kinds-of-programs.ts';
+import { runtimeOf } from './runtime-of.ts';
+import type { System } from './scenario.ts';
+
+type On = NonNullable<ExactFault['on']>;
+/** The fields that choose among the events of one kind. */
+type Choice = Exclude<keyof On, 'event' | 'host' | 'nth' | 'afterMs'>;
+
+const fields: NamesOf<On> = {
+  event: true,
+  name: true,
+  step: true,
+  text: true,
+  kind: true,
+  row: true,
+  type: true,
+  host: true,
+  nth: true,
+  afterMs: true,
+};
+
+/** The events that are no observations, each with the fields that it takes. */
+const choicesOf = new Map<string, readonly Choice[]>([
+  ['fsync', []],
+  ['rename', []],
+  ['send', ['type']],
+  ['request', ['step', 'text', 'kind']],
+  ['statement', ['step', 'text', 'kind', 'row']],
+]);
+
+/**
+ * The pattern without its host. A protocol may emit any kind, so only its runs show that an event is unknown.
+ * @throws ScenarioError if the fault could never strike, or a field would have no effect
+ */
+export function patternOf(entry: string, on: On, system: System): Pattern {
+  checkNames(`exactly(): ${entry}`, on, fields);
+  const refuse = (why: string, write: string): never => {
+    throw new ScenarioError(`exactly(): ${entry}: ${why}.`, `Write ${write}.`);
+  };
+  const { event, host: _host, nth: _nth, afterMs: _afterMs, ...chosen } = on;
+  if (typeof event !== 'string' || event === '') return refuse('it names no event', "on: { event: 'fsync' }");
+  const isOfPrograms = runtimeOf(system) !== undefined;
+  const isNote = isOfPrograms && (event === 'note' || event === 'recorded');
+  const choices = choicesOf.get(event) ?? (isNote ? ['name'] : []);
+  const [unused] = Object.entries(chosen).flatMap(([name, value]) =>
+    value === undefined || choices.includes(name as Choice) ? [] : name,
+  );
+  if (unused !== undefined) {
+    const taken = [...choices, 'host', 'nth', 'afterMs'].join(', ');
+    return refuse(`the event "${event}" has no field ${unused}`, `only these beside event: ${taken}`);
+  }
+  if (choicesOf.has(event)) return { on: event as Pattern['on'], ...chosen };
+  if (isNote) return { on: 'observation', kind: 'recorded', ...(on.name !== undefined && { type: on.name }) };
+  if (!isOfPrograms || kindsOfPrograms.includes(event)) return { on: 'observation', kind: event };
+  const events = [...choicesOf.keys(), 'note'];
+  const [near] = nearest(event, [...events, ...kindsOfPrograms], 1);
+  // Test runners show only the message, so it has the advice.
+  const meant = near === undefined ? '' : ` Did you mean "${near}"?`;
+  return refuse(
+    `programs have no event "${event}".${meant} A note of that name is { event: 'note', name: '${event}' }`,
+    `one of the events ${events.join(', ')}`,
+  );
+}
+
+/** `on note "committing"` */
+export function triggerWords({ event, name, type, step, text, nth = 1 }: On): string {
+  const which = name ?? type ?? step ?? text;
+  return `on ${event}${which === undefined ? '' : ` "${which}"`}${nth > 1 ? ` number ${nth}` : ''}`;
+}

@@ -1,0 +1,71 @@
+/**
+ * A campaign marks its folder as unfinished when it starts. Otherwise one that is killed, or whose disk is
+ * full, would leave the reports of the campaign before it, and those may say "Passed".
+ */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { InputError } from '../input/input-error.ts';
+import { remove, writeWhole } from '../input/whole-file.ts';
+import type { ReportPlan } from './reporters.ts';
+
+type Folder = Pick<ReportPlan, 'out' | 'files' | 'resultName'>;
+
+const markText = `A campaign of Stormglass has started to write into this folder, and has not finished.
+It is still running, or it was killed, or its result could not be written. So it has no verdict.
+`;
+
+/** `unfinished.txt`, or `unfinished-1of4.txt` for a shard. */
+export const markName = /^unfinished(-\d+of\d+)?\.txt$/;
+const resultName = /^(result(-\d+of\d+)?|merged)\.json$/;
+
+/** Other tools may write files of the same names into the folder, so each is known by its content, too. */
+const filesOfCampaigns: readonly (readonly [name: RegExp, content: RegExp])[] = [
+  [markName, /^A campaign of Stormglass/],
+  [resultName, /^\{\s*"schema": \d+,\s*"version": /],
+  [/^junit\.xml$/, /<property name="campaign hash"/],
+  [/^summary\.md$/, /^`stormglass \S+ · node /m],
+  [/^findings\.sarif$/, /"name": "Stormglass"/],
+  [/^report\.html$/, /<meta name="generator" content="Stormglass">/],
+];
+
+/** Removes the verdicts of earlier campaigns. Repros and the pages of single runs stay, as they remain true. */
+export function markUnfinished(folder: Folder): void {
+  const { out, files } = folder;
+  if (!files && !existsSync(out)) return;
+  const earlier = earlierFiles(folder);
+  // Without files of its own, this is often a look at one seed, by somebody who still reads a failure's report.
+  const isOfFailure = earlier.some(({ text }) => /^ "verdict": "violated"/m.test(text));
+  for (const { name } of earlier) if (files || !isOfFailure || markName.test(name)) remove(join(out, name));
+  try {
+    writeWhole(out, markOf(folder), markText);
+  } catch (error) {
+    // The campaign says so itself when it cannot write its reports.
+    if (!(error instanceof InputError)) throw error;
+  }
+}
+
+/** Call it once the result is written, or if none was asked for. */
+export function markFinished(folder: Folder): void {
+  remove(join(folder.out, markOf(folder)));
+}
+
+function markOf(folder: Folder): string {
+  return `unfinished${/-\d+of\d+/.exec(folder.resultName)?.[0] ?? ''}.txt`;
+}
+
+function earlierFiles(folder: Folder): readonly { readonly name: string; readonly text: string }[] {
+  const entries = existsSync(folder.out) ? readdirSync(folder.out, { withFileTypes: true }) : [];
+  return entries.flatMap((entry) => {
+    const { name } = entry;
+    const [, content] = filesOfCampaigns.find(([pattern]) => pattern.test(name)) ?? [];
+    if (content === undefined || !entry.isFile() || isOfOtherShard(name, folder)) return [];
+    const text = readFileSync(join(folder.out, name), 'utf8');
+    return content.test(text) ? [{ name, text }] : [];
+  });
+}
+
+/** The shards of one campaign may share a folder. */
+function isOfOtherShard(name: string, folder: Folder): boolean {
+  const [own, other] = [folder.resultName, name].map((one) => /-(\d+)of(\d+)\./.exec(one));
+  return own != null && other != null && own[2] === other[2] && own[1] !== other[1];
+}
