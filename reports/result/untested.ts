@@ -13,6 +13,7 @@ import { idleIn, idleRunsIn } from './idle-runs.ts';
 import { goalHitsOf } from './released-names.ts';
 import { isPartial } from './selection.ts';
 import type { ScenarioTally } from './tally.ts';
+import { mistranslationsIn } from './translated-rules.ts';
 import { checkedIn, uncheckedGroups, unexpectedlyUnchecked, unnotedRoles } from './unchecked.ts';
 
 export interface Untested {
@@ -35,6 +36,7 @@ export function untestedIn(tally: ScenarioTally): readonly Untested[] {
     ...(tally.kinds.length > 0 ? [] : unstruckFaultsIn(tally.counters)),
     // Without work, no property can run, so naming each would only hide the cause.
     ...(idle.length > 0 ? [] : idleProperties(tally)),
+    ...(idle.length > 0 ? [] : mistranslatedRules(tally)),
     ...(coverageChecked(tally) ? untriedIn(tally).map((why) => ({ why })) : []),
   ];
 }
@@ -98,6 +100,16 @@ function idleProperties(tally: ScenarioTally): readonly Untested[] {
       details: why,
     }));
   return isWrittenRun(tally) ? ofWrittenRun(tally, idle) : idle;
+}
+
+function mistranslatedRules(tally: ScenarioTally): readonly Untested[] {
+  const isStopped = tally.kinds.length + (tally.known ?? []).length > 0;
+  if (isStopped || isWrittenRun(tally) || missedNotes(tally).length > 0) return [];
+  return mistranslationsIn(tally).map(({ property, lack }) => ({
+    property,
+    why: `the function message() left ${property} unchecked: ${lack}`,
+    details: 'Let it return that message with all its fields, under the names of the Raft paper.',
+  }));
 }
 
 /** A written run is often about one property of its scenario, so it is enough that any has checked it. */

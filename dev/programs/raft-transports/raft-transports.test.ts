@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { installPackage, runCommand } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 import { projectWith } from '../../../scenarios/programs/files.test-support.ts';
 
-function projectOf(program: string, env: object = {}): string {
+function projectOf(program: string, env: object = {}, message = 'undefined'): string {
   const folder = projectWith({
     'package.json': '{ "type": "module" }',
     'raft.scenario.mjs': `
@@ -16,6 +16,7 @@ function projectOf(program: string, env: object = {}): string {
         electionMs: 300,
         durationMs: 4_000,
         crashes: false,
+        message: ${message},
       });`,
   });
   cpSync(import.meta.dirname, folder, { recursive: true, filter: (path) => !path.endsWith('.ts') });
@@ -56,5 +57,33 @@ test('the summary counts the messages that could not be decoded, and shows one',
     expect.stringMatching(
       /could not decode \d+ messages.* because no \.proto file .* over gRPC .* bytes: 08/,
     ),
+  ]);
+});
+
+test.each([
+  ['translates all', 0, '({ json }) => json', 'vote-once (votes'],
+  ['translates nothing', 0, '() => undefined', 'vote-once (votes'],
+  [
+    'misspells a field of the vote',
+    4,
+    "({ json }) => ('voteGranted' in json ? { term: json.term, voteGranted: json.granted } : undefined)",
+    'message() left vote-once unchecked: no VoteReply was recognised',
+  ],
+  [
+    'misspells a field of the acknowledgement',
+    4,
+    "({ json }) => ('success' in json ? { term: json.term, success: json.ok } : undefined)",
+    'message() left followers-catch-up unchecked: no AppendReply was recognised',
+  ],
+  [
+    'loses the commit index',
+    4,
+    '({ json }) => ({ ...json, leaderCommit: undefined })',
+    'message() left state-machine-safety unchecked',
+  ],
+])('with a function message() that %s, the exit code is %i', async (_, code, message, text) => {
+  expect(await run(projectOf('ws.mjs', { GROUPS: '1' }, message))).toEqual([
+    code,
+    expect.stringContaining(text),
   ]);
 });

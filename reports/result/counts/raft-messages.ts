@@ -4,6 +4,8 @@ import { counted } from '../../words/figures.ts';
 import type { Counters } from './counters.ts';
 
 export const WITHIN_ONE_HOST = 'within one host';
+/** The section that counts the runs in which `message()` has translated or hidden a message. */
+export const TRANSLATED = 'raft-translated';
 /** With fewer writes than this in the average run, the faults had hardly a log to damage. */
 const WRITES_PER_RUN_MIN = 3;
 

@@ -48,6 +48,8 @@ export class RaftListener implements Wiretap {
   hasGroupsAtAddresses = false;
   /** Whether the messages have shown that an entry was committed. */
   showsCommit = false;
+  /** Whether the user's function has translated or hidden a message. The stub of `init raft` does neither. */
+  hasTranslated = false;
   /** Those so far in which a field that is not set may arrive with a default value. */
   readonly encodings = new Set<'gRPC' | 'unknown'>();
   readonly unreadable = new Unreadable();
@@ -67,7 +69,13 @@ export class RaftListener implements Wiretap {
     this.#settings = settings;
     this.#decoder = new Decoder(settings.decodeGrpc, settings.go);
     this.hasGo = settings.go !== undefined;
-    this.#interpreter = new Interpreter(this.#decoder, settings.message);
+    const { message } = settings;
+    const watched: ReadMessage = (given) => {
+      const translation = message?.(given);
+      this.hasTranslated ||= translation !== undefined;
+      return translation;
+    };
+    this.#interpreter = new Interpreter(this.#decoder, message && watched);
   }
 
   listensTo(host: number): boolean {

@@ -1,6 +1,7 @@
 /** Lets the checkers of Raft hear the messages of a world, and counts them for the summary. */
 import type { Count, Counter } from '../../../properties/counters.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
+import { TRANSLATED } from '../../../reports/result/counts/raft-messages.ts';
 import type { ServiceFacts } from '../../../sim/faults/faults.ts';
 import { tapNetwork } from '../../../sim/programs/index.ts';
 import { leaderLinkCut } from '../../../sim/faults/nemesis/partitions.ts';
@@ -62,6 +63,7 @@ export function checkListener(world: World, count: Count): void {
   const listener = listeners.get(world.lan);
   if (listener?.failure != null) throw listener.failure;
   if (listener?.hasGroupsAtAddresses === true) count('raft-groups', 'runs');
+  if (listener?.hasTranslated === true) count(TRANSLATED, 'runs');
   for (const [reason, failure] of listener?.unreadable.failures ?? []) {
     count('raft-undecoded', reason, failure.count);
     count('raft-undecoded-sample', failure.sample, 0);
@@ -83,6 +85,7 @@ export function raftCounter({ ownRaft }: System, count: Count): Counter {
   };
   countWrites('runs');
   if ((ownRaft?.messagesShow ?? 'logs') !== 'logs') countWrites('without logs');
+  if (ownRaft?.messagesShow === 'elections') countWrites('with elections');
   if (ownRaft?.crashes === false) countWrites('without crashes');
   return {
     on: {
