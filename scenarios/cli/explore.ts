@@ -113,10 +113,13 @@ export async function explore(args: ArgumentsOf<'explore'>): Promise<number> {
   }
 }
 
-function verdictOf({ complete, difference, violation }: SearchResult, isInterrupted: boolean): Verdict {
+function verdictOf(
+  { complete, difference, violation, hasChecked }: SearchResult,
+  isInterrupted: boolean,
+): Verdict {
   if (difference !== null) return 'nondeterministic';
   if (violation !== null) return 'violated';
-  if (complete) return 'held';
+  if (complete) return hasChecked ? 'held' : 'coverage-not-met';
   return isInterrupted ? 'interrupted' : 'undecided';
 }
 

@@ -230,3 +230,8 @@ test.each<[string, (n: number) => unknown]>([
   const { violation } = await explore(four, { crashes: 0, deviations: 2, events: 10, hold: 0 });
   expect(violation).not.toBeNull();
 });
+
+test('a search in which no property had anything to check has not passed', async () => {
+  const misspelt = adding('misspelt', ({ emit }) => ({ receive: () => emit({ kind: 'addde' }), wake() {} }));
+  await expect(explore(misspelt, { crashes: 0 })).rejects.toThrow('no property had anything to check');
+});

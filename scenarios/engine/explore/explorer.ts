@@ -1,5 +1,6 @@
 /** Runs schedules of a scenario one by one, and finds what else can happen in each. */
 import type { Codec } from '../../../core/ports.ts';
+import { unexpectedlyUnchecked } from '../../../reports/result/unchecked.ts';
 import { plainCodec } from '../../../sim/digest.ts';
 import { holdsMessage, type Deviation } from '../../../sim/explore/schedule.ts';
 import { Survey } from '../../../sim/explore/survey.ts';
@@ -26,6 +27,8 @@ export interface Explored {
   readonly difference: string | null;
   /** Properties that are not checked, or not in the end. */
   readonly switchedOff: readonly string[];
+  /** Whether a property has had something to check, in this run or an earlier one. */
+  readonly hasChecked: boolean;
 }
 
 /** A schedule that violates a property, with its run. */
@@ -37,6 +40,7 @@ export interface Violating {
 }
 
 export class Explorer {
+  private hasChecked = false;
   /** With the number of operations that the clients ask: some scenarios have fewer than were allowed. */
   readonly bounds: Required<Bounds>;
   private readonly scenario: Scenario;
@@ -72,7 +76,7 @@ export class Explorer {
       isKnown: (digest) => known.has(digest),
     });
     const plan = withDeviations(this.plan, deviations);
-    const { findings, switchedOff } = runSeed(scenario, world.seed, {
+    const { findings, switchedOff, counters } = runSeed(scenario, world.seed, {
       plan,
       scout: survey,
       withTimeline: false,
@@ -85,7 +89,8 @@ export class Explorer {
     // Repeating a run triples its cost, so only the few simplest schedules are checked for determinism.
     const isRepeated = deviations.length <= 1 && !deviations.some(holdsMessage);
     const difference = isRepeated ? this.differenceIn(plan) : null;
-    return { digest, possible, violatedUs, difference, switchedOff };
+    this.hasChecked ||= checksAnything(scenario, counters);
+    return { digest, possible, violatedUs, difference, switchedOff, hasChecked: this.hasChecked };
   }
 
   /** Runs a schedule again for its timeline. */
@@ -105,4 +110,11 @@ export class Explorer {
   private get codec(): Codec {
     return this.scenario.system.codec ?? plainCodec;
   }
+}
+
+/** A scenario that lists no property asks only whether its processes throw. */
+function checksAnything({ spec }: Scenario, counters: SeedResult['counters']): boolean {
+  const idle = unexpectedlyUnchecked({ counters }).map(({ property }) => property);
+  const listed = spec?.properties ?? [];
+  return listed.length === 0 || listed.some(({ id }) => !idle.includes(id));
 }

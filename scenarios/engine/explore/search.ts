@@ -38,6 +38,8 @@ export interface SearchResult {
   readonly difference: string | null;
   /** Properties that are not checked, or not in the end. */
   readonly switchedOff: readonly string[];
+  /** Whether any property had something to check in any run. */
+  readonly hasChecked: boolean;
 }
 
 /** The first schedule that violates a property, and when it does: in virtual microseconds. */
@@ -72,6 +74,7 @@ export async function search(
     violation: null,
     difference: null,
     switchedOff: [],
+    hasChecked: false,
   };
   const isDecided = (): boolean => found.violation !== null || found.difference !== null;
   const known = new Set<number>();
@@ -95,6 +98,7 @@ export async function search(
       runs: found.runs + 1,
       violation: violatedUs === null ? null : { deviations, untilUs: violatedUs },
       difference,
+      hasChecked: found.hasChecked || explored.hasChecked,
       ...(deviations.length === 0 && { switchedOff }),
     };
   };
