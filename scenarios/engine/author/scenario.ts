@@ -352,7 +352,7 @@ export interface Scenario {
   readonly spec?: ScenarioSpec;
   /** @internal */
   readonly mixed?: Mixed | undefined;
-  /** Whether a run ends so soon after its faults that only a property that can wait may check it. @internal */
+  /** Whether a run ends so soon that only a property that can wait may check its end. @internal */
   readonly endsEarly?: (plan: ScenarioPlan) => boolean;
   /** Set if its result is a report card. @internal */
   readonly card?: CardLayout;
