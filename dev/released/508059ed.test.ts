@@ -28,7 +28,7 @@ describe('the Raft in Go', () => {
   needGo();
   const inGo = releasedProject('508059ed/go');
 
-  test('its repro replays to the same violation', { timeout: 600_000 }, async () => {
+  test('its repro replays to the same violation', async () => {
     const { code, out } = await inGo(`replay raft-1.shrunk.json ${onlyReplay}`);
     expect(out).toContain('✗ leader-completeness');
     expect(out).toContain('raft.go:108');
