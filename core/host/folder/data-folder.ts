@@ -15,7 +15,7 @@
  * last: if it exists, the others do.
  */
 import { randomInt, randomUUID } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { levels, ownLevel } from '../../level.ts';
 import type { Disk } from '../../ports.ts';
@@ -29,6 +29,7 @@ import { adviceAfter } from './disk-advice.ts';
 import type { Start } from '../network/handshake.ts';
 import { HostError, systemCode } from '../host-error.ts';
 import { LockFile } from './lock-file.ts';
+import { fileMode, makeOwnFolder } from './owner-only.ts';
 
 /**
  * The highest format that this release opens. The files are the same in all formats. A folder's format is the
@@ -107,7 +108,7 @@ export class DataFolder {
    */
   static open(path: string, cluster: string, replica: number, founding: Founding): DataFolder {
     try {
-      mkdirSync(path, { recursive: true });
+      makeOwnFolder(path);
       const lock = LockFile.take(path);
       try {
         return new DataFolder(path, lock, openLocked(path, cluster, replica, founding));
@@ -268,7 +269,7 @@ function openLocked(path: string, cluster: string, replica: number, founding: Fo
  */
 export function requireUsable(path: string, write?: () => void): void {
   try {
-    mkdirSync(path, { recursive: true });
+    makeOwnFolder(path);
     const lock = LockFile.take(path);
     try {
       if (readJson(path, 'identity.json') !== null) {
@@ -372,7 +373,7 @@ function readJson(path: string, name: string): unknown {
 export function writeDurably(path: string, name: string, value: unknown): void {
   const aside = join(path, `${name}.aside`);
   try {
-    writeFileSync(aside, `${JSON.stringify(value)}\n`, { flush: true });
+    writeFileSync(aside, `${JSON.stringify(value)}\n`, { flush: true, mode: fileMode });
     renameSync(aside, join(path, name));
     syncFolder(path);
   } catch (error) {

@@ -11,7 +11,6 @@ import {
   fstatSync,
   fsync,
   ftruncateSync,
-  mkdirSync,
   open,
   openSync,
   readdirSync,
@@ -26,6 +25,7 @@ import { DiskError } from '../../ports.ts';
 import type { Disk, FileHandle } from '../../ports.ts';
 import { isFull } from './disk-advice.ts';
 import { systemCode } from '../host-error.ts';
+import { fileMode, makeOwnFolder } from './owner-only.ts';
 
 const largeFileBytes = 4 * 1024 * 1024;
 /** Node refuses to read or write 2 GiB in one call, and a snapshot may be larger. */
@@ -72,7 +72,7 @@ export class FileDisk implements Disk {
   }
 
   makeFolder(path: string): void {
-    this.#try(path, () => mkdirSync(this.#at(path), { recursive: true }));
+    this.#try(path, () => makeOwnFolder(this.#at(path)));
   }
 
   list(folder: string): readonly string[] {
@@ -184,7 +184,7 @@ export class FileDisk implements Disk {
 
   #opened(path: string, flags: 'wx+' | 'r+'): FileHandle {
     return this.#try(path, () => {
-      const file = openSync(this.#at(path), flags);
+      const file = openSync(this.#at(path), flags, fileMode);
       this.#files.set(file, { path, size: fstatSync(file).size });
       return file;
     });

@@ -6,6 +6,7 @@
 import { spawnSync } from 'node:child_process';
 import { closeSync, constants, openSync } from 'node:fs';
 import { HostError, systemCode } from '../host-error.ts';
+import { fileMode } from './owner-only.ts';
 
 /** O_EXLOCK of the BSDs and macOS: `open` also locks. */
 const lockWhileOpening = 0x20;
@@ -25,7 +26,7 @@ export function openLocked(path: string, flags: number): number | null {
     case 'darwin':
     case 'freebsd':
       try {
-        return openSync(path, flags | lockWhileOpening | constants.O_NONBLOCK);
+        return openSync(path, flags | lockWhileOpening | constants.O_NONBLOCK, fileMode);
       } catch (error) {
         if (systemCode(error) === 'EAGAIN') return null;
         throw error;
@@ -40,7 +41,7 @@ export function openLocked(path: string, flags: number): number | null {
  * shares that descriptor, so the lock stays when the command has ended.
  */
 function openThenLock(path: string, flags: number): number | null {
-  const descriptor = openSync(path, flags);
+  const descriptor = openSync(path, flags, fileMode);
   const { status, stderr, error } = spawnSync('flock', ['-n', '3'], {
     stdio: ['ignore', 'ignore', 'pipe', descriptor],
     env: { PATH: `${process.env['PATH'] ?? ''}:/usr/bin:/bin` },

@@ -13,6 +13,7 @@ import { levels } from '../../level.ts';
 import { levelOf } from '../network/handshake.ts';
 import type { FolderReport, Start } from '../network/handshake.ts';
 import { systemCode } from '../host-error.ts';
+import { fileMode } from './owner-only.ts';
 
 interface Known extends Start {
   /** The peer's log was durable and committed up to here. */
@@ -82,7 +83,7 @@ export class PeerMemory {
     this.#timer = null;
     const text = `${JSON.stringify([...this.#known])}\n`;
     this.#writing = this.#writing
-      .then(() => writeFile(`${this.#path}.aside`, text, { flush: true }))
+      .then(() => writeFile(`${this.#path}.aside`, text, { flush: true, mode: fileMode }))
       .then(() => rename(`${this.#path}.aside`, this.#path))
       .catch((error: unknown) => this.#notice(`${this.#path} cannot be written (${systemCode(error)})`));
   }

@@ -6,7 +6,7 @@
  * two last entries make this replica the only member and raise the fencing tokens. Entries at the end of a
  * copied folder that were not committed yet are part of the new group.
  */
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { chmodSync, copyFileSync, existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32c } from '../../bytes.ts';
 import { CoreError } from '../../errors.ts';
@@ -25,6 +25,7 @@ import { writeJoined } from '../join.ts';
 import { parseMemberList, showMemberList } from '../member-list.ts';
 import { readBackup } from '../operator/backup-file.ts';
 import type { Backup } from '../operator/backup-file.ts';
+import { fileMode, makeOwnFolder } from './owner-only.ts';
 
 /** Which backup becomes which new group. */
 export interface RestoreOptions {
@@ -112,7 +113,7 @@ export async function restoreAs(options: RestoreOptions): Promise<number> {
 /** @returns whether the folder is new */
 function makeEmpty(folder: string): boolean {
   try {
-    const isNew = mkdirSync(folder, { recursive: true }) !== undefined;
+    const isNew = makeOwnFolder(folder);
     if (contentsOf(folder).length === 0) return isNew;
   } catch (error) {
     throw unusable(folder, error);
@@ -159,8 +160,18 @@ function copyAt(from: string): Source {
   const met = existsSync(join(from, 'peers.json'))
     ? Object.keys(read('peers.json') as object).map(Number)
     : [];
-  const writeTo = (folder: string): void => cpSync(join(from, log), join(folder, log), { recursive: true });
+  const writeTo = (folder: string): void => copyLog(join(from, log), join(folder, log));
   return { level: format, cluster, replica, met, writeTo };
+}
+
+/** A copy gets the mode of its source, which anybody may be allowed to read. */
+function copyLog(from: string, to: string): void {
+  makeOwnFolder(to);
+  for (const entry of readdirSync(from, { withFileTypes: true })) {
+    if (entry.isDirectory()) continue;
+    copyFileSync(join(from, entry.name), join(to, entry.name));
+    chmodSync(join(to, entry.name), fileMode);
+  }
 }
 
 function writeLog(folder: string, { replica, snapshot, entries }: Backup): Promise<void> {

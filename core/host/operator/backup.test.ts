@@ -1,4 +1,13 @@
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { waitMs } from '../../../dev/build/time-limits.ts';
@@ -55,6 +64,37 @@ test('a backup under load holds every write that was acknowledged before it bega
   expect((await second.get('count')).value).toBeGreaterThanOrEqual(before);
   expect([(await second.get('k6')).value, (await second.get('k39')).value]).toEqual([big, 39]);
   expect((await second.members()).members.map(({ id }) => id)).toEqual([replica]);
+});
+
+/** The different modes of a folder and of all in it. */
+function modesIn(folder: string): readonly string[] {
+  const modes = ['.', ...readdirSync(folder, { recursive: true, encoding: 'utf8' })].flatMap((name) => {
+    // A running replica renames and removes files.
+    const stats = statSync(join(folder, name), { throwIfNoEntry: false });
+    return stats === undefined ? [] : [(stats.mode & 0o777).toString(8)];
+  });
+  return [...new Set(modes)].sort();
+}
+
+test('only the owner can read a new folder, its backup, and what is restored from either', async () => {
+  const all = await group.startAll({ replica: { snapshotEveryEntries: 2 } });
+  await tokenOf(group.client());
+  await backUp();
+  const folder = join(group.root, 'n2');
+  await expect.poll(() => existsSync(join(folder, 'peers.json'))).toBe(true);
+  expect(modesIn(folder)).toEqual(['600', '700']);
+  expect(statSync(to).mode & 0o777).toBe(0o600);
+
+  await group.stop(all[2]!);
+  for (const name of ['.', ...readdirSync(folder, { recursive: true, encoding: 'utf8' })])
+    chmodSync(join(folder, name), 0o755);
+  await restored(to, 'second');
+  await restored(folder, 'third');
+  expect(modesIn(join(group.root, 'second'))).toEqual(['600', '700']);
+  expect(modesIn(join(group.root, 'third'))).toEqual(['600', '700']);
+
+  await group.start(2);
+  expect(statSync(folder).mode & 0o777).toBe(0o755);
 });
 
 test('restore raises tokens above those that the old group gave out after the backup', async () => {

@@ -23,7 +23,8 @@ export class ObservationFile {
   /** @throws InputError `BAD_FILE` */
   constructor(path: string) {
     try {
-      this.#file = openSync(path, 'a');
+      // Observations can hold the keys and values of a replica, so a new file is for its owner only.
+      this.#file = openSync(path, 'a', 0o600);
     } catch (error) {
       const why = String((error as NodeJS.ErrnoException).code);
       throw new InputError('BAD_FILE', `${path} cannot be written (${why}).`, [
