@@ -51,7 +51,10 @@ export interface DiskPlan {
    * file from some point on. Default: any sectors.
    */
   readonly tears?: false | 'ends';
-  /** Written data and names become durable after this long without an fsync. Default: never. */
+  /**
+   * Written data and names become durable after this long without an fsync. Default: never. A disk with this
+   * field is that of a program: without `reordersNames`, an fsync of a file also keeps the file's name.
+   */
   readonly writeBackUs?: number;
   /** Whether removing or truncating a file makes room on a full disk. Default: no. */
   readonly freesSpace?: boolean;

@@ -45,6 +45,24 @@ test.each(['e2d8f4a66a3b', '790997dbdb1c', '3b9332b41a86'])(
   },
 );
 
+const whyGone = 'an fsync of a new file also makes its name and its new folders durable on the default disk';
+
+test('the repro of a lost folder passes, and says why', async () => {
+  const { code, out } = await stormglass(`replay stormglass-known/2d46d5ceb005.json ${onlyReplay}`);
+  expect(out).toContain('This proves no fix: in the recorded run, a power cut has removed a synced file');
+  expect(out).toContain(whyGone);
+  expect(code).toBe(0);
+});
+
+test('the known lost folder is gone, and one warning names the folders', async () => {
+  const { code, out } = await stormglass('run folders --seeds 2 --workers 1');
+  expect(out).toMatch(new RegExp(`Gone: .* lost-folder: .* ${whyGone}`));
+  expect(out.match(/relies on its file system: [^.]*/g)).toEqual([
+    'relies on its file system: it syncs new files, but not the folders /app and /app/data',
+  ]);
+  expect(code).toBe(0);
+});
+
 test('the result has its three findings and its hash', async () => {
   const { code, out } = await stormglass('report result.json');
   for (const property of ['converges', 'linearizable-register', 'card-progress'])

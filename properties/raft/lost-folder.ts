@@ -2,12 +2,11 @@
  * The finding for a Raft whose replica lost a synced file, because it had not synced the folder with the
  * file's name. Whichever rule the replica breaks afterwards, the mistake is that missing fsync. No checker
  * reports this finding, because it takes two runs to establish it: scenarios/engine/run/second-runs/lost-
- * folders.ts.
+ * folders.ts. Only `disk: 'reordering'` loses such a file.
  */
+import { LOST_FOLDER } from '../data/lost-folder.ts';
 import type { Finding } from '../finding.ts';
 import { listed } from '../listed.ts';
-
-export const LOST_FOLDER = 'lost-folder';
 
 /** A power cut has removed `file` from the disk of a host, because it has lost `name`. */
 export interface FolderLoss {
@@ -37,7 +36,7 @@ export function lostFolderFinding(consequence: Finding, loss: FolderLoss, hostNa
     headline,
     details: [
       `The consequence was a violation of ${property}. The same run does not have that violation if the folders are synced.`,
-      `If your file system keeps such names, run with --ignore ${LOST_FOLDER}. Seeds that fail like this one are then tested with the folders synced.`,
+      `Only disk: 'reordering' loses such names. If your file system keeps them, use the default disk, or run with --ignore ${LOST_FOLDER}. Seeds that fail like this one are then tested with the folders synced.`,
     ],
     consequence: {
       property,

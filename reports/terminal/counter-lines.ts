@@ -1,6 +1,8 @@
 /** The lines of the summary for what runs have counted. A section without an entry here is only stored. */
 import { SYNC_SECTION } from '../../properties/data/sync-notes.ts';
 import type { Counters, Counts } from '../result/counts/counters.ts';
+import { UNSYNCED_NAMES, unsyncedFolders } from '../result/counts/folder-syncs.ts';
+import { reliesOnFileSystem } from '../words/disk-words.ts';
 import { newestOf } from '../result/counts/refusals.ts';
 import { syncSentences } from '../result/counts/sync-counts.ts';
 import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
@@ -55,6 +57,10 @@ const formats: { readonly [section: string]: Format } = {
       'warning',
       `${oneLine(text, 300)} (${counted(times, 'time')}). replay --trace shows what it printed.`,
     ]),
+  [UNSYNCED_NAMES]: (_, { counters }) => {
+    const folders = unsyncedFolders(counters).map((folder) => oneLine(folder, 60));
+    return folders.length === 0 ? [] : [['warning', reliesOnFileSystem(folders)]];
+  },
   'in-vain': inVainLines,
   'raft-messages': (counts, tally) => [...raftMessageLines(counts, tally), ...raftRuleLines(tally)],
   'raft-groups': groupLines,

@@ -2,6 +2,8 @@
  * The answer of a replay: the same run · the code changed and it still violates · the code changed and it
  * holds now. A fourth is an alarm: the code is the same and the run is not.
  */
+import { LOST_FOLDER } from '../../properties/data/lost-folder.ts';
+import { KEEPS_NEW_NAMES } from '../words/disk-words.ts';
 import { counted, exact } from '../words/figures.ts';
 
 /** Events between two checkpoints of a trace. */
@@ -16,6 +18,8 @@ export interface ReplayFacts {
   readonly replayed: RunFacts & {
     readonly events: number;
     readonly hadAddons?: boolean;
+    /** Whether the disk keeps a new file that the recorded run has lost, or may have lost. */
+    readonly keepsLostFile?: boolean;
     readonly violation: { readonly property: string; readonly event: number } | null;
   };
 }
@@ -91,9 +95,9 @@ export function formatReplay(facts: ReplayFacts): string {
     case 'still-violates':
       return `${changed(facts)}, and it still violates: ${at} (${differs(facts)}).`;
     case 'violates-another':
-      return `${changed(facts)}: ${recorded.property} passes now, but it violates ${at} (${differs(facts)}).${noFix(recorded, replayed)}`;
+      return `${changed(facts)}: ${recorded.property} passes now, but it violates ${at} (${differs(facts)}).${whyGone(facts)}`;
     case 'holds-now':
-      return `${changed(facts)}, and it passes now (${differs(facts)}).${noFix(recorded, replayed)}`;
+      return `${changed(facts)}, and it passes now (${differs(facts)}).${whyGone(facts)}`;
     case 'nondeterministic':
       return `Not deterministic: the code has not changed, but the run differs from the recorded one: hash ${replayed.hash ?? 'none'}, recorded ${recorded.hash ?? 'none'} (${differs(facts)}). Recorded on node ${recorded.node}, replayed on node ${replayed.node}.${recorded.files === undefined && replayed.files !== undefined ? ' This repro is too old to show whether a file of a package has changed.' : ''}`;
   }
@@ -137,6 +141,12 @@ export function changeOfStormglass({ parts: then }: Built, { parts: now }: Built
   if (then?.stormglass === now?.stormglass) return null;
   if (then === undefined) return `Stormglass changed since ${MADE} (your files may have, too)`;
   return `Stormglass${then.own === now?.own ? '' : ' and your files'} changed since ${MADE}`;
+}
+
+function whyGone({ recorded, replayed }: ReplayFacts): string {
+  if (replayed.keepsLostFile !== true) return noFix(recorded, replayed);
+  const hasLost = recorded.property === LOST_FOLDER ? 'has removed' : 'may have removed';
+  return ` This proves no fix: in the recorded run, a power cut ${hasLost} a synced file whose folder was not synced. ${KEEPS_NEW_NAMES}`;
 }
 
 /** A sentence, after a space, for a violation that is gone. Empty unless Stormglass has changed. */

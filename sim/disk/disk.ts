@@ -24,7 +24,8 @@
  * file has no holes. Linux's usual file systems write data before the new length of its file (ext4 with
  * `data=ordered`), and many programs rely on it. They also write back by themselves (`DiskPlan.writeBackUs`):
  * all of a file is durable that long after its oldest change that no fsync covered, and so is a name. Only a
- * power cut can tell, so write-back needs no event.
+ * power cut can tell, so write-back needs no event. And unless they reorder names, an fsync of a file commits
+ * the journal up to the change that gave the file its name, as on ext4: new-names.ts.
  *
  * **Overwritten durable bytes** are the old or the new ones after a power cut: overwrites.ts.
  *
@@ -126,6 +127,8 @@ class FileNode implements FolderNode {
   overwrites: Overwrites | null = null;
   /** The newest fsync that has completed, by its number. */
   syncedBy = 0;
+  /** The number of the latest change that gave it a name: its creation, a link or a rename. */
+  namedBy = 0;
   /** When write-back makes it durable; Infinity: it has no change that waits for that. */
   writtenBackAtUs = Infinity;
   /** What the latest power cut has taken from its end. */
@@ -150,6 +153,8 @@ interface Request extends FsyncOutcome {
   readonly makeNamesDurable: (() => void) | null;
   /** How many changes to names there had been when it started. */
   readonly changes: number;
+  /** `namedBy` of its file when it started. */
+  readonly namedBy: number;
   /** `bytesWritten` of the disk when it started. */
   readonly written: number;
   /** When it completes without a stall. */
@@ -169,6 +174,8 @@ export class SimDisk {
   readonly durability: NameDurability<FileNode>;
   /** Null unless this is the disk of an ordinary program, which is the one that has write-back. */
   readonly newNames: NewNames | null;
+  /** Whether an fsync of a file makes its name durable, too. */
+  readonly keepsNewNames: boolean;
   private readonly syncsNewNames: boolean;
   private changesMade = 0;
   private readonly inFlight: Request[] = [];
@@ -234,6 +241,7 @@ export class SimDisk {
     this.savedFiles = damagesSavedFiles && rotsAtOnce !== null ? new SavedFiles() : null;
     this.durability = reordersNames ? new NamesInAnyOrder(this.cached) : new NamesInOrder();
     this.newNames = writeBackUs === undefined ? null : new NewNames(this.cached);
+    this.keepsNewNames = this.newNames !== null && !reordersNames;
     this.syncsNewNames = syncsNewNames;
   }
 
@@ -305,6 +313,7 @@ export class SimDisk {
       done.makeNamesDurable?.();
       return done;
     }
+    if (this.keepsNewNames) this.durability.commit?.(done.namedBy);
     if (this.rotsAtOnce !== null) this.settle(done.path, done.node);
     makeBytesDurable(done.node, done);
     this.bytesSynced = Math.max(this.bytesSynced, done.written);
@@ -497,6 +506,7 @@ export class SimDisk {
     const change = { number: this.changesMade, atUs, kind, path, to, node, isShared };
     this.durability.willChange(change);
     this.newNames?.changed(change);
+    if (node instanceof FileNode && kind !== 'unlink') node.namedBy = change.number;
     if (path !== to) this.noteSavedFiles(path, to);
     applyChange(this.cached, change);
     if (kind !== 'link' && kind !== 'folder') this.hooks.renamed?.();
@@ -540,6 +550,7 @@ export class SimDisk {
 
   private request(path: string, node: FileNode | null, token: number, dueUs: number): Request {
     this.requestsMade += 1;
+    if (node === null) this.newNames?.folderSyncStarted(path);
     const length = node === null ? 0 : node.length;
     return {
       number: this.requestsMade,
@@ -555,6 +566,7 @@ export class SimDisk {
       truncations: node === null ? 0 : node.truncations,
       makeNamesDurable: node === null ? this.durability.startSync(path, this.changesMade) : null,
       changes: this.changesMade,
+      namedBy: node === null ? 0 : node.namedBy,
       written: this.bytesWritten,
       dueUs,
       heldUntilUs: 0,
@@ -621,7 +633,8 @@ export class SimDisk {
   private cutPower(): void {
     const writtenUntilUs = this.hooks.nowUs() - (this.writeBackUs ?? Infinity);
     const survivors = this.durability.cutPower(writtenUntilUs, this.tears);
-    this.newNames?.cutPower(survivors, this.hooks.nowUs());
+    if (this.keepsNewNames) this.newNames?.keepInPowerCut();
+    else this.newNames?.cutPower(survivors, this.hooks.nowUs());
     this.cached.files.clear();
     this.cached.folders.clear();
     for (const [path, folder] of survivors.folders) this.cached.folders.set(path, folder);

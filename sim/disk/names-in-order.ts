@@ -18,6 +18,12 @@ export class NamesInOrder<File> implements NameDurability<File> {
     this.platter.folders.set(path, folder);
   }
 
+  commit(upTo: number): void {
+    const later = this.changes.findIndex(({ number }) => number > upTo);
+    for (const change of this.changes.splice(0, later < 0 ? this.changes.length : later))
+      applyChange(this.platter, change);
+  }
+
   startSync(folder: string, upTo: number): () => void {
     return () => {
       const left: NameChange<File>[] = [];

@@ -35,6 +35,8 @@ export interface NameDurability<File> {
   added?(path: string, folder: FolderNode): void;
   /** No later change may survive without the newest one. */
   keepNewest?(): void;
+  /** This change and all earlier ones become durable. Only a journal has such an order. */
+  commit?(upTo: number): void;
   /** An fsync of this folder starts after change number `upTo`. @returns what its success does */
   startSync(folder: string, upTo: number): () => void;
   isDurable(path: string, file: File): boolean;

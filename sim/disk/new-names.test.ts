@@ -12,11 +12,11 @@ function syncLog({ port }: Bench): void {
   port.fsync(file, 1);
 }
 
-describe.each([false, true])('with reordersNames: %s', (reordersNames) => {
+describe('a disk that reorders names', () => {
   /** The different losses that a power cut after `act` is noted for. */
   function losses(act: (bench: Bench) => void, plan: Partial<DiskPlan> = {}): string[] {
     const lost = SEEDS.flatMap((seed): readonly LostName[] => {
-      const bench = new Bench(seed, null, false, { reordersNames, writeBackUs: 1_000_000, ...plan });
+      const bench = new Bench(seed, null, false, { reordersNames: true, writeBackUs: 1_000_000, ...plan });
       act(bench);
       bench.completeAll();
       bench.restart(true);
@@ -54,5 +54,73 @@ describe.each([false, true])('with reordersNames: %s', (reordersNames) => {
       bench.port.rename('next', 'state');
     };
     expect(losses(replace)).toEqual([]);
+  });
+});
+
+describe('the default disk', () => {
+  /** The different sets of files that a power cut after `act` leaves. */
+  function survivors(
+    act: (bench: Bench) => void,
+    plan: Partial<DiskPlan> = { writeBackUs: 1_000_000 },
+  ): string[] {
+    const left = SEEDS.map((seed) => {
+      const bench = new Bench(seed, null, false, plan);
+      act(bench);
+      bench.completeAll();
+      bench.restart(true);
+      expect(bench.disk.newNames?.lost ?? []).toEqual([]);
+      return bench.disk
+        .view()
+        .map(({ path }) => path)
+        .join();
+    });
+    return [...new Set(left)].sort();
+  }
+
+  test('keeps a synced file of a program with its new folder, but not one of a protocol', () => {
+    expect(survivors(syncLog)).toEqual(['data/log']);
+    expect(survivors(syncLog, {})).toEqual(['', 'data/log']);
+  });
+
+  test('keeps earlier changes to names, and no later ones', () => {
+    const act = ({ port }: Bench): void => {
+      port.create('earlier');
+      const file = port.create('log');
+      port.create('later');
+      port.fsync(file, 1);
+    };
+    expect(survivors(act)).toEqual(['earlier,later,log', 'earlier,log']);
+  });
+
+  test.each([
+    ['rename', ['b'], ['a', 'b']],
+    ['link', ['a,b'], ['a', 'a,b']],
+  ] as const)('keeps a %s only if it came before the start of the fsync', (call, before, after) => {
+    const nameFirst = ({ port }: Bench): void => {
+      const file = port.create('a');
+      port[call]('a', 'b');
+      port.fsync(file, 1);
+    };
+    const syncFirst = ({ port }: Bench): void => {
+      port.fsync(port.create('a'), 1);
+      port[call]('a', 'b');
+    };
+    expect([survivors(nameFirst), survivors(syncFirst)]).toEqual([before, after]);
+  });
+
+  test('can lose the rename of a folder above a synced file', () => {
+    const act = (bench: Bench): void => {
+      syncLog(bench);
+      bench.port.move('data', 'moved');
+    };
+    expect(survivors(act)).toEqual(['data/log', 'moved/log']);
+  });
+
+  test('keeps nothing for an fsync that fails', () => {
+    const act = (bench: Bench): void => {
+      bench.disk.failFsyncs(true);
+      syncLog(bench);
+    };
+    expect(survivors(act)).toEqual(['', 'data/log']);
   });
 });

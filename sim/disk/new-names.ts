@@ -6,8 +6,10 @@
  * ext4 keeps such names (Linux, fs/ext4/fsync.c). With a journal, `ext4_sync_file` waits for the commit of
  * the file's transaction, which comes no earlier than those that created the names. A fast commit writes all
  * queued changes to folders (fs/ext4/fast_commit.c). Without a journal, `ext4_sync_parent` syncs the folders.
+ * The default disk of programs does the same, and there this only shows that a program relies on it.
  *
- * A name that comes from a rename is not followed, because ext4 can lose a rename after the fsync, too.
+ * A rename or a link changes the file's inode, so a later fsync keeps that name, too. No fsync of a file
+ * keeps a name that the file gets afterwards, or the rename of a folder above it.
  */
 import { folderOf } from './names.ts';
 import type { FolderNode, NameChange, Names } from './names.ts';
@@ -26,6 +28,10 @@ export interface LostName {
 export class NewNames {
   /** At most one for each power cut. */
   readonly lost: LostName[] = [];
+  /** Whether a power cut came while the name of a synced file was in a folder that lacked an fsync. */
+  wasReliedOn = false;
+  /** How often an fsync of each folder has started. */
+  readonly folderSyncs = new Map<string, number>();
   private readonly cached: Names<FolderNode>;
   private readonly createdAt = new WeakMap<FolderNode, number>();
   /** When the latest successful fsync of a file or a folder started. */
@@ -38,13 +44,17 @@ export class NewNames {
 
   changed({ kind, node, number }: NameChange<FolderNode>): void {
     this.newest = node;
-    if (kind === 'folder' || kind === 'link') this.createdAt.set(node, number);
+    if (kind === 'folder' || kind === 'link' || kind === 'rename') this.createdAt.set(node, number);
     else this.createdAt.delete(node);
   }
 
   /** The simulator has made the newest name for a purpose of its own, so no program had to sync it. */
   forgetNewest(): void {
     if (this.newest !== undefined) this.createdAt.delete(this.newest);
+  }
+
+  folderSyncStarted(folder: string): void {
+    this.folderSyncs.set(`/${folder}`, (this.folderSyncs.get(`/${folder}`) ?? 0) + 1);
   }
 
   synced(path: string, startedAt: number): void {
@@ -64,15 +74,28 @@ export class NewNames {
     return names;
   }
 
+  /** For each new name that a synced file depends on, the folder that needs an fsync. */
+  unsyncedFolders(): readonly string[] {
+    return [...new Set(this.atRisk().map(({ name }) => name))].map((name) => `/${folderOf(name)}`);
+  }
+
+  /** Call it in place of `cutPower` on a disk that keeps these names. */
+  keepInPowerCut(): void {
+    this.wasReliedOn ||= this.atRisk().length > 0;
+  }
+
   /** Call it at a power cut, before the page cache is replaced by the names that survive. */
   cutPower(survivors: Names<FolderNode>, atUs: number): void {
-    const atRisk = [...this.cached.files.keys()].flatMap((file) =>
+    const lost = this.atRisk().find(({ name }) => !survivors.files.has(name) && !survivors.folders.has(name));
+    if (lost === undefined) return;
+    const folders = [...new Set(this.unsyncedFolders())];
+    this.lost.push({ atUs, file: `/${lost.file}`, name: `/${lost.name}`, folders });
+  }
+
+  private atRisk(): readonly { readonly file: string; readonly name: string }[] {
+    return [...this.cached.files.keys()].flatMap((file) =>
       this.unsyncedTo(file).map((name) => ({ file, name })),
     );
-    const lost = atRisk.find(({ name }) => !survivors.files.has(name) && !survivors.folders.has(name));
-    if (lost === undefined) return;
-    const folders = [...new Set(atRisk.map(({ name }) => `/${folderOf(name)}`))];
-    this.lost.push({ atUs, file: `/${lost.file}`, name: `/${lost.name}`, folders });
   }
 
   private nodeAt(path: string): FolderNode | undefined {

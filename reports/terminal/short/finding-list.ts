@@ -1,12 +1,15 @@
 /** The findings of a campaign, one line each. */
+import { LOST_FOLDER } from '../../../properties/data/lost-folder.ts';
 import { callersOf, findingsOf, type ListedFinding } from '../../result/findings.ts';
 import { harmOf, type Harm } from '../../result/harm.ts';
 import { formatPlace, placesOf, type RunWithTimeline } from '../../result/places.ts';
 import type { CampaignTally, UnseenFinding } from '../../result/tally.ts';
+import { KEEPS_NEW_NAMES } from '../../words/disk-words.ts';
 import { counted, exact } from '../../words/figures.ts';
 import { routeShortener } from '../../words/short-routes.ts';
 import type { Style } from '../../words/style.ts';
 import { oneLine } from '../../words/visible-text.ts';
+import { wholeParagraph } from './width.ts';
 
 type Placed = Pick<ListedFinding, 'finding' | 'places'> & Partial<RunWithTimeline>;
 
@@ -92,10 +95,13 @@ export function formatFoundIn(
 export function formatUnseen({ unseen = [] }: CampaignTally, style: Style): string[] {
   return Object.entries(unseenWords).flatMap(([state, heading]) => {
     const mark = state === 'gone' ? style.good('✓') : '·';
-    const lines = unseen
-      .filter((one) => one.state === state)
-      .map(({ place, check, message }) => `${mark} ${oneLine(`${place || check}: ${message}`, lineMax - 2)}`);
-    return lines.length === 0 ? [] : [heading, ...lines, ''];
+    const own = unseen.filter((one) => one.state === state);
+    const lines = own.map(
+      ({ place, check, message }) => `${mark} ${oneLine(`${place || check}: ${message}`, lineMax - 2)}`,
+    );
+    const mayBeNoFix = state === 'gone' && own.some(({ check }) => check === LOST_FOLDER);
+    const why = mayBeNoFix ? wholeParagraph('  ', KEEPS_NEW_NAMES) : [];
+    return lines.length === 0 ? [] : [heading, ...lines, ...why, ''];
   });
 }
 

@@ -73,6 +73,8 @@ export function serveScenario(): Scenario {
     clients: clientCount,
     workload: workload(),
     faults: faults(),
+    // The server must not rely on what ext4 does beyond fsync(2), such as keeping the name of a synced file.
+    disk: 'reordering',
     properties: [
       ...healthy(),
       linearizable('register'),

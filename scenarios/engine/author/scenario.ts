@@ -295,8 +295,9 @@ export interface ScenarioSpec {
   readonly fsync?: DelaySpec;
   /**
    * Which unsynced creations, renames and removals of files survive a power cut. `'ordered'` (default): all
-   * up to some point, as on ext4. `'reordering'`: any of them. On both, a rename is atomic, and an fsync of
-   * either folder keeps a move between two folders.
+   * up to some point, as on ext4, and a program's fsync of a new file also keeps its name and its new
+   * folders. `'reordering'`: any of them. On both, a rename is atomic, and an fsync of either folder keeps a
+   * move between two folders.
    */
   readonly disk?: 'ordered' | 'reordering';
   /**

@@ -2,6 +2,7 @@
  * Runs one seed again, from a repro or from its number, in a worker with the same time limits as in a
  * campaign.
  */
+import { LOST_FOLDER } from '../../../properties/data/lost-folder.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
 import { hadAddons } from '../../../reports/result/counts/counters.ts';
@@ -11,6 +12,7 @@ import type { WorldPlan } from '../../../sim/plan.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import { buildIdentity } from '../project/build-identity.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
+import { hadStrictDisk } from '../replay/former-plan.ts';
 import { digestsOf, pinnedOf } from '../replay/repro-file.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import type { TraceLine } from '../replay/trace-lines.ts';
@@ -266,6 +268,8 @@ export function replayFacts(repro: Repro, ref: ScenarioRef, replayed: Replayed):
       checkpoints: result.checkpoints,
       events: result.events,
       hadAddons: hadAddons(result.counters),
+      keepsLostFile:
+        hadStrictDisk(repro) && (violation.property === LOST_FOLDER || result.hasKeptNewNames === true),
       violation: again === undefined ? null : { property: again.property, event: again.seq },
     },
   };

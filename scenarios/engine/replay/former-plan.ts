@@ -13,6 +13,11 @@ export function isBeforeLostFolders({ version }: Repro): boolean {
   return /^0\.[0-9]\./.test(version);
 }
 
+/** Up to 0.10, the default disk of programs could lose a synced file whose folder was not synced. */
+export function hadStrictDisk({ version, plan }: Repro): boolean {
+  return /^0\.([0-9]|10)\./.test(version) && plan.world.disk['reordersNames'] !== true;
+}
+
 export function markedPlanOf(repro: Repro): Repro['plan'] {
   const plan = withMarkedLines(repro);
   return isBeforeLostFolders(repro) ? { ...plan, hasNoLostFolder: true } : plan;

@@ -128,6 +128,8 @@ export interface SeedResult extends SeedOutcome {
   readonly secondRun?: { readonly nearMiss: string; readonly plan: ScenarioPlan; readonly hash: string };
   /** Set if power cuts have removed synced files. @internal */
   readonly folderLosses?: readonly FolderLoss[];
+  /** The default disk has kept a synced file in a power cut, although its folder was not synced. @internal */
+  readonly hasKeptNewNames?: true;
   /**
    * The seed's own run has lost a folder. This result, with its hash, is that of the run in which the folders
    * were synced. @internal

@@ -1,7 +1,7 @@
 /** Runs a plan, and decides whether it violates the same property in the same way. */
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
-import { LOST_FOLDER } from '../../../properties/raft/lost-folder.ts';
+import { LOST_FOLDER } from '../../../properties/data/lost-folder.ts';
 import { goalsField } from '../../../reports/result/released-names.ts';
 import type { SentMessage } from '../../../sim/world.ts';
 import { traitsOf } from '../author/runtime-of.ts';

@@ -21,7 +21,11 @@ function edited(text: string): string {
 
 const from = folderWith(Object.fromEntries(raft(20).files.map(({ path, text }) => [path, edited(text)])));
 
-function run(seed: number, env: Record<string, string>): Promise<SeedResult> {
+function run(
+  seed: number,
+  env: Record<string, string>,
+  disk: 'ordered' | 'reordering' = 'reordering',
+): Promise<SeedResult> {
   const replica = { run: './server.ts', port: 7000, env: { MEMBERS: 'raft-1,raft-2,raft-3', ...env } };
   const replicas = { 'raft-1': replica, 'raft-2': replica, 'raft-3': replica };
   const options = {
@@ -31,6 +35,7 @@ function run(seed: number, env: Record<string, string>): Promise<SeedResult> {
     electionMs: 200,
     durationMs: 3_000,
     crashes: true,
+    disk,
   };
   return inMacrotask(() => runSeed(raftScenario(options), seed, { withTimeline: false }));
 }
@@ -47,6 +52,11 @@ test('a replica that never syncs its folders gets the finding, which names both'
   );
 });
 
+test('on the default disk, the seed passes', async () => {
+  const { findings, folderLosses, hasKeptNewNames } = await run(SEED, {}, 'ordered');
+  expect([findings, folderLosses, hasKeptNewNames]).toEqual([[], undefined, true]);
+});
+
 test('with those two fsyncs, the seed passes', async () => {
   const { findings, folderLosses } = await run(SEED, { SYNCS_FOLDERS: '1' });
   expect([findings, folderLosses]).toEqual([[], undefined]);
@@ -58,6 +68,6 @@ test('another bug keeps its own finding in a seed that also loses a folder', asy
 });
 
 test('a warning about the Raft is dropped if it follows from the loss', async () => {
-  const { findings, suspicions: warnings, hasSyncedFolders } = await run(3, {});
+  const { findings, suspicions: warnings, hasSyncedFolders } = await run(8, {});
   expect([findings, warnings, hasSyncedFolders]).toEqual([[], undefined, true]);
 });

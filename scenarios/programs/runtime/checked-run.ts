@@ -5,9 +5,11 @@ import type { Finding } from '../../../properties/finding.ts';
 import { processAlive } from '../../../properties/process-alive.ts';
 import type { Property } from '../../../properties/property.ts';
 import { addCounters } from '../../../reports/result/counts/counters.ts';
+import { FOLDER_SYNCS, keyOfFolder, UNSYNCED_NAMES } from '../../../reports/result/counts/folder-syncs.ts';
 import { warningsField, warningsOf } from '../../../reports/result/released-names.ts';
 import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { selectorOf } from '../../../sim/faults/targets.ts';
+import type { World } from '../../../sim/world.ts';
 import { knownFaults } from '../../engine/author/faults.ts';
 import { Checkers } from '../../engine/run/checkers.ts';
 import { propertiesFor, type ChosenProperties } from '../../engine/run/properties-for.ts';
@@ -73,6 +75,7 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   runToEnd(run, simulation, checkers);
   stopTiming();
   checkListener(world, count);
+  countFolderSyncs(world, count);
 
   look();
   for (const property of all?.unchecked ?? []) count('unchecked', property);
@@ -96,6 +99,7 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
     ...checked,
     ...ledTo,
     ...(files && { files }),
+    ...(world.keptNames.some((names) => names.wasReliedOn) && { hasKeptNewNames: true as const }),
     ...(folderLosses.length > 0 && { folderLosses }),
     ...(wentPast.size > 0 && { wentPast: [...wentPast] }),
   };
@@ -139,6 +143,13 @@ function countersOf({ scenario, plan }: Run, count: Count): readonly Counter[] {
     ...(scenario.card === undefined ? serviceCounters(system.services, count, hasTrials) : []),
     raftCounter(system, count),
   ];
+}
+
+function countFolderSyncs({ keptNames }: World, count: Count): void {
+  for (const names of keptNames) {
+    for (const folder of names.unsyncedFolders()) count(UNSYNCED_NAMES, keyOfFolder(folder));
+    for (const [folder, times] of names.folderSyncs) count(FOLDER_SYNCS, keyOfFolder(folder), times);
+  }
 }
 
 /** Adds to the engine's result what the plan and the review know. */

@@ -153,19 +153,19 @@ function* withFile<T>(
   }
 }
 
-function* write(
-  { files, trace }: Surroundings,
-  file: number,
-  bytes: Uint8Array,
-  position: unknown,
-): Steps<number> {
+function* write(around: Surroundings, file: number, bytes: Uint8Array, position: unknown): Steps<number> {
+  const { files, trace } = around;
   const descriptor = descriptorOf(file);
   const user = files.isLog(descriptor) ? undefined : trace?.user;
   const act = (): number => files.write(descriptor, bytes, positionOf(position), user);
-  if (!files.isLog(descriptor)) return yield* transfer('write', files.isOnDisk(descriptor), act);
-  // Node's threads write at once, so a line survives a `process.exit` that follows it.
-  const written = act();
-  return yield* call('write', () => written);
+  if (files.isLog(descriptor)) {
+    // Node's threads write at once, so a line survives a `process.exit` that follows it.
+    const printed = act();
+    return yield* call('write', () => printed);
+  }
+  const written = yield* transfer('write', files.isOnDisk(descriptor), act);
+  if (files.syncsWrites(descriptor)) yield* sync(around, 'write', descriptor);
+  return written;
 }
 
 function* sync({ files, trace }: Surroundings, name: string, descriptor: number): Steps<void> {

@@ -182,6 +182,11 @@ export class OpenFiles {
     return typeof this.#files[descriptor - FIRST]?.handle === 'number';
   }
 
+  /** Whether each write is followed by an fsync. O_SYNC includes the bit of O_DSYNC. */
+  syncsWrites(descriptor: number): boolean {
+    return this.isOnDisk(descriptor) && (this.#file(descriptor).flags & constants.O_DSYNC) !== 0;
+  }
+
   isLog(descriptor: number): boolean {
     return this.#inherited.get(descriptor) === 'log';
   }
