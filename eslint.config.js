@@ -216,7 +216,8 @@ const orders = {
   ],
   'scenarios/engine': [
     ['input'],
-    ['secrets', 'sources'],
+    ['secrets'],
+    ['sources'],
     ['author'],
     ['run', 'recording'],
     ['project', 'rounds'],

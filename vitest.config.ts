@@ -54,7 +54,7 @@ function project(name: string, include: string[], exclude: string[], more: TestU
       testTimeout: testMs,
       hookTimeout: testMs,
       expect: { poll: { timeout: waitMs, interval: 10 } },
-      setupFiles: ['dev/build/equal-bytes.ts'],
+      setupFiles: ['dev/build/equal-bytes.ts', 'dev/build/forget-secrets.ts'],
       pool: 'forks',
       isolate: false,
       server: { deps: { external: [/\/dist-test\//] } },

@@ -293,6 +293,8 @@ export type { RouteValues } from './backends/discovered/given-values.ts';
 export type { DiscoveredOptions } from './backends/discovered/options.ts';
 export { recorded } from './backends/recorded/recorded.ts';
 export type { RecordedOptions } from './backends/recorded/recorded.ts';
+export { secretValue } from './programs/services/secret-value.ts';
+export type { SecretValueOptions } from './programs/services/secret-value.ts';
 export { expectAtomic } from './testing/expect-atomic.ts';
 export { serveScenario } from './backends/serve/scenario.ts';
 

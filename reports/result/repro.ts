@@ -209,6 +209,8 @@ export const repro = z.looseObject({
   }),
   /** The secrets that are masked in the plan and the configuration, by the JSON pointer of each text. */
   masks: z.record(z.string(), z.array(maskedSecret)).optional(),
+  /** A short digest of each secret variable that the scenarios took from the environment, by its name. */
+  secrets: z.record(z.string(), hex).optional(),
   decisions: z.array(
     z.looseObject({
       link: z.string(),

@@ -20,6 +20,8 @@ export interface ReplayFacts {
     readonly hadAddons?: boolean;
     /** Whether the disk keeps a new file that the recorded run has lost, or may have lost. */
     readonly keepsLostFile?: boolean;
+    /** A secret variable that the recorded run took is missing, or has another value. */
+    readonly hasOtherSecret?: boolean;
     readonly violation: { readonly property: string; readonly event: number } | null;
   };
 }
@@ -113,9 +115,12 @@ function changed({ recorded, replayed }: ReplayFacts): string {
 }
 
 /** What has changed beside the digest of a repro, which has only the lockfile and the scenario's files. */
-function changedInput(then: RunFacts, now: RunFacts): string | null {
+function changedInput(then: RunFacts, now: ReplayFacts['replayed']): string | null {
+  const file = changedFile(then, now);
+  if (file !== null) return file;
+  if (now.hasOtherSecret === true) return 'A secret in the environment';
   const hasOtherVariable = then.environment !== undefined && then.environment !== now.environment;
-  return changedFile(then, now) ?? (hasOtherVariable ? 'An environment variable that your files name' : null);
+  return hasOtherVariable ? 'An environment variable that your files name' : null;
 }
 
 function changedFile({ files: then }: RunFacts, { files: now }: RunFacts): string | null {

@@ -10,7 +10,7 @@ import { columns, hanging, label, wrap } from '../../reports/words/figures.ts';
 import { formatBadInput } from '../../reports/terminal/bad-input.ts';
 import { packageVersion } from '../engine/project/build-identity.ts';
 import { InputError } from '../engine/input/input-error.ts';
-import { takeEnvWarning } from '../engine/secrets/mask.ts';
+import { masked, takeEnvWarning } from '../engine/secrets/mask.ts';
 import { nearest } from '../../core/text/nearest.ts';
 import { oneSeed } from './arguments.ts';
 import { formatCommands, usageOf } from './command-list.ts';
@@ -248,7 +248,7 @@ export async function runCommandLine(): Promise<void> {
       ...formatBadInput(problem, style(colour)),
       ...(words.includes('--debug') && trace !== undefined ? [trace] : []),
     ];
-    process.stderr.write(`${printed(lines)}\n`);
+    process.stderr.write(`${printed(masked(lines))}\n`);
     process.exitCode = exitCodeOf(error);
   }
   const warning = takeEnvWarning();

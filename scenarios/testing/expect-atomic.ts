@@ -6,8 +6,10 @@ import { orSayWhere } from '../programs/runtime/endless.ts';
 import { inMacrotask } from '../engine/run/macrotask.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import { masked, maskedError } from '../engine/secrets/mask.ts';
+import { placeInWords } from '../engine/secrets/sources.ts';
 import { restored } from '../engine/secrets/stored.ts';
 import { misfitOfTrial } from '../programs/runtime/steerer.ts';
+import { noteSecretsOfCaller } from './test-secrets.ts';
 
 interface Stored {
   readonly plan: ScenarioPlan;
@@ -21,6 +23,7 @@ interface Stored {
  * @throws Error if the finding is still there, if a request no longer works, or if there is no verdict
  */
 export async function expectAtomic(scenario: Scenario, trial: string): Promise<void> {
+  noteSecretsOfCaller(expectAtomic);
   try {
     await runTrial(scenario, JSON.parse(trial) as Stored);
   } catch (error) {
@@ -29,7 +32,9 @@ export async function expectAtomic(scenario: Scenario, trial: string): Promise<v
 }
 
 async function runTrial(scenario: Scenario, stored: Stored): Promise<void> {
-  const plan = restored(stored.plan, stored.masks);
+  const plan = restored(stored.plan, stored.masks, (secret) => {
+    throw new Error(`The trial needs ${placeInWords(secret)}, which is missing here.`);
+  });
   const wrong = misfitOfTrial(scenario, { plan, decisions: [], resolutions: [] });
   if (wrong !== null) throw new Error(`The trial does not fit the scenario "${scenario.name}": ${wrong}.`);
   const { findings, undecided } = masked(

@@ -26,6 +26,7 @@ import type { SeedResult } from '../engine/run/run-contract.ts';
 import { reduce, sizeOf } from '../engine/replay/reduce.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import { masked } from '../engine/secrets/mask.ts';
+import { noteSecretsOfCaller } from './test-secrets.ts';
 import type { Scenario, ScenarioPlan } from '../engine/author/scenario.ts';
 import { asShrinks, type Shrinks } from './fast-check-versions.ts';
 
@@ -116,6 +117,7 @@ export function planArbitrary(scenario: Scenario): fc.Arbitrary<PlannedRun> {
  *   had nothing to check in a hundred runs
  */
 export function holds(scenario: Scenario, run: PlannedRun): true {
+  noteSecretsOfCaller(holds);
   const { seed, plan } = run;
   const result = masked(runSeed(scenario, seed, { plan }));
   const { findings, undecided, counts } = result;

@@ -36,6 +36,7 @@ import type { SeedResult } from '../engine/run/run-contract.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import { masked, maskedError, takeEnvWarning } from '../engine/secrets/mask.ts';
 import { currentTest, testDeadline } from './current-test.ts';
+import { noteSecretsOfCaller } from './test-secrets.ts';
 import { HandingOver, handOverFolder } from './vitest-hand-over.ts';
 
 /** Which seeds `expectHolds` runs, and how long it examines a failure. */
@@ -62,6 +63,7 @@ export interface ExpectHoldsOptions {
  *   and the command that replays it
  */
 export async function expectHolds(given: Scenario, options: ExpectHoldsOptions): Promise<void> {
+  noteSecretsOfCaller(expectHolds);
   try {
     await runSeeds(given, options);
   } catch (error) {

@@ -1,6 +1,6 @@
 /** Finds the credentials in a recorded request or response. */
 import { secrecyOf, isPassword } from '../../engine/secrets/secrecy.ts';
-import { keyPrefix, pair } from '../../engine/secrets/signs.ts';
+import { keyPrefix, pair, variableName } from '../../engine/secrets/signs.ts';
 import { readingsOf } from '../../programs/services/journeys/encodings.ts';
 import {
   fieldsOf,
@@ -22,15 +22,6 @@ export function variablesIn(message: Message): readonly string[] {
   const whole = fieldsOf(message).flatMap(({ value }) => (variableOf(value) === undefined ? [] : value));
   const readings = textsOf(message).flatMap(readingsOf);
   return [...new Set([...whole, ...readings.flatMap((text) => text.match(/\$\{[A-Z_][A-Z\d_]*\}/g) ?? [])])];
-}
-
-/** `X_API_KEY` for `x-api-key`. */
-export function variableName(field: string): string {
-  return (field || 'secret')
-    .replace(/([a-z])([A-Z])/g, '$1_$2')
-    .replace(/\W+/g, '_')
-    .replace(/^_(?=[a-z])/i, '')
-    .toUpperCase();
 }
 
 /** `novaSenha` has the name `senha`, and `context` does not have `text`. */

@@ -14,7 +14,7 @@ import { formatKind } from '../../../reports/terminal/why.ts';
 import { shellWord } from '../../../reports/words/commands.ts';
 import { hanging, label } from '../../../reports/words/figures.ts';
 import type { Style } from '../../../reports/words/style.ts';
-import { noteEnvFile } from '../../../sim/platform/env-files.ts';
+import { noteSecretFile } from '../../engine/secrets/sources.ts';
 import { openLastRun } from '../../engine/findings/last-run.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { Outlet, standardOut } from '../../engine/output/outlet.ts';
@@ -42,7 +42,7 @@ export async function show(args: ArgumentsOf<'show'>): Promise<number> {
   if (args.emit !== undefined) return emitFinding(listed, args.emit, { out, config: loaded }, outlet);
   if (args.open) return openPage(listed, join(out, `finding-${listed.number}.html`), args);
   const { style } = outlet;
-  for (const file of listed.scenario.envFiles ?? []) noteEnvFile(resolve(file));
+  for (const file of listed.scenario.envFiles ?? []) noteSecretFile(file);
   const sources = new SourceFiles(listed.scenario.folders?.map((folder) => resolve(folder)));
   if (args['try-fixes']) return showTriedFixes(campaign, listed, out, config, outlet);
   if (listed.status !== 'warning') outlet.say(formatInFull(listed, sources, style));

@@ -10,8 +10,10 @@ import { CannotRun } from '../../../sim/cannot-run.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { packageUrl } from '../../engine/input/source-place.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
+import { maskedBeforeRun } from '../../engine/secrets/mask.ts';
 import { buildOf } from '../../programs/go/build.ts';
 import { findGoProgram, goTargetOf } from '../../programs/go/target.ts';
+import { ClusterSecrets } from '../../programs/init-raft/cluster-secrets.ts';
 import { clusterOfCompose, noEntryFile } from '../../programs/init-raft/compose-cluster.ts';
 import { notRun, type RaftTry, type SeenRaft } from '../../programs/init-raft/contract.ts';
 import { hasLeader, isServed } from '../../programs/init-raft/conclusions.ts';
@@ -70,9 +72,12 @@ const triesEntry = new URL('dist/scenarios/programs/init-raft/worker.js', packag
 export async function initRaft(dir: string, choices: RaftChoices, outlet: Outlet): Promise<number> {
   const folder = checkedFolder(dir);
   const path = `${folder}/${FILE}`;
-  const given = givenBy(choices);
+  const asked = givenBy(choices);
   const project = new Project('.');
-  const cluster = clusterOf(project, choices);
+  const found = clusterOf(project, choices);
+  const secrets = new ClusterSecrets(project, found, asked);
+  const cluster = secrets.inCluster(found);
+  const given = { ...asked, ...secrets.inRequests(asked) };
   const isOurs = existsSync(path) && isUnchanged(readFileSync(path, 'utf8'));
   if (isTaken(path) && !isOurs) throw filesExist('raft …', [path]);
 
@@ -88,6 +93,7 @@ export async function initRaft(dir: string, choices: RaftChoices, outlet: Outlet
     return thread.run(order, TRY_SECONDS);
   }).finally(() => thread.stop());
   checkProcesses(measured);
+  secrets.noteMeasured(measured.options);
 
   // If the replicas did not start, perhaps because of a typo, keep the scenario of an earlier `init raft`.
   if (isOurs && !hasStarted(measured.start))
@@ -99,7 +105,7 @@ export async function initRaft(dir: string, choices: RaftChoices, outlet: Outlet
     text: scenarioText(measured, folder),
   };
   const { written, configured } = writeNew('raft', folder, [file], PATTERN);
-  outlet.say([...written, '']);
+  outlet.say([...written, ...aboutSecrets(secrets), '']);
   if (cluster.replicas.some(({ run }) => run === UNKNOWN_FILE))
     throw noEntryFile(choices.compose ?? [], cluster.leftOut, `Replace ${UNKNOWN_FILE} in ${path}.`);
   if (!hasStarted(measured.start))
@@ -115,6 +121,11 @@ export async function initRaft(dir: string, choices: RaftChoices, outlet: Outlet
     ),
   );
   return isServed(measured) || hasLeader(measured) ? exitCodes.held : exitCodes.undecided;
+}
+
+function aboutSecrets({ replacedNames }: ClusterSecrets): readonly string[] {
+  const text = `the scenario has made-up values for ${[...replacedNames].join(', ')}.`;
+  return replacedNames.size === 0 ? [] : hanging('Secrets:'.padEnd(LABEL_WIDTH), oneLine(text, LINE_MAX));
 }
 
 /**
@@ -161,7 +172,9 @@ function clusterOf(project: Project, { node, compose = [], addons, modules }: Ra
 }
 
 function refuse(what: string, example: string): never {
-  throw new InputError('BAD_OPTION', `${what}.`, [`try: npx stormglass init raft ${example}`]);
+  throw new InputError('BAD_OPTION', maskedBeforeRun(`${what}.`), [
+    `try: npx stormglass init raft ${example}`,
+  ]);
 }
 
 /** @throws InputError BAD_OPTION */

@@ -20,6 +20,8 @@ export function masking(worker: RunWorker): RunWorker {
 }
 
 function maskReply(reply: Reply): Reply {
+  // Such a test runs again, so its text refers to the secrets instead.
+  if (reply.type === 'test-written') return { ...reply, rule: masked(reply.rule) };
   const copy = masked(reply);
   if (copy !== reply && copy.type === 'ran' && reply.type === 'ran')
     for (const [i, finding] of reply.result.findings.entries())

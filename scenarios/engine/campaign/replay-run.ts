@@ -14,6 +14,7 @@ import { buildIdentity } from '../project/build-identity.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { hadStrictDisk } from '../replay/former-plan.ts';
 import { digestsOf, pinnedOf } from '../replay/repro-file.ts';
+import { changedSecrets } from '../replay/repro-secrets.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import type { TraceLine } from '../replay/trace-lines.ts';
 import type { SeedResult } from '../run/run-contract.ts';
@@ -270,6 +271,7 @@ export function replayFacts(repro: Repro, ref: ScenarioRef, replayed: Replayed):
       hadAddons: hadAddons(result.counters),
       keepsLostFile:
         hadStrictDisk(repro) && (violation.property === LOST_FOLDER || result.hasKeptNewNames === true),
+      hasOtherSecret: changedSecrets(repro).length > 0,
       violation: again === undefined ? null : { property: again.property, event: again.seq },
     },
   };

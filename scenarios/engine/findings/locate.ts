@@ -5,22 +5,22 @@ import { placesOf } from '../../../reports/result/places.ts';
 import { setWarnings, warningsOf } from '../../../reports/result/released-names.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
 import { defined } from '../../../sim/defined.ts';
-import { envFilesRead } from '../../../sim/platform/env-files.ts';
 import { shownPath } from '../input/shown-path.ts';
 import type { ScenarioDescription } from '../project/scenario-ref.ts';
+import { secretFiles } from '../secrets/sources.ts';
 import { identityOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 
 /** @param scenarios in the order of the campaign */
 export function locate(campaign: CampaignTally, scenarios: readonly ScenarioDescription[]): void {
+  const envFiles = secretFiles();
   for (const [i, tally] of campaign.scenarios.entries()) {
     dropRepeatedWarnings(tally);
     const { folders } = defined(scenarios[i], 'each tally has its scenario');
     const sources = new SourceFiles(folders);
     if (tally.kinds.length + (warningsOf(tally)?.length ?? 0) > 0)
       tally.folders = folders?.map((folder) => shownPath(folder) || '.');
-    if (envFilesRead.all.size > 0)
-      tally.envFiles = [...envFilesRead.all.keys()].map((file) => shownPath(file)).sort();
+    if (envFiles.length > 0) tally.envFiles = envFiles;
     for (const kind of tally.kinds) kind.identity = identityOf(kind.told, sources);
     mergeCauses(tally);
     setWarnings(

@@ -19,7 +19,8 @@ export function openCheckout(): Checkout {
   const files = new SourceFiles();
   return {
     inRepository,
-    textAt: (file, line) => files.textAt(`${file}:${line}`),
+    // Only the columns of the line are reported, and a mask would move them.
+    textAt: (file, line) => files.linesUpTo(`${file}:${line}`)?.lines?.[line - 1] ?? null,
     fingerprintOf({ about, folders }, texts) {
       const sources = new SourceFiles(folders);
       return digestOf([about.name, ...texts.map((text) => withStableNames(text, sources))]);

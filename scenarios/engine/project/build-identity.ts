@@ -155,20 +155,22 @@ function lockFileAbove(folder: string): string | null {
   return folder === dirname(folder) ? null : lockFileAbove(dirname(folder));
 }
 
+const quotedPaths = /['"`](\.{1,2}\/[^'"`\n]+|[\w./-]+\.(?:[cm]?[jt]s|sql))['"`]/g;
+
 /**
  * Returns a file and, depth first, all files that it names by relative path. It reads the source and does not
  * run it. Any string may be a path, because services are run, not imported.
  */
-export function importedFiles(file: string, seen = new Set<string>()): string[] {
+export function importedFiles(file: string, seen = new Set<string>(), paths = quotedPaths): string[] {
   if (seen.has(file)) return [...seen];
   seen.add(file);
   const text = readFileSync(file, 'utf8');
-  for (const match of text.matchAll(/['"`](\.{1,2}\/[^'"`\n]+|[\w./-]+\.(?:[cm]?[jt]s|sql))['"`]/g)) {
+  for (const match of text.matchAll(paths)) {
     const base = resolve(dirname(file), match[0].slice(1, -1));
     const found = [base, `${base}.ts`, `${base}.js`, base.replace(/\.js$/, '.ts')].find(
       (path) => /\.([cm]?[jt]s|sql)$/.test(path) && existsSync(path),
     );
-    if (found !== undefined) importedFiles(found, seen);
+    if (found !== undefined) importedFiles(found, seen, paths);
   }
   return [...seen];
 }

@@ -12,6 +12,8 @@ import type { Scenario } from '../author/scenario.ts';
 import { asksForSpeed } from '../author/vary.ts';
 import { InputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
+import { noteEnvironment, watchEnvironment } from '../secrets/environment.ts';
+import { noteOwnFiles } from './own-secrets.ts';
 import type { ScenarioDescription, ScenarioDetails, ScenarioRef } from './scenario-ref.ts';
 
 /** Reports name this as a reason why a property such as `progress` was skipped. */
@@ -80,6 +82,7 @@ function detailsOf({
  */
 export async function loadFile(file: string): Promise<LoadedScenario[]> {
   const exports = await importFile(file, 'SCENARIO_FILE', 'scenario file');
+  noteOwnFiles(file);
   const loaded: LoadedScenario[] = [];
   // For CommonJS in TypeScript, `default` exists but is not enumerable.
   for (const [exportName, value] of Object.entries({ ...exports, default: exports['default'] })) {
@@ -127,6 +130,7 @@ export async function importFile(
   }
   // It brings the whole loader of programs, which the main thread needs for nothing else.
   const compiler = extname(file).endsWith('ts') ? await import('./import-typescript.ts') : null;
+  watchEnvironment();
   try {
     return (await (compiler?.importTypeScript(file) ?? import(pathToFileURL(file).href))) as {
       [name: string]: unknown;
@@ -159,6 +163,9 @@ export async function importFile(
       [`try: ${nextStep(text)}`],
       error instanceof Error ? (error.stack ?? text) : text,
     );
+  } finally {
+    // Only now, because the file may have loaded further variables.
+    noteEnvironment();
   }
 }
 

@@ -3,6 +3,9 @@
  */
 import type { ExactRun } from '../author/exactly.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
+import { secretsInField } from '../secrets/mask.ts';
+import { expressionOf } from '../secrets/references.ts';
+import { finderFor } from '../secrets/stored.ts';
 import { literal, scenarioImport } from './vitest-text.ts';
 
 /** A run that shows a violation with several of these seeds. */
@@ -24,10 +27,24 @@ export interface TestAbout {
   readonly share: string;
 }
 
+/** Writes the text of a field as code. */
+type TextCode = (text: string, field: string) => string;
+
 const width = 110;
 
 export function exactTestText(ref: ScenarioRef, test: ExactTest, about: TestAbout, folder: string): string {
-  const { imports, expression } = scenarioImport(ref, folder, 'exactly');
+  const finder = finderFor(test.run);
+  let hasSecrets = false;
+  const textCode: TextCode = (text, field) => {
+    const found = finder === null ? [] : secretsInField(finder, field, text);
+    hasSecrets ||= found.length > 0;
+    return expressionOf(text, found, folder, literal);
+  };
+  const fields = Object.entries(test.run).map(
+    ([name, value]) => `      ${name}: ${code(value, 6, name, textCode)},`,
+  );
+  const needed = hasSecrets ? ['exactly', 'secretValue'] : ['exactly'];
+  const { imports, expression } = scenarioImport(ref, folder, ...needed);
   const first = test.first === 1 ? '' : `, first: ${test.first}`;
   return [
     ...imports,
@@ -37,7 +54,7 @@ export function exactTestText(ref: ScenarioRef, test: ExactTest, about: TestAbou
     `test(${literal(titleOf(about))}, () =>`,
     '  expectHolds(',
     `    exactly(${expression}, {`,
-    ...Object.entries(test.run).map(([name, value]) => `      ${name}: ${code(value, 6)},`),
+    ...fields,
     '    }),',
     `    { seeds: ${test.seeds}${first} },`,
     '  ));',
@@ -65,16 +82,16 @@ function commentLines(text: string): string[] {
 }
 
 /** Plain data as source text, on one line where it fits and holds no list of entries. */
-function code(value: unknown, indent: number): string {
-  if (typeof value === 'string') return literal(value);
+function code(value: unknown, indent: number, field: string, textCode: TextCode): string {
+  if (typeof value === 'string') return textCode(value, field);
   if (typeof value === 'number') return grouped(value);
   if (typeof value !== 'object' || value === null) return String(value);
   const isList = Array.isArray(value);
   const [open, close] = isList ? ['[', ']'] : ['{ ', ' }'];
   const parts = (inner: number): string[] =>
     isList
-      ? value.map((one) => code(one, inner))
-      : Object.entries(value).map(([name, one]) => `${nameOf(name)}: ${code(one, inner)}`);
+      ? value.map((one) => code(one, inner, field, textCode))
+      : Object.entries(value).map(([name, one]) => `${nameOf(name)}: ${code(one, inner, name, textCode)}`);
   const inline = parts(0);
   if (inline.length === 0) return isList ? '[]' : '{}';
   const line = `${open}${inline.join(', ')}${close}`;

@@ -11,6 +11,7 @@ import { shownPath } from '../input/shown-path.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { writeWhole } from '../input/whole-file.ts';
 import { maskForStoring, restored } from '../secrets/stored.ts';
+import { digestsOfSecrets, warnOfChangedSecrets, warnOfMissingSecret } from './repro-secrets.ts';
 import type { Pinned } from './repro-fit.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { markedConfigurationOf, markedPlanOf } from './former-plan.ts';
@@ -61,6 +62,7 @@ export function makeRepro(
     seed: result.seed,
     plan: data.plan,
     masks,
+    secrets: digestsOfSecrets(),
     decisions: plan.decisions ?? [],
     resolutions: result.resolutions,
     hash: ended ? result.hash : null,
@@ -92,7 +94,8 @@ export function refOf(repro: Repro, override: string | null): ScenarioRef {
 /** The parts of a repro that a replay uses. */
 export function pinnedOf(repro: Repro): Pinned {
   const marked = { plan: markedPlanOf(repro), configuration: markedConfigurationOf(repro) };
-  const stored = restored(marked, repro.masks);
+  warnOfChangedSecrets(repro);
+  const stored = restored(marked, repro.masks, warnOfMissingSecret);
   const plan = { ...stored.plan, configuration: stored.configuration };
   // The schema has checked it. Extra fields of a scenario's own faults are kept.
   return { plan, decisions: repro.decisions, resolutions: repro.resolutions } as unknown as Pinned;

@@ -34,7 +34,8 @@ export class SecretFinder {
       const key = `${secret.isDivisible} ${secret.text}`;
       if (seen.has(key)) continue;
       seen.add(key);
-      const last = secret.isDivisible ? secret.text.length - PIECE_MIN : 0;
+      const pieceMin = Math.max(PIECE_MIN, secret.pieceMin);
+      const last = secret.isDivisible ? Math.max(0, secret.text.length - pieceMin) : 0;
       for (let from = 0; from <= last; from += 1) this.#add({ secret, from });
     }
   }
@@ -107,7 +108,7 @@ function counts(found: SecretMatch, text: string): boolean {
     return (
       isRandom || piece.length >= RANDOM_PIECE_MIN || !(/[a-z\d]$/i.test(before) || /^[a-z\d]/i.test(behind))
     );
-  if (!secret.isDivisible) return false;
+  if (!secret.isDivisible || piece.length < secret.pieceMin) return false;
   if (piece.length >= (isRandom ? RANDOM_PIECE_MIN : WORDS_PIECE_MIN)) return true;
   const isCutBehind = /^ ?(…|\.\.\.)/.test(behind) || (isRandom && /^(\r?\n|$)/.test(behind));
   const isCutBefore = /(…|\.\.\.) ?$/.test(before) || (isRandom && /(^|\n)$/.test(before));

@@ -1,11 +1,11 @@
-/** The forms in which the secrets of an env file may stand in a text. */
+/** The forms in which a secret may stand in a text. */
 import { Buffer } from 'node:buffer';
 import { parse } from 'dotenv';
 import { defined } from '../../../sim/defined.ts';
-import { secretPartsOf, type SecretPart } from './parts.ts';
+import { isOpaque, secretPartsOf, type SecretPart } from './parts.ts';
 
 export interface SecretForm {
-  /** The real path of its env file. */
+  /** Its source, such as the real path of an env file. */
   readonly file: string;
   readonly name: string;
   /** The part and its encoding, as repro files store them: `password, url`. */
@@ -13,12 +13,19 @@ export interface SecretForm {
   readonly text: string;
   /** Whether a piece of it is secret, too. */
   readonly isDivisible: boolean;
+  /** A shorter piece never counts, not even at a cut. */
+  readonly pieceMin: number;
 }
+
+/** The form of a whole value as it is. */
+export const PLAIN_VALUE = 'value, plain';
 
 type Named = readonly [name: string, parts: readonly SecretPart[]];
 
 /** A shorter piece of base64 may come from any data. */
 const BASE64_MIN = 6;
+/** Fewer bytes of a dump may come from any data. */
+const DUMPED_MIN = 8;
 const entities = new Map([
   ['&', '&amp;'],
   ['<', '&lt;'],
@@ -40,6 +47,18 @@ const escapes: Readonly<Record<string, (text: string) => string>> = {
   html: (text) => text.replace(/[&<>"']/g, (sign) => defined(entities.get(sign), 'it has an entity')),
   sql: (text) => text.replaceAll("'", "''"),
   latin1: (text) => Buffer.from(text).toString('latin1'),
+  compose: (text) => text.replaceAll('$', () => '$$'),
+};
+
+const inHex = (bytes: readonly number[]): string[] => bytes.map((byte) => byte.toString(16).padStart(2, '0'));
+
+/** Binary data is shown in these ways, as in `<Buffer 61 62>`. */
+const dumps: Readonly<Record<string, (bytes: readonly number[]) => string>> = {
+  hex: (bytes) => inHex(bytes).join(''),
+  'upper hex': (bytes) => inHex(bytes).join('').toUpperCase(),
+  'spaced hex': (bytes) => inHex(bytes).join(' '),
+  bytes: (bytes) => bytes.join(','),
+  'spaced bytes': (bytes) => bytes.join(', '),
 };
 
 /** @param content the text of the env file */
@@ -61,17 +80,44 @@ export function formsIn(file: string, content: string): readonly SecretForm[] {
       ];
     });
   return [...secretPartsOf(variables), ...ofOtherLoaders].flatMap(([name, parts]) =>
-    parts.flatMap(({ part, text, isDivisible }) => [
-      ...Object.entries(escapes).map(([how, escape]) => ({
-        file,
-        name,
-        form: `${part}, ${how}`,
-        text: escape(text),
-        isDivisible,
-      })),
-      ...base64Of(text).map(([how, text]) => ({ file, name, form: `${part}, ${how}`, text, isDivisible })),
-    ]),
+    formsOf(file, name, parts),
   );
+}
+
+/** The forms of a value that is secret as a whole. */
+export function formsOfValue(file: string, name: string, text: string): readonly SecretForm[] {
+  return formsOf(file, name, [{ part: 'value', text, isDivisible: true }]);
+}
+
+/** @param least as `pieceMin` of a form */
+export function formsOf(
+  file: string,
+  name: string,
+  parts: readonly SecretPart[],
+  least = 0,
+): readonly SecretForm[] {
+  return parts.flatMap(({ part, text, isDivisible }) => {
+    const formOf = (how: string, text: string, pieceMin = least): SecretForm => ({
+      file,
+      name,
+      form: `${part}, ${how}`,
+      text,
+      isDivisible,
+      pieceMin,
+    });
+    const asBytes = Object.entries(dumps).map(([how, dump]) => {
+      const dumped = dump([...Buffer.from(text)]);
+      return formOf(how, dumped, (Math.max(least, DUMPED_MIN) * dumped.length) / text.length);
+    });
+    return [
+      ...Object.entries(escapes).map(([how, escape]) => formOf(how, escape(text))),
+      ...base64Of(text).map(([how, encoded]) => formOf(how, encoded)),
+      ...(isOpaque(text)
+        ? [formOf('lower case', text.toLowerCase()), formOf('upper case', text.toUpperCase())]
+        : []),
+      ...(text.length >= DUMPED_MIN ? asBytes : []),
+    ];
+  });
 }
 
 /**

@@ -1,11 +1,12 @@
-/** Replaces the secrets of the env files that programs have read by `${NAME}`. */
-import { byCodeUnit } from '../../../core/text/by-code-unit.ts';
+/** Replaces secrets by `${NAME}`. */
 import { isError } from '../../../core/text/realms.ts';
 import { envFilesRead, isLiteral } from '../../../sim/platform/env-files.ts';
 import { shownPath } from '../input/shown-path.ts';
-import { isUnmistakable, lengthOf, SecretFinder, type SecretMatch } from './finder.ts';
-import { formsIn } from './forms.ts';
-import { serviceWords } from './parts.ts';
+import { noteEnvironment } from './environment.ts';
+import { isUnmistakable, lengthOf, type SecretFinder, type SecretMatch } from './finder.ts';
+import { credentialsInField, mayBeHeader, type Credential } from './headers.ts';
+import { literals, noteCredentials, ownFiles } from './literals.ts';
+import { currentFinder } from './sources.ts';
 
 /** Code compares the values of these fields, and a weak password may equal one. */
 const ownFields = new Set(
@@ -13,23 +14,7 @@ const ownFields = new Set(
    switchedOff id past`.split(/\s+/),
 );
 
-let known: { readonly texts: readonly string[]; readonly finder: SecretFinder } | null = null;
 let hasWarned = false;
-
-/** Null: no env file was read. */
-export function currentFinder(): SecretFinder | null {
-  const files = envFilesRead.all;
-  if (files.size === 0) return null;
-  const texts = [...files.values(), ...serviceWords.all.keys()];
-  if (known === null || texts.some((text, i) => text !== known?.texts[i])) {
-    // Threads learn of files in different orders.
-    const forms = [...files]
-      .sort(([a], [b]) => byCodeUnit(a, b))
-      .flatMap(([file, text]) => formsIn(file, text));
-    known = { texts, finder: new SecretFinder(forms) };
-  }
-  return known.finder;
-}
 
 export function maskOf({ name }: { readonly name: string }): string {
   return `\${${name}}`;
@@ -55,18 +40,50 @@ function isOwnField(field: string, text: string): boolean {
 }
 
 /**
- * A copy of a text or of plain data, without secrets. Plans stay as they are, because they run again, and
- * so do the references to scenarios.
+ * A copy of a text or of plain data, without secrets. What runs again stays as it is, such as a plan or the
+ * reference to a scenario. Nothing changes until code of the user was loaded, or a secret is known.
  */
 export function masked<T>(data: T): T {
+  return currentFinder() === null && ownFiles.all.size === 0 ? data : withoutSecrets(data);
+}
+
+/** The same in any command, for a text that is known to be the user's, such as a line of code. */
+export function withoutSecrets<T>(data: T): T {
+  const known = literals.all.size;
+  const credentials: Credential[] = [];
+  const copy = copyOf(data, credentials);
+  noteCredentials(credentials);
+  // A credential that a header has shown may also stand in a log line of the same run.
+  return literals.all.size > known ? copyOf(data, []) : copy;
+}
+
+/** For an error in the definition of a scenario, which a test runner or `init` prints before any run. */
+export function maskedBeforeRun(message: string): string {
+  noteEnvironment();
+  return withoutSecrets(message);
+}
+
+/** @param credentials collects those that headers have */
+function copyOf<T>(data: T, credentials: Credential[]): T {
   const finder = currentFinder();
-  if (finder === null) return data;
+  const withoutKnown = (text: string, field = ''): string =>
+    finder === null ? text : withMasks(text, secretsInField(finder, field, text));
+  const inText = (text: string, field = ''): string => {
+    const rest = withoutKnown(text, field);
+    const found = credentialsInField(field, rest);
+    credentials.push(...found);
+    return found.reduceRight(
+      (all, one) => all.slice(0, one.at) + maskOf(one) + all.slice(one.at + one.text.length),
+      rest,
+    );
+  };
   // Reports compare objects by identity, and the same text stands in many places.
   const copies = new Map<unknown, unknown>();
-  const inText = (text: string): string => withMasks(text, finder.findIn(text));
   const copy = (value: unknown, field: string): unknown => {
-    if (typeof value === 'string' && isOwnField(field, value))
-      return withMasks(value, secretsInField(finder, field, value));
+    // A script that we have written builds its headers, and has no credential in them.
+    if (typeof value === 'string' && field === 'script') return withoutKnown(value);
+    if (typeof value === 'string' && (isOwnField(field, value) || mayBeHeader.test(field)))
+      return inText(value, field);
     if (typeof value !== 'string' && !isMaskable(value, field)) return value;
     if (!copies.has(value)) {
       // Data may contain itself.
@@ -76,13 +93,21 @@ export function masked<T>(data: T): T {
     return copies.get(value);
   };
   const copyOfObject = (value: object, field: string): unknown => {
-    if (Array.isArray(value)) return value.map((one) => copy(one, field));
+    if (Array.isArray(value)) return value.map((one, i) => copy(one, fieldAt(value, i, field)));
     if (value instanceof Map) return new Map(copy([...value], field) as [unknown, unknown][]);
     if (value instanceof Set) return new Set(copy([...value], field) as unknown[]);
     const keyOf = (key: string): string => (/^[a-z]+([A-Z][a-z]+)*$/.test(key) ? key : inText(key));
     return Object.fromEntries(Object.entries(value).map(([key, one]) => [keyOf(key), copy(one, key)]));
   };
   return copy(data, '') as T;
+}
+
+/** The name of an item of a list. A header may be a pair, as in `['cookie', 'a=b']`. */
+export function fieldAt(list: readonly unknown[], index: number, field: string): string {
+  const [name] = list;
+  return list.length === 2 && index === 1 && typeof name === 'string' && mayBeHeader.test(name)
+    ? name
+    : field;
 }
 
 function isMaskable(value: unknown, field: string): boolean {
@@ -93,8 +118,10 @@ function isMaskable(value: unknown, field: string): boolean {
 
 /** Changes the error itself, so that it keeps its class and its code. */
 export function maskedError(error: unknown): unknown {
-  if (!isError(error) || currentFinder() === null) return error;
-  return Object.assign(error, masked({ ...error, message: error.message, stack: error.stack }));
+  if (!isError(error)) return error;
+  const own = { ...error, message: error.message, stack: error.stack };
+  const copy = masked(own);
+  return copy === own ? error : Object.assign(error, copy);
 }
 
 /** The warning that env files were read. Null if none was, and after it has been taken once. */

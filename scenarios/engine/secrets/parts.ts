@@ -1,4 +1,4 @@
-/** Finds the secret parts of the variables in an env file. */
+/** Finds the secret parts of the variables of an env file or of the environment. */
 import { percentDecoded } from '../../../core/text/plain-data.ts';
 import { defined } from '../../../sim/defined.ts';
 import { SharedMap } from '../../../sim/platform/shared-map.ts';
@@ -16,6 +16,7 @@ export interface SecretPart {
 /** Shorter values stand in every report by chance. */
 const SECRET_MIN = 4;
 const WORD_MIN = 6;
+const OPAQUE_MIN = { mixed: 7, other: 16 };
 const usualWord =
   /^(localhost|password|secret|default|example|testing|development|production|changeme|disabled|undefined)$/i;
 /** The value comes from another file, or from the shell. */
@@ -51,6 +52,13 @@ export function secretPartsOf(
 /** Words as people write them: without digits, without capitals inside, and not too long. */
 export function isPlainWords(text: string): boolean {
   return !/\d|[A-Za-z][A-Z]|[a-z]{15}/.test(text);
+}
+
+/** Whether a text stands nowhere by chance: no word, no name such as `client-12`, and no number. */
+export function isOpaque(text: string): boolean {
+  if (/^[\d.:-]*$/.test(text)) return false;
+  const isMixed = /\d[a-z]|[a-z]\d/i.test(text);
+  return !isPlainWords(text) && text.length >= (isMixed ? OPAQUE_MIN.mixed : OPAQUE_MIN.other);
 }
 
 function publicWordsOf(name: string, value: string): readonly string[] {

@@ -57,3 +57,12 @@ export function looksRandom(word: string): boolean {
     (word.length >= 32 && [/\d/, /[a-z]/, /[A-Z]/].every((kind) => kind.test(word)))
   );
 }
+
+/** `X_API_KEY` for `x-api-key`. */
+export function variableName(field: string): string {
+  return (field || 'secret')
+    .replace(/([a-z])([A-Z])/g, '$1_$2')
+    .replace(/\W+/g, '_')
+    .replace(/^_(?=[a-z])/i, '')
+    .toUpperCase();
+}

@@ -6,6 +6,7 @@ import { slashed } from '../../../sim/platform/real-paths.ts';
 import { sourceLineOf } from '../../../sim/platform/source-lines.ts';
 import type { CodePlace } from '../../../reports/result/places.ts';
 import { shownPath } from '../input/shown-path.ts';
+import { withoutSecrets } from '../secrets/mask.ts';
 
 interface Found {
   readonly path: string;
@@ -51,10 +52,10 @@ export class SourceFiles {
     return file === found.path ? place : `${slashed(relative(this.#folders[0], file))}:${line}`;
   }
 
-  /** The text of the line, without its line break. Null: it is not known. */
+  /** The text of the line for a report, without secrets and its line break. Null: it is not known. */
   textAt(place: string): string | null {
     const found = this.#read(place);
-    return found?.line == null ? null : (found.lines[found.line - 1] ?? null);
+    return found?.line == null ? null : withoutSecrets(found.lines[found.line - 1] ?? null);
   }
 
   /** The name of the file in every checkout, and its lines up to this one. Null lines: it is a file alone. */

@@ -3,7 +3,9 @@
  * must not write them into the scenario. While the project is read, a placeholder called a *mark* stands for
  * each of them. In the end, each mark becomes `${NAME}`.
  */
-import { posix } from 'node:path';
+import { posix, resolve } from 'node:path';
+import { slashed } from '../../../sim/platform/real-paths.ts';
+import { noteIfSecret } from '../../engine/secrets/sources.ts';
 import type { VariableSource } from '../project/compose.ts';
 import { merged, readEnvFile, variablesIn, type Grammar, type Variables } from '../project/env-files.ts';
 import { literally } from '../project/env-quoting.ts';
@@ -38,6 +40,7 @@ export class ComposeVariables implements VariableSource {
       folders.flatMap((at) => names.map((name) => posix.join(at, name))).filter((path) => project.has(path));
     const [dotEnv] = existing(['.env']);
     const examples = dotEnv === undefined ? existing(exampleFiles) : [];
+    if (dotEnv !== undefined) noteIfSecret(slashed(resolve(project.root, dotEnv)));
     this.#project = project;
     this.#dotEnv = dotEnv;
     this.#values = dotEnv === undefined ? new Map() : variablesIn(dotEnv, project.read(dotEnv), 'compose');

@@ -1,15 +1,20 @@
 /** The scenario file that `init raft` writes. A comment marks each value that is only a guess. */
 import { createHash } from 'node:crypto';
-import { posix } from 'node:path';
+import { posix, resolve } from 'node:path';
 import { oneLine } from '../../../reports/words/visible-text.ts';
 import { withLf } from '../../../sim/platform/line-ends.ts';
+import { withoutSecrets } from '../../engine/secrets/mask.ts';
+import { expressionOf } from '../../engine/secrets/references.ts';
+import { currentFinder } from '../../engine/secrets/sources.ts';
 import type { RaftReplica } from '../own-raft/options.ts';
-import { fields, indented, key, list, object, quote } from '../project/literals.ts';
+import { indented, key, list, object, quote } from '../project/literals.ts';
 import type { BuiltInServer, HostNames } from './contract.ts';
 import { gapsOf, isTimeMeasured } from './conclusions.ts';
 import { hasClients, keepsState, type Measured } from './measure.ts';
 
 type PathOf = (file: string) => string;
+/** Writes a text as code, which reads each secret from its source. */
+type TextCode = (text: string) => string;
 
 const COMMENT_MAX = 500;
 
@@ -30,10 +35,16 @@ export function scenarioText(measured: Measured, folder: string): string {
     interpolateFrom,
   } = options;
   const pathOf: PathOf = (file) => posix.relative(folder, file).replace(/^(?!\.\.(\/|$))/, './');
+  let hasSecrets = false;
+  const textCode: TextCode = (text) => {
+    const found = currentFinder()?.findIn(text) ?? [];
+    hasSecrets ||= found.length > 0;
+    return expressionOf(text, found, resolve(options.from, folder), quote);
+  };
   const hosts = (name: string, all: Measured['options']['services']): string[] => [
     `${name}: {`,
     ...Object.entries(all).map(([host, one]) =>
-      indented(`${key(host)}: ${'server' in one ? serverText(one) : programText(one, pathOf)},`),
+      indented(`${key(host)}: ${'server' in one ? serverText(one) : programText(one, pathOf, textCode)},`),
     ),
     '},',
   ];
@@ -54,8 +65,8 @@ export function scenarioText(measured: Measured, folder: string): string {
       `interpolateFrom: ${list(interpolateFrom.map(pathOf).map(quote))}, // \${NAME} and files of variables work as in Compose`,
     'sharedLocalhost: true, // localhost:PORT reaches the host that listens on PORT',
     via !== undefined && `via: ${quote(via)}, // clients send their requests to this host`,
-    write !== undefined && `write: ${quote(write)},`,
-    read !== undefined && `read: ${quote(read)},`,
+    write !== undefined && `write: ${textCode(write)},`,
+    read !== undefined && `read: ${textCode(read)},`,
     client !== undefined && `client: ${quote(pathOf(client))},`,
     `electionMs: ${electionMs}, // ${isTimeMeasured(measured) ? '' : 'a guess: set your election timeout; '}faults and timeouts are multiples of this`,
     startMs !== undefined && `startMs: ${startMs}, // the time until the replicas work`,
@@ -68,23 +79,26 @@ export function scenarioText(measured: Measured, folder: string): string {
     ...stubOf(measured),
   ].filter((line) => line !== false);
   const servers = new Set(Object.values(services).flatMap((one) => ('server' in one ? one.server : [])));
-  const imports = `import { ${['raftScenario', ...servers].sort().join(', ')} } from 'stormglass';`;
+  const names = ['raftScenario', ...servers, ...(hasSecrets ? ['secretValue'] : [])];
+  const imports = `import { ${names.sort().join(', ')} } from 'stormglass';`;
   const body = `${imports}\n\nexport default raftScenario({\n${indented(lines.join('\n'))}\n});\n`;
   return headOf(body) + body;
 }
 
-function programText(program: RaftReplica, pathOf: PathOf): string {
+function programText(program: RaftReplica, pathOf: PathOf, textCode: TextCode): string {
   const { run, args = [], env = {}, envFiles = [], addons = [], modules = {}, port } = program;
   const { goBuild, goFolder, joinsAfterMs } = program;
-  const named = (name: string, values: { readonly [name: string]: string }): string[] =>
-    Object.keys(values).length === 0 ? [] : fields([[name, values]]);
+  const named = (name: string, values: { readonly [name: string]: string }, code = quote): string[] => {
+    const pairs = Object.entries(values).map(([own, text]) => `${key(own)}: ${code(text)}`);
+    return pairs.length === 0 ? [] : [`${name}: ${object(pairs)}`];
+  };
   const moved = (name: string): string => (name.startsWith('.') ? pathOf(name) : name);
   return object([
     `run: ${quote(pathOf(run))}`,
     ...(goBuild === undefined ? [] : [`goBuild: ${list(goBuild.map(quote))}`]),
     ...(goFolder === undefined ? [] : [`goFolder: ${quote(pathOf(goFolder))}`]),
-    ...listed('args', args),
-    ...named('env', env),
+    ...listed('args', args, textCode),
+    ...named('env', env, textCode),
     ...listed('envFiles', envFiles.map(pathOf)),
     ...nameFields(program),
     ...listed('addons', addons),
@@ -106,8 +120,8 @@ function nameFields({ aliases = [], addresses = [] }: HostNames): string[] {
   return [...listed('aliases', aliases), ...listed('addresses', addresses)];
 }
 
-function listed(name: string, texts: readonly string[]): string[] {
-  return texts.length === 0 ? [] : [`${name}: ${list(texts.map(quote))}`];
+function listed(name: string, texts: readonly string[], code = quote): string[] {
+  return texts.length === 0 ? [] : [`${name}: ${list(texts.map(code))}`];
 }
 
 function crashesText({ clients }: Measured): string {
@@ -122,7 +136,7 @@ function crashesText({ clients }: Measured): string {
 function stubOf(measured: Measured): readonly string[] {
   const gaps = gapsOf(measured);
   if (gaps.length === 0) return [];
-  const comment = (text: string): string => indented(`// ${oneLine(text, COMMENT_MAX)}`);
+  const comment = (text: string): string => indented(`// ${oneLine(withoutSecrets(text), COMMENT_MAX)}`);
   return [
     '// Return each message with the names of the Raft paper, so that its rules can be checked:',
     '//   { term, candidateId, lastLogIndex, lastLogTerm }, and its reply { term, voteGranted };',

@@ -3,6 +3,7 @@
  * file, the arguments and the variables of each. It runs nothing.
  */
 import { InputError } from '../../engine/input/input-error.ts';
+import { maskedBeforeRun } from '../../engine/secrets/mask.ts';
 import type { RaftReplica } from '../own-raft/options.ts';
 import { merged, type Variables } from '../project/env-files.ts';
 import { manifestOrNone } from '../project/manifest.ts';
@@ -62,7 +63,7 @@ export function clusterOfLines(project: Project, lines: readonly string[]): Clus
     if (own.length === 0)
       throw new InputError(
         'NO_ENTRY_FILE',
-        `--node ${JSON.stringify(line)} starts no file of this project with ${isInGo ? 'go run or ' : ''}Node.`,
+        `--node ${JSON.stringify(maskedBeforeRun(line))} starts no file of this project with ${isInGo ? 'go run or ' : ''}Node.`,
         [isInGo ? goExample : nodeExample],
       );
     return lines.length === 1 ? own : own.slice(-1);

@@ -3,6 +3,7 @@ import { inspect } from 'node:util';
 import type { Fault, Nemesis } from '../../../sim/faults/faults.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import { maskedBeforeRun } from '../../engine/secrets/mask.ts';
 import type { ReadMessage } from '../messages/translation.ts';
 import type { Service, ServicesOptions } from '../services/services.ts';
 
@@ -93,7 +94,7 @@ export const LENGTH = 60;
 const HOUR_MS = 3_600_000;
 
 export function refuse(what: string, next: string): never {
-  throw new ScenarioError(`raftScenario(): ${what}.`, next);
+  throw new ScenarioError(maskedBeforeRun(`raftScenario(): ${what}.`), next);
 }
 
 /** @throws ScenarioError */

@@ -2,8 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parse } from 'dotenv';
+import { slashed } from '../../../sim/platform/real-paths.ts';
 import { decodeText } from '../../engine/input/decode-text.ts';
 import { InputError } from '../../engine/input/input-error.ts';
+import { noteIfSecret } from '../../engine/secrets/sources.ts';
 import { interpolate, NO_VALUE, variablesIn } from '../project/env-files.ts';
 import type { Environment, Service } from '../services/services.ts';
 import { refuse, type RaftReplica } from './options.ts';
@@ -43,7 +45,9 @@ export function withVariables(
 
 function bytesOf(from: string, file: string, option: string): Buffer {
   try {
-    return readFileSync(resolve(from, file));
+    const bytes = readFileSync(resolve(from, file));
+    noteIfSecret(slashed(resolve(from, file)), decodeText(bytes));
+    return bytes;
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     return refuse(

@@ -10,12 +10,12 @@ import { deserialize, serialize } from 'node:v8';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { cacheFolder } from '../../../sim/programs/index.ts';
 import { ownWork } from '../../../sim/heartbeat.ts';
-import { envFilesRead } from '../../../sim/platform/env-files.ts';
 import { withLock } from '../../../sim/platform/once.ts';
 import { realFolder } from '../../../sim/platform/real-paths.ts';
 import { isUnchanged, unrecorded, type Read } from '../../../sim/platform/real-reads.ts';
 import { packageUrl } from '../../engine/input/source-place.ts';
 import { asideOf, checkWritable, makeFolders, remove } from '../../engine/input/whole-file.ts';
+import { hasTakenSecrets } from '../../engine/secrets/sources.ts';
 import { sharedEntries } from '../../../sim/platform/shared-entries.ts';
 
 export interface Entry {
@@ -91,8 +91,8 @@ function keep(file: string, kept: Kept<unknown>, mayStore: boolean): void {
   try {
     const bytes = gzipSync(serialize(kept), { level: 1 });
     sharedEntries.set(file, bytes);
-    // The secrets of an env file must not reach the disk.
-    if (!mayStore || envFilesRead.all.size > 0) return;
+    // Real secrets must not reach the disk.
+    if (!mayStore || hasTakenSecrets()) return;
     writeFileSync(aside, bytes, { mode: 0o600 });
     renameSync(aside, file);
   } catch {

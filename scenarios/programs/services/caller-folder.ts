@@ -13,6 +13,12 @@ import { ScenarioError } from '../../engine/input/scenario-error.ts';
  *   file
  */
 export function callerFolder(called: (...args: never[]) => unknown): string {
+  const file = callerFile(called);
+  return file === null ? process.cwd() : dirname(file);
+}
+
+/** Null if the caller is not a file. */
+export function callerFile(called: (...args: never[]) => unknown): string | null {
   const { prepareStackTrace, stackTraceLimit } = Error;
   const holder: { stack?: string | null } = {};
   try {
@@ -21,8 +27,9 @@ export function callerFolder(called: (...args: never[]) => unknown): string {
     Error.captureStackTrace(holder, called);
     // Read it here: V8 formats the stack on the first read.
     const file = holder.stack;
-    if (typeof file !== 'string') return process.cwd();
-    return folderOf(file);
+    if (typeof file !== 'string') return null;
+    const path = file.startsWith('file:') ? fileURLToPath(file) : file;
+    return isAbsolute(path) ? path : null;
   } finally {
     Error.prepareStackTrace = prepareStackTrace!;
     Error.stackTraceLimit = stackTraceLimit;
@@ -38,10 +45,4 @@ export function fileOfCaller(called: (...args: never[]) => unknown, path: string
     `${name}(): there is no file ${file}.`,
     `Write its path relative to the file that calls ${name}().`,
   );
-}
-
-/** The folder of a file, given as a path or as `import.meta.url`. */
-function folderOf(file: string): string {
-  const path = file.startsWith('file:') ? fileURLToPath(file) : file;
-  return isAbsolute(path) ? dirname(path) : process.cwd();
 }

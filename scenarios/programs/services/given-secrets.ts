@@ -1,4 +1,4 @@
-/** A scenario may load an env file itself, and pass its values to programs that never read it. */
+/** A scenario may pass the values of an env file or of its environment to programs. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'dotenv';
@@ -6,11 +6,13 @@ import type { Program } from '../../../sim/programs/index.ts';
 import { isEnvFile, noteEnvFile, readEnvText } from '../../../sim/platform/env-files.ts';
 import { realFolder, slashed } from '../../../sim/platform/real-paths.ts';
 import { unrecorded } from '../../../sim/platform/real-reads.ts';
+import { noteGivenVariables } from '../../engine/secrets/environment.ts';
 import { formsIn, type SecretForm } from '../../engine/secrets/forms.ts';
 import { isPlainWords } from '../../engine/secrets/parts.ts';
 
 /**
- * Notes each env file in the current folder from which these programs get a secret in `env` or `argv`.
+ * Notes each environment variable, and each env file in the current folder, from which these programs get a
+ * secret in `env` or `argv`.
  * @returns whether there is one
  */
 export function noteGivenSecrets(programs: readonly Pick<Program, 'env' | 'argv'>[]): boolean {
@@ -23,7 +25,7 @@ export function noteGivenSecrets(programs: readonly Pick<Program, 'env' | 'argv'
   // No run depends on this list, and each new file in the folder would empty the cache of runs.
   const files = unrecorded(envFilesHere).filter(([file, content]) => formsIn(file, content).some(isGiven));
   for (const [file, content] of files) noteEnvFile(file, content);
-  return files.length > 0;
+  return noteGivenVariables(programs) || files.length > 0;
 }
 
 /** The variables of the env files in the current folder. */

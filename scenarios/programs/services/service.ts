@@ -7,6 +7,7 @@ import { findFrom, takeAsSpelled, ZONE_ADVICE, zoneNamed } from '../../../sim/pr
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
+import { maskedBeforeRun } from '../../engine/secrets/mask.ts';
 import { addonsOf, standInsOf } from './module-options.ts';
 
 /** A program and its settings. */
@@ -114,7 +115,7 @@ export const stopSignals = ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP', 'SIGUSR1',
 export const EXAMPLE = "Write services({ shop: './shop.ts' }).";
 
 export function refuse(what: string, next: string): never {
-  throw new ScenarioError(`services(): ${what}.`, next);
+  throw new ScenarioError(maskedBeforeRun(`services(): ${what}.`), next);
 }
 
 export function checkService(name: string, given: string | Service): Service {

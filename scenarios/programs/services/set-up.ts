@@ -1,8 +1,8 @@
 /**
  * The set-up of a system: jobs, such as migrations, that run once before all seeds. They run in a process of
  * their own (`../set-up/`), whose reads no cache of this thread can hide. Runs always start from the bytes
- * that it returns, so a cached and a fresh set-up give the same hash. A set-up that got the values of an env
- * file stays in memory.
+ * that it returns, so a cached and a fresh set-up give the same hash. A set-up that may have got a real
+ * secret stays in memory.
  */
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -31,7 +31,7 @@ export interface SetUpOrder {
   /** The built-in servers. `kind` names their program, and `service` stands for all its replicas. */
   readonly servers: readonly (PlainProgram & { readonly kind: string; readonly service: string })[];
   readonly jobs: readonly Job[];
-  /** Whether their settings hold a secret of an env file. */
+  /** Whether their settings hold a secret of an env file or of the environment. */
   readonly hasSecrets: boolean;
 }
 

@@ -1,13 +1,14 @@
 /** Finds the credentials in a race's requests. Reports mask them, but a generated test has to keep them. */
 import { masked } from '../../../engine/secrets/mask.ts';
 import { isPlainWords } from '../../../engine/secrets/parts.ts';
-import { credentialsIn, variableName } from '../../recorded/credentials.ts';
+import { variableName } from '../../../engine/secrets/signs.ts';
+import { credentialsIn } from '../../recorded/credentials.ts';
 import { loginsIn } from '../../recorded/logins.ts';
 import { DISTINCT_LENGTH } from '../../recorded/secrets.ts';
 import type { Field } from '../../../programs/services/journeys/fields.ts';
 import type { Request } from '../plan/trial.ts';
 
-/** A value of an env file gets the name of its variable later. */
+/** A known secret gets the name of its variable later. */
 function secretsOf({ http }: Request): readonly Field[] {
   if (http === undefined) return [];
   const response = { target: '', headers: [], body: '' };

@@ -6,7 +6,7 @@ import { isSecret, looksRandom } from '../../../engine/secrets/signs.ts';
 import { isAddress, local, urlParts } from './addresses.ts';
 import type { Container } from '../../../programs/project/compose.ts';
 import type { Variables } from '../../../programs/project/env-files.ts';
-import { madeUp, madeUpAccount, madeUpKey } from './made-up.ts';
+import { madeUp, madeUpAccount, madeUpKey } from '../../../engine/secrets/made-up.ts';
 import { schemeOf, serverOfUrl, serverOfVariable, signsOf } from '../server-kinds.ts';
 
 interface Form {

@@ -1,7 +1,7 @@
 /** Replaces whatever looks like a key or a password by a made-up value. */
 import { percentDecoded } from '../../../../core/text/plain-data.ts';
 import { isSecret, looksRandom, pair } from '../../../engine/secrets/signs.ts';
-import { madeUp, madeUpAccount, madeUpKey } from './made-up.ts';
+import { madeUp, madeUpAccount, madeUpKey } from '../../../engine/secrets/made-up.ts';
 
 const placeholder = /^(|[*.x?-]+|<.*>|\[.*\])$/i;
 /** A shorter secret would also match by chance. */

@@ -3,7 +3,7 @@ import { LISTENED_ON_PORT } from '../../../../sim/programs/index.ts';
 import { isSecretName } from '../../../engine/secrets/signs.ts';
 import { hostVariable, isAddress } from '../environment/addresses.ts';
 import { forms, switchForm } from '../environment/forms.ts';
-import { madeUp, madeUpAccount, madeUpKey } from '../environment/made-up.ts';
+import { madeUp, madeUpAccount, madeUpKey } from '../../../engine/secrets/made-up.ts';
 import type { Reading } from '../read-app.ts';
 import { serverOfVariable } from '../server-kinds.ts';
 import { complaintOf, databasesOf, obstacleOf, type Tried } from './tried.ts';

@@ -10,6 +10,7 @@ import type { System } from '../../../engine/author/scenario.ts';
 import type { OwnFunctions } from './callee.ts';
 import { clientOf } from './client.ts';
 import { EXPORTS_PORT } from './exports.ts';
+import { noteGivenSecrets } from '../given-secrets.ts';
 import type { Hosts, NamedService } from '../hosts.ts';
 import { knowing } from '../hosts.ts';
 import { addonsOf, standInsOf } from '../module-options.ts';
@@ -56,6 +57,7 @@ export function clientsOf(
   const exporting = all
     .filter(({ exports }) => exports === true)
     .flatMap(({ name }) => [name, ...names.get(name)!.map((host) => programs[host]!.name)]);
+  noteGivenSecrets([{ env: environmentOf(given, 1), argv: [] }]);
   const code = file === null ? { entry: resolve(from, 'client'), entryModule: EMPTY } : { entry: file };
   const common = {
     ...code,

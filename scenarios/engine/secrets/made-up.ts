@@ -1,6 +1,6 @@
 /** Fake keys and passwords for generated scenarios. They pass the usual checks, and are never random. */
 import { checkPrimeSync, createHash, createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
-import { keyPrefix } from '../../../engine/secrets/signs.ts';
+import { keyPrefix } from './signs.ts';
 
 const usualLength = 32;
 
