@@ -128,7 +128,7 @@ function options(): string {
   return page('Options', 'the comments of the exported types', [
     'Your editor shows the same texts. A name that ends in `Ms` is in milliseconds, and one that ends in `Us` in microseconds. The options of faults have [their own page](faults.md).',
     '## The configuration file',
-    'The command line reads the default export of `stormglass.config.mjs` in the current folder. The file may also end in `.js`, `.cjs` or `.ts`.',
+    'The command line reads the default export of `stormglass.config.mjs` in the current folder, or in the nearest one above it. The file may also end in `.js`, `.cjs` or `.ts`.',
     list(Object.entries(configuration).map(([name, text]) => `\`${name}\`: ${text}`)),
     ...Object.entries(withOptions).flatMap(([topic, names]) => [`## ${topic}`, ...names.flatMap(blocksOf)]),
   ]);
