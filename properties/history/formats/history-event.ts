@@ -33,6 +33,8 @@ export const formatTitles: { readonly [F in HistoryFormat]: string } = {
 export interface HistoryLayout {
   /** The documents of JSON Lines are the elements of one array. */
   readonly isArray: boolean;
+  /** Set if its events mean what Jepsen's do: in EDN that is not ours, in a log, or in Jepsen's JSON. */
+  readonly isJepsens?: true;
   /** Values were taken apart as `[key value]`. */
   readonly keyed: boolean;
   /** Values were taken apart as `[version value]`, inside `[key value]` if there are both. */
@@ -79,7 +81,12 @@ export type HistoryEvent =
       readonly process: number;
       /** The response; `undefined` if there was none. */
       readonly value: unknown;
-      /** With the option `strictCas`: that option has decided how this cas ends. @internal */
+      /**
+       * Replaces the request of the invocation, on the same key. In Jepsen's histories an operation has the
+       * value of its `:ok`, which may differ from the one that it was invoked with.
+       */
+      readonly op?: unknown;
+      /** The option `strictCas` has decided how this cas ends. @internal */
       readonly isFailedCas?: true;
       readonly at: number;
       readonly us?: number;

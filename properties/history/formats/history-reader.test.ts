@@ -120,7 +120,7 @@ describe('Jepsen EDN', () => {
       [0, { f: 'write', ...on, value: 3 }, '1–2', 'ok', { version: 1 }],
       [0, { f: 'read', ...on }, '3–4', 'ok', { version: 1, value: 3 }],
       [0, { f: 'cas', ...on, from: 3, to: 4 }, '5–6', 'ok', { version: 2 }],
-      [0, { f: 'cas', ...on, from: 3, to: 4 }, '7–8', 'ok', false],
+      [0, { f: 'cas', ...on, from: 3, to: 4 }, '7–8', 'fail', undefined],
     ];
     expect(short(versioned)).toEqual(expected);
     expect(short(versioned.replace(/\[7 (.*?)\]\}/g, '$1}'))).toEqual(
@@ -199,7 +199,7 @@ describe("Jepsen's log lines", () => {
       ' :valid? false}',
     ].join('\n');
     expect(short(text)).toEqual([
-      [0, { f: 'cas', from: 1, to: 2 }, '1–2', 'ok', false],
+      [0, { f: 'cas', from: 1, to: 2 }, '1–2', 'fail', undefined],
       [1, { f: 'read' }, '3–4', 'fail', undefined],
       [0, { f: 'write', value: 4 }, '5–Infinity', 'info', undefined],
     ]);

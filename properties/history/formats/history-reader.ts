@@ -13,6 +13,7 @@ import { HistoryError, type TextPlace } from './history-error.ts';
 import { readEdnHeader } from './edn/edn-header.ts';
 import type { FirstValue, HistoryEvent, HistoryFormat, HistoryLayout, SaidEvent } from './history-event.ts';
 import { isJepsenLog, isJepsenText, JepsenLines } from './jepsen-log.ts';
+import { JepsenJson, type Cutter } from './jepsen-json.ts';
 import { JsonArray } from './json-array.ts';
 import { readJsonElement, readJsonLine, type JsonLine } from './json-lines.ts';
 import { historyLimits, type HistoryLimits } from './limits.ts';
@@ -33,9 +34,15 @@ export interface HistoryReadOptions {
   readonly keyed?: boolean;
   /**
    * Whether a cas that ends `fail` without an error has found another value. Otherwise it proves nothing, as
-   * in Jepsen. `by-format`: only in JSON, and in the EDN that this package writes. Default: yes.
+   * in Jepsen. The default is `by-format`: only in the JSON Lines and the EDN of this package.
    */
   readonly strictCas?: boolean | 'by-format';
+  /**
+   * Whether the model takes a number in Jepsen's `:ok` of this operation of a lock as its response.
+   * Otherwise the `:ok` only means that it was done. Default: yes.
+   * @internal
+   */
+  readonly hasToken?: (f: string) => boolean;
   /** Has no effect: the order of the file is decisive, not the times in it. */
   readonly ignoreTimes?: boolean;
   readonly limits?: Partial<HistoryLimits>;
@@ -75,6 +82,7 @@ export class HistoryReader {
   #initial: FirstValue | null = null;
   #isArray = false;
   #hasEdnHeader = false;
+  #json: { readonly isJepsens: boolean } | null = null;
   #began = false;
   /** The position after the text that was read, for error messages. */
   #line = 1;
@@ -90,13 +98,21 @@ export class HistoryReader {
     this.#limits = { ...historyLimits, ...options.limits };
     this.#format = options.format ?? null;
     this.#shape = options.keyed === undefined ? {} : { keyed: options.keyed };
-    this.#pairs = new EventPairs(this.#limits, () => this.#failedCas());
+    this.#pairs = new EventPairs(this.#limits, {
+      failedCas: () => this.#failedCas(),
+      isJepsens: () => this.#isJepsens,
+      hasToken: options.hasToken ?? (() => true),
+    });
   }
 
   /** Whether a cas that ends `fail` without an error has found another value. @internal */
   get isCasStrict(): boolean {
-    const { strictCas = true } = this.#options;
-    return strictCas === 'by-format' ? this.#format === 'json-lines' || this.#hasEdnHeader : strictCas;
+    const { strictCas = 'by-format' } = this.#options;
+    return strictCas === 'by-format' ? !this.#isJepsens : strictCas;
+  }
+
+  get #isJepsens(): boolean {
+    return this.#json?.isJepsens ?? !this.#hasEdnHeader;
   }
 
   #failedCas(): Ending {
@@ -113,7 +129,7 @@ export class HistoryReader {
 
   /** How the history is laid out, as far as it has been read. */
   get layout(): HistoryLayout {
-    return { isArray: this.#isArray, ...this.#pairs.unwrapped };
+    return { isArray: this.#isArray, ...(this.#isJepsens && { isJepsens: true }), ...this.#pairs.unwrapped };
   }
 
   /**
@@ -329,11 +345,16 @@ export class HistoryReader {
     };
     const limits = this.#limits;
     this.#isArray = this.#head.trimStart().startsWith('[');
-    return this.#isArray
-      ? decoderOf(new JsonArray(limits), (element) => said(readJsonElement(element, limits), element.place))
-      : decoderOf(new TextLines(limits), (line) =>
-          said(readJsonLine(line, limits), { line: line.line, column: 1 }),
-        );
+    if (this.#isArray) {
+      const elements = new JepsenJson(new JsonArray(limits), true);
+      this.#json = elements;
+      return decoderOf(elements, (one) => said(readJsonElement(one, limits, elements.isJepsens), one.place));
+    }
+    const lines = new JepsenJson(new TextLines(limits), false);
+    this.#json = lines;
+    return decoderOf(lines, (one) =>
+      said(readJsonLine(one, limits, lines.isJepsens), { line: one.line, column: 1 }),
+    );
   }
 
   #ednDecoder(): Decoder {
@@ -359,10 +380,7 @@ export class HistoryReader {
  * Splits a chunk, then reads each part. If splitting fails in the middle of a chunk, the parts before it are
  * read first.
  */
-function decoderOf<Part>(
-  cutter: { push(text: string): Iterable<Part>; end(): Iterable<Part> },
-  read: (part: Part) => Said | null,
-): Decoder {
+function decoderOf<Part>(cutter: Cutter<Part>, read: (part: Part) => Said | null): Decoder {
   const all = (parts: Iterable<Part>): Said[] => {
     const events: Said[] = [];
     for (const part of parts) {

@@ -7,14 +7,13 @@
  *   `{"type":"ok","process":0}`. `type` is `invoke`, `ok`, `fail` or `info` (unknown). The other fields of an
  *   invocation, with `f`, are the request. The `value` of an end is the answer. Optional: `timeUs`
  *   (microseconds) and `id` (ascending; an end may repeat it). If the request consists of `f` and `value`
- *   only, they mean the same as in Jepsen's histories, many of which are stored as JSON: a cas of `[1, 2]` is
- *   one from 1 to 2;
+ *   only, they mean the same as in Jepsen's histories: a cas of `[1, 2]` is one from 1 to 2;
  * - or whole operations, in any order:
  *   `{"id":0,"process":0,"op":{"f":"read"},"invokedAt":1,"completedAt":4,"outcome":"ok","value":3}`, with the
  *   fields of `Operation`. Without `completedAt`, the operation never completed (`info`).
  *
- * The same documents may be the elements of one array, as `JSON.stringify(events)` and Jepsen's
- * `history.json` write them.
+ * The same documents may be the elements of one array. Jepsen's own JSON has the same fields, and means what
+ * its EDN means (`jepsen-json.ts`).
  *
  * A file contains events or operations, not both. Numbers are doubles. An integer beyond 2^53 is refused,
  * because different ones could become equal. A decimal that would lose digits becomes a text.
@@ -23,6 +22,7 @@ import type { Operation } from '../history.ts';
 import { hasLongNumber, parseWithAllDigits } from './exact-numbers.ts';
 import { cutAdvice, HistoryError, quoted } from './history-error.ts';
 import { eventTypes, type EventType, type FirstValue, type SaidEvent } from './history-event.ts';
+import { isOfNemesis } from './jepsen-json.ts';
 import { placeIn } from './json-array.ts';
 import type { JsonElement } from './json-splitter.ts';
 import type { HistoryLimits } from './limits.ts';
@@ -43,9 +43,12 @@ type Bad = (what: string, next: string, code?: 'TIME_GOES_BACK') => HistoryError
 
 const outcomes: readonly unknown[] = ['ok', 'fail', 'info'];
 
-/** @throws HistoryError BAD_JSON, CUT_HISTORY, MIXED_FORMATS, NESTED_TOO_DEEP, BAD_EVENT */
-export function readJsonLine(line: TextLine, limits: HistoryLimits): JsonLine {
-  if (isOfNemesis(line.text)) return { says: 'event', event: faultIn(line) };
+/**
+ * @param isJepsens whether the history is Jepsen's JSON
+ * @throws HistoryError BAD_JSON, CUT_HISTORY, MIXED_FORMATS, NESTED_TOO_DEEP, BAD_EVENT
+ */
+export function readJsonLine(line: TextLine, limits: HistoryLimits, isJepsens: boolean): JsonLine {
+  if (isOfNemesis(line.text)) return { says: 'event', event: faultIn(line, isJepsens) };
   const document = parse(line);
   const place = { line: line.line, column: 1 };
   const bad: Bad = (what, next, code) => new HistoryError(code ?? 'BAD_EVENT', place, what, next);
@@ -57,12 +60,12 @@ export function readJsonLine(line: TextLine, limits: HistoryLimits): JsonLine {
   }
   const rounded = document as Fields;
   if (rounded['process'] === 'nemesis' || rounded['process'] === ':nemesis')
-    return { says: 'event', event: faultIn(line) };
+    return { says: 'event', event: faultIn(line, isJepsens) };
   checkValues(document, line, limits);
   const fields = hasLongNumber(line.text) ? withAllDigits(rounded, line.text) : rounded;
   if (Object.hasOwn(fields, 'history')) return header(fields, bad);
   if (Object.hasOwn(fields, 'invokedAt')) return { says: 'operation', operation: operationOf(fields, bad) };
-  return { says: 'event', event: eventOf(fields, line, bad) };
+  return { says: 'event', event: eventOf(fields, line, bad, isJepsens) };
 }
 
 /** Times stay numbers. Rounding keeps their order, and at worst makes two operations concurrent. */
@@ -74,10 +77,10 @@ function withAllDigits(rounded: Fields, text: string): Fields {
 }
 
 /** Reads an element of an array like a line. @throws HistoryError as `readJsonLine` */
-export function readJsonElement(element: JsonElement, limits: HistoryLimits): JsonLine {
+export function readJsonElement(element: JsonElement, limits: HistoryLimits, isJepsens: boolean): JsonLine {
   const { text, place } = element;
   try {
-    const read = readJsonLine({ text, line: place.line, whole: true }, limits);
+    const read = readJsonLine({ text, line: place.line, whole: true }, limits, isJepsens);
     return read.says === 'event' ? { ...read, event: { ...read.event, place } } : read;
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error;
@@ -86,26 +89,19 @@ export function readJsonElement(element: JsonElement, limits: HistoryLimits): Js
   }
 }
 
-/**
- * Whether the line is one event of the nemesis. The text decides, because its value need not be valid here:
- * it may hold `NaN`, or a time in nanoseconds. A client's event would name a second process.
- */
-function isOfNemesis(text: string): boolean {
-  return /"process"\s*:\s*":?nemesis"/.test(text) && !/"process"\s*:(?!\s*":?nemesis")/.test(text);
-}
-
-function faultIn({ text, line }: TextLine): SaidEvent {
+function faultIn({ text, line }: TextLine, isJepsens: boolean): SaidEvent {
   let fields: Fields;
   try {
     fields = JSON.parse(text) as Fields;
   } catch {
     fields = { f: /"f"\s*:\s*"([^"]*)"/.exec(text)?.[1] };
   }
-  const { f, value, timeUs, time } = fields;
-  const us = typeof timeUs === 'number' ? timeUs : isJepsens(fields) ? (time as number) / 1000 : NaN;
+  const { f, value } = fields;
+  const timeUs = timeOf(fields, isJepsens);
+  const us = typeof timeUs === 'number' ? timeUs : NaN;
   const detail = typeof value === 'string' ? value : (JSON.stringify(value) ?? '');
   const event = nemesisEvent(typeof f === 'string' ? f : '', detail, us, { line, column: 1 });
-  return { ...event, isRecordedTwice: isJepsens(fields) || fields['type'] === 'invoke' };
+  return { ...event, isRecordedTwice: isJepsens || hasIndexAndTime(fields) || fields['type'] === 'invoke' };
 }
 
 function parse({ text, line, whole }: TextLine): unknown {
@@ -175,9 +171,9 @@ function header({ history, model, initial }: Fields, bad: Bad): JsonLine {
   return { says: 'header', model: model ?? null, initial: initial === undefined ? null : { value: initial } };
 }
 
-function eventOf(fields: Fields, line: TextLine, bad: Bad): SaidEvent {
-  const { process, id, value } = fields;
-  const timeUs = fields['timeUs'] ?? (isJepsens(fields) ? (fields['time'] as number) / 1000 : undefined);
+function eventOf(fields: Fields, line: TextLine, bad: Bad, isJepsens: boolean): SaidEvent {
+  const { process, id, value, index } = fields;
+  const timeUs = timeOf(fields, isJepsens);
   const type = nameIn(fields['type']);
   if (!eventTypes.includes(type as EventType)) {
     throw bad(
@@ -197,15 +193,18 @@ function eventOf(fields: Fields, line: TextLine, bad: Bad): SaidEvent {
   if ((type === 'invoke' || f !== undefined) && (typeof f !== 'string' || f === '')) {
     throw bad(`"f" names what is asked; got ${JSON.stringify(f) ?? 'none'}`, 'write "f":"read"');
   }
+  const error = fields['error'] ?? (isJepsens ? fields['exception'] : null);
   return {
     type: type as EventType,
     process: process as number | string,
     f: (f as string | undefined) ?? '',
     value,
-    isLiteral: true,
+    isLiteral: !isJepsens,
     place: { line: line.line, column: 1 },
-    ...(type === 'invoke' && askedIn(fields, f as string)),
-    ...((fields['error'] ?? null) !== null && { hasError: true }),
+    ...(type === 'invoke' && askedIn(fields, f as string, isJepsens)),
+    ...((error ?? null) !== null && { hasError: true }),
+    // Jepsen writes −1 if the event has no index yet.
+    ...(isJepsens && typeof index === 'number' && index >= 0 && { index }),
     ...(id !== undefined && { id: id as number }),
     ...(timeUs !== undefined && { us: timeUs as number }),
   };
@@ -215,15 +214,18 @@ function eventOf(fields: Fields, line: TextLine, bad: Bad): SaidEvent {
 const aside: readonly string[] = ['type', 'process', 'id', 'f', 'timeUs'];
 
 /** The operation, if its fields contain it. If `f` and `value` are the whole request, only the key. */
-function askedIn(fields: Fields, f: string): Pick<SaidEvent, 'op' | 'key' | 'more'> {
+function askedIn(fields: Fields, f: string, isJepsens: boolean): Pick<SaidEvent, 'op' | 'key' | 'more'> {
   const isAside = (name: string): boolean =>
     aside.includes(name) ||
-    (isJepsens(fields) && (name === 'index' || name === 'time')) ||
+    ((isJepsens || hasIndexAndTime(fields)) && (name === 'index' || name === 'time')) ||
     (name === 'error' && fields[name] === null);
   const own: Fields = Object.fromEntries(Object.entries(fields).filter(([name]) => !isAside(name)));
   const { value, key, ...others } = own;
   const isKey = typeof key === 'string' || typeof key === 'number';
   const isWhole = f !== 'cas' || isPair(value) || (isKeyedCas(value) && key === undefined);
+  const isSpelledOut = (f === 'cas' && !isWhole && value !== null) || 'from' in others || 'ops' in others;
+  if (isJepsens && !isSpelledOut && (isKey || key === undefined))
+    return { ...(isKey && { key }), ...(Object.keys(others).length > 0 && { more: others }) };
   if (isKnownOperation(f) && isWhole && Object.keys(others).length === 0 && (isKey || key === undefined)) {
     return isKey ? { key } : {};
   }
@@ -239,8 +241,15 @@ function askedIn(fields: Fields, f: string): Pick<SaidEvent, 'op' | 'key' | 'mor
   return { op: { f, ...own } };
 }
 
-/** Whether the event has an index and a time (in nanoseconds), as all events of Jepsen do. */
-function isJepsens({ index, time }: Fields): boolean {
+/** Microseconds. Jepsen's `time` is in nanoseconds. */
+function timeOf(fields: Fields, isJepsens: boolean): unknown {
+  const { timeUs, time } = fields;
+  const hasTime = isJepsens ? typeof time === 'number' : hasIndexAndTime(fields);
+  return timeUs ?? (hasTime ? (time as number) / 1000 : undefined);
+}
+
+/** Recorders that imitate Jepsen write these two fields, which are then no part of the request. */
+function hasIndexAndTime({ index, time }: Fields): boolean {
   return Number.isInteger(index) && Number.isInteger(time);
 }
 

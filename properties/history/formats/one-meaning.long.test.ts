@@ -176,7 +176,8 @@ const jsonLine = ({ process, type, f, value, error }: HistoryEvent): string => {
 const converted: { readonly [title: string]: (event: HistoryEvent) => string } = {
   'history.txt': textLine,
   'jepsen.log': (event) => `INFO [jepsen worker 1] jepsen.util: ${textLine(event)}`,
-  'JSON from Jepsen': jsonLine,
+  'JSON Lines': jsonLine,
+  'JSON from Jepsen': (event) => jsonLine({ ...event, type: `:${event.type}` }),
   'EDN of others': ({ process, type, f, value, error }) =>
     `{:type :${type}, :process ${process}, :f :${f}, :value ${value}${error === undefined ? '' : `, :error ${error}`}}\n`,
 };
@@ -215,7 +216,7 @@ describe('a history has the same verdict in all formats that can express it', ()
       for (const [title, text] of inFormats(name, operations)) {
         if (text === '') continue;
         formats.add(title);
-        const read = parseHistory(text, title === 'porcupine' ? {} : { keyed });
+        const read = parseHistory(text, title === 'porcupine' ? {} : { keyed, strictCas: true });
         expect([title, text, checkLinearizable(model, read.operations).verdict]).toEqual([
           title,
           text,

@@ -197,13 +197,15 @@ export class HistoryCheck<State, Op, Value> {
    * An operation ended. Ignores ids of operations that are not open, or not of this model.
    *
    * @param value the response, if the outcome is `ok`
+   * @param op replaces the request, if only its end shows all of it. It must have the same key
    * @throws Error if `prepare` of the model throws, or does not return exactly one operation on the same key
    */
-  complete(id: number, outcome: Outcome, value?: Value): void {
+  complete(id: number, outcome: Outcome, value?: Value, op?: Op): void {
     const entry = this.#open.get(id);
     this.#position += 1;
     if (entry === undefined) return;
     this.#open.delete(id);
+    if (op !== undefined) entry.operation.op = op;
     this.#end(entry, outcome, value);
     this.#check(entry.track);
   }

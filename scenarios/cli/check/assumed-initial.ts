@@ -20,7 +20,7 @@ export interface AssumedInitial extends FirstValue {
   readonly doubt?: string;
 }
 
-type Recorded = Pick<ParsedHistory, 'operations' | 'format' | 'modelFrom'>;
+type Recorded = Pick<ParsedHistory, 'operations' | 'layout' | 'modelFrom'>;
 
 /** @returns `null` if the history begins with the model's own initial value, as far as it shows */
 export function assumedInitial(model: AnyModel, history: Recorded): AssumedInitial | null {
@@ -29,7 +29,7 @@ export function assumedInitial(model: AnyModel, history: Recorded): AssumedIniti
       "Knossos's multi-register does not record its initial values. The reads suggest that all registers begin with 0. For other values, add --initial with an object of them.";
     return { value: 0, warning };
   }
-  const isJepsens = history.format.startsWith('jepsen-') && history.modelFrom !== 'file';
+  const isJepsens = history.layout?.isJepsens === true && history.modelFrom !== 'file';
   if (model !== casRegister || !isJepsens || !showsZeroFirst(history.operations, 'unless failed'))
     return null;
   const warning =

@@ -116,8 +116,11 @@ function verdictOn({ result, isUntested, warning }: CheckedHistory) {
     }
     case 'undecided':
       return { state: 'undecided', sentence: result.message.replace(/\.$/, ''), message: '' } as const;
-    case 'violation':
-      return { state: 'not-linearizable', ...headingOf(result) } as const;
+    case 'violation': {
+      const { sentence, message } = headingOf(result);
+      const remark = warning === null ? '' : ` Warning: ${warning}`;
+      return { state: 'not-linearizable', sentence, message: (message + remark).trim() } as const;
+    }
   }
 }
 

@@ -37,7 +37,7 @@ import {
 
 export interface HistoryCheckOptions extends Pick<
   HistoryReadOptions,
-  'format' | 'keyed' | 'ignoreTimes' | 'strictCas'
+  'format' | 'keyed' | 'ignoreTimes' | 'strictCas' | 'hasToken'
 > {
   /** `null`: use the model that the history names, or guess. */
   readonly named: LoadedModel | null;

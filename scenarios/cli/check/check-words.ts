@@ -123,7 +123,9 @@ function faultWords({ faults }: CheckedHistory): string | null {
 }
 
 function formatWords({ format, layout }: CheckedHistory): string {
-  const title = layout?.isArray === true ? 'a JSON array' : formatTitles[format];
+  const json =
+    layout?.isJepsens === true ? "Jepsen's JSON" : layout?.isArray === true ? 'a JSON array' : null;
+  const title = (format === 'json-lines' ? json : null) ?? formatTitles[format];
   const inner = layout?.versioned === true ? '[version value]' : 'value';
   const value = layout?.keyed === true ? `[key ${inner}]` : inner;
   return value === 'value' ? title : `${title}, with values read as ${value}`;

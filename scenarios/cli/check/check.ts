@@ -27,6 +27,7 @@ import { checkHistoryFile } from './check-file.ts';
 import type { CheckedHistory, HistoryCheckOptions } from './check-operations.ts';
 import { CheckProgress } from './check-progress.ts';
 import { loadModel } from './load-model.ts';
+import { withNilReadRemark } from './nil-reads.ts';
 import { Outlet } from '../../engine/output/outlet.ts';
 import { stoppableBySignal } from '../../engine/input/stop-on-signal.ts';
 
@@ -50,7 +51,9 @@ export async function check(args: ArgumentsOf<'check'>): Promise<number> {
     const progress = new CheckProgress(file);
     try {
       const checked = await checker(source, { ...options, howFar: true, verdictOnly }, progress);
-      outcomes.push(concluded(checked, isOne, progress, isOne && !args.json ? outlet : null));
+      outcomes.push(
+        concluded(withNilReadRemark(checked), isOne, progress, isOne && !args.json ? outlet : null),
+      );
     } catch (error) {
       if (!(error instanceof InputError) || (isOne && !args.json)) throw error;
       outcomes.push({ file, problem: error.problem });
@@ -129,8 +132,11 @@ async function optionsOf(
   }
   const largest = Number.MAX_SAFE_INTEGER;
   const example = 'npx stormglass check FILE --max-states 400000000';
+  const named = model === undefined ? null : await loadModel(model);
+  const mayBeFenced = named === null || named.model.name === 'fenced-mutex';
   return {
-    named: model === undefined ? null : await loadModel(model),
+    named,
+    hasToken: (f) => named?.file != null || (mayBeFenced && f === 'acquire'),
     maxStates:
       maxStates === undefined
         ? undefined

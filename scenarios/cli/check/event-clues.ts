@@ -25,7 +25,7 @@ export class EventClues {
       this.#open.set(event.id, event.op);
       this.models.take({ op: event.op, outcome: 'info', value: undefined });
     } else {
-      this.models.take({ op: this.#open.get(event.id), outcome: event.type, value: event.value });
+      this.models.take({ op: event.op ?? this.#open.get(event.id), outcome: event.type, value: event.value });
       this.#open.delete(event.id);
     }
   }

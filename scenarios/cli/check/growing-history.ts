@@ -79,7 +79,7 @@ export class GrowingHistory {
   /** The same check with the strict reading of a failed cas, for the warning. */
   #strictCheck: HistoryCheck<unknown, unknown, unknown> | null = null;
   /** Operations of the model that have not returned yet. */
-  readonly #questions = new Map<number, unknown>();
+  readonly #questions = new Map<number, HistoryEvent & { readonly type: 'invoke' }>();
   /** The history can only be checked at its end. */
   #isWhole = false;
   #isWaiting = false;
@@ -162,6 +162,7 @@ export class GrowingHistory {
     if (this.#isWhole || this.#check === null) {
       return { ...checkWhole(this.#file, this.#whole(), this.#options, this.#times()), cut };
     }
+    for (const { at, op } of this.#questions.values()) this.#checkQuestion(at, op);
     const counts = this.#tally.counts();
     checkFit(this.#file, this.#model!, counts);
     const streamed = this.#asked(() => this.#check!.end());
@@ -340,20 +341,20 @@ export class GrowingHistory {
     if (event.type === 'operation') return;
     if (event.type !== 'invoke') {
       const { id, type, value } = event;
-      const op = this.#questions.get(id);
+      const invoked = this.#questions.get(id);
       this.#questions.delete(id);
-      if (op !== undefined && this.#options.named?.file == null)
+      // Only now is the request certain, because the end may complete it.
+      const op = event.op ?? invoked?.op;
+      if (invoked !== undefined) this.#checkQuestion(invoked.at, op);
+      if (invoked !== undefined && this.#options.named?.file == null)
         this.#checkSaid(event.at, missingOfAnswer(this.#model!.name, op, type, value));
-      this.#asked(() => this.#check!.complete(id, type, value));
+      this.#asked(() => this.#check!.complete(id, type, value, event.op));
       if (op !== undefined && this.#grounds?.areFound === false) this.#asked(() => this.#weigh(op, event));
       const strict = event.isFailedCas === true ? ({ type: 'ok', value: false } as const) : event;
-      this.#asked(() => this.#strictCheck?.complete(id, strict.type, strict.value));
+      this.#asked(() => this.#strictCheck?.complete(id, strict.type, strict.value, event.op));
       return;
     }
-    const isChecked = this.#model!.handles?.(event.op) !== false;
-    if (isChecked && this.#options.named?.file == null)
-      this.#checkSaid(event.at, missingOfQuestion(this.#model!.name, event.op));
-    if (isChecked) this.#questions.set(event.id, event.op);
+    if (this.#model!.handles?.(event.op) !== false) this.#questions.set(event.id, event);
     this.#asked(() => this.#check!.invoke(event.id, event.op, event.process));
     this.#asked(() => this.#strictCheck?.invoke(event.id, event.op, event.process));
   }
@@ -362,6 +363,10 @@ export class GrowingHistory {
   #weigh(op: unknown, { id, process, type, value, at }: HistoryEvent & { readonly type: Outcome }): void {
     const operation = { id, process, op, invokedAt: at, completedAt: at, outcome: type, value, place: 0 };
     for (const prepared of this.#model!.prepare?.([operation]) ?? [operation]) this.#grounds?.take(prepared);
+  }
+
+  #checkQuestion(at: number, op: unknown): void {
+    if (this.#options.named?.file == null) this.#checkSaid(at, missingOfQuestion(this.#model!.name, op));
   }
 
   #checkSaid(at: number, missing: string | null): void {

@@ -9,7 +9,7 @@ import { ednHeader } from './edn-header.ts';
 import { ednOf } from './edn-values.ts';
 import { eventsInOrder, type OrderedEvent } from '../event-order.ts';
 import { alsoKnown, type HistoryWriteOptions, type SaidEvent } from '../history-event.ts';
-import { answerOf, camelCase, kebabCase, opOf, type NamedOp } from '../meaning.ts';
+import { answerOf, camelCase, completedBy, kebabCase, opOf, type NamedOp } from '../meaning.ts';
 import { isSamePlain } from '../../linearizability/same-plain.ts';
 import { bare } from '../value-shape.ts';
 
@@ -89,6 +89,9 @@ function answer({ op, value }: Operation, asked: Written, keyed: boolean): reado
   for (const reported of [asked.value, wrapped]) {
     const said = { ...anEvent, type: 'ok', f: asked.f, value: reported } as const;
     const shape = { ...bare, keyed: wraps };
+    // Jepsen's checkers would take such a response for the argument.
+    const invoked = { ...said, f: camelCase(asked.f), value: asked.value };
+    if (asked.whole && completedBy(said, invoked, shape) !== null) continue;
     if (isSamePlain(answerOf({ op, value: asked.value, shape }, said), value))
       return [`:value ${ednOf(reported)}`];
   }

@@ -88,6 +88,18 @@ export function hasReads(steps: unknown): boolean {
   return isSteps(steps) && steps.some((step) => kindOf(step) === 'r');
 }
 
+/**
+ * The steps of a request, with the values that its response says were written.
+ * @returns `undefined` if the response writes nothing, or has other steps than the request
+ */
+export function completedSteps(asked: unknown, answered: readonly Step[]): readonly Step[] | undefined {
+  if (answered.every((step) => kindOf(step) === 'r')) return undefined;
+  if (!isSteps(asked))
+    return answered.map((step) => (kindOf(step) === 'r' ? [step[0], step[1], null] : step));
+  if (asked.length !== answered.length) return undefined;
+  return asked.map((step, i) => (kindOf(step) === 'w' && kindOf(answered[i]!) === 'w' ? answered[i]! : step));
+}
+
 /** Whether it has read a whole object, without steps. */
 function isPlainRead(o: Answered): boolean {
   const { f } = (o.op ?? {}) as Request;
