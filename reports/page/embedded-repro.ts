@@ -4,12 +4,16 @@
  * like that of a repro file.
  */
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import type { HasRoom } from '../result/json-size.ts';
+import { tooLarge } from '../result/versioned-json.ts';
 import { readRepro, type Repro, type ReproReading } from '../result/repro.ts';
 import { passingRunName } from '../result/sample-run.ts';
 import { plainJson } from '../words/visible-text.ts';
 
 /** Bytes of a page that are read at most: many times what the biggest page has. */
 export const pageBytesMax = 64 * 1024 * 1024;
+/** As a text, and with what is found in it, a page may take this many times its bytes. */
+const pageCopies = 8;
 
 /**
  * UTF-16 units from which on a repro is packed: the plan of a long run is bigger than all that its page
@@ -67,8 +71,9 @@ export function looksLikePage(bytes: Uint8Array): boolean {
  * Reads the repro of a page. Never throws; a problem is the rest of a sentence that begins with the name of
  * the file.
  */
-export function readPageRepro(bytes: Uint8Array): PageReading {
+export function readPageRepro(bytes: Uint8Array, hasRoom: HasRoom = () => true): PageReading {
   if (bytes.length > pageBytesMax) return { problem: 'is larger than any page of a run' };
+  if (!hasRoom(pageCopies * bytes.length)) return tooLarge;
   const text = new TextDecoder().decode(bytes);
   if (!generator.test(text.slice(0, 65_536))) return { problem: 'is a page, but none of Stormglass' };
   if (!/<\/html>\s*$/.test(text)) return { problem: 'was cut: its end is missing' };
@@ -87,6 +92,6 @@ export function readPageRepro(bytes: Uint8Array): PageReading {
   const json = text.slice(from, text.indexOf('</script>', from));
   const inner = unpacked(json);
   if (inner === null) return { problem: 'carries a repro that cannot be unpacked' };
-  const reading = readRepro(inner);
+  const reading = readRepro(inner, hasRoom);
   return 'repro' in reading ? reading : { ...reading, problem: `carries a repro that ${reading.problem}` };
 }

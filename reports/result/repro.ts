@@ -7,7 +7,8 @@ import { z } from 'zod';
 import { isOfFormerRelease, timelinesWithFacts } from './former-sentences.ts';
 import { reproSchemaVersion } from './schema-versions.ts';
 import { explanation, timeline } from './timeline.ts';
-import { readVersioned } from './versioned-json.ts';
+import type { HasRoom } from './json-size.ts';
+import { readVersioned, type Reading } from './versioned-json.ts';
 
 const whole = z.int();
 const count = z.int().nonnegative();
@@ -262,14 +263,14 @@ export const repro = z.looseObject({
 export type Repro = z.infer<typeof repro>;
 
 /** The repro in a file, or the reason why there is none, as the rest of a sentence. */
-export type ReproReading = { readonly repro: Repro } | { readonly problem: string; readonly newer?: true };
+export type ReproReading = { readonly repro: Repro } | Exclude<Reading<Repro>, { readonly document: Repro }>;
 
 /**
  * Reads the bytes of a repro file. Says in words what is wrong with others: empty, binary, cut, of a newer
  * schema.
  */
-export function readRepro(bytes: Uint8Array): ReproReading {
-  const reading = readVersioned(bytes, 'a repro file', reproSchemaVersion, repro);
+export function readRepro(bytes: Uint8Array, hasRoom?: HasRoom): ReproReading {
+  const reading = readVersioned(bytes, 'a repro file', reproSchemaVersion, repro, hasRoom);
   if (!('document' in reading)) return reading;
   const { document } = reading;
   const { explained, plan } = document;

@@ -14,6 +14,7 @@ import { explanation, timeline } from './timeline.ts';
 import { maxSlowest, noCounts, type CountData } from './tally.ts';
 import { exitCodes } from './exit-codes.ts';
 import type { Verdict } from './verdict.ts';
+import type { HasRoom } from './json-size.ts';
 import { readVersioned, type Reading } from './versioned-json.ts';
 import { harms } from './harm.ts';
 
@@ -399,8 +400,8 @@ export type Unwritten<T> = T extends object ? { readonly [K in keyof T]: Unwritt
  * Reads the bytes of a result document. Says in words what is wrong with others: empty, binary, cut, of
  * another schema.
  */
-export function readResult(bytes: Uint8Array): Reading<RunDocument> {
-  const reading = readVersioned(bytes, 'a result document', resultSchemaVersion, runDocument);
+export function readResult(bytes: Uint8Array, hasRoom?: HasRoom): Reading<RunDocument> {
+  const reading = readVersioned(bytes, 'a result document', resultSchemaVersion, runDocument, hasRoom);
   if (!('document' in reading) || !hasFormerDetails(reading.document)) return reading;
   const { document } = reading;
   const completed = <Run extends z.infer<typeof violationRun>>(run: Run): Run =>

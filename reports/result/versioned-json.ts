@@ -2,9 +2,10 @@
  * Reads documents that carry the number of their schema, and says in words what is wrong with bytes that are
  * none.
  */
-import type { z } from 'zod';
+import { z } from 'zod';
 import { jsonIn } from '../../core/text/plain-data.ts';
 import { conflictMarkerLine } from '../../core/text/merge-conflict.ts';
+import { fitsWhenParsed, type HasRoom } from './json-size.ts';
 
 /** The document in these bytes, or the reason why there is none, as the rest of a sentence. */
 export type Reading<T> =
@@ -13,7 +14,14 @@ export type Reading<T> =
       readonly problem: string;
       /** The schema is newer than this version. */
       readonly newer?: true;
+      /** It would not fit into memory. */
+      readonly isTooLarge?: true;
     };
+
+export const tooLarge = { problem: 'is too large for the memory', isTooLarge: true } as const;
+
+/** The schema lists every mistake of a document, which can take this many bytes for each of its own. */
+const mistakesPerByte = 1_000;
 
 /**
  * Reads a document: never throws, whatever the bytes are (empty, binary, cut, of another schema).
@@ -25,9 +33,11 @@ export function readVersioned<T>(
   what: string,
   version: number,
   schema: z.ZodType<T>,
+  hasRoom: HasRoom = () => true,
 ): Reading<T> {
   const none = what.replace(/^an? /, '');
   if (bytes.length === 0) return { problem: 'is empty' };
+  if (!fitsWhenParsed(bytes, hasRoom)) return tooLarge;
   const text = decode(bytes);
   if (text === null || text.includes('\0')) return { problem: `is binary, not ${what}` };
   if (text.trim() === '') return { problem: 'is empty' };
@@ -44,14 +54,15 @@ export function readVersioned<T>(
       newer: true,
     };
   }
-  const result = schema.safeParse(data);
-  if (result.success) return { document: result.data };
+  const mayParse = z.validate(schema, data) || hasRoom(mistakesPerByte * bytes.length);
+  const result = mayParse ? schema.safeParse(data) : undefined;
+  if (result?.success === true) return { document: result.data };
   if (typeof given === 'number' && given < version) {
     return {
       problem: `is of schema ${given}, written by an older stormglass; this one reads schema ${version}`,
     };
   }
-  const issue = result.error.issues[0];
+  const issue = result?.error.issues[0];
   const where = issue === undefined || issue.path.length === 0 ? 'the document' : issue.path.join('.');
   return { problem: `is no ${none}: ${where}: ${issue?.message ?? 'not understood'}` };
 }

@@ -6,6 +6,7 @@ import { readResult } from '../../reports/result/result.ts';
 import type { CampaignTally } from '../../reports/result/tally.ts';
 import { formatHeader } from '../../reports/terminal/terminal.ts';
 import { loadConfig } from '../engine/project/config.ts';
+import { hasRoomFor, inputTooLarge } from '../engine/input/heap-room.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { existingPages } from '../engine/page/existing-pages.ts';
 import { checkWritable } from '../engine/input/whole-file.ts';
@@ -119,8 +120,9 @@ function openResult(path: string): NamedResult {
   } catch (error) {
     throw notRead(path, error);
   }
-  const reading = readResult(bytes);
+  const reading = readResult(bytes, hasRoomFor);
   if ('document' in reading) return { name: path, document: reading.document };
+  if (reading.isTooLarge === true) throw inputTooLarge(path);
   throw new InputError('BAD_RESULT', `${path} ${reading.problem}.`, [
     reading.newer === true ? 'try: npx stormglass@latest report …' : 'try: run that shard again',
   ]);

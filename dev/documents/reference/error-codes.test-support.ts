@@ -72,6 +72,8 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
       'The repro file or the result file does not exist, or cannot be read.',
     'BAD_REPRO, BAD_RESULT, BAD_TRACE, BAD_KNOWN_FINDINGS':
       'The file is damaged, comes from a release whose format this one cannot use, or does not fit its scenario or the command.',
+    INPUT_TOO_LARGE:
+      "The history, repro, page, trace or result would not fit into Node's heap. `NODE_OPTIONS=--max-old-space-size=MEGABYTES` makes the heap larger.",
     BAD_EVENT:
       'The run has no event with the number that you gave to `replay`, or `--from` is after `--until`. For `check`, an event in the history is invalid.',
     BAD_HOST: 'The run has no host with the name that you gave to `--focus` or `--dump`.',

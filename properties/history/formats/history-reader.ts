@@ -84,6 +84,7 @@ export class HistoryReader {
   #hasEdnHeader = false;
   #json: { readonly isJepsens: boolean } | null = null;
   #began = false;
+  #charsSinceEvent = 0;
   /** The position after the text that was read, for error messages. */
   #line = 1;
   #column = 1;
@@ -120,6 +121,11 @@ export class HistoryReader {
       ? { type: 'ok', value: false }
       : { type: 'fail', value: undefined };
     return this.#options.strictCas === undefined ? ending : { ...ending, isFailedCas: true };
+  }
+
+  /** About the length of the text since the last whole event, which is parsed at once. @internal */
+  get charsSinceEvent(): number {
+    return this.#charsSinceEvent;
   }
 
   /** `null` until it is known. */
@@ -260,6 +266,7 @@ export class HistoryReader {
 
   #takeText(text: string, ended: boolean): readonly HistoryEvent[] {
     this.#pass(text);
+    this.#charsSinceEvent += text.length;
     let chunk = text;
     if (this.#decoder === null) {
       this.#head += text;
@@ -274,6 +281,7 @@ export class HistoryReader {
       this.#head = '';
     }
     const said = this.#decoder.push(chunk);
+    if (said.length > 0) this.#charsSinceEvent = 0;
     return this.#eventsOf(ended ? [...said, ...this.#decoder.end()] : said);
   }
 

@@ -19,7 +19,8 @@ import { assumedInitial } from './assumed-initial.ts';
 import { isDrain } from './drains.ts';
 import { EventClues } from './event-clues.ts';
 import { GrowingHistory } from './growing-history.ts';
-import { bytesOf, isMemoryFull, shownName, unreadable } from './history-input.ts';
+import { bytesOf, shownName, unreadable } from './history-input.ts';
+import { hasRoomToCheck, isMemoryFull, readMore } from './history-room.ts';
 import { checkOperations, type CheckedHistory, type HistoryCheckOptions } from './check-operations.ts';
 import { guardingMemory } from './memory-guard.ts';
 import { refused } from './model-fit.ts';
@@ -55,7 +56,7 @@ function read(
   const collected = new OperationCollector();
   let isAsked = false;
   for (const chunk of bytesOf(file)) {
-    collected.take(unreadable(() => reader.push(chunk)));
+    collected.take(readMore(file, reader, chunk));
     options.onProgress();
     if (isAsked || !isFull(collected.operations.length)) continue;
     isAsked = true;
@@ -90,7 +91,7 @@ function modelForEvents(file: string, options: HistoryCheckOptions): AnyModel | 
   const reader = new HistoryReader({ ...options, name: shownName(file), limits });
   const clues = new EventClues(named);
   for (const chunk of bytesOf(file)) {
-    for (const event of unreadable(() => reader.push(chunk))) clues.take(event);
+    for (const event of readMore(file, reader, chunk)) clues.take(event);
     options.onProgress();
   }
   for (const event of unreadable(() => reader.end())) clues.take(event);
@@ -124,7 +125,7 @@ function checkLarge(file: string, options: HistoryCheckOptions, { name }: AnyMod
 
 /**
  * Checks the key of the violation again, up to the return that cannot be placed. `null`: not decided within
- * the budget.
+ * the budget, or too large for memory.
  */
 function reasonOf(
   file: string,
@@ -137,7 +138,7 @@ function reasonOf(
   const taken = new Set<number>();
   let isRead = false;
   for (const chunk of bytesOf(file)) {
-    for (const event of unreadable(() => reader.push(chunk))) {
+    for (const event of readMore(file, reader, chunk)) {
       if (isRead || event.type === 'operation') continue;
       isRead = event.at >= operation.completedAt;
       if (event.type === 'invoke') {
@@ -147,6 +148,7 @@ function reasonOf(
       collected.take([event]);
     }
     options.onProgress();
+    if (!hasRoomToCheck(collected.operations.length)) return null;
     if (isRead) break;
   }
   const { maxStates, onProgress, named } = options;

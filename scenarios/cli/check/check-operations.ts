@@ -10,6 +10,7 @@ import { hasGrounds } from '../../../properties/history/linearizability/grounds.
 import type { HistoryFault } from '../../../properties/history/history-fault.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import type { HistoryOrder, HistoryViolation } from '../../../reports/page/history/history-page.ts';
+import { inputTooLarge } from '../../engine/input/heap-room.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { historyOrder } from '../../engine/page/history-order.ts';
 import { historyViolation } from '../../engine/page/history-violation.ts';
@@ -17,6 +18,8 @@ import { assumedInitial, whichInitial } from './assumed-initial.ts';
 import { modelsDisagree, whichModel, withFirstValue } from './choose-model.ts';
 import { withDrainsAsDequeues } from './drains.ts';
 import { failsIfStrict, strictCasWarning } from './failed-cas.ts';
+import { shownName } from './history-input.ts';
+import { hasRoomToCheck } from './history-room.ts';
 import { builtInModel, type LoadedModel } from './load-model.ts';
 import { guardingMemory } from './memory-guard.ts';
 import { checkFields, checkFit, checkReads, refused, unsaid } from './model-fit.ts';
@@ -116,7 +119,7 @@ interface Spent {
  * the budget before the next one gets its chance. So one large budget would delay many verdicts.
  * @param times time for reading it
  * @throws InputError WHICH_MODEL, UNFIT_MODEL, MODEL_THREW, UNKNOWN_MODEL, BAD_MODEL, BAD_OPERATION,
- *   BAD_INITIAL
+ *   BAD_INITIAL, INPUT_TOO_LARGE
  */
 export function checkOperations(
   file: string,
@@ -141,6 +144,7 @@ export function checkOnce(
   options: RoundOptions,
   times: Spent,
 ): CheckedHistory {
+  if (!hasRoomToCheck(parsed.operations.length)) throw inputTooLarge(shownName(file));
   const history = withDrainsAsDequeues(parsed, options.named, (line, why) => unsaid(file, line, why));
   for (const { op } of history.operations) refuseOtherWorkload(file, op, options.named);
   const withoutNil = options.named === null ? withNilAsEmpty(history) : null;

@@ -2,7 +2,8 @@
 import { InputError } from '../../engine/input/input-error.ts';
 import { GrowingHistory, streamKeptMax } from './growing-history.ts';
 import { Unpacking } from './gzip.ts';
-import { isMemoryFull, shownName } from './history-input.ts';
+import { shownName } from './history-input.ts';
+import { isMemoryFull } from './history-room.ts';
 import type { CheckedHistory, HistoryCheckOptions } from './check-operations.ts';
 
 /**

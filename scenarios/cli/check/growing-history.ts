@@ -28,6 +28,7 @@ import { assumedInitial } from './assumed-initial.ts';
 import { EventClues } from './event-clues.ts';
 import { strictCasWarning } from './failed-cas.ts';
 import { shownName, unreadable } from './history-input.ts';
+import { hasRoomToCheck, readMore } from './history-room.ts';
 import { whichModel, withFirstValue } from './choose-model.ts';
 import { guardingMemory } from './memory-guard.ts';
 import { checkFit, refused, unsaid } from './model-fit.ts';
@@ -140,7 +141,9 @@ export class GrowingHistory {
    * @throws InputError the codes of `HistoryError`, WHICH_MODEL, UNKNOWN_MODEL, and those of models
    */
   push(bytes: Uint8Array): void {
-    this.#take(unreadable(() => this.#reader.push(bytes)));
+    this.#take(readMore(this.#file, this.#reader, bytes));
+    // A few operations with large values fill the memory, too.
+    if (this.#needsNoOperations && !hasRoomToCheck(this.#tally.total)) this.#kept = null;
   }
 
   /**
@@ -264,12 +267,12 @@ export class GrowingHistory {
       this.#check = null;
       this.#strictCheck = null;
     }
-    if (
-      this.#check !== null &&
-      !this.#hasMonitor &&
-      (this.#kept?.operations.length ?? 0) > this.#bounds.keepMax
-    )
-      this.#kept = null;
+    if (this.#needsNoOperations && this.#tally.total > this.#bounds.keepMax) this.#kept = null;
+  }
+
+  /** Whether operations are kept, although the verdict does not need them. */
+  get #needsNoOperations(): boolean {
+    return this.#kept !== null && this.#check !== null && !this.#hasMonitor;
   }
 
   #isBehind(): boolean {

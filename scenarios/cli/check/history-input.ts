@@ -23,22 +23,6 @@ export function shownName(file: string): string {
   return file === standardInput ? 'standard input' : visibleInLine(file);
 }
 
-/** A history of at most this many operations is always kept, and one of more than the second number never. */
-const keptRange = [200_000, 5_000_000] as const;
-/** The share of Node's heap that a history may fill. Its check needs the rest. */
-const heapShare = 0.4;
-
-/** Whether a history that has this many operations so far should no longer be kept in memory. */
-export function isMemoryFull(operations: number): boolean {
-  if (operations <= keptRange[0]) return false;
-  // Loaded only here, because that takes milliseconds.
-  const v8 = process.getBuiltinModule('node:v8');
-  // V8 would let the heap grow to four times its live data, and that garbage would count as full memory.
-  if (process.versions['bun'] === undefined) v8.setFlagsFromString('--heap-growing-percent=50');
-  const heap = v8.getHeapStatistics();
-  return operations > keptRange[1] || heap.used_heap_size > heapShare * heap.heap_size_limit;
-}
-
 const chunkBytes = 1 << 16;
 
 export function unreadable<T>(read: () => T): T {

@@ -3,15 +3,13 @@
  * whole collection, so the budget alone bounds no memory.
  */
 import { MemoryFull } from '../../../properties/history/linearizability/search/progress.ts';
+import { collectGarbage, heapShares, measureMemory, megabyte } from '../../engine/input/heap-room.ts';
 
 /** Searches that do not count their states report far less often than others. */
 type OnProgress = (states?: number) => void;
 
-const megabyte = 2 ** 20;
 /** The heap is measured from this many states on, because most checks end sooner than `node:v8` loads. */
 const measuredFrom = 10_000;
-/** Garbage is collected at the first share of a limit. If more than the second is left, the search stops. */
-const shares = { collected: 0.8, full: 0.7 };
 
 /**
  * @param megabytesMax what the search may add to the memory that is in use now, on the heap and beside it
@@ -30,33 +28,15 @@ export function guardingMemory(onProgress: OnProgress, megabytesMax = Infinity):
   return (states) => {
     onProgress(states);
     visited += states ?? measuredFrom;
-    if (visited < measuredFrom || whyFull(shares.collected) === null) return;
+    if (visited < measuredFrom || whyFull(heapShares.collected) === null) return;
     collectGarbage();
-    const why = whyFull(shares.full);
+    const why = whyFull(heapShares.full);
     if (why !== null) throw new MemoryFull(why);
   };
-}
-
-/** Bytes. */
-function measureMemory(): { heap: number; heapMax: number; total: number } {
-  const v8 = process.getBuiltinModule('node:v8');
-  const { used_heap_size: heap, heap_size_limit: limit, external_memory: beside } = v8.getHeapStatistics();
-  // V8's limit includes the space for new objects, in which nothing can stay. It does not tell that size.
-  const youngMax = (Number.parseInt(process.versions.node, 10) < 23 ? 48 : 192) * megabyte;
-  return { heap, heapMax: Math.max(limit - youngMax, limit / 3), total: heap + beside };
 }
 
 /** Without the garbage of an earlier search, which would raise the limit of the next. */
 function liveBytes(): number {
   collectGarbage();
   return measureMemory().total;
-}
-
-function collectGarbage(): void {
-  if (process.versions['bun'] !== undefined) return;
-  const v8 = process.getBuiltinModule('node:v8');
-  v8.setFlagsFromString('--expose-gc');
-  process.getBuiltinModule('node:vm').runInNewContext('globalThis.gc?.()');
-  // V8 rejects cached code that was made with other flags.
-  v8.setFlagsFromString('--no-expose-gc');
 }

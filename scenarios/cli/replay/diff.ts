@@ -5,6 +5,8 @@ import { hostsOf } from '../../../properties/run/hosts.ts';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
 import { eventLimitOf } from '../event-limit.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
+import { fitsWhenParsed } from '../../../reports/result/json-size.ts';
+import { hasRoomFor, inputTooLarge } from '../../engine/input/heap-room.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { openRepro } from '../../engine/replay/open-repro.ts';
 import { isEvent, type TraceLine } from '../../engine/replay/trace-lines.ts';
@@ -68,7 +70,9 @@ async function sideOf(path: string): Promise<Side> {
     ]);
   }
   if (path.endsWith('.jsonl')) {
-    const trace = readTrace(readFileSync(path, 'utf8'));
+    const bytes = readFileSync(path);
+    if (!fitsWhenParsed(bytes, hasRoomFor)) throw inputTooLarge(path);
+    const trace = readTrace(bytes.toString());
     if (trace !== null) return { trace, plan: null };
     throw new InputError('BAD_TRACE', `${path} is not a trace, or is incomplete.`, [
       'try: npx stormglass replay … --out DIR, to write a new one',

@@ -5,6 +5,7 @@ import { findingsOf } from '../../../reports/result/findings.ts';
 import { fromRunDocument, toRunDocument } from '../../../reports/result/json.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
 import { plainJson } from '../../../reports/words/visible-text.ts';
+import { hasRoomFor, inputTooLarge } from '../input/heap-room.ts';
 import { InputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { remove, writeWhole } from '../input/whole-file.ts';
@@ -28,7 +29,7 @@ export function keepLastRun(campaign: CampaignTally, out: string): void {
   }
 }
 
-/** @throws InputError NO_FINDINGS, BAD_RESULT */
+/** @throws InputError NO_FINDINGS, BAD_RESULT, INPUT_TOO_LARGE */
 export async function openLastRun(out: string): Promise<CampaignTally> {
   const path = join(out, name);
   if (!existsSync(path))
@@ -38,7 +39,8 @@ export async function openLastRun(out: string): Promise<CampaignTally> {
       ['try: npx stormglass run; if it had --out, give the same folder here'],
     );
   const { readResult } = await import('../../../reports/result/result.ts');
-  const reading = readResult(readFileSync(path));
+  const reading = readResult(readFileSync(path), hasRoomFor);
   if ('document' in reading) return fromRunDocument(reading.document);
+  if (reading.isTooLarge === true) throw inputTooLarge(shownPath(path));
   throw new InputError('BAD_RESULT', `${shownPath(path)} ${reading.problem}.`, ['try: npx stormglass run']);
 }

@@ -7,6 +7,7 @@ import { groupedHash } from '../../../reports/page/html/top-html.ts';
 import { passingRunOf } from '../../../reports/result/sample-run.ts';
 import { smallestOf, violationAt, type CampaignTally } from '../../../reports/result/tally.ts';
 import { defined } from '../../../sim/defined.ts';
+import { hasRoomFor } from '../input/heap-room.ts';
 import { pagedOf, runPageName, runPagesFolder, type PagedViolation } from './page-names.ts';
 import type { LinkedPage, RunPages } from './run-pages.ts';
 
@@ -48,7 +49,7 @@ function bytesOf(path: string): Buffer | null {
 
 /** Whether the repro of a page, if it has one, belongs to this violation. */
 function isPageOf(bytes: Uint8Array, paged: PagedViolation, tally: CampaignTally): boolean {
-  const reading = readPageRepro(bytes);
+  const reading = readPageRepro(bytes, hasRoomFor);
   if (!('repro' in reading)) return true;
   const { commit, violation } = reading.repro;
   const known = tally.scenarios.find(({ about }) => about.name === paged.scenario);

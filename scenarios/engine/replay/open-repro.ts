@@ -6,6 +6,7 @@ import { shellWord } from '../../../reports/words/commands.ts';
 import { looksLikePage, pageBytesMax, readPageRepro } from '../../../reports/page/embedded-repro.ts';
 import type { PageReading } from '../../../reports/page/embedded-repro.ts';
 import { readRepro, type Repro } from '../../../reports/result/repro.ts';
+import { hasRoomFor, inputTooLarge } from '../input/heap-room.ts';
 import { InputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
 
@@ -15,13 +16,16 @@ const pagesNamed = 4;
 /**
  * Reads a repro from its own file, or from the page of a run, which contains one.
  * @throws InputError REPRO_NOT_FOUND; BAD_REPRO if it is empty, binary, incomplete, of a newer schema, or a
- *   page without a repro
+ *   page without a repro; INPUT_TOO_LARGE
  */
 export function openRepro(path: string): Repro {
   const bytes = bytesOf(path);
-  const reading: PageReading = looksLikePage(bytes) ? readPageRepro(bytes) : readRepro(bytes);
+  const reading: PageReading = looksLikePage(bytes)
+    ? readPageRepro(bytes, hasRoomFor)
+    : readRepro(bytes, hasRoomFor);
   if ('repro' in reading) return reading.repro;
   if ('pages' in reading) throw campaignPage(path, reading.pages);
+  if (reading.isTooLarge === true) throw inputTooLarge(path);
   throw new InputError('BAD_REPRO', `${path} ${reading.problem}.`, [
     reading.newer === true
       ? 'try: npx stormglass@latest replay …'

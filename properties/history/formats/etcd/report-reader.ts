@@ -18,6 +18,11 @@ export class EtcdReportReader {
   readonly #responses = new ResponseReader();
   readonly #operations: SavedOperation[] = [];
 
+  /** The number of operations so far. */
+  get size(): number {
+    return this.#operations.length;
+  }
+
   /**
    * Reads the operations.json of one client.
    * @param name of the file, for messages

@@ -13,6 +13,7 @@ import { counted } from '../../../../reports/words/figures.ts';
 import { InputError } from '../../../engine/input/input-error.ts';
 import { joinWarnings } from '../../hints.ts';
 import { bytesOf, shownName, unreadable } from '../history-input.ts';
+import { requireRoom } from '../history-room.ts';
 import { checkOperations, type CheckedHistory, type HistoryCheckOptions } from '../check-operations.ts';
 import type { EtcdReportFiles } from './find-reports.ts';
 
@@ -25,7 +26,7 @@ export function checkEtcdReport(
   const started = performance.now();
   const reader = new EtcdReportReader();
   for (const file of files.operations) {
-    unreadable(() => reader.read(shownName(file), textOf(file)));
+    unreadable(() => reader.read(shownName(file), textOf(file, reader)));
     options.onProgress();
   }
   const operations = reader.operations();
@@ -54,9 +55,16 @@ export function checkEtcdReport(
       };
 }
 
-function* textOf(file: string): Iterable<string> {
+function* textOf(file: string, reader: EtcdReportReader): Iterable<string> {
   const decoder = new TextDecoder();
-  for (const chunk of bytesOf(file)) yield decoder.decode(chunk, { stream: true });
+  let known = reader.size;
+  let sinceOperation = 0;
+  for (const chunk of bytesOf(file)) {
+    sinceOperation = chunk.length + (reader.size === known ? sinceOperation : 0);
+    known = reader.size;
+    requireRoom(file, sinceOperation);
+    yield decoder.decode(chunk, { stream: true });
+  }
 }
 
 /**
