@@ -1,14 +1,15 @@
 /**
- * Recorded histories as JUnit XML: a case a history. What is not linearizable fails; what was not decided, or
- * could not be checked, is an error.
+ * Recorded histories as JUnit XML: a case a history. What is not linearizable fails; what has neither failed nor
+ * passed is an error.
  */
+import type { HistoryVerdict } from '../result/history-verdict.ts';
 import { countsOf, junitFile, lines, seconds, testCase, type Case, type Outcome } from './junit-cases.ts';
 import { element } from './xml.ts';
 
 export interface ReportedHistory {
   /** The file that it was read from. */
   readonly name: string;
-  readonly verdict: 'linearizable' | 'not-linearizable' | 'undecided' | 'bad-input';
+  readonly verdict: HistoryVerdict;
   /** The result in a sentence or two; '' if there is nothing to say. */
   readonly message: string;
   /** The text of the terminal. */

@@ -15,13 +15,14 @@ import type {
 import { modelOf, type ModelName } from '../../properties/history/linearizability/models-by-name.ts';
 import { describeOperation } from '../../properties/history/linearizability/model.ts';
 import type { AnyModel, Model } from '../../properties/history/linearizability/model.ts';
+import { decide } from '../../reports/result/verdict.ts';
 import { counted, exact } from '../../reports/words/figures.ts';
 import { handOverHistory } from './vitest-histories.ts';
 
 export interface ExpectLinearizableOptions extends CheckOptions {
   /**
-   * Least number of answered operations (default 1). A history in which nothing happened is always
-   * linearizable, and proves nothing.
+   * Least number of answered operations (default 1). A history in which no response could have been wrong is
+   * always linearizable, and proves nothing. It passes only if this is 0.
    */
   readonly minAnswered?: number;
   /**
@@ -39,7 +40,7 @@ export type CheckedHistory<Op = unknown, Value = unknown> =
 /**
  * Thrown by `expectLinearizable`. `NOT_LINEARIZABLE`: no order explains the history. `UNDECIDED`: the budget
  * was spent before an answer was found. `TOO_FEW_ANSWERS`: the history is linearizable, but has too few
- * answered operations.
+ * answered operations, or none whose response could have been wrong.
  */
 export class LinearizabilityError extends Error {
   readonly code: 'NOT_LINEARIZABLE' | 'UNDECIDED' | 'TOO_FEW_ANSWERS';
@@ -66,8 +67,8 @@ const raise = 10;
  *
  * @param history of `recordHistory`, or operations in any order; open operations count as unknown
  * @param model your own model, or the name of a built-in one: `expectLinearizable(history, 'queue')`
- * @throws LinearizabilityError if it is not linearizable, if that was not decided within `maxStates`, or if
- *   fewer than `minAnswered` operations of the model were answered
+ * @throws LinearizabilityError if it is not linearizable, if that was not decided within `maxStates`, if
+ *   fewer than `minAnswered` operations of the model were answered, or if no response could have been wrong
  * @throws RangeError if `maxStates` or `minAnswered` is not a whole number within its bounds
  * @throws UnknownModel if there is no built-in model of that name
  * @throws Error as `checkLinearizable` does, for an invalid history
@@ -99,6 +100,13 @@ export function expectLinearizable(
     handOverHistory({ model, operations: all, checked, result, message });
     throw new LinearizabilityError(code, message, result);
   };
+  const untested = whyUntested(model, checked, result, minAnswered);
+  const verdict = decide({
+    violated: result.verdict === 'violation',
+    undecided: result.verdict === 'undecided',
+    untested,
+  });
+  if (verdict === 'held') return;
   if (result.verdict === 'violation') {
     const doubted = failuresInDoubt(model, all, checking);
     fail('NOT_LINEARIZABLE', formatViolation(model, checked, result, doubted, verbose));
@@ -107,10 +115,20 @@ export function expectLinearizable(
     const spent = Math.max(result.states, options.maxStates ?? 0);
     fail('UNDECIDED', formatUndecided(model, checked, result, spent));
   }
+  fail('TOO_FEW_ANSWERS', untested.join('\n'));
+}
+
+/** The message for a history that has tested too little, if it has. */
+function whyUntested(
+  model: AnyModel,
+  checked: readonly Operation[],
+  result: CheckResult,
+  minAnswered: number,
+): readonly string[] {
   const answered = checked.filter((o) => o.outcome === 'ok').length;
-  if (answered < minAnswered) {
-    fail('TOO_FEW_ANSWERS', formatTooFew(model, checked, answered, minAnswered));
-  }
+  if (answered < minAnswered) return [formatTooFew(model, checked, answered, minAnswered)];
+  const isUntested = result.verdict === 'ok' && result.isUntested === true;
+  return isUntested && minAnswered > 0 ? [formatUntested(model, checked)] : [];
 }
 
 /**
@@ -202,6 +220,16 @@ function formatTooFew(
     '',
     'Hint: a history without responses is always linearizable. Let the test run longer, find out why ' +
       'operations get no response, or set minAnswered to a lower number.',
+  ].join('\n');
+}
+
+function formatUntested(model: AnyModel, checked: readonly Operation[]): string {
+  return [
+    `Nothing was tested: no response could have contradicted the model ${model.name}`,
+    `{ ${summary(checked)} }`,
+    '',
+    'Hint: any system would pass this history. Record one in which reads succeed. If you generate many ' +
+      'short histories, and some may test nothing, set minAnswered to 0.',
   ].join('\n');
 }
 

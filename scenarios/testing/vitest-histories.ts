@@ -79,7 +79,8 @@ function pageOf({
   };
   if (result.verdict !== 'violation') {
     const [sentence = '', ...rest] = message.split('\n');
-    return { ...page, state: 'undecided', sentence, message: rest.join(' ').trim(), violation: null };
+    const state = result.verdict === 'ok' && result.isUntested === true ? 'untested' : 'undecided';
+    return { ...page, state, sentence, message: rest.join(' ').trim(), violation: null };
   }
   const violation = historyViolation(model, operations, result);
   return { ...page, state: 'not-linearizable', ...headingOf(result), violation };

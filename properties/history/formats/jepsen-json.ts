@@ -18,7 +18,11 @@ export interface Cutter<Part> {
 /** If this many events come before the first end, they decide without it. */
 const heldMax = 10_000;
 
-export class JepsenJson<Part extends { readonly text: string }> implements Cutter<Part> {
+interface EventText {
+  readonly text: string;
+}
+
+export class JepsenJson<Part extends EventText> implements Cutter<Part> {
   /** Final once `push` or `end` has yielded a part. */
   isJepsens = true;
   readonly #cutter: Cutter<Part>;

@@ -6,7 +6,7 @@
  * refuses it in some state, or refuses a similar response.
  */
 import type { Operation } from '../history.ts';
-import type { AnyModel } from './model.ts';
+import { identityOf, type AnyModel } from './model.ts';
 
 type Answered = Pick<Operation, 'op' | 'value'>;
 
@@ -36,9 +36,9 @@ export class Grounds {
     const model = this.#model;
     const { op, outcome, value } = operation;
     if (this.areFound || outcome !== 'ok' || model.handles?.(op) === false) return;
-    const isEmptyRead = value === null && model.readOnly?.(op, value) === true;
-    const others = isEmptyRead ? [foreignText] : similarTo(value);
     const next = this.#after(this.#state, operation);
+    // The `null` of a read says that nothing was there. That of a write says nothing.
+    const others = value === null && this.#isRead(operation, next) ? [foreignText] : similarTo(value);
     this.#followed += 1;
     if (this.#followed <= earlyMax) this.#early.push(operation);
     const again = this.#followed <= earlyMax ? this.#early : [operation];
@@ -50,12 +50,19 @@ export class Grounds {
     if (this.#followed <= followedMax) this.#state = next;
   }
 
+  /** A user's model need not declare its reads. They then show by leaving the state as it was. */
+  #isRead({ op, value }: Answered, next: unknown): boolean {
+    const model = this.#model;
+    if (model.readOnly !== undefined) return model.readOnly(op, value);
+    return next !== null && identityOf(model, next) === identityOf(model, this.#state);
+  }
+
   /**
    * A model may throw in a state that no real order reaches, or for a made-up response. That is a refusal.
    */
   #after(state: unknown, { op, value }: Answered): unknown {
     try {
-      return this.#model.step(state, op, value);
+      return this.#model.step(state, op, value) ?? null;
     } catch {
       return null;
     }
@@ -83,9 +90,10 @@ function similarTo(value: unknown): readonly unknown[] {
     .flatMap(([name, part]) => othersOf(part).map((other) => ({ ...value, [name]: other })));
 }
 
+/** @param operations after the model's `prepare` */
 export function hasGrounds(model: AnyModel, operations: readonly Operation[]): boolean {
   const grounds = new Grounds(model);
-  for (const operation of model.prepare?.(operations) ?? operations) {
+  for (const operation of operations) {
     grounds.take(operation);
     if (grounds.areFound) return true;
   }

@@ -12,6 +12,7 @@ import { firstState, keyOfOperation } from './bad-model.ts';
 import { Frontier } from './search/frontier.ts';
 import { headlineOf } from './explain/headline.ts';
 import { counted, forPeople } from './explain/for-people.ts';
+import { Grounds } from './grounds.ts';
 import { wholeNumber } from './whole-number.ts';
 import { everyTechnique } from './search/techniques.ts';
 import { describeState, nameOfLike, type AnyModel, type Model } from './model.ts';
@@ -53,6 +54,8 @@ export interface HistoryVerdict<Op = unknown, Value = unknown> {
   readonly violation: StreamedViolation<Op, Value> | null;
   /** The error or undecided question, in a sentence. Otherwise empty. */
   readonly message: string;
+  /** Set with `ok` if no response so far could have contradicted the model. That is no pass. */
+  readonly isUntested?: true;
 }
 
 /** An operation that fits no order. */
@@ -126,6 +129,7 @@ export class HistoryCheck<State, Op, Value> {
   readonly #model: AnyModel;
   readonly #maxStates: number;
   readonly #beam: number;
+  readonly #grounds: Grounds;
   readonly #tracks = new Map<string | number | null, Track>();
   /** Keys that have a frontier. */
   #ready: Track[] = [];
@@ -154,6 +158,7 @@ export class HistoryCheck<State, Op, Value> {
       );
     }
     firstState(this.#model);
+    this.#grounds = new Grounds(this.#model);
     this.#maxStates = wholeNumber('maxStates', options.maxStates ?? maxStatesDefault);
     this.#beam = wholeNumber('beam', options.beam ?? beamDefault);
     this.#readyMax = wholeNumber('readyKeys', options.readyKeys ?? readyKeysDefault);
@@ -228,6 +233,7 @@ export class HistoryCheck<State, Op, Value> {
       searches: this.#ready.length,
       violation: this.#violation as StreamedViolation<Op, Value> | null,
       message: this.#message(),
+      ...(verdict === 'ok' && !this.#grounds.areFound && { isUntested: true }),
     };
   }
 
@@ -368,6 +374,7 @@ export class HistoryCheck<State, Op, Value> {
       return;
     }
     this.#operations += 1;
+    if (!this.#grounds.areFound) this.#grounds.take(this.#prepared(entry.operation, track));
     if (passage === 'refused') {
       track.isOver = true;
       this.#refuse(track, frontier, entry);

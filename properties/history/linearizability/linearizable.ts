@@ -66,7 +66,8 @@ export function linearizable(model: ModelName | AnyModel): LinearizabilityProper
             clientOf: (operation) => clientOf(operation, context),
             ...(context.onProgress === undefined ? {} : { onProgress: context.onProgress }),
           });
-          checked.count += result.verdict === 'ok' ? result.operations : knownTo(check, run.history);
+          if (result.verdict !== 'ok') checked.count += knownTo(check, run.history);
+          else if (result.isUntested !== true) checked.count += result.operations;
           // If no operation could be checked, count those that belong to the model.
           const decided = result.verdict === 'ok' ? result.operations : 1;
           countCheckedOperations(

@@ -2,6 +2,7 @@
  * The page that lists several recorded histories, those first that need somebody's eyes, with links to pages
  * of their own.
  */
+import type { HistoryVerdict } from '../../result/history-verdict.ts';
 import { counted, exact } from '../../words/figures.ts';
 import { cut } from '../../words/visible-text.ts';
 import { frameHtml, type PageAssets } from '../html/frame.ts';
@@ -13,7 +14,7 @@ import { shortHtml } from '../html/whole-text.ts';
 
 export interface ListedHistory {
   readonly name: string;
-  readonly verdict: 'linearizable' | 'not-linearizable' | 'undecided' | 'bad-input';
+  readonly verdict: HistoryVerdict;
   /** The result, or the reason why it was not checked; '' if there is nothing to say. */
   readonly message: string;
   /** `1,204 operations (register)`; '' where it was not checked. */
@@ -29,6 +30,8 @@ const verdicts = [
   ['not-linearizable', 'not linearizable', () => violationMark(14)],
   ['bad-input', 'not checked', () => violationMark(14)],
   ['undecided', 'undecided', () => undecidedMark(12)],
+  ['interrupted', 'interrupted', () => undecidedMark(12)],
+  ['untested', 'untested', () => undecidedMark(12)],
   ['linearizable', 'linearizable', () => heldMark(12)],
 ] as const;
 

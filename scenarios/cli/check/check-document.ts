@@ -1,31 +1,25 @@
-/** The JSON document of `stormglass check`, and the exit code of each verdict. */
-import { exitCodes } from '../../../reports/result/exit-codes.ts';
+/** The JSON document of `stormglass check`. */
 import { buildIdentity } from '../../engine/project/build-identity.ts';
-import { verdictOfFile, type FileOutcome, type HistoryVerdict } from './check-words.ts';
+import { isUntested, verdictOfFiles, type FileOutcome } from './history-verdict.ts';
 
-/** Bad input is no verdict of a campaign, so `reports/result/verdict.ts` has no code for it. */
-const badInput = 2;
-/** Exit codes, the most important first: a history that could not be checked outweighs a violation. */
-export const codes: readonly (readonly [HistoryVerdict, number])[] = [
-  ['bad-input', badInput],
-  ['not-linearizable', exitCodes.violated],
-  ['undecided', exitCodes.undecided],
-];
 /** The document of `--json`. `null` marks an operation that never returned. */
 export function documentOf(outcomes: readonly FileOutcome[]): object {
-  const verdicts = outcomes.map(verdictOfFile);
-  const worst = codes.find(([verdict]) => verdicts.includes(verdict))?.[0] ?? 'linearizable';
-  return { schema: 1, ...buildIdentity(), verdict: worst, histories: outcomes.map(entryOf) };
+  return {
+    schema: 1,
+    ...buildIdentity(),
+    verdict: verdictOfFiles(outcomes),
+    histories: outcomes.map(entryOf),
+  };
 }
 
 function entryOf(outcome: FileOutcome): object {
-  const verdict = verdictOfFile(outcome);
+  const verdict = verdictOfFiles([outcome]);
   if ('problem' in outcome) {
     const { code, message, next } = outcome.problem;
     return { file: outcome.file, verdict, error: { code, message, next } };
   }
   const { file, format, model, modelFrom, modelFile, counts, result, howFar, readMs, checkMs } = outcome;
-  const { layout, streamed, cut, initial, warning, isUntested, faults } = outcome;
+  const { layout, streamed, cut, initial, warning, faults } = outcome;
   const { total, ok, failed, unknown, processes, notChecked } = counts;
   return {
     file,
@@ -45,7 +39,7 @@ function entryOf(outcome: FileOutcome): object {
     ...(streamed !== null && { streamed }),
     ...(cut !== null && { cut }),
     ...(warning !== null && { warning }),
-    ...(isUntested && { untested: true }),
+    ...(isUntested(outcome) && { untested: true }),
     ...(faults.length > 0 && { faults }),
     states: result.states,
     readMs: Math.round(readMs * 1000) / 1000,

@@ -3,7 +3,8 @@
  * violation the operations that matter. For all histories together it writes `junit.xml`, and for more than
  * one also `report.html`, which links to their pages.
  */
-import { basename, resolve } from 'node:path';
+import { rmSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
 import { HistoryError } from '../../../properties/history/formats/history-error.ts';
 import { writeHistory } from '../../../properties/history/formats/write-history.ts';
 import { beginsWithZeros } from '../../../properties/history/linearizability/models/transaction-steps.ts';
@@ -18,17 +19,31 @@ import { reportName } from '../../engine/page/page-names.ts';
 import { pageAssets } from '../../engine/page/write-page.ts';
 import { writeWhole } from '../../engine/input/whole-file.ts';
 import { documentOf } from './check-document.ts';
-import { checkAgain, factsOf, formatHistory, verdictOfFile } from './check-words.ts';
-import type { FileOutcome, WrittenFiles } from './check-words.ts';
+import { checkAgain, factsOf, formatHistory } from './check-words.ts';
+import type { WrittenFiles } from './check-words.ts';
+import { isUntested, verdictOfFiles, type FileOutcome } from './history-verdict.ts';
 import { shownName, standardInput } from './history-input.ts';
 import type { CheckedHistory } from './check-operations.ts';
 
 const plain = style(false);
+const junitName = 'junit.xml';
 
 export interface WrittenReports {
   /** In the order of the histories; `null` for a history that was not checked. */
   readonly each: readonly (WrittenFiles | null)[];
   readonly all: readonly string[];
+}
+
+/** Removes what `writeReports` will replace, so that a check which is killed leaves no earlier verdict. */
+export function removeReports(folder: string, files: readonly string[]): void {
+  const ofEach = fileNames(files).flatMap((name) => [`${name}.check.json`, `${name}.html`]);
+  for (const name of [junitName, ...(files.length === 1 ? [] : [reportName]), ...ofEach]) {
+    try {
+      rmSync(join(folder, name), { force: true });
+    } catch {
+      // To write it will fail as well, and that error says why.
+    }
+  }
 }
 
 /**
@@ -47,7 +62,7 @@ export function writeReports(
     'problem' in outcome ? null : writeFiles(folder, names[i]!, outcome, isOne),
   );
   const shown = outcomes.map((outcome, i) => reported(outcome, each[i]!));
-  const junit = writeWhole(folder, 'junit.xml', formatHistoriesJunit(shown, wallMs));
+  const junit = writeWhole(folder, junitName, formatHistoriesJunit(shown, wallMs));
   const [only] = each;
   if (isOne)
     return { each: [only == null ? null : { ...only, files: [...only.files, junit] }], all: [junit] };
@@ -103,16 +118,17 @@ function pageOf(checked: CheckedHistory, above: string | null): string {
   return historyHtml({ ...page, ...verdictOn(checked) }, pageAssets('history'), { above });
 }
 
-function verdictOn({ result, isUntested, warning }: CheckedHistory) {
+function verdictOn(checked: CheckedHistory) {
+  const { result, warning, cut } = checked;
   switch (result.verdict) {
     case 'ok': {
+      const message = warning === null ? '' : `Warning: ${warning}`;
       const all = `${counted(result.operations, 'operation')} ${result.operations === 1 ? 'fits' : 'fit'} one order`;
-      const sentence = isUntested ? 'No response could have been wrong' : all;
-      return {
-        state: isUntested ? 'untested' : 'linearizable',
-        sentence,
-        message: warning === null ? '' : `Warning: ${warning}`,
-      } as const;
+      if (isUntested(checked))
+        return { state: 'untested', sentence: 'No response could have been wrong', message } as const;
+      if (cut === 'interrupted')
+        return { state: 'undecided', sentence: `Up to the interruption, ${all}`, message } as const;
+      return { state: 'linearizable', sentence: all, message } as const;
     }
     case 'undecided':
       return { state: 'undecided', sentence: result.message.replace(/\.$/, ''), message: '' } as const;
@@ -127,13 +143,14 @@ function verdictOn({ result, isUntested, warning }: CheckedHistory) {
 /** The entry of a history in the list of all. */
 function reported(outcome: FileOutcome, written: WrittenFiles | null): ReportedHistory {
   const name = shownName(outcome.file);
-  const verdict = verdictOfFile(outcome);
+  const verdict = verdictOfFiles([outcome]);
   if ('problem' in outcome) {
     const { message, next } = outcome.problem;
     return { name, verdict, message, body: next };
   }
   const { result } = outcome;
-  const message = result.verdict === 'ok' ? (outcome.warning ?? '') : result.message;
+  const cut = verdict === 'interrupted' ? 'The check was interrupted before the end of the history.' : null;
+  const message = result.verdict === 'ok' ? (cut ?? outcome.warning ?? '') : result.message;
   return { name, verdict, message, body: formatHistory(outcome, written, plain) };
 }
 

@@ -6,7 +6,6 @@ import type { HistoryReadOptions } from '../../../properties/history/formats/his
 import type { ParsedHistory } from '../../../properties/history/formats/parse-history.ts';
 import { checkLinearizable, type CheckResult } from '../../../properties/history/linearizability/check.ts';
 import { defaultMaxStates } from '../../../properties/history/linearizability/search/decide.ts';
-import { hasGrounds } from '../../../properties/history/linearizability/grounds.ts';
 import type { HistoryFault } from '../../../properties/history/history-fault.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
 import type { HistoryOrder, HistoryViolation } from '../../../reports/page/history/history-page.ts';
@@ -28,6 +27,7 @@ import { nilReadsWarning, withNilAsEmpty } from './nil-reads.ts';
 import { refuseOtherWorkload } from './other-workloads.ts';
 import { refuseIfKeysUnclear } from './unclear-keys.ts';
 import { commonVerdict, isImplied, strictnessFor, verdictsInWords } from './several-models.ts';
+import { requireLeaseTimes, whichPermits } from './unstated-facts.ts';
 import { withWeakerLevels } from './weaker-levels.ts';
 import {
   faultSentence,
@@ -86,8 +86,6 @@ export interface CheckedHistory {
    */
   readonly withWeakerLevels?: (checked: CheckedHistory) => CheckedHistory;
   readonly whyNoWeakerLevels?: string;
-  /** The history is linearizable only because no response could have contradicted the model. */
-  readonly isUntested: boolean;
   /** The actions of the nemesis. */
   readonly faults: readonly HistoryFault[];
   /** The violation as a page shows it; `null` if there is none, or the history was not kept. */
@@ -178,7 +176,9 @@ function checkByFittingModel(
   const name = isReported ? history.model : onlyModel(history.fitting);
   if (name === null) return checkInDoubt(file, history, options, times);
   const named = { model: builtInModel(name), file: null };
-  return checkBy(named, isReported ? 'file' : 'guess', file, history, options, times);
+  const checked = checkBy(named, isReported ? 'file' : 'guess', file, history, options, times);
+  if (name === 'semaphore' && !isReported && isRefuted(checked)) throw whichPermits(file);
+  return checked;
 }
 
 /** Checks a history by each model that fits. */
@@ -243,7 +243,6 @@ function checkBy(
   let counts: OperationCounts;
   let order: HistoryOrder | null = null;
   let warning: string | null = null;
-  let isUntested = false;
   const { faults = [] } = history;
   try {
     if (modelFile === null) checkFields(file, model, history);
@@ -264,11 +263,11 @@ function checkBy(
     }
     if (result.verdict === 'ok') {
       if (assumed?.doubt !== undefined) throw whichInitial(file, assumed.doubt);
+      requireLeaseTimes(file, model, history.operations, limits);
       if (options.showsOrder === true) order = historyOrder(model, history.operations, faults);
       const isWrongIfStrict = failsIfStrict(model, history, limits);
-      isUntested = !isWrongIfStrict && !hasGrounds(model, history.operations);
       warning = joinWarnings([
-        isUntested ? untestedWarning(model, counts) : undefined,
+        result.isUntested === true ? untestedWarning(model, counts) : undefined,
         assumed?.warning,
         counts.notChecked === 0 ? undefined : uncheckedWarning(model, uncheckedNames(model, history)),
         isWrongIfStrict ? strictCasWarning : undefined,
@@ -291,7 +290,6 @@ function checkBy(
     shown,
     order,
     warning,
-    isUntested,
     faults,
     strictCas: options.strictCas,
     streamed: null,

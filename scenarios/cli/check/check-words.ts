@@ -4,14 +4,13 @@ import { formatTitles } from '../../../properties/history/formats/history-event.
 import type { LinearizablePrefix } from '../../../properties/history/linearizability/explain/explain.ts';
 import { forPeople } from '../../../properties/history/linearizability/explain/for-people.ts';
 import { groupBy } from '../../../properties/map-entries.ts';
+import type { HistoryVerdict } from '../../../reports/result/history-verdict.ts';
 import { columns, counted, exact, hanging } from '../../../reports/words/figures.ts';
 import type { Style } from '../../../reports/words/style.ts';
-import type { InputProblem } from '../../engine/input/input-error.ts';
 import { shownName, standardInput } from './history-input.ts';
 import type { CheckedHistory } from './check-operations.ts';
 import { typedValue } from './choose-model.ts';
-
-export type FileOutcome = CheckedHistory | { readonly file: string; readonly problem: InputProblem };
+import { isBadInput, isUntested, verdictOfFiles, type FileOutcome } from './history-verdict.ts';
 
 const verdicts = {
   ok: { mood: 'good', sign: '✓', name: 'linearizable' },
@@ -20,16 +19,8 @@ const verdicts = {
   untested: { mood: 'warn', sign: '?', name: 'nothing tested' },
 } as const;
 
-const verdictWordsOf = ({ isUntested, result }: CheckedHistory): (typeof verdicts)[keyof typeof verdicts] =>
-  verdicts[isUntested ? 'untested' : result.verdict];
-
-export type HistoryVerdict = 'linearizable' | 'not-linearizable' | 'undecided' | 'bad-input';
-
-export function verdictOfFile(outcome: FileOutcome): HistoryVerdict {
-  if ('problem' in outcome) return 'bad-input';
-  const { verdict } = outcome.result;
-  return verdict === 'ok' ? 'linearizable' : verdict === 'violation' ? 'not-linearizable' : 'undecided';
-}
+const verdictWordsOf = (checked: CheckedHistory): (typeof verdicts)[keyof typeof verdicts] =>
+  verdicts[isUntested(checked) ? 'untested' : checked.result.verdict];
 
 /** One history in full. @param written files that `--out` wrote */
 export function formatHistory(checked: CheckedHistory, written: WrittenFiles | null, style: Style): string[] {
@@ -200,7 +191,10 @@ export function formatTable(outcomes: readonly FileOutcome[], style: Style): str
   const width = Math.max(...outcomes.map(({ file }) => nameOf(file).length));
   const rows = outcomes.map((outcome) => {
     const name = nameOf(outcome.file).padEnd(width);
-    if ('problem' in outcome) return `  ${style.bad('!')} ${name}  ${outcome.problem.code}`;
+    if ('problem' in outcome) {
+      const { problem } = outcome;
+      return `  ${isBadInput(problem) ? style.bad('!') : style.warn('?')} ${name}  ${problem.code}`;
+    }
     const { counts, model, checkMs } = outcome;
     const size = `${exact(counts.total).padStart(9)} ops  ${model}`;
     const { mood, sign, name: verdict } = verdictWordsOf(outcome);
@@ -217,16 +211,16 @@ export function formatTable(outcomes: readonly FileOutcome[], style: Style): str
 /** Totals over several histories, and the command that explains the first violation. */
 export function formatSummary(outcomes: readonly FileOutcome[], ms: number): string[] {
   const of = (verdict: HistoryVerdict): number =>
-    outcomes.filter((one) => verdictOfFile(one) === verdict).length;
-  const untested = outcomes.filter((one) => !('problem' in one) && one.isUntested).length;
+    outcomes.filter((one) => verdictOfFiles([one]) === verdict).length;
   const parts = [
-    `${exact(of('linearizable') - untested)} linearizable`,
+    `${exact(of('linearizable'))} linearizable`,
     `${exact(of('not-linearizable'))} not linearizable`,
-    ...(untested > 0 ? [`${exact(untested)} in which nothing was tested`] : []),
+    ...(of('untested') > 0 ? [`${exact(of('untested'))} in which nothing was tested`] : []),
+    ...(of('interrupted') > 0 ? [`${exact(of('interrupted'))} interrupted`] : []),
     ...(of('undecided') > 0 ? [`${exact(of('undecided'))} undecided`] : []),
     ...(of('bad-input') > 0 ? [`${exact(of('bad-input'))} not checked`] : []),
   ];
-  const first = outcomes.find((one) => verdictOfFile(one) === 'not-linearizable');
+  const first = outcomes.find((one) => verdictOfFiles([one]) === 'not-linearizable');
   return [
     `${counted(outcomes.length, 'history', 'histories')}: ${parts.join(', ')}; took ${wall(ms)}.`,
     ...(first === undefined || 'problem' in first ? [] : ['', `  Why:  ${checkAgain(first)}`]),

@@ -5,22 +5,14 @@
 import { createReadStream } from 'node:fs';
 import { historyFormats, type HistoryFormat } from '../../../properties/history/formats/history-event.ts';
 import { formatBadInput } from '../../../reports/terminal/bad-input.ts';
-import { exitCodes } from '../../../reports/result/exit-codes.ts';
-import { InputError } from '../../engine/input/input-error.ts';
+import { InputError, inputError } from '../../engine/input/input-error.ts';
 import { wholeNumber } from '../../engine/input/whole-number.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { firstValue } from './choose-model.ts';
-import { codes, documentOf } from './check-document.ts';
+import { documentOf } from './check-document.ts';
 import type { WrittenReports } from './check-files.ts';
-import {
-  formatFacts,
-  formatSummary,
-  formatTable,
-  formatVerdict,
-  formatWritten,
-  verdictOfFile,
-} from './check-words.ts';
-import type { FileOutcome } from './check-words.ts';
+import { formatFacts, formatSummary, formatTable, formatVerdict, formatWritten } from './check-words.ts';
+import { exitCodeOfFiles, isBadInput, type FileOutcome } from './history-verdict.ts';
 import { historySources, type HistorySource } from './etcd/find-reports.ts';
 import { isRereadable, namedFiles, standardInput } from './history-input.ts';
 import { checkHistoryFile } from './check-file.ts';
@@ -33,7 +25,8 @@ import { stoppableBySignal } from '../../engine/input/stop-on-signal.ts';
 
 /**
  * Checks the histories and prints the verdicts.
- * @returns 0 all linearizable, 1 some are not, 2 some could not be checked, 4 some are undecided
+ * @returns 0 all linearizable, 1 some are not, 2 some could not be checked, 4 some are undecided or have
+ *   tested nothing
  * @throws InputError for bad options. Also for bad content, if there is only one file and no `--json`
  */
 export async function check(args: ArgumentsOf<'check'>): Promise<number> {
@@ -46,6 +39,12 @@ export async function check(args: ArgumentsOf<'check'>): Promise<number> {
   const isOne = sources.length === 1;
   // The table of several histories has only their verdicts.
   const verdictOnly = sources.length > 1 && !args.json && args.out === undefined;
+  // Pages take long to load, and most calls write none.
+  const reports = args.out === undefined ? null : { folder: args.out, ...(await import('./check-files.ts')) };
+  reports?.removeReports(
+    reports.folder,
+    sources.map(({ file }) => file),
+  );
   for (const source of sources) {
     const { file } = source;
     const progress = new CheckProgress(file);
@@ -55,27 +54,22 @@ export async function check(args: ArgumentsOf<'check'>): Promise<number> {
         concluded(withNilReadRemark(checked), isOne, progress, isOne && !args.json ? outlet : null),
       );
     } catch (error) {
-      if (!(error instanceof InputError) || (isOne && !args.json)) throw error;
+      if (!(error instanceof InputError)) throw error;
       outcomes.push({ file, problem: error.problem });
     } finally {
       progress.clear();
     }
   }
   const ms = performance.now() - started;
-  // Pages take long to load, and most calls write none.
-  const written =
-    args.out === undefined ? null : (await import('./check-files.ts')).writeReports(args.out, outcomes, ms);
-  if (args.json) {
-    outlet.document(documentOf(outcomes));
-    // The document is for programs; standard error also gets the problem as text.
-    const [only] = outcomes;
-    if (outcomes.length === 1 && only !== undefined && 'problem' in only)
-      outlet.say(formatBadInput(only.problem, outlet.style));
-  } else report(outcomes, written, ms, outlet);
-  const verdicts = outcomes.map(verdictOfFile);
-  const isInterrupted = outcomes.some((one) => !('problem' in one) && one.cut === 'interrupted');
-  const held = isInterrupted ? exitCodes.interrupted : exitCodes.held;
-  return codes.find(([verdict]) => verdicts.includes(verdict))?.[1] ?? held;
+  const written = reports?.writeReports(reports.folder, outcomes, ms) ?? null;
+  const [only] = outcomes;
+  const problem = isOne && only !== undefined && 'problem' in only ? only.problem : null;
+  if (problem !== null && isBadInput(problem) && !args.json) throw inputError(problem);
+  if (args.json) outlet.document(documentOf(outcomes));
+  // A document is for programs, so standard error also gets the problem as text.
+  if (problem !== null) outlet.say(formatBadInput(problem, outlet.style));
+  else if (!args.json) report(outcomes, written, ms, outlet);
+  return exitCodeOfFiles(outcomes);
 }
 
 /**

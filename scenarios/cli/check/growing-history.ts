@@ -4,7 +4,6 @@
  * (`HistoryCheck`) and a bounded number of operations. With these a violation is explained as fully as for a
  * file. If the check event by event falls behind, the history *waits*: it is kept, and checked as a whole.
  */
-import type { Outcome } from '../../../core/observe.ts';
 import { onlyModel } from '../../../properties/history/formats/guess-model.ts';
 import { missingOfAnswer, missingOfQuestion } from '../../../properties/history/formats/missing-fields.ts';
 import type { FirstValue, HistoryEvent } from '../../../properties/history/formats/history-event.ts';
@@ -13,7 +12,6 @@ import { historyLimits } from '../../../properties/history/formats/limits.ts';
 import { OperationCollector } from '../../../properties/history/formats/operation-collector.ts';
 import { historyOf } from '../../../properties/history/formats/parse-history.ts';
 import { checkLinearizable, type CheckResult } from '../../../properties/history/linearizability/check.ts';
-import { Grounds } from '../../../properties/history/linearizability/grounds.ts';
 import { HistoryCheck } from '../../../properties/history/linearizability/history-check.ts';
 import type {
   HistoryVerdict,
@@ -86,7 +84,6 @@ export class GrowingHistory {
   #isWaiting = false;
   /** A look at the waiting history has found a violation. */
   #isRefutedAsWhole = false;
-  #grounds: Grounds | null = null;
 
   constructor(file: string, options: HistoryCheckOptions, bounds: GrowthBounds) {
     this.#file = file;
@@ -181,7 +178,6 @@ export class GrowingHistory {
     const isOk = streamed.verdict === 'ok';
     const showsOrder = isOk && kept !== null && this.#options.showsOrder === true;
     const failsIfStrict = isOk && this.#asked(() => this.#strictCheck?.end())?.verdict === 'violation';
-    const isUntested = isOk && !failsIfStrict && this.#grounds?.areFound === false;
     return {
       file: this.#file,
       format: this.#reader.format!,
@@ -193,10 +189,9 @@ export class GrowingHistory {
       order: showsOrder
         ? this.#asked(() => historyOrder(this.#model!, kept.operations, this.#reader.faults))
         : null,
-      isUntested,
       faults: this.#reader.faults,
       warning: joinWarnings([
-        isUntested ? untestedWarning(this.#model!, counts) : null,
+        streamed.isUntested === true ? untestedWarning(this.#model!, counts) : null,
         isOk && counts.notChecked > 0 ? uncheckedWarning(this.#model!, this.#tally.uncheckedNames()) : null,
         failsIfStrict ? strictCasWarning : null,
       ]),
@@ -334,7 +329,6 @@ export class GrowingHistory {
     const maxStates = this.#hasMonitor ? beforeMonitor.states : this.#options.maxStates;
     const limits = maxStates === undefined ? {} : { maxStates };
     this.#check = this.#asked(() => new HistoryCheck(model, limits));
-    this.#grounds = new Grounds(model);
     const mayHaveCas = named?.file != null || model.handles?.({ f: 'cas' }) !== false;
     if (mayHaveCas && !this.#reader.isCasStrict) this.#strictCheck = new HistoryCheck(model, limits);
     for (const event of held) if (!this.#check.isRefuted) this.#feed(event);
@@ -352,7 +346,6 @@ export class GrowingHistory {
       if (invoked !== undefined && this.#options.named?.file == null)
         this.#checkSaid(event.at, missingOfAnswer(this.#model!.name, op, type, value));
       this.#asked(() => this.#check!.complete(id, type, value, event.op));
-      if (op !== undefined && this.#grounds?.areFound === false) this.#asked(() => this.#weigh(op, event));
       const strict = event.isFailedCas === true ? ({ type: 'ok', value: false } as const) : event;
       this.#asked(() => this.#strictCheck?.complete(id, strict.type, strict.value, event.op));
       return;
@@ -360,12 +353,6 @@ export class GrowingHistory {
     if (this.#model!.handles?.(event.op) !== false) this.#questions.set(event.id, event);
     this.#asked(() => this.#check!.invoke(event.id, event.op, event.process));
     this.#asked(() => this.#strictCheck?.invoke(event.id, event.op, event.process));
-  }
-
-  /** Asks whether this response could have contradicted the model. */
-  #weigh(op: unknown, { id, process, type, value, at }: HistoryEvent & { readonly type: Outcome }): void {
-    const operation = { id, process, op, invokedAt: at, completedAt: at, outcome: type, value, place: 0 };
-    for (const prepared of this.#model!.prepare?.([operation]) ?? [operation]) this.#grounds?.take(prepared);
   }
 
   #checkQuestion(at: number, op: unknown): void {
@@ -393,8 +380,9 @@ function nothingYet(file: string): InputError {
 
 /** Converts the result of a streamed check to that of a whole history. */
 export function resultOf(model: AnyModel, streamed: HistoryVerdict): CheckResult {
-  const { verdict, operations, keys, states, message, violation } = streamed;
-  if (verdict === 'ok') return { verdict, operations, searched: keys, states };
+  const { verdict, operations, keys, states, message, violation, isUntested } = streamed;
+  if (verdict === 'ok')
+    return { verdict, operations, searched: keys, states, ...(isUntested && { isUntested }) };
   if (verdict === 'undecided' || violation === null) return { verdict: 'undecided', states, message };
   const { operation, key, possible } = violation;
   const text = describeOperation(model, operation.op, operation.value);

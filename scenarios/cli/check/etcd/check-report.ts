@@ -14,6 +14,7 @@ import { InputError } from '../../../engine/input/input-error.ts';
 import { joinWarnings } from '../../hints.ts';
 import { bytesOf, shownName, unreadable } from '../history-input.ts';
 import { requireRoom } from '../history-room.ts';
+import { isUntested } from '../history-verdict.ts';
 import { checkOperations, type CheckedHistory, type HistoryCheckOptions } from '../check-operations.ts';
 import type { EtcdReportFiles } from './find-reports.ts';
 
@@ -49,7 +50,7 @@ export function checkEtcdReport(
     : {
         ...checked,
         warning: joinWarnings([
-          checked.isUntested ? checked.warning : null,
+          isUntested(checked) ? checked.warning : null,
           `Not checked: ${unchecked.join('; ')}.`,
         ]),
       };
