@@ -171,6 +171,12 @@ describe('expectLinearizable', () => {
     expect(() => expectLinearizable(two, cell, { minAnswered: 3 })).toThrow('at least 3 expected');
   });
 
+  test('fails if no response could have been wrong, unless minAnswered is 0', () => {
+    const writes = inTurn(write('x', 1), write('x', 2));
+    expect(() => expectLinearizable(writes, cell)).toThrow('Nothing was tested');
+    expectLinearizable(writes, cell, { minAnswered: 0 });
+  });
+
   test('counts and lists only what the model handles', () => {
     const some = { ...cell, handles: (op: CellOp) => op.key === 'y' };
     expectLinearizable(stale, some);

@@ -119,7 +119,7 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
     NOT_LINEARIZABLE: 'No order of the operations explains their responses.',
     UNDECIDED: 'The search reached its limit before it had an answer.',
     TOO_FEW_ANSWERS:
-      'Fewer operations succeeded than the option `minAnswered` of `expectLinearizable()` requires, which is 1 by default.',
+      'Fewer operations succeeded than the option `minAnswered` of `expectLinearizable()` requires, which is 1 by default, or no response could have been wrong.',
     TIMED_OUT:
       'A call took longer than `timeoutMs`. The operation is still recorded, so you can catch this error and continue.',
     CLIENT_BUSY: 'You started an operation on a client whose previous operation has not ended.',

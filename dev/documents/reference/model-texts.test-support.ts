@@ -89,7 +89,7 @@ export const modelTexts: {
   },
   'leased-lock': {
     about:
-      'A lock that another client may take once the lease, which is in microseconds, has run out. Give each line of the history its time from one clock, as `timeUs`, because a lease may otherwise expire at any moment.',
+      'A lock that another client may take once the lease, which is in microseconds, has run out. Give each line of the history its time from one clock, as `timeUs`. Without times, `check` refuses a history that needs a lease to have expired.',
     operations: [
       '`acquire` (`client`, `leaseUs`) → `true` or `false`',
       '`renew` (`client`, `leaseUs`) → `true` or `false`',

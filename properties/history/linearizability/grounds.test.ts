@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { hasGrounds } from './grounds.ts';
+import { checkLinearizable } from './check.ts';
+import { HistoryCheck } from './history-check.ts';
 import type { AnyModel } from './model.ts';
 import { modelNamed } from './models-by-name.ts';
 
@@ -33,6 +34,7 @@ const histories: [string, AnyModel, [unknown, unknown][], boolean][] = [
     ],
     true,
   ],
+  ['only a read of nothing', register, [[{ f: 'read' }, null]], true],
   [
     'a rising clock',
     own(0, (now, _, time) => (time < now ? null : time)),
@@ -91,5 +93,13 @@ test.each(histories)('%s', (_, model, calls, expected) => {
     completedAt: 2 * id + 1,
     place: 0,
   }));
-  expect(hasGrounds(model, operations)).toBe(expected);
+  expect(checkLinearizable(model, operations)).toMatchObject({ verdict: 'ok' });
+  expect('isUntested' in checkLinearizable(model, operations)).toBe(!expected);
+  if (model.needsWhole === true) return;
+  const growing = new HistoryCheck(model);
+  for (const { id, op, value } of operations) {
+    growing.invoke(id, op);
+    growing.complete(id, 'ok', value);
+  }
+  expect('isUntested' in growing.end()).toBe(!expected);
 });

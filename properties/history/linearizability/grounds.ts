@@ -54,7 +54,11 @@ export class Grounds {
   #isRead({ op, value }: Answered, next: unknown): boolean {
     const model = this.#model;
     if (model.readOnly !== undefined) return model.readOnly(op, value);
-    return next !== null && identityOf(model, next) === identityOf(model, this.#state);
+    if (next === this.#state) return true;
+    // The identity of a collection takes long, so only the first operations may return a copy.
+    return (
+      next !== null && this.#followed < earlyMax && identityOf(model, next) === identityOf(model, this.#state)
+    );
   }
 
   /**

@@ -8,6 +8,7 @@ import type { ResponseRules } from './allowed-response.ts';
 import { forPeople } from './explain/for-people.ts';
 import type { HistoryRules } from './history-rules.ts';
 import { distinctJson } from './models/json-value.ts';
+import { countStateChars } from './search/progress.ts';
 import type { SearchHints } from './search-hints.ts';
 
 /**
@@ -68,6 +69,12 @@ export interface Model<State, Op, Value>
 export type AnyModel = Model<unknown, unknown, unknown>;
 
 export function identityOf(model: AnyModel, state: unknown): string | number {
+  const identity = uncountedIdentityOf(model, state);
+  if (typeof identity === 'string') countStateChars(identity.length);
+  return identity;
+}
+
+function uncountedIdentityOf(model: AnyModel, state: unknown): string | number {
   if (model.identity !== undefined) return model.identity(state);
   if (typeof state === 'number') return state;
   if (typeof state !== 'string') return distinctJson(state);

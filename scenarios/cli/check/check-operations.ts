@@ -202,7 +202,7 @@ function checkInDoubt(
       checked.push(checkBy(named, 'guess', file, history, { ...options, showsOrder, verdictOnly }, times));
     } catch (error) {
       // A model that cannot check the history does not fit.
-      if (!(error instanceof InputError)) throw error;
+      if (!(error instanceof InputError) || error.problem.code === 'INPUT_TOO_LARGE') throw error;
       refusal ??= error;
     }
   }

@@ -4,6 +4,7 @@
  */
 import { createReadStream } from 'node:fs';
 import { historyFormats, type HistoryFormat } from '../../../properties/history/formats/history-event.ts';
+import { watchLargeStates } from '../../../properties/history/linearizability/search/progress.ts';
 import { formatBadInput } from '../../../reports/terminal/bad-input.ts';
 import { InputError, inputError } from '../../engine/input/input-error.ts';
 import { wholeNumber } from '../../engine/input/whole-number.ts';
@@ -19,6 +20,7 @@ import { checkHistoryFile } from './check-file.ts';
 import type { CheckedHistory, HistoryCheckOptions } from './check-operations.ts';
 import { CheckProgress } from './check-progress.ts';
 import { loadModel } from './load-model.ts';
+import { stopIfHeapIsFull } from './memory-guard.ts';
 import { withNilReadRemark } from './nil-reads.ts';
 import { Outlet } from '../../engine/output/outlet.ts';
 import { stoppableBySignal } from '../../engine/input/stop-on-signal.ts';
@@ -48,6 +50,7 @@ export async function check(args: ArgumentsOf<'check'>): Promise<number> {
   for (const source of sources) {
     const { file } = source;
     const progress = new CheckProgress(file);
+    watchLargeStates(stopIfHeapIsFull);
     try {
       const checked = await checker(source, { ...options, howFar: true, verdictOnly }, progress);
       outcomes.push(
@@ -57,6 +60,7 @@ export async function check(args: ArgumentsOf<'check'>): Promise<number> {
       if (!(error instanceof InputError)) throw error;
       outcomes.push({ file, problem: error.problem });
     } finally {
+      watchLargeStates(null);
       progress.clear();
     }
   }

@@ -8,6 +8,8 @@ import {
   isBlankRead,
   lacksReads,
 } from '../../../properties/history/linearizability/models/transaction-steps.ts';
+import { MemoryFull } from '../../../properties/history/linearizability/search/progress.ts';
+import { inputTooLarge } from '../../engine/input/heap-room.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { shownName } from './history-input.ts';
 import { nameOfOperation, type OperationCounts } from './operation-counts.ts';
@@ -63,6 +65,7 @@ export function checkFit(
  */
 export function refused(error: unknown, file: string, modelFile: string | null): unknown {
   if (error instanceof InputError) return error;
+  if (error instanceof MemoryFull) return inputTooLarge(shownName(file));
   const { code, message, stack } = error as Partial<Error> & { code?: unknown };
   if (code === 'BAD_OPERATION') {
     return new InputError('BAD_OPERATION', `${shownName(file)}: ${message ?? ''}`, [tryOperation]);

@@ -1,6 +1,6 @@
 /** What the command `check` concludes from hard, empty and unusual histories. `npm test` builds first. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
@@ -163,16 +163,30 @@ test('two faults of one name in JSON Lines stay two', async () => {
 describe('a history in which no response could have been wrong', () => {
   test('is not called linearizable, as a file, in a table or as a stream', async () => {
     const { code, text } = await check('no-read.edn');
-    expect([code, text.startsWith('? Nothing tested')]).toEqual([0, true]);
+    expect([code, text.startsWith('? Nothing tested')]).toEqual([4, true]);
     expect(await entryOf('no-read.edn')).toMatchObject({
+      verdict: 'untested',
       untested: true,
       warning: expect.stringContaining('Any system would pass'),
     });
-    expect((await check('no-read.edn', 'cas-with-key.edn')).text).toContain(
-      '1 linearizable, 0 not linearizable, 1 in which nothing was tested',
+    expect(await check('no-read.edn', 'cas-with-key.edn', '--out', 'untested')).toMatchObject({
+      code: 4,
+      text: expect.stringContaining('1 linearizable, 0 not linearizable, 1 in which nothing was tested'),
+    });
+    expect(readFileSync(join(folder, 'untested/junit.xml'), 'utf8')).toContain('<error type="untested"');
+    expect(readFileSync(join(folder, 'untested/report.html'), 'utf8')).toContain(
+      '1 untested, 1 linearizable',
     );
     const stream = inParts(readFileSync(join(folder, 'no-read.edn'), 'utf8'));
-    expect((await checkStream('-', stream, options, () => {}, going)).isUntested).toBe(true);
+    expect((await checkStream('-', stream, options, () => {}, going)).result).toHaveProperty('isUntested');
+  });
+
+  test.each([
+    ['empty.jsonl', ''],
+    ['only-failed-cas.edn', edn('write 1', 'cas [1 2]').replace(':ok, :f :cas', ':fail, :f :cas')],
+  ])('may be %s', async (name, text) => {
+    const { code, out } = await check(saved(name, text), '--json');
+    expect([code, JSON.parse(out).verdict]).toEqual([4, 'untested']);
   });
 
   test.each([
@@ -186,6 +200,74 @@ describe('a history in which no response could have been wrong', () => {
       (await entryOf(saved('telling.edn', edn(...blind, telling)), '--model', model)).untested,
     ).toBeUndefined();
   });
+});
+
+describe("Jepsen's histories get the verdict of Knossos", () => {
+  test.each([
+    [0, ['write nil -> 5', 'read nil -> 5'], []],
+    [1, ['write 1', 'write 2 -> 3', 'read nil -> 2'], ['--model', 'cas-register']],
+    [0, ['enqueue nil -> 5', 'dequeue nil -> 5'], ['--model', 'queue']],
+    [0, ['acquire 7', 'release 7', 'acquire 7'], []],
+    [0, ['acquire nil -> 7', 'release nil -> 7', 'acquire nil -> 7'], ['--model', 'mutex']],
+    [0, ['acquire nil -> 7', 'release nil -> 7', 'acquire nil -> 8'], []],
+    [1, ['acquire nil -> 7', 'release nil', 'acquire nil -> 7'], []],
+  ])('%i for %j %j', async (code, calls, words) => {
+    expect((await check(saved('knossos.edn', edn(...calls)), ...words)).code).toBe(code);
+  });
+
+  test('also in a stream that is not kept', async () => {
+    const text = edn(...Array(300).fill(['write nil -> 5', 'read nil -> 5']).flat());
+    const { result } = await checkStream('-', inParts(text), options, () => {}, going, 0);
+    expect(result.verdict).toBe('ok');
+  });
+
+  test('except for a read of nil, of which the report says so', async () => {
+    const { code, text } = await check(saved('nil.edn', edn('write 1', 'read nil')));
+    expect([code, text]).toEqual([1, expect.stringContaining('Knossos allows this read')]);
+  });
+
+  test('also as JSON, whose register may start with 0', async () => {
+    const calls = [
+      ['read', null, 'ok', 0],
+      ['cas', [0, 2], 'fail', [0, 2]],
+    ] as const;
+    const events = calls.flatMap(([f, asked, type, value]) => [
+      { type: 'invoke', process: 0, f, value: asked },
+      { type, process: 0, f, value },
+    ]);
+    const { code, text } = await check(saved('history.json', JSON.stringify(events)));
+    expect([code, text]).toEqual([0, expect.stringMatching(/starting with 0.*--strict-cas.*Jepsen's JSON/)]);
+  });
+});
+
+describe('a verdict that would rest on a guess is a question', () => {
+  const granted = (fields: object, clients: number): string =>
+    Array.from({ length: clients }, (_, process) => [
+      JSON.stringify({ type: 'invoke', process, f: 'acquire', ...fields }),
+      JSON.stringify({ type: 'ok', process, value: true }),
+    ])
+      .flat()
+      .join('\n');
+
+  test('a lease does not expire in a history without times', async () => {
+    expect((await check(saved('lease.jsonl', granted({ leaseUs: 9 }, 1)))).code).toBe(0);
+    expect((await entryOf(saved('lease.jsonl', granted({ leaseUs: 9 }, 2)))).error.code).toBe(
+      'BAD_OPERATION',
+    );
+  });
+
+  test('a semaphore may have more than two permits', async () => {
+    const file = saved('permits.jsonl', granted({ permits: 1 }, 3));
+    expect((await entryOf(file)).error.code).toBe('WHICH_MODEL');
+    expect((await check(file, '--model', 'semaphore')).code).toBe(1);
+  });
+});
+
+test('a history that cannot be read leaves no earlier pass in --out', async () => {
+  await check(saved('twice.edn', edn('write 1', 'read nil -> 1')), '--out', 'twice');
+  expect((await check(saved('twice.edn', '{:process 0'), '--out', 'twice')).code).toBe(2);
+  expect(readdirSync(join(folder, 'twice'))).toEqual(['junit.xml']);
+  expect(readFileSync(join(folder, 'twice/junit.xml'), 'utf8')).toContain('<error type="bad-input"');
 });
 
 describe('a gzipped history', () => {

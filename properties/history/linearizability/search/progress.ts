@@ -6,6 +6,28 @@ export type OnProgress = (states: number) => void;
 /** The states between two reports. So few that even large ones fill little memory in between. */
 export const progressEvery = 2_000;
 
+/** The characters of states after which memory is looked at, however few states they were. */
+const charsPerLook = 1 << 22;
+let charsSinceLook = 0;
+let lookAtMemory: (() => void) | null = null;
+
+/**
+ * States with large values fill the memory long before the next report. Every method of the checker turns its
+ * states into text, so that is where their size is counted, for the whole thread.
+ *
+ * @param look may throw `MemoryFull`; `null` ends the watch
+ */
+export function watchLargeStates(look: (() => void) | null): void {
+  lookAtMemory = look;
+}
+
+export function countStateChars(chars: number): void {
+  charsSinceLook += chars;
+  if (charsSinceLook < charsPerLook) return;
+  charsSinceLook = 0;
+  lookAtMemory?.();
+}
+
 /** Thrown by an `OnProgress` to stop the search. Its message tells the user why, in whole sentences. */
 export class MemoryFull extends Error {}
 
