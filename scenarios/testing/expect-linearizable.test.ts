@@ -50,7 +50,7 @@ describe('expectLinearizable', () => {
   test('takes the name of a built-in model, and says which there are', async () => {
     const history = recordHistory({ model: 'queue' });
     await history.client().do({ f: 'enqueue', value: 1 }, () => null);
-    expectLinearizable(history, 'queue');
+    expectLinearizable(history, 'queue', { minAnswered: 0 });
     await history.client().do({ f: 'dequeue' }, () => 2);
     expect(() => expectLinearizable(history, 'queue')).toThrow('linearizable-queue');
     expect(() => expectLinearizable(history, 'queues' as 'queue')).toThrow('Nearest: queue');

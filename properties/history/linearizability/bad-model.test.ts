@@ -234,7 +234,9 @@ describe('a model whose reaches contradicts its step is refused, with the operat
       },
     };
     const long = Array.from({ length: 300 }, (_, n) => [writeCell(n), true] as const);
-    expect(checkLinearizable(counting, cellHistory(...long)).verdict).toBe('ok');
+    // Without a read, the checker would try further steps to see whether any response could be wrong.
+    const first = [{ f: 'read' }, cell.init()] as const;
+    expect(checkLinearizable(counting, cellHistory(first, ...long)).verdict).toBe('ok');
     // Once to reach the state, and once in each of four states.
     expect(steps).toBeLessThanOrEqual(300 * 5);
   });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Envelope } from '../../../core/observe.ts';
+import { CHECKED_SECTION } from '../../data/released-names.ts';
 import { Watchers } from '../../watchers.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { linearizable } from './linearizable.ts';
@@ -130,6 +131,18 @@ describe('linearizable-register', () => {
     const acquire = { f: 'acquire', lock: 'l', holder: 'h', waitUs: 0 };
     const failed = [acquire, undefined, 0, 1_000_000, 2_000_000] as const;
     expect(check([failed], 1_000, [linearizable('lock')])).toMatchObject({ checked: 1, shown: 1 });
+  });
+
+  test('counts no operation as checked if no response could have been wrong', () => {
+    const counted = (op: object, value: unknown): unknown => {
+      const watchers = watching([linearizable('cas-register')], 1_000);
+      const end = { process: 0, id: 0, value, place: 0, session: 1, number: 0, outcome: 'ok' } as const;
+      watchers.observe({ kind: 'invoked', process: 0, id: 0, op }, at(1));
+      watchers.observe({ kind: 'completed', ...end }, at(2));
+      watchers.end(at(3));
+      return Object.values(watchers.counters.taken()![CHECKED_SECTION]!);
+    };
+    expect([counted({ f: 'write', value: 1 }, null), counted({ f: 'read' }, null)]).toEqual([[0], [1]]);
   });
 
   test('refuses a model without a step', () => {

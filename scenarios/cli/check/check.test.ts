@@ -364,12 +364,12 @@ async function expectBothWays(
 }
 
 describe('a failed cas', () => {
-  const failed = (value = '[1 2]'): string => edn('cas.edn', ['write', '1'], ['cas', value, 'fail']);
+  const failed = (value = '[1 2]'): string => edn('cas.edn', ['write', '1'], ['cas', value, 'fail'], ['read', 'nil', '1']);
 
   test("proves nothing in Jepsen's EDN and logs, and a warning names the flag", async () => {
     writeFileSync(
       'cas.txt',
-      '0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :cas [1 2]\n0 :fail :cas [1 2]\n',
+      '0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :cas [1 2]\n0 :fail :cas [1 2]\n0 :invoke :read nil\n0 :ok :read 1\n',
     );
     for (const file of [failed(), 'cas.txt']) {
       await expectBothWays(file, {}, 0, /warning .* add --strict-cas/);
@@ -391,9 +391,10 @@ describe('a failed cas', () => {
   test('has compared in JSON and in our own EDN', async () => {
     writeFileSync('own.edn', `; stormglass history 2\n${readFileSync(failed(), 'utf8')}`);
     const cas = { process: 0, f: 'cas', value: [null, 2] };
+    const read = { process: 0, f: 'read', value: null };
     for (const file of [
       'own.edn',
-      lines('cas.jsonl', { type: 'invoke', ...cas }, { type: 'fail', ...cas }),
+      lines('cas.jsonl', { type: 'invoke', ...cas }, { type: 'fail', ...cas }, { type: 'invoke', ...read }, { type: 'ok', ...read }),
     ]) {
       await expectBothWays(file, {}, 1, /use --no-strict-cas/);
       await expectBothWays(file, { 'strict-cas': false }, 0, /warning/);
@@ -621,13 +622,13 @@ describe('"read as"', () => {
     { process: 0, type: 'invoke', f: 'read', value: asked, index: 0, time: 1 },
     { process: 0, type: 'ok', f: 'read', value: answered, index: 1, time: 2 },
   ];
-  const apart = 'a JSON array, with values read as';
+  const apart = "Jepsen's JSON, with values read as";
 
   test.each([
-    [jepsen(null, null), [], 'a JSON array;'],
-    [jepsen(null, null), ['--keyed'], 'a JSON array;'],
+    [jepsen(null, null), [], "Jepsen's JSON;"],
+    [[{ history: 1 }, ...jepsen(null, null)], ['--keyed'], 'a JSON array;' ],
     [jepsen(['a', null], ['a', null]), [], `${apart} [key value];`],
-    [jepsen(['a', null], null), ['--no-keyed'], 'a JSON array;'],
+    [jepsen(['a', null], null), ['--no-keyed'], "Jepsen's JSON;"],
     [jepsen([null, null], [0, null]), [], `${apart} [version value];`],
     [jepsen(['a', [null, null]], ['a', [0, null]]), [], `${apart} [key [version value]];`],
   ])('says how %j was read, with %j', async (events, options, said) => {
