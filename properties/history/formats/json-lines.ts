@@ -219,6 +219,9 @@ function askedIn(fields: Fields, f: string, isJepsens: boolean): Pick<SaidEvent,
     aside.includes(name) ||
     ((isJepsens || hasIndexAndTime(fields)) && (name === 'index' || name === 'time')) ||
     (name === 'error' && fields[name] === null);
+  // Most invocations of Jepsen hold nothing else, and the copies below take long.
+  const isPlain = isJepsens && Object.keys(fields).every((name) => name === 'value' || isAside(name));
+  if (isPlain) return {};
   const own: Fields = Object.fromEntries(Object.entries(fields).filter(([name]) => !isAside(name)));
   const { value, key, ...others } = own;
   const isKey = typeof key === 'string' || typeof key === 'number';

@@ -364,7 +364,8 @@ async function expectBothWays(
 }
 
 describe('a failed cas', () => {
-  const failed = (value = '[1 2]'): string => edn('cas.edn', ['write', '1'], ['cas', value, 'fail'], ['read', 'nil', '1']);
+  const failed = (value = '[1 2]'): string =>
+    edn('cas.edn', ['write', '1'], ['cas', value, 'fail'], ['read', 'nil', '1']);
 
   test("proves nothing in Jepsen's EDN and logs, and a warning names the flag", async () => {
     writeFileSync(
@@ -394,7 +395,13 @@ describe('a failed cas', () => {
     const read = { process: 0, f: 'read', value: null };
     for (const file of [
       'own.edn',
-      lines('cas.jsonl', { type: 'invoke', ...cas }, { type: 'fail', ...cas }, { type: 'invoke', ...read }, { type: 'ok', ...read }),
+      lines(
+        'cas.jsonl',
+        { type: 'invoke', ...cas },
+        { type: 'fail', ...cas },
+        { type: 'invoke', ...read },
+        { type: 'ok', ...read },
+      ),
     ]) {
       await expectBothWays(file, {}, 1, /use --no-strict-cas/);
       await expectBothWays(file, { 'strict-cas': false }, 0, /warning/);
@@ -626,7 +633,7 @@ describe('"read as"', () => {
 
   test.each([
     [jepsen(null, null), [], "Jepsen's JSON;"],
-    [[{ history: 1 }, ...jepsen(null, null)], ['--keyed'], 'a JSON array;' ],
+    [[{ history: 1 }, ...jepsen(null, null)], ['--keyed'], 'a JSON array;'],
     [jepsen(['a', null], ['a', null]), [], `${apart} [key value];`],
     [jepsen(['a', null], null), ['--no-keyed'], "Jepsen's JSON;"],
     [jepsen([null, null], [0, null]), [], `${apart} [version value];`],

@@ -2,13 +2,15 @@
 import type { HistoryEvent } from '../../../properties/history/formats/history-event.ts';
 import type { HistoryReader } from '../../../properties/history/formats/history-reader.ts';
 import { historyLimits } from '../../../properties/history/formats/limits.ts';
-import { hasRoomFor, hasRoomToGrow, inputTooLarge, smallHeap } from '../../engine/input/heap-room.ts';
+import { hasRoomFor, hasRoomToGrow, inputTooLarge, megabyte } from '../../engine/input/heap-room.ts';
 import { shownName, unreadable } from './history-input.ts';
 
 /** Up to the first number of operations, only large values fill the memory. More than the second always do. */
 const keptRange = [200_000, 5_000_000] as const;
 /** The share of Node's heap that a history may fill. Its check needs the rest. */
 const heapShare = 0.4;
+/** The heap holds less than this many bytes of code. */
+const codeBytes = 24 * megabyte;
 /** An operation with small values takes less than this many bytes. */
 const operationBytes = 1_000;
 /** To compare and to report values, the check makes up to this many copies of them as text. */
@@ -29,7 +31,7 @@ export function isMemoryFull(operations: number): boolean {
 
 /** Whether the operations that are in memory can be checked as a whole. */
 export function hasRoomToCheck(operations: number): boolean {
-  const withoutLargeValues = smallHeap + operationBytes * operations;
+  const withoutLargeValues = codeBytes + operationBytes * operations;
   return hasRoomToGrow((used) => used + copiesOfValues * Math.max(0, used - withoutLargeValues));
 }
 

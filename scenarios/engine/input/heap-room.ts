@@ -5,8 +5,6 @@
 import { InputError } from './input-error.ts';
 
 export const megabyte = 2 ** 20;
-/** Any heap in which Stormglass starts holds this much. Most commands never need more. */
-export const smallHeap = 24 * megabyte;
 /** Garbage is collected at the first share of a limit. If more than the second is left, the heap is full. */
 export const heapShares = { collected: 0.8, full: 0.7 };
 
@@ -17,8 +15,6 @@ export function hasRoomFor(bytes: number): boolean {
 
 /** @param grown the bytes that the heap will need, given those that are in use now */
 export function hasRoomToGrow(grown: (used: number) => number): boolean {
-  // This avoids loading `node:v8`, which takes milliseconds.
-  if (grown(process.memoryUsage().heapUsed) <= smallHeap) return true;
   const fits = (share: number): boolean => {
     const { heap, heapMax } = measureMemory();
     return grown(heap) <= share * heapMax;
