@@ -1,6 +1,6 @@
 /**
- * Recorded histories as JUnit XML: a case a history. What is not linearizable fails; what has neither failed nor
- * passed is an error.
+ * Recorded histories as JUnit XML: a case a history. What is not linearizable fails; what has neither failed
+ * nor passed is an error.
  */
 import type { HistoryVerdict } from '../result/history-verdict.ts';
 import { countsOf, junitFile, lines, seconds, testCase, type Case, type Outcome } from './junit-cases.ts';

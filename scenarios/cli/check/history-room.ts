@@ -5,7 +5,7 @@ import { historyLimits } from '../../../properties/history/formats/limits.ts';
 import { hasRoomFor, hasRoomToGrow, inputTooLarge, megabyte } from '../../engine/input/heap-room.ts';
 import { shownName, unreadable } from './history-input.ts';
 
-/** Up to the first number of operations, only large values fill the memory. More than the second always do. */
+/** Up to the first number of operations, only large values fill the memory. More than the second do. */
 const keptRange = [200_000, 5_000_000] as const;
 /** The share of Node's heap that a history may fill. Its check needs the rest. */
 const heapShare = 0.4;

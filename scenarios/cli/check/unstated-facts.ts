@@ -1,4 +1,4 @@
-/** Refuses a verdict that rests on a fact which the history does not state, and which we would have to guess. */
+/** Refuses a verdict that rests on a fact which the history does not state. */
 import type { Operation } from '../../../properties/history/history.ts';
 import { checkLinearizable, type CheckOptions } from '../../../properties/history/linearizability/check.ts';
 import type { AnyModel } from '../../../properties/history/linearizability/model.ts';
