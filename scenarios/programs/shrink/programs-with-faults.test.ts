@@ -49,6 +49,7 @@ test('among thousands of notes, a timeline keeps the write, its fsync, the power
   );
   const journal = scenario({
     name: 'journal',
+    disk: 'reordering',
     durationMs: 4_000,
     process: services({ store }, { from }),
     faults: [crashes({ power: 1, everyMs: [3_000, 3_200], downMs: [10, 20] })],
