@@ -74,7 +74,7 @@ describe('the script of the action', () => {
   ])('keeps the folder %s, from the working directory %s', (out, directory, kept) => {
     const inputs = { arguments: '--no-such-option', out: out.replace('FOLDER', realpathSync(folder)) };
     const { output } = runStep(inputs, join(folder, directory));
-    const [, name] = /^\$\{\{ steps\.stormglass\.outputs\.(\w+) \}\}$/.exec(upload!.with!.path)!;
+    const [, name] = /^\$\{\{ steps\.stormglass\.outputs\.(\w+) \}\}$/m.exec(upload!.with!.path)!;
     expect(output.split('\n')).toContain(`${name}=${join(realpathSync(folder), kept)}`);
   });
 
