@@ -32,7 +32,7 @@ Deterministic simulation testing for Node. Stormglass runs a distributed system 
 
 Without a command, Stormglass runs the scenarios of your project, or the built-in ones if you have none. A scenario describes a system, its workload and its faults. To see the options of a command: npx stormglass COMMAND --help`;
 const exitCodes =
-  'Exit codes: 0 passed · 1 a property was violated · 2 bad usage, or an unsupported input or machine · 3 nondeterminism or an internal error · 4 a check could not decide, or the runs missed a fault or a state that the scenario requires · 130 interrupted.';
+  'Exit codes: 0 passed · 1 a property was violated · 2 bad usage, or an unsupported input or machine · 3 nondeterminism or an internal error · 4 a check could not decide, or the runs have tested too little · 130 interrupted.';
 const known = Object.entries<Command>(commands).flatMap(([name, { aliases = [] }]) => [name, ...aliases]);
 
 /** What `lock` and `record` need to run a command of the user's. */

@@ -70,6 +70,8 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
   'Replays and reports': {
     'REPRO_NOT_FOUND, RESULT_NOT_FOUND':
       'The repro file or the result file does not exist, or cannot be read.',
+    RESULT_UNFINISHED:
+      'The last campaign in that folder has no verdict: it is still running, or was killed, or could not write its result.',
     'BAD_REPRO, BAD_RESULT, BAD_TRACE, BAD_KNOWN_FINDINGS':
       'The file is damaged, comes from a release whose format this one cannot use, or does not fit its scenario or the command.',
     INPUT_TOO_LARGE:
