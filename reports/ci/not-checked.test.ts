@@ -38,7 +38,7 @@ test.each([
   ['only sessions were judged', checking([{ ...blind, 'exactly-once requests': 3 }]), 4],
   ['one checker has judged in one seed', checking([blind, elected]), 0],
   ['the hosts run a protocol', checking([blind], { ofPrograms: undefined }), 0],
-  ['an own property has a built-in id', checking([blind], { families: [] }), 0],
+  ['an own property has a built-in id', checking([blind], { families: [] }), 4],
   ['an own property has a built-in family', checking([{ 'one-leader terms': 0 }]), 0],
 ])('the exit code if %s', (_, tally, code) => expect(exitCodes[verdictOf(tally)]).toBe(code));
 

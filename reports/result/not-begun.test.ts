@@ -8,7 +8,7 @@ test('one seed whose clients could not begin misses its coverage, and the verdic
   const counts = { ...idle.counts, operationsOk: 0, operationsFail: 5 };
   const verdict = (unserved: string) => verdictSentence(campaign([{ ...idle, counts, unserved }]));
   expect(verdict(`${NOT_READY}: api did not listen`)).toMatch(/^Coverage not met: .*api did not listen;/);
-  expect(verdict('api refused connections')).toMatch(/^Not all was checked/);
+  expect(verdict('api refused connections')).toMatch(/^Coverage not met: none of 6 operations succeeded/);
 });
 
 test('so does one seed of programs in which no call succeeded', () => {

@@ -124,7 +124,7 @@ describe('a campaign', () => {
     );
   });
 
-  test('does not hold if no client got an answer, or nothing was checked, from two seeds on', () => {
+  test('does not hold if no client got an answer, or nothing was checked, unless one seed was asked for', () => {
     const format = (
       counts: Partial<SeedOutcome['counts']>,
       findings: readonly Finding[] = [],
@@ -134,10 +134,12 @@ describe('a campaign', () => {
         const one = outcome(seed, findings);
         return { ...one, faults: { 'power-cut': 0 }, counts: { ...one.counts, ...counts } };
       });
-      return formatCampaign(campaign(idle), plain).join('\n');
+      const all = campaign(idle);
+      if (seeds === 1) all.scenarios[0]!.part = 'one-seed';
+      return formatCampaign(all, plain).join('\n');
     };
     const silent = format({ operationsOk: 0, operationsOpen: 600 });
-    expect(silent).toContain('Coverage not met: nothing was violated');
+    expect(silent).toContain('Coverage not met: none of 1,206 operations succeeded');
     expect(silent).toContain('  not covered  crash-during-fsync: none of 1,206 operations succeeded\n');
     // Faults that never fired are checked only after more seeds.
     expect(silent).toContain('  not checked  1 kind of fault or coverage goal has not occurred yet');

@@ -26,6 +26,7 @@ import { readHandOvers } from './vitest-handed-over.ts';
 import { handedHistories } from './vitest-histories.ts';
 import { replayedPages } from './vitest-replayed.ts';
 import { checkWritable, writeWhole } from '../engine/input/whole-file.ts';
+import { markFinished, markUnfinished } from '../engine/output/unfinished.ts';
 
 /** Most failures printed in full; the others are only counted. */
 const failuresMax = 20;
@@ -83,6 +84,7 @@ export default class StormglassReporter {
     this.#folder = mkdtempSync(join(tmpdir(), 'stormglass-tests-'));
     process.env[handOverVariable] = this.#folder;
     this.#began = performance.now();
+    markUnfinished(this.#marked);
   }
 
   /** Called when all tests are done or stopped. */
@@ -93,7 +95,7 @@ export default class StormglassReporter {
   ): Promise<void> {
     const { handOvers, histories } = this.#taken();
     this.#writeHistories(histories);
-    if (handOvers.length === 0) return;
+    if (handOvers.length === 0) return markFinished(this.#marked);
     const tally = this.#tallyOf(handOvers, reason === 'interrupted');
     const outlet = new Outlet(undefined, false);
     const alone = (this.#vitest?.reporters?.length ?? 0) <= 1;
@@ -142,6 +144,11 @@ export default class StormglassReporter {
     } catch (error) {
       reportNotWritten(error);
     }
+  }
+
+  /** Until the tests have run, it is not known whether any of them will leave a report. */
+  get #marked(): Parameters<typeof markUnfinished>[0] {
+    return { out: this.#out(), files: false, resultName: 'result.json' };
   }
 
   /** The output folder, relative to the current folder if it is below it. */

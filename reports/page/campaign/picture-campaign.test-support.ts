@@ -210,6 +210,7 @@ function toTally({
     reachSentences: goals.map(([name, sentence]) => ({ name, sentence })),
   };
   const tally = emptyTally(about, 1, 1_000);
+  tally.counts.activeRuns = 1;
   const findings = violated.flatMap(([property, runs, from, message]) =>
     Array.from({ length: runs }, (_, i) => ({ seed: from + i * 7, finding: { property, message } })),
   );

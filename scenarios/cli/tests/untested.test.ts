@@ -1,9 +1,9 @@
 /** Commands do not pass programs that they have not tested. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith } from '../../backends/init-app/project.test-support.ts';
-import { installPackage, runCommand } from './installed-package.test-support.ts';
+import { installPackage, program, runNode } from './installed-package.test-support.ts';
 
 const files = {
   'package.json': '{ "type": "module" }',
@@ -43,63 +43,64 @@ const files = {
 
 function newProject(): {
   project: string;
-  run: (line: string) => Promise<{ code: number | null; text: string }>;
+  run: (line: string) => { code: number | null; text: string };
 } {
   const project = folderWith(files);
   installPackage(project);
-  const run = async (line: string) => {
-    const { code, out, err } = await runCommand(project, line.split(' '));
+  const run = (line: string) => {
+    const { code, out, err } = runNode(project, [program, ...line.split(' ')]);
     return { code, text: (out + err).replaceAll(/\s+/g, ' ') };
   };
   return { project, run };
 }
 
-test('a fault of exactly() can wait for one note, and fails the campaign if that never comes', async () => {
+test('a fault of exactly() can wait for one note, and fails the campaign if that never comes', () => {
   const { project, run } = newProject();
-  expect((await run('run right --scenario exact.mjs --seeds 1 --no-shrink')).code).toBe(1);
-  const wrong = await run('run wrong --scenario exact.mjs --seeds 2');
+  expect(run('run right --scenario exact.mjs --seeds 1 --no-shrink').code).toBe(1);
+  const wrong = run('run wrong --scenario exact.mjs --seeds 2');
   expect(wrong.code).toBe(4);
   expect(wrong.text).toMatch(/"comitting"\) of exactly\(\) never struck.*these notes: committing/);
   writeFileSync(join(project, 'unknown.mjs'), files['exact.mjs'].replace("event: 'note', name:", 'event:'));
-  const unknown = await run('run --scenario unknown.mjs');
+  const unknown = run('run --scenario unknown.mjs');
   expect([unknown.code, unknown.text]).toEqual([2, expect.stringContaining('no event "committing"')]);
 });
 
-test('an open() that always throws ends the campaign after one seed, with its line', async () => {
-  const { code, text } = await newProject().run('run --scenario sync.mjs --seeds 10');
+test('an open() that always throws ends the campaign after one seed, with its line', () => {
+  const { code, text } = newProject().run('run --scenario sync.mjs --seeds 10');
   expect(code).toBe(4);
   expect(text).toMatch(/reading 'on'\) at replica\.mjs:3.*1 of 10 runs done.*calls 0 succeeded/);
 });
 
-test('a repro does not pass because its property has gone deaf', async () => {
+test('a repro does not pass because its property has gone deaf', () => {
   const { project, run } = newProject();
-  expect((await run('run --scenario leaders.mjs --seeds 1 --no-shrink')).code).toBe(1);
+  expect(run('run --scenario leaders.mjs --seeds 1 --no-shrink').code).toBe(1);
   writeFileSync(
     join(project, 'leaders.mjs'),
     files['leaders.mjs'].replace("kind: 'leader'", "kind: 'leads'"),
   );
-  const { code, text } = await run('replay stormglass-out/leaders-1.json');
+  const { code, text } = run('replay stormglass-out/leaders-1.json');
   expect([code, text]).toEqual([4, expect.stringContaining('Its handler for leader never ran')]);
   for (const command of ['run', 'replay leaders']) {
-    const one = await run(`${command} --scenario leaders.mjs --seed 1`);
+    const one = run(`${command} --scenario leaders.mjs --seed 1`);
     expect([one.code, one.text]).toEqual([0, expect.stringContaining('not checked')]);
   }
 });
 
-test('a folder has no verdict while its campaign is unfinished', async () => {
+test('a folder has no verdict while its campaign is unfinished', () => {
   const { project, run } = newProject();
   const all = 'run leader-crash --seeds 1 --out out --reporter terminal,junit,markdown,sarif,html';
-  expect((await run(all)).code).toBe(0);
+  expect(run(all).code).toBe(0);
   expect(existsSync(join(project, 'out/unfinished.txt'))).toBe(false);
   // This scenario looks at the folder while its campaign runs.
-  const looking = `import { readdirSync, writeFileSync, cpSync } from 'node:fs';
+  const looking = `import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
     import { scenario } from 'stormglass';
-    const look = () => (cpSync('out', 'killed', { recursive: true }), writeFileSync('seen', readdirSync('out').join()));
+    mkdirSync('killed', { recursive: true });
+    const look = () => readdirSync('out').forEach((name) => writeFileSync('killed/' + name, ''));
     export default scenario({ name: 'looks', nodes: 1, durationMs: 1, properties: [],
-      process: () => ({ start: look, receive() {}, wake() {} }) });`;
+      process: ({ emit }) => ({ start: () => void (look(), emit({ kind: 'looked' })), receive() {}, wake() {} }) });`;
   writeFileSync(join(project, 'looks.mjs'), looking);
-  await run('run --scenario looks.mjs --seed 1 --out out');
-  expect(readFileSync(join(project, 'seen'), 'utf8')).toBe('runs,unfinished.txt');
-  const { code, text } = await run('report killed');
+  run('run --scenario looks.mjs --seed 1 --out out --no-shrink');
+  expect(readdirSync(join(project, 'killed')).sort()).toEqual(['runs', 'unfinished.txt']);
+  const { code, text } = run('report killed');
   expect([code, text]).toEqual([2, expect.stringContaining('RESULT_UNFINISHED')]);
 });

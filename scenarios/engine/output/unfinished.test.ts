@@ -1,11 +1,19 @@
-import { readdirSync } from 'node:fs';
-import { expect, test } from 'vitest';
-import { folderWith } from '../../backends/init-app/project.test-support.ts';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import { markFinished, markUnfinished } from './unfinished.ts';
 
 const result = (verdict: string): string =>
   `{\n "schema": 6,\n "version": "0.10.0",\n "verdict": "${verdict}"}`;
 const junit = '<property name="campaign hash" value="1"/>';
+
+function folderWith(files: Record<string, string>): string {
+  const folder = mkdtempSync(join(tmpdir(), 'stormglass-out-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  return folder;
+}
 
 function afterStart(files: Record<string, string>, plan: { files: boolean; resultName?: string }): string[] {
   const out = folderWith(files);
