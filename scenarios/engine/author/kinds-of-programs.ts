@@ -12,11 +12,14 @@ type Observed =
   | WorldObservation;
 /** The notes and the messages of a program's Raft stand for these two. */
 type Meant = 'leaderElected' | 'voted';
+/** The client with which `init raft` tries a Raft emits this. */
+type OfProber = 'served';
 
 /** An object, so that the compiler notices a missing kind. */
-const kinds: { readonly [Kind in Observed['kind'] | Meant]: 0 } = {
+const kinds: { readonly [Kind in Observed['kind'] | Meant | OfProber]: 0 } = {
   leaderElected: 0,
   voted: 0,
+  served: 0,
   [FINAL_CHECK_BEGAN]: 0,
   [FINAL_CHECK_ENDED]: 0,
   printed: 0,
