@@ -125,7 +125,8 @@ export class HistoryReader {
 
   /** About the length of the text since the last whole event, which is parsed at once. @internal */
   get charsSinceEvent(): number {
-    return this.#charsSinceEvent;
+    // A log may have any number of lines between two events.
+    return this.#format === 'jepsen-log' ? this.#column : this.#charsSinceEvent;
   }
 
   /** `null` until it is known. */

@@ -40,12 +40,12 @@ export function hasRoomToCheck(operations: number): boolean {
  * @throws InputError INPUT_TOO_LARGE, and the codes of `HistoryError`
  */
 export function readMore(file: string, reader: HistoryReader, chunk: Uint8Array): readonly HistoryEvent[] {
-  requireRoom(file, reader.charsSinceEvent + chunk.length);
+  // The reader itself refuses a longer event.
+  requireRoom(file, Math.min(reader.charsSinceEvent + chunk.length, historyLimits.eventChars));
   return unreadable(() => reader.push(chunk));
 }
 
 /** @param chars the length of the event that is parsed next, at most @throws InputError INPUT_TOO_LARGE */
 export function requireRoom(file: string, chars: number): void {
-  if (!hasRoomFor(bytesPerChar * Math.min(chars, historyLimits.eventChars)))
-    throw inputTooLarge(shownName(file));
+  if (!hasRoomFor(bytesPerChar * chars)) throw inputTooLarge(shownName(file));
 }
