@@ -56,7 +56,10 @@ export function recordedIn(folder: string): readonly Recorded[] {
   const lines = readFileSync(join(folder, 'verdicts.tsv'), 'utf8').trim().split('\n').slice(1);
   return lines.map((line) => {
     const [file, verdict, us] = line.split('\t') as [string, string, string];
-    const { operations, model, format } = parseHistory(readFileSync(join(folder, file)), { name: file });
+    const { operations, model, format } = parseHistory(readFileSync(join(folder, file)), {
+      name: file,
+      strictCas: true,
+    });
     return {
       file,
       format,
