@@ -55,14 +55,17 @@ export function inWords({ why, details }: Untested): string {
 
 /** The runs that did their scenario's work, or found a violation. */
 export function checkedRunsIn(tally: ScenarioTally): number {
-  return isWrittenRun(tally)
-    ? tally.seeds
-    : tally.seeds - sum(idleRunsIn(tally.counters), ({ runs }) => runs);
+  return tally.seeds - sum(idleRunsOf(tally), ({ runs }) => runs);
+}
+
+/** A script of a report card, like a written run, may be meant to let no call succeed. */
+function idleRunsOf(tally: ScenarioTally): ReturnType<typeof idleRunsIn> {
+  return isWrittenRun(tally) || tally.about.card !== undefined ? [] : idleRunsIn(tally.counters);
 }
 
 /** A sentence about the other runs. Null if there are none. */
 export function whyRunsWereIdle(...tallies: readonly ScenarioTally[]): string | null {
-  const idle = tallies.filter((one) => !isWrittenRun(one)).flatMap(({ counters }) => idleRunsIn(counters));
+  const idle = tallies.flatMap(idleRunsOf);
   const total = sum(idle, ({ runs }) => runs);
   const reasons = [...new Set(idle.map(({ why }) => why))].join(', or ');
   return total === 0 ? null : `${counted(total, 'run was', 'runs were')} not checked, because ${reasons}.`;
@@ -80,7 +83,7 @@ function idleWork(tally: ScenarioTally): readonly Untested[] {
   if (ofAll !== null) return [{ why: ofAll, isIdle: true }];
   const idleRuns = seeds - checkedRunsIn(tally);
   if (2 * idleRuns <= seeds) return [];
-  const reasons = idleRunsIn(counters).map(({ why }) => why);
+  const reasons = idleRunsOf(tally).map(({ why }) => why);
   const cause =
     unserved === undefined ? whyCallsFailed(counters) : `in seed ${unserved.seed}, ${unserved.why}`;
   const why = `in ${exact(idleRuns)} of ${counted(seeds, 'run')}, ${reasons.join(', or ')}`;

@@ -83,7 +83,7 @@ describe('the script of the action', () => {
       arguments: '--scenario own/holds.mjs\n--seeds 2\n\n  --shard 1/2\n',
       out: 'shards',
     });
-    expect(first.out).toContain('Passed: 1 run,');
+    expect(first.out).toContain('No failure in this shard: 1 run,');
     expect(runStep({ command: 'report', arguments: 'shards', out: 'shards' })).toMatchObject({ code: 2 });
     expect(existsSync(join(folder, 'shards/summary.md'))).toBe(false);
     runStep({ arguments: '--scenario own/holds.mjs --seeds 2 --shard 2/2', out: 'shards' });

@@ -36,7 +36,7 @@ export default scenario({
       ${line}
     },
   }),
-  properties: [property('seen', { start: () => 0, on: { seen: (n, o, fail) => (o.n > 5 ? fail('saw ' + o.n) : o.n) } })],
+  properties: [property('seen', { mayNeverRun: true, start: () => 0, on: { seen: (n, o, fail) => (o.n > 5 ? fail('saw ' + o.n) : o.n) } })],
 });
 `;
 

@@ -119,6 +119,6 @@ export const traced = shop({ name: 'traced', properties: [lostUpdates()] });
   'others.scenario.js': `import { redis, scenario, services } from 'stormglass';
 const idle = { clients: 0, durationMs: 200, properties: [] };
 export const onlyRedis = scenario({ name: 'only-redis', ...idle, process: services({ redis: redis() }) });
-export const ports = scenario({ name: 'ports', ...idle, nodes: 1, process: () => ({ start() {}, receive() {} }) });
+export const ports = scenario({ name: 'ports', ...idle, nodes: 1, process: ({ emit }) => ({ start: () => emit({ kind: 'up' }), receive() {} }) });
 `,
 };

@@ -86,7 +86,7 @@ describe('peers that run as services', () => {
     write('true', true);
     const { code, out } = await run('--seeds 2');
     expect(out.replace(/\s+/g, ' ')).toMatch(
-      /Undecided: no replica ever showed an edit of another one.* wrote to a connection/,
+      /Coverage not met: in 2 of 2 runs, no replica showed .* No replica ever showed an edit of another one.* wrote to a connection/,
     );
     expect(code).toBe(4);
   });

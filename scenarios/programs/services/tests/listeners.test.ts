@@ -6,6 +6,7 @@ import { property } from '../../../../properties/fold.ts';
 import { scenario } from '../../scenario.ts';
 import type { Scenario } from '../../../engine/author/scenario.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
+import { runAloud } from '../../../engine/run/run-aloud.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 import { services } from '../services.ts';
 
@@ -35,7 +36,7 @@ function world(): Scenario {
 }
 
 test('what watches a program prints to the real console, reads the real clock, and may use promises and timers', async () => {
-  const printed = vi.spyOn(console, 'log').mockImplementation(() => undefined);
+  const printed = vi.spyOn(process.stdout, 'write').mockImplementation(() => true);
   const startedAt = now();
   const heard: string[] = [];
   const timers: Promise<void>[] = [];
@@ -49,8 +50,8 @@ test('what watches a program prints to the real console, reads the real clock, a
       timers.push(new Promise((resolve) => setTimeout(resolve, 1)));
     },
   };
-  const { findings } = await inMacrotask(() => runSeed(world(), 1, { listener }));
-  const lines = printed.mock.calls.map((line) => line.join(' '));
+  const { findings } = await inMacrotask(() => runAloud(world(), 1, { listener }));
+  const lines = printed.mock.calls.map(([line]) => String(line).trimEnd());
   printed.mockRestore();
   expect(findings).toEqual([]);
   expect(lines).toEqual(['property 1', 'listener 1', 'property 2', 'listener 2']);
