@@ -194,6 +194,22 @@ test('a replay says which secret is missing or has another value, and unrelated 
   shop.expectNone(['Zq81mWx02LkT', 'Hn55RtYq90Pw', 'Ww19ZzLp44Qa']);
 });
 
+test('a protocol in TypeScript keeps a weak password out, which it reads by a computed name', () => {
+  const project = new Project({
+    's.ts': `import { scenario } from 'stormglass';
+      const password: string = process.env[['CLUSTER', 'PASSWORD'].join('_')]!;
+      const start = () => { console.log(password); throw new Error('refused ' + password); };
+      export default scenario({
+        name: 'p', nodes: 1, durationMs: 10, properties: [], process: () => ({ start, receive() {}, wake() {} }),
+      });`,
+  });
+  const env = { CLUSTER_PASSWORD: 'bluebirdsong' };
+  expect(project.stormglass(`run --scenario s.ts --seeds 1 ${allReports}`, env)).toContain(
+    'refused ${CLUSTER_PASSWORD}',
+  );
+  project.expectNone([env.CLUSTER_PASSWORD]);
+});
+
 test('init raft copies no secret, and its scenario runs', () => {
   const [ofFile, ofCode, ofLine] = ['Ww19ZzLp44QaUu', 'Kk73MmVv28RrEe', 'Jj61TtBb95NnSs'];
   const raft = new Project({

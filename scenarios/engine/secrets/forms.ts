@@ -59,6 +59,7 @@ const dumps: Readonly<Record<string, (bytes: readonly number[]) => string>> = {
   'spaced hex': (bytes) => inHex(bytes).join(' '),
   bytes: (bytes) => bytes.join(','),
   'spaced bytes': (bytes) => bytes.join(', '),
+  'bytes of Go': (bytes) => bytes.join(' '),
 };
 
 /** @param content the text of the env file */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { SecretFinder } from './finder.ts';
 import { formsIn } from './forms.ts';
-import { secretsInField, withMasks } from './mask.ts';
+import { maskedBeforeRun, secretsInField, withMasks } from './mask.ts';
 
 const key = 'sk9Zq4LmX27vTb8Rw3Yc';
 const password = 'p@ss "w/rd" & <9>';
@@ -55,6 +55,9 @@ test.each([
   [String(new URLSearchParams({ password })), 'password=${ADMIN_PASSWORD}'],
   ['<b>p@ss &quot;w/rd&quot; &amp; &lt;9&gt;</b>', '<b>${ADMIN_PASSWORD}</b>'],
   [base64(key), '${API_KEY}'],
+  [Buffer.from(key).toString('hex'), '${API_KEY}'],
+  [`[${Buffer.from(key).join(' ')}]`, '[${API_KEY}]'],
+  [`getaddrinfo ${key.toLowerCase()}.example.com`, 'getaddrinfo ${API_KEY}.example.com'],
 ])('masks %s', (text, expected) => {
   expect(mask(text)).toBe(expected);
   expect(mask(expected)).toBe(expected);
@@ -91,4 +94,10 @@ test('a field with one of our names keeps a weak password, but no random key', (
   expect(secretsInField(own, 'outcome', 'violated')).toEqual([]);
   expect(secretsInField(own, 'text', 'violated')).toHaveLength(1);
   expect(secretsInField(own, 'hash', '9f86d081884c7d65')).toHaveLength(1);
+});
+
+test('an error that quotes a command has none of its secrets', () => {
+  expect(maskedBeforeRun('A_TOKEN=Hn55RtYq ruby x --password bluebird /kv?key=first')).toBe(
+    'A_TOKEN=${A_TOKEN} ruby x --password ${PASSWORD} /kv?key=first',
+  );
 });

@@ -6,6 +6,8 @@ import { noteEnvironment } from './environment.ts';
 import { isUnmistakable, lengthOf, type SecretFinder, type SecretMatch } from './finder.ts';
 import { credentialsInField, mayBeHeader, type Credential } from './headers.ts';
 import { literals, noteCredentials, ownFiles } from './literals.ts';
+import { isOpaque } from './parts.ts';
+import { isSecret, pair, variableName } from './signs.ts';
 import { currentFinder } from './sources.ts';
 
 /** Code compares the values of these fields, and a weak password may equal one. */
@@ -60,7 +62,13 @@ export function withoutSecrets<T>(data: T): T {
 /** For an error in the definition of a scenario, which a test runner or `init` prints before any run. */
 export function maskedBeforeRun(message: string): string {
   noteEnvironment();
-  return withoutSecrets(message);
+  // It may quote a command or options, with a secret that comes from no variable.
+  return withoutSecrets(message).replace(pair, (all, name: string, between: string, written: string) => {
+    const value = written.replace(/^["']|["']$/g, '');
+    const isHidden =
+      isSecret(name, value) && !value.includes('$') && (isOpaque(value) || !/^-*key$/.test(name));
+    return isHidden ? name + between + written.replace(value, maskOf({ name: variableName(name) })) : all;
+  });
 }
 
 /** @param credentials collects those that headers have */

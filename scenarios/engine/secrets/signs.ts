@@ -36,6 +36,8 @@ export function isSecretName(name: string): boolean {
 /** A number is a setting in TOKEN_VALIDITY, SALT or PASSWORD_STRENGTH, but not in PASSWORD. */
 export function isSecret(name: string, value: string): boolean {
   if (/^\d{1,2}$/.test(value) && /(^|_)(MAX|MIN|PER)_/.test(name)) return false;
+  // SESSION_COOKIE=sid only names a cookie.
+  if (/COOKIES?$/i.test(name) && /^[\w.-]+=[^\s;]/.test(value)) return true;
   // PASSWORD_ADMIN=123456 is a password, although its name goes on.
   const amount = /PASS/i.test(name) ? /^\d{1,3}$/ : /^\d{1,10}$/;
   const isAmount =

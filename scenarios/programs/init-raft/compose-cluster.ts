@@ -7,6 +7,7 @@ import { basename, dirname, posix, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { definitions } from '../../../sim/programs/servers/index.ts';
 import { InputError } from '../../engine/input/input-error.ts';
+import { maskedBeforeRun } from '../../engine/secrets/mask.ts';
 import { readCompose, type CommandLine, type Container } from '../project/compose.ts';
 import { noImage, readDockerfile, type Image } from '../project/dockerfile.ts';
 import { merged, type Variables } from '../project/env-files.ts';
@@ -48,7 +49,7 @@ export function clusterOfCompose(project: Project, files: readonly string[]): Cl
     const { program, whyUnknown } = programOf(project, container, (text) => variables.resolved(text));
     const starts = copies.map(({ host, names }) => ({ ...program, host, ...names }));
     if (whyUnknown === null) known.push(...starts);
-    else leftOut.push(`${container.name}, because ${variables.named(whyUnknown)}.`);
+    else leftOut.push(`${container.name}, because ${maskedBeforeRun(variables.named(whyUnknown))}.`);
     if (whyUnknown !== null && container.build !== undefined) unknown.push(...starts);
   }
   const { starts: replicas, ...option } = variables.unmarked(known.length > 0 ? known : unknown);

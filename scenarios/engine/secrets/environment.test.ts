@@ -1,0 +1,42 @@
+import { tmpdir } from 'node:os';
+import { afterEach, expect, test, vi } from 'vitest';
+import { noteEnvironment, noteGivenVariables, secretVariables } from './environment.ts';
+import { masked } from './mask.ts';
+
+const sha = '9f86d081884c7d659a2feaa0c55ad015a3bf4f1b';
+const machine = {
+  A_PASSWORD: 'bluebird',
+  A_TOKEN: 'Zq81mWx02LkT7vb4',
+  A_COOKIE: 'sid=Yy11HhGg66',
+  A_SHA: sha,
+  PWD: tmpdir(),
+  PORT: '8080',
+};
+const text = `bluebird Zq81mWx02LkT7vb4 sid=Yy11HhGg66 ${sha} ${tmpdir()} 8080`;
+
+function onMachine(): void {
+  for (const [name, value] of Object.entries(machine)) vi.stubEnv(name, value);
+}
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+  secretVariables.clear();
+});
+
+test('a variable that nobody has taken is masked only if no text has it by chance', () => {
+  onMachine();
+  noteEnvironment();
+  expect(masked(text)).toBe(`bluebird \${A_TOKEN} \${A_COOKIE} ${sha} ${tmpdir()} 8080`);
+});
+
+test('a program that is given all variables gets their secrets, and the others stay readable', () => {
+  onMachine();
+  expect(noteGivenVariables([{ env: machine, argv: [] }])).toBe(true);
+  expect(masked(text)).toBe(`\${A_PASSWORD} \${A_TOKEN} \${A_COOKIE} ${sha} ${tmpdir()} 8080`);
+});
+
+test('a variable that was read by its name counts if it only looks random', () => {
+  onMachine();
+  noteEnvironment(new Set(Object.keys(machine)));
+  expect(masked(text)).toBe(`\${A_PASSWORD} \${A_TOKEN} \${A_COOKIE} \${A_SHA} ${tmpdir()} 8080`);
+});
