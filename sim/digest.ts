@@ -4,7 +4,7 @@
  * Equal values get the same digest on every machine.
  */
 import type { Codec } from '../core/ports.ts';
-import { isMapOrSet } from '../core/text/realms.ts';
+import { isDate, isMapOrSet } from '../core/text/realms.ts';
 import { jsonText } from './json-text.ts';
 
 const hasOwn = Object.prototype.hasOwnProperty;
@@ -105,7 +105,7 @@ function mixedObject(h: number, value: object, depth: number): number {
         : mixedValue(x, field, depth + 1);
   }
   if (x !== empty) return x;
-  if (value instanceof Date) return mixedNumber(x, value.getTime());
+  if (isDate(value)) return mixedNumber(x, value.getTime());
   return isMapOrSet(value) ? mixedItems(h, value, depth) : x;
 }
 

@@ -20,3 +20,7 @@ export function isPlain(value: object): boolean {
 export function isMapOrSet(value: object): value is ReadonlyMap<unknown, unknown> | ReadonlySet<unknown> {
   return /^\[object (Map|Set)\]$/.test(Object.prototype.toString.call(value));
 }
+
+export function isDate(value: object): value is { getTime(): number } {
+  return Object.prototype.toString.call(value) === '[object Date]';
+}

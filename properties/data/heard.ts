@@ -1,6 +1,6 @@
 /** Sections of a result's counters that show whether the properties of a user have run. */
 
-/** The keys have the id of a property and the kind of one of its handlers. It counts the runs that called it. */
+/** Counts the runs that called a handler. Its keys have the id of the property and the handler's kind. */
 export const HANDLERS_SECTION = 'handlers';
 /** The kinds of observation of the runs in which a handler or a fault has waited in vain. */
 export const EMITTED_SECTION = 'emitted';

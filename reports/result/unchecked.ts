@@ -163,7 +163,7 @@ const listedChecks = [
   'stops-in-time',
 ];
 
-/** Those that point to a mistake in the scenario. They keep it from passing, and reports only list the others. */
+/** Those that point to a mistake in the scenario, and keep it from passing. Reports only list the others. */
 export function unexpectedlyUnchecked(runs: CountedRuns): readonly Unchecked[] {
   const hasHistory = checkedIn(runs).some(
     ({ property, count }) => count > 0 && familyOf(property, runs) === 'histories',

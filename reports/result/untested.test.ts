@@ -50,9 +50,20 @@ function campaignOf(
     addSeed(tally, { ...outcome, seed: shard.index + i * shard.of }, { servers: 1 }, null);
   }
   return {
-    ...{ version: '0.11.0', commit: 'unknown', node: '20', workers: 1, wallMs: 1, reproLost: null },
-    ...{ first: 1, seeds: runs.length * shard.of, shard, complete: true, interrupted: false },
-    ...{ scenarios: [tally], nondeterminism: [], failures: [] },
+    version: '0.11.0',
+    commit: 'unknown',
+    node: '20',
+    workers: 1,
+    wallMs: 1,
+    reproLost: null,
+    first: 1,
+    seeds: runs.length * shard.of,
+    shard,
+    complete: true,
+    interrupted: false,
+    scenarios: [tally],
+    nondeterminism: [],
+    failures: [],
   };
 }
 

@@ -93,7 +93,7 @@ test.each(['decided', 'committed', 'voted', 'invoked', 'applied', 'recorded', 'j
   'the hash covers an observation of the kind %s',
   (kind) => {
     const hashOf = (value: unknown): string =>
-      runSeed(emitting({ kind, value, ...{ index: 1, digest: 1, reply: 1 } }), 1).hash;
+      runSeed(emitting({ kind, value, index: 1, digest: 1, reply: 1 }), 1).hash;
     expect(new Set([1, 2, new Date(1), new Date(2)].map(hashOf)).size).toBe(4);
   },
 );

@@ -13,8 +13,8 @@ export interface ConvergesOptions extends NoteOptions {
   readonly additions?: boolean;
   /**
    * An edit survives a crash of its author once `edit()` has resolved. It needs `additions`. With
-   * `false`, such an edit may vanish from all replicas, which the verdict counts. Default: neither, so a run in
-   * which one vanishes is undecided.
+   * `false`, such an edit may vanish from all replicas, which the verdict counts. Default: neither, so a run
+   * in which one vanishes is undecided.
    */
   readonly durable?: boolean;
   /**

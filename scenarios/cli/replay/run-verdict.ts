@@ -72,7 +72,7 @@ export async function concludeRepro(
   return exitCodes[decide({ untested })];
 }
 
-/** After a fix, a shrunk run may rightly end before its property hears anything. So the whole seed decides. */
+/** After a fix, a shrunk run may end before its property hears anything, so the whole seed decides. */
 async function whyPropertyIsDead(
   replayed: Replayed,
   { violation: { property }, shrunkFrom, seed }: Repro,

@@ -28,12 +28,12 @@ const filesOfCampaigns: readonly (readonly [name: RegExp, content: RegExp])[] = 
   [/^report\.html$/, /<meta name="generator" content="Stormglass">/],
 ];
 
-/** Removes the verdicts of earlier campaigns. Repros and the pages of single runs stay, as they remain true. */
+/** Removes the verdicts of earlier campaigns. Repros and pages of single runs remain true, and stay. */
 export function markUnfinished(folder: Folder): void {
   const { out, files } = folder;
   if (!files && !existsSync(out)) return;
   const earlier = earlierFiles(folder);
-  // Without files of its own, this is often a look at one seed, by somebody who still reads a failure's report.
+  // Without files of its own, this is often a look at one seed by somebody who still reads a report.
   const isOfFailure = earlier.some(({ text }) => /^ "verdict": "violated"/m.test(text));
   for (const { name } of earlier) if (files || !isOfFailure || markName.test(name)) remove(join(out, name));
   try {
