@@ -8,6 +8,7 @@ import { formatTry } from '../../backends/init-app/tries/result-words.ts';
 import { search } from '../../backends/init-app/tries/search.ts';
 import type { Tried } from '../../backends/init-app/tries/tried.ts';
 import { budget, Tries, triesEntry } from '../../backends/init-app/tries/tries.ts';
+import { maskedBeforeRun } from '../../engine/secrets/mask.ts';
 import { installationOf } from '../../programs/runtime/around-plan.ts';
 import { TryThread, unfinishedTry } from '../../programs/try-start/try-thread.ts';
 import { InputError } from '../../engine/input/input-error.ts';
@@ -37,14 +38,16 @@ export async function tryCandidates(
   const tries = new Tries(reading, thread, {
     begins(number, title, app) {
       write(app);
-      outlet.say(paragraphs(`Attempt ${number}:`, [short(title)]));
+      outlet.say(paragraphs(`Attempt ${number}:`, [short(maskedBeforeRun(title))]));
     },
     ended: (tried) => outlet.say(paragraphs('', [short(formatTry(tried))])),
   });
   const tried = await search(tries, first).finally(() => thread.stop());
   outlet.say(['']);
   if (tries.blocked !== undefined) return { guess: tries.blocked, tried: null, notes: [] };
-  const notes = [...tries.leftOut].map(([title, why]) => `${title} is left out. ${short(why)}`);
+  const notes = [...tries.leftOut].map(
+    ([title, why]) => `${maskedBeforeRun(title)} is left out. ${short(why)}`,
+  );
   if (tries.isSpent)
     notes.push('The limit of start attempts was reached, so some possible settings were not tried.');
   return { guess: tried?.guess ?? first, tried, notes };

@@ -40,3 +40,21 @@ test('a variable that was read by its name counts if it only looks random', () =
   noteEnvironment(new Set(Object.keys(machine)));
   expect(masked(text)).toBe(`\${A_PASSWORD} \${A_TOKEN} \${A_COOKIE} \${A_SHA} ${tmpdir()} 8080`);
 });
+
+test('a long password of words is masked, although nobody was seen to take it', () => {
+  vi.stubEnv('A_PASSWORD', 'correct-horse-battery');
+  noteEnvironment();
+  expect(masked('?key=correct-horse-battery, a horse')).toBe('?key=${A_PASSWORD}, a horse');
+});
+
+test('a header is masked whole if it only begins like a known key', () => {
+  vi.stubEnv('A_KEY', 'sk-ant-api03-Zq81mWx02LkT7vb4');
+  noteEnvironment(new Set(['A_KEY']));
+  const headers = ['Zq81mWx02LkT7vb4', 'Rr44VvBb77NnMm22'].map(
+    (end) => `authorization: Bearer sk-ant-api03-${end}`,
+  );
+  expect(masked(headers)).toEqual([
+    'authorization: Bearer ${A_KEY}',
+    'authorization: Bearer ${AUTHORIZATION}',
+  ]);
+});

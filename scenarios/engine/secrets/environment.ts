@@ -27,6 +27,8 @@ export const secretVariables = new SharedMap<string>('secret variables');
 
 /** A secret that nobody was seen to take must be this long in a text, or whole. Less may be chance. */
 const UNTAKEN_PIECE_MIN = 16;
+/** A password of words stands in no text by chance from this length on. */
+const WORDS_MIN = 10;
 const idOrDigest = /^[\da-f-]+$/i;
 
 /** The `process.env` that notes nothing, and the one that stands in its place. */
@@ -72,9 +74,9 @@ export function noteGivenVariables(
   const texts = programs.flatMap(({ env, argv }) => [...Object.values(env), ...argv].map(String));
   const given = variables().filter(([name, value]) =>
     partsOfUntaken(name, value).some(
-      ({ text, isDivisible }) =>
+      (part) =>
         programs.some(({ env }) => env[name] === value) ||
-        (isDivisible && isOpaque(text) && texts.some((one) => one.includes(text))),
+        (isNoChance(part) && texts.some((one) => one.includes(part.text))),
     ),
   );
   for (const [name, value] of given) note('given', name, value);
@@ -98,9 +100,12 @@ export function formsOfEnvironment(): readonly SecretForm[] {
   return noted().flatMap(({ use, name, value }) => {
     if (use === 'read') return formsOfVariable(name, value);
     if (use === 'given') return formsOf(ENVIRONMENT, name, partsOfUntaken(name, value));
-    const sure = partsOfUntaken(name, value).filter(({ text, isDivisible }) => isDivisible && isOpaque(text));
-    return formsOf(ENVIRONMENT, name, sure, UNTAKEN_PIECE_MIN);
+    return formsOf(ENVIRONMENT, name, partsOfUntaken(name, value).filter(isNoChance), UNTAKEN_PIECE_MIN);
   });
+}
+
+function isNoChance({ text, isDivisible }: SecretPart): boolean {
+  return isDivisible && (isOpaque(text) || text.length >= WORDS_MIN);
 }
 
 export function formsOfVariable(name: string, value: string): readonly SecretForm[] {

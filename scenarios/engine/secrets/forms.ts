@@ -59,6 +59,7 @@ const dumps: Readonly<Record<string, (bytes: readonly number[]) => string>> = {
   'spaced hex': (bytes) => inHex(bytes).join(' '),
   bytes: (bytes) => bytes.join(','),
   'spaced bytes': (bytes) => bytes.join(', '),
+  'Uint8Array as JSON': (bytes) => bytes.map((byte, at) => `"${at}":${byte}`).join(','),
   'bytes of Go': (bytes) => bytes.join(' '),
 };
 

@@ -77,13 +77,16 @@ function copyOf<T>(data: T, credentials: Credential[]): T {
   const withoutKnown = (text: string, field = ''): string =>
     finder === null ? text : withMasks(text, secretsInField(finder, field, text));
   const inText = (text: string, field = ''): string => {
-    const rest = withoutKnown(text, field);
-    const found = credentialsInField(field, rest);
+    // A known secret has the better name. But it may be only a piece, as if two keys begin alike.
+    const known = finder === null ? [] : secretsInField(finder, field, text);
+    const found = credentialsInField(field, text).filter((one) => !known.some((match) => covers(match, one)));
+    if (found.length === 0) return withMasks(text, known);
     credentials.push(...found);
-    return found.reduceRight(
+    const rest = found.reduceRight(
       (all, one) => all.slice(0, one.at) + maskOf(one) + all.slice(one.at + one.text.length),
-      rest,
+      text,
     );
+    return withoutKnown(rest, field);
   };
   // Reports compare objects by identity, and the same text stands in many places.
   const copies = new Map<unknown, unknown>();
@@ -108,6 +111,10 @@ function copyOf<T>(data: T, credentials: Credential[]): T {
     return Object.fromEntries(Object.entries(value).map(([key, one]) => [keyOf(key), copy(one, key)]));
   };
   return copy(data, '') as T;
+}
+
+function covers(match: SecretMatch, { at, text }: Credential): boolean {
+  return match.at <= at && at + text.length <= match.at + lengthOf(match);
 }
 
 /** The name of an item of a list. A header may be a pair, as in `['cookie', 'a=b']`. */
