@@ -2,9 +2,10 @@
  * Tells Jepsen's JSON from our own JSON Lines. Both have `type`, `process`, `f` and `value`, but the `value`
  * of an end is the response in ours, and the completed request in Jepsen's (`meaning.ts`).
  *
- * A history is Jepsen's if its events stand in one array, are numbered by `index`, or have kept the colons of
- * keywords, and if its first end repeats `f`, as all ends of Jepsen do. An invocation alone proves nothing,
- * because `index` may be a field of its request. So the events up to the first end are held back.
+ * A history is Jepsen's if its events stand in one array, are numbered by `index`, have kept the colons of
+ * keywords, or have a `time` and a nemesis. Its first end must also repeat `f`, as all ends of Jepsen do. An
+ * invocation alone proves nothing, because `index` may be a field of its request. So the events up to the
+ * first end are held back.
  */
 import { jsonIn } from '../../../core/text/plain-data.ts';
 import { withoutColon } from './meaning.ts';
@@ -27,6 +28,7 @@ export class JepsenJson<Part extends EventText> implements Cutter<Part> {
   isJepsens = true;
   readonly #cutter: Cutter<Part>;
   readonly #isArray: boolean;
+  #hasNemesis = false;
   /** `null` once it is decided. */
   #held: Part[] | null = [];
 
@@ -63,13 +65,19 @@ export class JepsenJson<Part extends EventText> implements Cutter<Part> {
 
   /** Whether this event settles the question. */
   #decides(text: string): boolean {
-    if (isOfNemesis(text)) return false;
-    const { type, f, index, timeUs } = (jsonIn(text) ?? {}) as { readonly [name: string]: unknown };
+    if (isOfNemesis(text)) {
+      this.#hasNemesis = true;
+      return false;
+    }
+    const { type, f, index, time, timeUs } = (jsonIn(text) ?? {}) as { readonly [name: string]: unknown };
     this.isJepsens =
       typeof type === 'string' &&
       f !== undefined &&
       timeUs === undefined &&
-      (this.#isArray || Number.isInteger(index) || type.startsWith(':'));
+      (this.#isArray ||
+        Number.isInteger(index) ||
+        type.startsWith(':') ||
+        (this.#hasNemesis && time !== undefined));
     return !this.isJepsens || withoutColon(type as string) !== 'invoke';
   }
 }

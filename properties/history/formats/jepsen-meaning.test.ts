@@ -17,6 +17,8 @@ const spellings: { readonly [name: string]: (events: ReturnType<typeof eventsOf>
   log: (all) => all.map((e) => `0\t:${e.type}\t:${e.f}\t${edn(e.value)}\n`).join(''),
   array: (all) => JSON.stringify(all, null, 2),
   'numbered lines': (all) => lines(all.map((one, index) => ({ index, ...one }))),
+  'lines with a nemesis': (all) =>
+    lines([{ type: 'info', process: 'nemesis', f: 'start' }, ...all].map((one, time) => ({ ...one, time }))),
   'lines with keywords': (all) => lines(all.map((one) => ({ ...one, type: `:${one.type}`, f: `:${one.f}` }))),
 };
 
@@ -30,6 +32,7 @@ const meanings: readonly (readonly [string, readonly Call[], object, string, unk
   ['a failed cas has no effect', [['cas', [1, 2], [1, 2], 'fail']], { f: 'cas', from: 1, to: 2 }, 'fail', undefined],
   ['a write gets its value', [['write', null, 5]], { f: 'write', value: 5 }, 'ok', null],
   ['a write changes its value', [['write', 2, 3]], { f: 'write', value: 3 }, 'ok', null],
+  ['an acknowledgement is a response', [['write', 2, 'OK']], { f: 'write', value: 2 }, 'ok', 'OK'],
   ['nil changes nothing', [['write', 2, null]], { f: 'write', value: 2 }, 'ok', null],
   ['an unknown outcome changes nothing', [['write', 2, 3, 'info']], { f: 'write', value: 2 }, 'info', undefined],
   ['a cas gets its pair', [['cas', null, [1, 2]]], { f: 'cas', from: 1, to: 2 }, 'ok', true],
