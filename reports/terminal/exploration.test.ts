@@ -12,7 +12,7 @@ const facts: ExplorationFacts = {
   violated: false,
   difference: null,
   openEnded: [],
-  hasChecked: true,
+  idle: [],
 };
 const format = (more: Partial<ExplorationFacts>): string => {
   const lines = formatExploration({ ...facts, ...more }, style(false));

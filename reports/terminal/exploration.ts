@@ -1,6 +1,7 @@
 /** Puts into words what an exploration covered and found. */
 import { columns, counted, duration, exact, hanging, instant, label, short, wrap } from '../words/figures.ts';
 import type { Style } from '../words/style.ts';
+import { oneLine } from '../words/visible-text.ts';
 
 export interface ExploredBounds {
   readonly servers: number;
@@ -20,16 +21,18 @@ export interface ExplorationFacts {
   readonly level: number;
   readonly complete: boolean;
   readonly violated: boolean;
-  /** Whether any property had something to check in any run. */
-  readonly hasChecked: boolean;
+  /** The properties that had nothing to check in any run. */
+  readonly idle: readonly string[];
   /** The first event that differed when a schedule ran again. */
   readonly difference: string | null;
   /** Properties whose check at the end of a run was skipped. Their checks during a run were made. */
   readonly openEnded: readonly string[];
 }
 
-export const NOTHING_CHECKED =
-  'Too little was tested: no property had anything to check in any run. Check that their handlers name kinds that your processes emit. If they check only the end of a run, use "stormglass run", because the search cuts each run off.';
+export function formatIdle(properties: readonly string[]): string {
+  const names = properties.map((id) => oneLine(id, 60)).join(', ');
+  return `Too little was tested: ${names} had nothing to check in any run. A handler must name a kind that your processes emit, and a property that only waits for something bad needs mayNeverRun: true. To check the end of a run, use "stormglass run", because the search cuts each run off.`;
+}
 
 /** A deviation from the calm order: its time, the number of the event before it, and a sentence. */
 export interface DeviationData {
@@ -118,7 +121,7 @@ function verdictOf(facts: ExplorationFacts, style: Style): readonly [mark: strin
       style.bad('✗'),
       `Found a violation after ${counted(runs, 'run')} of ${cluster}, while trying ${space}.${formatHeld(level)}`,
     ];
-  if (complete && !facts.hasChecked) return [style.warn('?'), NOTHING_CHECKED];
+  if (complete && facts.idle.length > 0) return [style.warn('?'), formatIdle(facts.idle)];
   if (complete) {
     const all = runs === 1 ? '1 run' : `${short(runs)} runs`;
     return [style.good('✓'), `No violation in ${all} of ${cluster}. The search covered ${space}.`];

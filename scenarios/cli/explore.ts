@@ -1,7 +1,7 @@
 /** `stormglass explore`: systematically tries orders of messages, timeouts and crashes in a small world. */
 import { availableParallelism } from 'node:os';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
-import type { Verdict } from '../../reports/result/verdict.ts';
+import { decide, type Verdict } from '../../reports/result/verdict.ts';
 import {
   formatDeviations,
   formatEndless,
@@ -113,14 +113,15 @@ export async function explore(args: ArgumentsOf<'explore'>): Promise<number> {
   }
 }
 
-function verdictOf(
-  { complete, difference, violation, hasChecked }: SearchResult,
-  isInterrupted: boolean,
-): Verdict {
-  if (difference !== null) return 'nondeterministic';
-  if (violation !== null) return 'violated';
-  if (complete) return hasChecked ? 'held' : 'coverage-not-met';
-  return isInterrupted ? 'interrupted' : 'undecided';
+function verdictOf({ complete, difference, violation, idle }: SearchResult, isInterrupted: boolean): Verdict {
+  const isCutShort = !complete && difference === null && violation === null;
+  return decide({
+    interrupted: isCutShort && isInterrupted,
+    nondeterministic: difference !== null,
+    violated: violation !== null,
+    undecided: isCutShort,
+    untested: idle,
+  });
 }
 
 interface Asks {

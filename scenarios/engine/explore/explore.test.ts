@@ -233,5 +233,16 @@ test.each<[string, (n: number) => unknown]>([
 
 test('a search in which no property had anything to check has not passed', async () => {
   const misspelt = adding('misspelt', ({ emit }) => ({ receive: () => emit({ kind: 'addde' }), wake() {} }));
-  await expect(explore(misspelt, { crashes: 0 })).rejects.toThrow('no property had anything to check');
+  await expect(explore(misspelt, { crashes: 0 })).rejects.toThrow('had nothing to check');
+});
+
+test('a property that never ran keeps a search from passing, also beside one that did', async () => {
+  const deaf = property('deaf', { start: () => 0, on: { addde: (count) => count } });
+  const process = ({ emit }: Ports): Process => ({
+    start: () => emit({ kind: 'added' }),
+    receive() {},
+    wake() {},
+  });
+  const both = scenario({ name: 'both', nodes: 1, durationMs: 1_000, process, properties: [once, deaf] });
+  await expect(explore(both, { crashes: 0 })).rejects.toThrow('tested: deaf had nothing to check');
 });

@@ -1,6 +1,6 @@
 /** Runs schedules of a scenario one by one, and finds what else can happen in each. */
 import type { Codec } from '../../../core/ports.ts';
-import { unexpectedlyUnchecked } from '../../../reports/result/unchecked.ts';
+import { neverRan, unexpectedlyUnchecked } from '../../../reports/result/unchecked.ts';
 import { plainCodec } from '../../../sim/digest.ts';
 import { holdsMessage, type Deviation } from '../../../sim/explore/schedule.ts';
 import { Survey } from '../../../sim/explore/survey.ts';
@@ -27,8 +27,8 @@ export interface Explored {
   readonly difference: string | null;
   /** Properties that are not checked, or not in the end. */
   readonly switchedOff: readonly string[];
-  /** Whether a property has had something to check, in this run or an earlier one. */
-  readonly hasChecked: boolean;
+  /** The properties that had nothing to check. */
+  readonly idle: readonly string[];
 }
 
 /** A schedule that violates a property, with its run. */
@@ -40,7 +40,6 @@ export interface Violating {
 }
 
 export class Explorer {
-  private hasChecked = false;
   /** With the number of operations that the clients ask: some scenarios have fewer than were allowed. */
   readonly bounds: Required<Bounds>;
   private readonly scenario: Scenario;
@@ -89,8 +88,7 @@ export class Explorer {
     // Repeating a run triples its cost, so only the few simplest schedules are checked for determinism.
     const isRepeated = deviations.length <= 1 && !deviations.some(holdsMessage);
     const difference = isRepeated ? this.differenceIn(plan) : null;
-    this.hasChecked ||= checksAnything(scenario, counters);
-    return { digest, possible, violatedUs, difference, switchedOff, hasChecked: this.hasChecked };
+    return { digest, possible, violatedUs, difference, switchedOff, idle: idleIn(scenario, counters) };
   }
 
   /** Runs a schedule again for its timeline. */
@@ -112,9 +110,11 @@ export class Explorer {
   }
 }
 
-/** A scenario that lists no property asks only whether its processes throw. */
-function checksAnything({ spec }: Scenario, counters: SeedResult['counters']): boolean {
-  const idle = unexpectedlyUnchecked({ counters }).map(({ property }) => property);
-  const listed = spec?.properties ?? [];
-  return listed.length === 0 || listed.some(({ id }) => !idle.includes(id));
+/** A property that checks only the end of a run is skipped, which matters if no other one has work. */
+function idleIn({ spec }: Scenario, counters: SeedResult['counters']): readonly string[] {
+  const unchecked = unexpectedlyUnchecked({ counters }).map(({ property }) => property);
+  const listed = (spec?.properties ?? []).map(({ id }) => id);
+  return listed.every((id) => unchecked.includes(id))
+    ? listed
+    : listed.filter((id) => neverRan(id, { counters }) !== null);
 }

@@ -38,8 +38,8 @@ export interface SearchResult {
   readonly difference: string | null;
   /** Properties that are not checked, or not in the end. */
   readonly switchedOff: readonly string[];
-  /** Whether any property had something to check in any run. */
-  readonly hasChecked: boolean;
+  /** The properties that had nothing to check in any run. */
+  readonly idle: readonly string[];
 }
 
 /** The first schedule that violates a property, and when it does: in virtual microseconds. */
@@ -74,7 +74,7 @@ export async function search(
     violation: null,
     difference: null,
     switchedOff: [],
-    hasChecked: false,
+    idle: [],
   };
   const isDecided = (): boolean => found.violation !== null || found.difference !== null;
   const known = new Set<number>();
@@ -98,7 +98,7 @@ export async function search(
       runs: found.runs + 1,
       violation: violatedUs === null ? null : { deviations, untilUs: violatedUs },
       difference,
-      hasChecked: found.hasChecked || explored.hasChecked,
+      idle: found.runs === 0 ? explored.idle : found.idle.filter((id) => explored.idle.includes(id)),
       ...(deviations.length === 0 && { switchedOff }),
     };
   };
