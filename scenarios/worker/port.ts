@@ -4,8 +4,14 @@ import { parentPort, workerData } from 'node:worker_threads';
 import type { Read } from '../../sim/platform/real-reads.ts';
 import { joinThreads } from '../../sim/platform/shared-map.ts';
 import { ownThread } from '../engine/run/thread-time.ts';
+import { writerOf } from '../engine/run/console-lines.ts';
 import { leakDetector } from '../engine/run/leak-detector.ts';
-import { heartbeats, type Request, type ThreadState } from '../engine/campaign/worker-messages.ts';
+import {
+  heartbeats,
+  type Printed,
+  type Request,
+  type ThreadState,
+} from '../engine/campaign/worker-messages.ts';
 import { WorkerService } from '../engine/campaign/worker-service.ts';
 import { allJobs } from './prepare.ts';
 
@@ -16,6 +22,10 @@ const { life } = workerData as { life: SharedArrayBuffer };
 const signs = new Int32Array(life);
 Atomics.store(signs, heartbeats.thread, ownThread());
 const report = (type: ThreadState['type']): void => port.postMessage({ type });
+
+// Node holds back a worker's output while that is busy, so lines would come after the verdict, or be lost.
+const printer = writerOf((text) => port.postMessage({ type: 'printed', text } satisfies Printed));
+for (const stream of [process.stdout, process.stderr]) Object.assign(stream, printer);
 
 export function answerRequests(reads: () => readonly Read[]): void {
   const service = new WorkerService(signs, (part) => port.postMessage(part), allJobs({ reads }));

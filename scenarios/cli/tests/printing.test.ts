@@ -6,12 +6,15 @@ import { installPackage, runCommand, runNode } from './installed-package.test-su
 const files = {
   'stormglass.config.mjs': "console.log('::error::config'); export default { scenarios: 'print.mjs' };",
   'print.mjs': `import { crashes, inRounds, invariant, scenario } from 'stormglass';
+    import fs from 'node:fs';
     const { log } = console;
     const server = ({ node }) => ({
       start() {
         if (node > 0) return;
         log('::error::log');
         console.table(['table']);
+        fs.writeSync(1, '::error::descriptor\\n');
+        process.emitWarning('a warning');
         for (const piece of [':', ':error::pieces', '\\u001b[2J\\n']) process.stdout.write(piece);
       },
       wake() {}, receive() {}, describe: () => ({}),
@@ -31,7 +34,13 @@ function newProject(): string {
 }
 
 function expectOnce(output: string): void {
-  for (const text of ['\\u003a:error::log', "'table'", '\\u003a:error::pieces\\u001b[2J'])
+  for (const text of [
+    '\\u003a:error::log',
+    "'table'",
+    '\\u003a:error::descriptor',
+    'a warning',
+    '\\u003a:error::pieces\\u001b[2J',
+  ])
     expect(output.split(text), text).toHaveLength(2);
   expect(output).not.toMatch(/^::/m);
 }
@@ -49,7 +58,7 @@ test('a replay prints once, and so does a scenario whose pace is measured first'
 });
 
 test('a test runner prints the failing run once', () => {
-  const { out } = runNode(newProject(), ['test.mjs']);
+  const { out, err } = runNode(newProject(), ['test.mjs']);
   expect(out).toContain('rejected');
-  expectOnce(out);
+  expectOnce(out + err);
 });

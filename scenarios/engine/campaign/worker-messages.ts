@@ -254,6 +254,12 @@ export interface NearMissOutcome {
 /** `busy`: a process left work in this thread; comes before the reply. `rested`: that work has ended. */
 export type ThreadState = { readonly type: 'busy' } | { readonly type: 'rested' };
 
+/** A piece of what the thread has written to its standard output or standard error. */
+export interface Printed {
+  readonly type: 'printed';
+  readonly text: string;
+}
+
 /**
  * Slots of the shared life signs of a worker: a count that rises while it runs, and the virtual time reached,
  * in ms. With `locate` also the number of the current event (0: none yet), its host, and the part of its time

@@ -11,7 +11,14 @@ import { goLoopIn, whereBusy } from '../run/where-busy.ts';
 import { masked } from '../secrets/mask.ts';
 import { masking } from './masking.ts';
 import { Watchdog, WorkerTime } from './watchdog.ts';
-import { heartbeats, type Part, type Reply, type Request, type ThreadState } from './worker-messages.ts';
+import {
+  heartbeats,
+  type Part,
+  type Printed,
+  type Reply,
+  type Request,
+  type ThreadState,
+} from './worker-messages.ts';
 
 /** Workers with a request under way. */
 let busyWorkers = 0;
@@ -111,13 +118,13 @@ class WorkerThread implements RunWorker {
       stderr: true,
       resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMb },
     });
-    for (const output of [worker.stdout, worker.stderr]) {
-      const lines = new WholeLines((text) => printAsText(text, 'stderr'));
+    const lines = new WholeLines((text) => printAsText(text, 'stderr'));
+    for (const output of [worker.stdout, worker.stderr])
       output.setEncoding('utf8').on('data', (piece: string) => lines.add(piece));
-      worker.on('exit', () => lines.end());
-    }
-    worker.on('message', (message: Reply | Part | ThreadState) => {
-      if (isPart(message)) this.#onPart?.(message);
+    worker.on('exit', () => lines.end());
+    worker.on('message', (message: Reply | Part | ThreadState | Printed) => {
+      if (message.type === 'printed') lines.add(message.text);
+      else if (isPart(message)) this.#onPart?.(message);
       else if (message.type === 'busy') this.#isBusy = true;
       else if (message.type === 'rested') this.#rested();
       else this.#take()?.resolve(message);

@@ -3,6 +3,7 @@
  * times, and must not print it again. In a trace, each line gets its step and its host.
  */
 import { Console } from 'node:console';
+import fs from 'node:fs';
 
 /** Gets whole lines, without the line break after the last. */
 export type Print = (lines: string, stream: 'stdout' | 'stderr') => void;
@@ -38,20 +39,40 @@ let taking: { readonly stdout: WholeLines; readonly stderr: WholeLines } | null 
 /** Puts the real console and streams back. Null: they are in place. */
 let restore: (() => void) | null = null;
 
-const writerTo = (stream: 'stdout' | 'stderr') => ({
-  write(piece: string | Uint8Array, ...others: unknown[]): boolean {
-    taking?.[stream].add(typeof piece === 'string' ? piece : Buffer.from(piece).toString());
-    const done = others.at(-1);
-    if (typeof done === 'function') (done as () => void)();
-    return true;
-  },
-});
-const writers = { stdout: writerTo('stdout'), stderr: writerTo('stderr') };
+/** A stand-in for the method `write` of a stream. */
+export function writerOf(take: (text: string) => void): {
+  write(piece: string | Uint8Array, ...others: unknown[]): boolean;
+} {
+  return {
+    write(piece, ...others) {
+      take(typeof piece === 'string' ? piece : Buffer.from(piece).toString());
+      const done = others.at(-1);
+      if (typeof done === 'function') (done as () => void)();
+      return true;
+    },
+  };
+}
+
+const writers = {
+  stdout: writerOf((text) => taking?.stdout.add(text)),
+  stderr: writerOf((text) => taking?.stderr.add(text)),
+};
 const taker = new Console({
   ...(writers as unknown as NodeJS.Process),
   ignoreErrors: false,
   colorMode: false,
 });
+const { writeSync } = fs;
+/** Loggers such as pino write to the descriptors, past the streams. */
+const pastStreams = {
+  writeSync(descriptor: number, piece: string | Uint8Array, ...others: unknown[]): number {
+    if (descriptor !== 1 && descriptor !== 2)
+      return Reflect.apply(writeSync, fs, [descriptor, piece, ...others]) as number;
+    writers[descriptor === 1 ? 'stdout' : 'stderr'].write(piece);
+    return Buffer.byteLength(piece);
+  },
+  emitWarning: (warning: string | Error): void => taker.warn(String(warning)),
+};
 /** While a Node program runs, these globals are its own. */
 const real = { console, process, globalThis };
 
@@ -68,6 +89,8 @@ function replaceOutput(): () => void {
   for (const name of methods) replace(ofJest?.console ?? real.console, name, taker);
   replace(real.process.stdout, 'write', writers.stdout);
   replace(real.process.stderr, 'write', writers.stderr);
+  replace(fs, 'writeSync', pastStreams);
+  replace(real.process, 'emitWarning', pastStreams);
   return () => undo.forEach((one) => one());
 }
 
