@@ -1,8 +1,9 @@
 /**
  * How the hash of a run covers the observations that Stormglass makes itself: those of the world, of the
  * built-in replica, of the kernel of programs, and of the driver of a workload. What messages and times
- * already show is left out, because it costs time. All that a user's process emits is hashed whole instead,
- * whatever its kind is called.
+ * already show is left out, because it costs time. All that a user's protocol emits is hashed whole instead,
+ * whatever its kind is called. A program's notes are left out like what it prints, because they may quote
+ * errors whose text changes with the version of Node.
  */
 import type { Observation, Ports } from '../core/ports.ts';
 import { FINAL_CHECK_ENDED } from '../core/released-names.ts';

@@ -67,7 +67,7 @@ const noStrings = [
 ];
 
 /** The test cannot try these without a running program or a real host. Workloads pass theirs to calls(). */
-const untried = /^(openApi|discovered|recorded|parseHistory|Replica|Client)\./;
+const untried = /^(openApi|discovered|recorded|parseHistory|Replica|Client)\.|^exactly.*\.on\.row$/;
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const run = here('./idle.mjs');

@@ -14,6 +14,10 @@ import type { CountData, ScenarioTally, SeedOutcome } from './tally.ts';
 /** The section of the counters that has the number of idle runs, by their reason. */
 const IDLE_SECTION = 'idle-runs';
 
+/** The counter of the runs whose clients have a workload, and yet made no call. */
+export const UNASKED = ['workload', 'runs without a call'] as const;
+const NO_CALL = 'no client made a call';
+
 /** Begins the reason why clients have waited in place of calling. */
 export const NOT_READY = 'the clients could not begin';
 
@@ -61,8 +65,13 @@ export function withIdleRun({ findings, counts, counters, unserved }: SeedOutcom
       ? 'no call got a successful response'
       : counters?.['raft-writes']?.['acknowledged'] === 0
         ? 'no write succeeded'
-        : whyIdle(counts);
+        : (whyIdle(counts) ?? (unaskedRunsIn(counters) > 0 ? NO_CALL : null));
   return reason === null ? counters : addCounters(counters, { [IDLE_SECTION]: { [reason]: 1 } });
+}
+
+function unaskedRunsIn(counters: Counters | undefined): number {
+  const [section, key] = UNASKED;
+  return counters?.[section]?.[key] ?? 0;
 }
 
 /** The reasons for which runs were idle, the most frequent first. */

@@ -150,18 +150,15 @@ export function isForCoreOnly(property: string, runs: CountedRuns): boolean {
 }
 
 /** These come in lists, such as `lockProperties` and `healthy()`. Few systems give work to a whole list. */
-const listedFamilies: readonly (string | undefined)[] = ['raft', 'locks', 'barriers', 'values', 'run'];
-const listedChecks = [
-  'amplified',
-  'background-resumes',
-  'calls-end',
-  'done-twice',
-  'drains',
-  'half-done',
-  'lost-updates',
-  'replicas-used',
-  'stops-in-time',
+const listedFamilies: readonly (string | undefined)[] = [
+  'raft',
+  'locks',
+  'barriers',
+  'values',
+  'run',
+  'health',
 ];
+const listedChecks = ['amplified', 'done-twice', 'half-done', 'lost-updates'];
 
 /** Those that point to a mistake in the scenario, and keep it from passing. Reports only list the others. */
 export function unexpectedlyUnchecked(runs: CountedRuns): readonly Unchecked[] {

@@ -4,6 +4,7 @@
  */
 import { barrierQueriesExact } from '../../properties/barriers/barrier-queries-exact.ts';
 import { agentProperties, barrierProperties, lockProperties, raftSafety } from '../../properties/built-in.ts';
+import { linearizable } from '../../properties/history/linearizability/linearizable.ts';
 import { hostedMembers } from '../../properties/raft/members/hosted-members.ts';
 import { inspectionExact } from '../../properties/raft/inspection-exact.ts';
 import { oddRequestsAnswered } from '../../properties/raft/odd-requests-answered.ts';
@@ -119,7 +120,7 @@ export const unusual: readonly Scenario[] = [
       clientFaults({ everyMs: [500, 2_000], lastMs: [2_000, 4_000], waiterCrash: 1 }),
       duplicatingLinks({ everyMs: [500, 2_000] }),
     ],
-    properties: [...safety, ...lockProperties, hostedMembers, inspectionExact],
+    properties: [...safety, linearizable('lock'), ...lockProperties, hostedMembers, inspectionExact],
   }),
   scenario({
     name: 'older-replica',

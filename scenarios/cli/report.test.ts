@@ -242,12 +242,13 @@ describe('a disk that is full while a report is written', () => {
   test('the exit code is 2, not 0, if all runs held', async () => {
     const words = [...holding, '--seeds', '2', '--reporter', 'terminal,junit', '--out', 'held'];
     expect((await stormglass(...words)).code).toBe(0);
-    const before = read('held/result.json');
     const { code, out, err } = full(...words);
     expect(out).toContain('Passed: 2 runs');
     expect(err).toContain('error OUT_NOT_WRITABLE  result.json was not written');
     expect(code).toBe(2);
-    expect(read('held/result.json')).toBe(before);
+    // The earlier "Passed" must not stand for this campaign.
+    expect(readdirSync(join(folder, 'held'))).not.toContain('result.json');
+    expect((await stormglass('report', 'held')).code).toBe(2);
   });
 
   test('a folder that cannot be written is refused before anything runs', async () => {

@@ -18,7 +18,7 @@ import { acquireWorker, stopReleasedWorkers, type AcquireWorker } from '../engin
 import { stopOnSignal } from '../engine/input/stop-on-signal.ts';
 import { checkWritable } from '../engine/input/whole-file.ts';
 import { standardOut } from '../engine/output/outlet.ts';
-import { markUnfinished } from '../engine/output/unfinished.ts';
+import { markUnfinished, withdrawPass } from '../engine/output/unfinished.ts';
 import {
   asksForFiles,
   report,
@@ -250,8 +250,13 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
       ? undefined
       : (await import('./backends/changed.ts')).selectorOfChanges(args.changed, out);
   const { json, color } = args;
+  const { index, of } = asked.shard;
+  const resultName = of === 1 ? 'result.json' : `result-${index}of${of}.json`;
+  const files = asksForFiles(reporters, args.out);
+  const plan = { reporters, out, files, json, color, resultName };
+  withdrawPass(plan);
   // The header needs the scenarios, and those of a large application take seconds to load.
-  const outlet = wordsOutlet({ reporters, json, color });
+  const outlet = wordsOutlet(plan);
   outlet.redraw('stormglass · loading the scenarios');
   const selected = await selectScenarios(
     args.names ?? [],
@@ -266,10 +271,6 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   const scenarios = varied.map((one) => withIgnored(one, args.ignore, config));
   const runsPrograms = scenarios.some(({ ofPrograms }) => ofPrograms === true);
   const workers = givenWorkers ?? config.config.workers ?? usualWorkers(runsPrograms);
-  const { index, of } = asked.shard;
-  const resultName = of === 1 ? 'result.json' : `result-${index}of${of}.json`;
-  const files = asksForFiles(reporters, args.out);
-  const plan = { reporters, out, files, json, color, resultName };
   // Without --seeds, a report card gets as many as its scripts and samples need.
   const isUsual = args.seeds === undefined && args.seed === undefined;
   const countsCards = isUsual && scenarios.some(({ card }) => card !== undefined);

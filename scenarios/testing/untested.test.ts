@@ -1,7 +1,7 @@
 /** A protocol's test does not pass if it has tested nothing. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { exactly, expectHolds, property, runSeed, scenario } from '../index.ts';
+import { exactly, expectHolds, mix, property, raftSafety, replica, runSeed, scenario } from '../index.ts';
 import type { ExactRun, Property, Scenario } from '../index.ts';
 import { holds, planArbitrary } from './fast-check.ts';
 
@@ -52,6 +52,19 @@ describe('a property with a misspelt handler', () => {
     expect(() => check(emitting(leads, hearing('leader')))).toThrow('Property failed');
     check(emitting(leads, hearing('leads')));
   });
+});
+
+test('a run whose clients made no call is not checked, whatever else happened', async () => {
+  const thinking = scenario({
+    name: 'thinking',
+    nodes: 1,
+    clients: 1,
+    durationMs: 100,
+    process: replica(),
+    workload: mix({ put: 1 }, { thinkMs: [50_000, 60_000] }),
+    properties: raftSafety,
+  });
+  await expect(expectHolds(thinking, { seeds: 3 })).rejects.toThrow('in 3 of 3 runs, no client made a call');
 });
 
 describe('exactly()', () => {

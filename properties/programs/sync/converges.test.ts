@@ -182,7 +182,7 @@ describe('an edit that goes with its crashed author', () => {
     new SyncRun(options).edits('b', 'e0').shows('ab', ['e0']).edits('a', 'e1').opens('a').shows('a', ['e0']);
 
   test('is counted', () => {
-    const run = crashed({ additions: true });
+    const run = crashed({ additions: true, durable: false });
     expect([run.end(), run.counts]).toEqual(['passes', { 'synchronised runs': 1, 'vanished edits': 1 }]);
   });
 

@@ -23,9 +23,11 @@ export function trailWords(record: RunRecord, stuck: FollowedEdit, trail: EditTr
   const got = `Since the edit, ${own} has read ${readAmount}`;
   const sent = `Since the edit, ${author} has sent ${amountOf(fromAuthor)}`;
 
-  if (shownUs !== null)
+  // An author shows its own edit at once, which says nothing of where that got lost.
+  const isUnread = carriers.length > 0 && !carriers.some(isRead) && !trail.hasSpread;
+  if (shownUs !== null && !(replica === edit.author && isUnread))
     return `had first shown ${edit.id} in its state by ${instant(shownUs)}. It read ${counted(read.length, 'message')} with that id`;
-  const lacks = `did not show ${edit.id}.`;
+  const lacks = `${shownUs === null ? 'did not show' : 'no longer showed'} ${edit.id}.`;
   if (replica === edit.author && startedUs > edit.at && !carriers.some(isRead) && !trail.hasSpread)
     return `${lacks} The edit was lost at the restart of ${author} at ${instant(startedUs)}. No other replica had shown it, and the new process did not bring it back`;
   if (read[0] !== undefined)

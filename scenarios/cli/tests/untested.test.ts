@@ -104,3 +104,11 @@ test('a folder has no verdict while its campaign is unfinished', () => {
   const { code, text } = run('report killed');
   expect([code, text]).toEqual([2, expect.stringContaining('RESULT_UNFINISHED')]);
 });
+
+test('an earlier pass does not stand for scenarios that no longer load', () => {
+  const { project, run } = newProject();
+  expect(run('run leader-crash --seeds 1 --out out --reporter terminal,junit').code).toBe(0);
+  writeFileSync(join(project, 'broken.mjs'), 'throw new Error("broken");');
+  expect(run('run --scenario broken.mjs --out out --reporter terminal,junit').code).toBe(2);
+  expect(readdirSync(join(project, 'out'))).toEqual(['unfinished.txt']);
+});

@@ -40,12 +40,13 @@ const choicesOf = new Map<string, readonly Choice[]>([
  * @throws ScenarioError if the fault could never strike, or a field would have no effect
  */
 export function patternOf(entry: string, on: On, system: System): Pattern {
-  checkNames(`exactly(): ${entry}`, on, fields);
   const refuse = (why: string, write: string): never => {
     throw new ScenarioError(`exactly(): ${entry}: ${why}.`, `Write ${write}.`);
   };
+  if (typeof on.event !== 'string' || on.event === '')
+    return refuse('it names no event', "on: { event: 'fsync' }, or on: { event: 'note', name: 'saved' }");
+  checkNames(`exactly(): ${entry}`, on, fields);
   const { event, host: _host, nth: _nth, afterMs: _afterMs, ...chosen } = on;
-  if (typeof event !== 'string' || event === '') return refuse('it names no event', "on: { event: 'fsync' }");
   const isOfPrograms = runtimeOf(system) !== undefined;
   const isNote = isOfPrograms && (event === 'note' || event === 'recorded');
   const choices = choicesOf.get(event) ?? (isNote ? ['name'] : []);

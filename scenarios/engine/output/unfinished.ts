@@ -34,14 +34,27 @@ export function markUnfinished(folder: Folder): void {
   if (!files && !existsSync(out)) return;
   const earlier = earlierFiles(folder);
   // Without files of its own, this is often a look at one seed by somebody who still reads a report.
-  const isOfFailure = earlier.some(({ text }) => /^ "verdict": "violated"/m.test(text));
-  for (const { name } of earlier) if (files || !isOfFailure || markName.test(name)) remove(join(out, name));
+  const isKept = !files && earlier.some(isOfFailure);
+  for (const { name } of earlier) if (!isKept || markName.test(name)) remove(join(out, name));
   try {
     writeWhole(out, markOf(folder), markText);
   } catch (error) {
     // The campaign says so itself when it cannot write its reports.
     if (!(error instanceof InputError)) throw error;
   }
+}
+
+/**
+ * Call it before the scenarios are loaded, which may fail or be killed. The reports of a failure stay for
+ * now, so that a misspelt name of a scenario does not lose them.
+ */
+export function withdrawPass(folder: Folder): void {
+  const earlier = earlierFiles(folder);
+  if (earlier.length > 0 && !earlier.some(isOfFailure)) markUnfinished(folder);
+}
+
+function isOfFailure({ text }: { readonly text: string }): boolean {
+  return /^ "verdict": "violated"/m.test(text);
 }
 
 /** Call it once the result is written, or if none was asked for. */

@@ -17,6 +17,7 @@ import {
   warningsField,
 } from '../../../reports/result/released-names.ts';
 import type { FaultData } from '../../../reports/result/tally.ts';
+import { UNASKED } from '../../../reports/result/idle-runs.ts';
 import { defined } from '../../../sim/defined.ts';
 import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import { streamOf } from '../../../sim/random/random.ts';
@@ -131,6 +132,7 @@ export class Checkers {
     const faults = byFault(scenario, world.fired);
     const warnings = [...watchers.warnings.values()];
     this.#countWhatNeverCame(world);
+    if (this.#hasIdleClients()) watchers.counters.count(...UNASKED);
     const counters = watchers.counters.taken();
     return {
       scenario: scenario.name,
@@ -157,6 +159,12 @@ export class Checkers {
       ...(options.dump !== undefined && { views: options.dump.map((host) => world.inspect(host)) }),
       ...(options.dumpData !== undefined && { data: options.dumpData.map((one) => findData(one, world)) }),
     };
+  }
+
+  #hasIdleClients(): boolean {
+    const { scenario, plan } = this.#run;
+    const { open, ok, fail, info } = this.tally.counts;
+    return scenario.workload !== undefined && plan.world.clients > 0 && open + ok + fail + info === 0;
   }
 
   /** If a handler or a fault has waited in vain, the report lists what the system emitted instead. */

@@ -8,9 +8,6 @@ import { faultsOf, isHandWritten, withWorld } from '../../engine/author/plan-par
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 
-/** A few calls may all be refused rightly, such as withdrawals from an empty account. */
-const CALLS_MIN = 10;
-
 /** @param run runs another plan of the same seed */
 export function withCalmRun(
   scenario: Scenario,
@@ -28,5 +25,5 @@ export function withCalmRun(
 
 function neverWorks({ findings, counts, unserved }: SeedResult): boolean {
   if (findings.length > 0 || counts.operationsOk > 0) return false;
-  return askedIn(counts) >= CALLS_MIN || unserved?.startsWith(NOT_READY) === true;
+  return askedIn(counts) > 0 || unserved?.startsWith(NOT_READY) === true;
 }
