@@ -5,7 +5,10 @@ import { exactly, expectHolds, mix, property, raftSafety, replica, runSeed, scen
 import type { ExactRun, Property, Scenario } from '../index.ts';
 import { holds, planArbitrary } from './fast-check.ts';
 
-function emitting(observation: { kind: string; value?: unknown }, ...properties: Property[]): Scenario {
+function emitting(
+  observation: { kind: string; [field: string]: unknown },
+  ...properties: Property[]
+): Scenario {
   return scenario({
     name: 'emits',
     nodes: 2,
