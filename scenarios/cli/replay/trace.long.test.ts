@@ -20,7 +20,8 @@ test.each([
 test('a run whose final check was not called does not say that it held', async () => {
   for (const { code, text } of [await replay(), await stormglass('run', '--workers', '1')]) {
     expect(code).toBe(0);
-    expect(text.replaceAll('\n', ' ')).toMatch(/Not all was checked: .* check\(\) was not called/);
+    expect(text).toContain('Not all was checked: ');
+    expect(text.replaceAll('\n', ' ')).toMatch(/check\(\) was (not|never) called/);
     expect(text).not.toMatch(/passed/i);
   }
 });

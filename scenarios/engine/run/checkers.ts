@@ -164,7 +164,8 @@ export class Checkers {
   #hasIdleClients(): boolean {
     const { scenario, plan } = this.#run;
     const { open, ok, fail, info } = this.tally.counts;
-    return scenario.workload !== undefined && plan.world.clients > 0 && open + ok + fail + info === 0;
+    const hasWorkload = scenario.spec?.workload !== undefined && plan.world.clients > 0;
+    return hasWorkload && open + ok + fail + info === 0;
   }
 
   /** If a handler or a fault has waited in vain, the report lists what the system emitted instead. */
