@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { root } from '../../scenarios/cli/tests/installed-package.test-support.ts';
-import { readmeRules } from './four-rules.test-support.ts';
+import { readmeRules } from './readme-rules.test-support.ts';
 
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 

@@ -1,4 +1,4 @@
-/** The commands of README.md, in their order. `four-rules.test.ts` runs those of its table. */
+/** The commands of README.md, in their order. `readme-rules.test.ts` runs those of its table. */
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root } from '../../scenarios/cli/tests/installed-package.test-support.ts';
-import { readmeRules } from './four-rules.test-support.ts';
+import { readmeRules } from './readme-rules.test-support.ts';
 import { projectOf } from './manual.test-support.ts';
 
 /** By rule: the id of its property, and the export that defines it. */
