@@ -53,7 +53,7 @@ test('every relative link leads to a file, and to a heading of it', () => {
   expect(links.filter(isBroken)).toEqual([]);
 });
 
-test('the README and the manual link only to files that the package has, apart from four checkers', () => {
+test('the README and the manual link only to files that the package has, apart from the checkers of its table', () => {
   const { files: shipped } = JSON.parse(read('package.json')) as { files: string[] };
   const links = ['README.md', 'CHANGELOG.md', ...pages].flatMap(linksOf);
   const notShipped = links.filter(({ file }) => !shipped.includes(file.split('/')[0]!));

@@ -11,11 +11,12 @@ const checkers: Record<string, { id: string; exported: string }> = {
   'Election safety': { id: 'election-safety', exported: 'electionSafety' },
   'Log matching': { id: 'log-matching', exported: 'logMatching' },
   'Fencing monotonicity': { id: 'fencing-monotonic', exported: 'fencingMonotonic' },
+  'Barrier correctness': { id: 'barrier-not-early', exported: 'barrierNotEarly' },
   Linearizability: { id: 'linearizable-register', exported: 'linearizable' },
 };
 const project = projectOf([]);
 
-test('the table has the four rules', () => {
+test('the table has every rule', () => {
   expect(readmeRules().map(({ name }) => name)).toEqual(Object.keys(checkers));
 });
 
