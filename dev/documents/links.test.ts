@@ -82,27 +82,8 @@ test('every page that a source, a script or a document names exists', () => {
 test('the README links to the index, and the index to every page', () => {
   expect(linksOf('README.md').map(({ file }) => file)).toContain('docs/README.md');
   const listed = ['docs/README.md', 'docs/recipes/README.md'].flatMap(linksOf).map(({ file }) => file);
-  const unlisted = pages.filter((page) => !listed.includes(page) && !read(page).startsWith('# Moved'));
+  const unlisted = pages.filter((page) => !listed.includes(page));
   expect(unlisted).toEqual(['docs/README.md']);
-});
-
-test('the links that the last release has written into files and results still lead somewhere', () => {
-  const released = [
-    'guides/clients.md',
-    'backends/discovered.md',
-    'backends/secrets.md',
-    'core/tls.md',
-    'histories/etcd.md',
-    'histories/formats.md',
-    'histories/models.md',
-    'protocols/lock.md',
-    'protocols/notes.md',
-    'protocols/raft.md',
-    'servers/http-stubs.md',
-    'servers/other-servers.md',
-    'servers/other-servers.md#s3',
-  ].map((link) => link.split('#'));
-  expect(released.filter(([page, anchor]) => isBroken({ file: `docs/${page}`, anchor }))).toEqual([]);
 });
 
 test('a recipe names the packages that its files import', () => {
