@@ -118,7 +118,6 @@ const observations = [
   'core/observe-traffic.ts',
   'core/fault-excuse.ts',
   'core/released-names.ts',
-  'core/released-protocols.ts',
 ];
 
 /** What each top-level folder may import besides itself. Tests obey as well. */
@@ -431,8 +430,7 @@ export default tseslint.config(
       // The list of servers, and the exports.
       'sim/programs/servers/list.ts',
       'scenarios/index.ts',
-      'core/released-protocols.ts',
-      // The texts of the examples of `init services` and `init lock`.
+          // The texts of the examples of `init services` and `init lock`.
       'scenarios/cli/init/{payments,lock}-template.ts',
       // Parts of the file of options of PostgreSQL.
       'scenarios/programs/servers/{postgres-schema,migration-folder,prisma-tables}.ts',

@@ -8,7 +8,6 @@ import type {
   RequestFacts,
   ResultFacts,
 } from './observe-requests.ts';
-import type { ReleasedProtocol } from './released-protocols.ts';
 import type { FileLoss } from './text/file-loss.ts';
 
 export type { FileLoss };
@@ -268,7 +267,7 @@ export type ProgramObservation =
       from: number;
       /** The line of the program that sent it: `shop.ts:14`; empty: unknown. */
       place: string;
-      protocol: ReleasedProtocol;
+      protocol: string;
       /** For people. Its meaning is in `facts`. */
       text: string;
       values: readonly string[];

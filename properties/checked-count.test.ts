@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { agentProperties } from './built-in.ts';
 import {
-  agentProperties,
   barrierProperties,
   linearizable,
   lockProperties,

@@ -67,7 +67,7 @@ export { voteOnce } from './raft/vote-once.ts';
 export { configurationOrder } from './raft/members/configuration-order.ts';
 export { waitNotEarly } from './locks/wait-not-early.ts';
 export { workUnderLease } from './locks/work-under-lease.ts';
-export { agentProperties, barrierProperties, lockProperties, raftSafety } from './built-in.ts';
+export { barrierProperties, lockProperties, raftSafety } from './built-in.ts';
 export * from './keys/merge-laws.ts';
 export { progress } from './liveness/progress.ts';
 export { lostUpdates, type LostUpdatesOptions } from './programs/services/lost-updates.ts';

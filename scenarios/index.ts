@@ -40,7 +40,7 @@
  * - **Checks:** {@link healthy}, {@link atomicCalls}, {@link lostUpdates}.
  *
  * docs/reference/exports.md lists the rest. Single checkers of the Raft and the models of histories belong to
- * {@link "stormglass/properties"}. They stay exported here, but editors mark them as deprecated.
+ * {@link "stormglass/properties"}.
  *
  * @module stormglass
  */
@@ -282,7 +282,8 @@ export { healthy } from './backends/production/healthy.ts';
 export type { HealthCheckOption, HealthyOptions } from './backends/production/healthy.ts';
 export { warnings } from './backends/production/warnings.ts';
 export type { WarningOptions, WarningRules } from './backends/production/warnings.ts';
-export * from './backends/released-names.ts';
+export { warnings as suspicions } from './backends/production/warnings.ts';
+export type { WarningRules as SuspicionRules } from './backends/production/warnings.ts';
 export { production } from './backends/production/production.ts';
 export type { ProductionOptions } from './backends/production/production.ts';
 export { openApi } from './backends/open-api/open-api.ts';
@@ -297,6 +298,3 @@ export { secretValue } from './programs/services/secret-value.ts';
 export type { SecretValueOptions } from './programs/services/secret-value.ts';
 export { expectAtomic } from './testing/expect-atomic.ts';
 export { serveScenario } from './backends/serve/scenario.ts';
-
-/* The build marks all others as deprecated in this entry (dev/build/moved-exports.mjs). */
-export * from '../properties/index.ts';

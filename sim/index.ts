@@ -1,33 +1,24 @@
 /**
- * The simulated world, for systems other than the built-in replica: plans, faults, random streams, worlds.
+ * The simulated world by itself, for a harness of your own: plans, faults and the event loop.
  *
  * @module stormglass/sim
  */
-export { World } from './exported-world.ts';
-export { EVENTS_PER_INSTANT_MAX } from './world.ts';
-export type {
-  DeliveredMessage,
-  RecordedEvent,
-  ReseedAt,
-  SentMessage,
-  WorldSpec,
-  WorldStats,
-} from './world.ts';
-export type { HandledEvent, Runtime } from './runtime.ts';
-export type { FileView, HostView } from './inspect.ts';
-export { lockstep } from './lockstep.ts';
-export type { Divergence, DivergingEvent } from './lockstep.ts';
-export { planLengthUs } from './plan.ts';
-export type * from './plan.ts';
-export type { Deviation, Schedule } from './explore/schedule.ts';
+export { plainCodec } from './digest.ts';
 export type { DamageKind } from './disk/damage.ts';
-export type * from './faults/faults.ts';
-export type { LinkQuality as LinkWeather } from './faults/faults.ts';
-export { degradeLink, faultPhaseUsOf } from './released-names.ts';
-export { Stream, streamOf } from './random/random.ts';
-export type { StreamState } from './random/random.ts';
-export { drawDelay, drawExponential } from './random/distributions.ts';
+export type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis, Selectors } from './faults/faults.ts';
+export { lockstep } from './lockstep.ts';
+export type { When, WorldPlan } from './plan.ts';
+export { faultPhaseUsOf } from './released-names.ts';
+export { World, type WorldSpec } from './world.ts';
+
+/* The signatures of this entry and of the others need these types. */
+export type { Deviation, Schedule } from './explore/schedule.ts';
+export type { LinkQuality, ServiceFacts } from './faults/faults.ts';
+export type { FileView, HostView } from './inspect.ts';
+export type { Divergence, DivergingEvent } from './lockstep.ts';
+export type { ClockPlan, Decision, DelaySpec, DiskPlan, Episode, NetworkPlan, Pattern, PhasePlan, Resolution, Target } from './plan.ts';
 export type { Words } from './random/distributions.ts';
-export { digestOfData, plainCodec } from './digest.ts';
-export { NoSuchNodeError } from './host.ts';
-export { runBareLoop } from './bare-loop.ts';
+export type { HandledEvent, Runtime } from './runtime.ts';
+export type { ConnectionFacts } from './streams/connection-faults.ts';
+export type { Trouble } from './streams/lan.ts';
+export type { DeliveredMessage, RecordedEvent, ReseedAt, SentMessage, WorldStats } from './world.ts';

@@ -6,7 +6,6 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { markMovedExports } from './moved-exports.mjs';
 
 /**
  * The output of tsconfig.build.json. It stays between builds, so that the compiler skips what has not
@@ -25,7 +24,6 @@ export async function writeDeclarations(root, entries) {
   const earlier = bundledBefore(root, list);
   if (earlier !== null) return earlier;
   const files = await bundle(root, entries);
-  markMainEntry(root);
   writeFileSync(list, JSON.stringify(files));
   return files;
 }
@@ -36,17 +34,6 @@ function bundledBefore(root, list) {
   if (statSync(list).mtimeMs < statSync(join(root, UNBUNDLED, '.tsbuildinfo')).mtimeMs) return null;
   const files = JSON.parse(readFileSync(list, 'utf8'));
   return files.every((file) => existsSync(join(root, file))) ? files : null;
-}
-
-function markMainEntry(root) {
-  const read = (path) => readFileSync(join(root, path), 'utf8');
-  const main = 'dist/scenarios/index.d.ts';
-  const texts = {
-    source: read(`${UNBUNDLED}/scenarios/index.d.ts`),
-    main: read(main),
-    properties: read('dist/properties/index.d.ts'),
-  };
-  writeFileSync(join(root, main), markMovedExports(texts));
 }
 
 /** The bundler finds the module that `declare module` augments only if its name ends in `.js`. */

@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { register } from '../../properties/index.ts';
 import { crash } from '../../sim/faults/nemesis/crashes.ts';
 import { startsAt } from '../../sim/faults/nemesis/storm.ts';
 import { streamOf } from '../../sim/random/random.ts';
@@ -126,11 +127,11 @@ const required: { readonly [callee: string]: readonly unknown[] } = {
   FaultProxy: [{ port: 1 }],
   parseHistory: [''],
   expectLinearizable: [[], 'register', { minAnswered: 0 }],
-  checkLinearizable: [sg.register, []],
-  checkSequential: [sg.register, []],
-  howFar: [sg.register, []],
+  checkLinearizable: [register, []],
+  checkSequential: [register, []],
+  howFar: [register, []],
   Replica: [{ servers: [0] }],
-  HistoryCheck: [sg.register],
+  HistoryCheck: [register],
 };
 
 const { exports } = JSON.parse(readFileSync(here('../../package.json'), 'utf8')) as {

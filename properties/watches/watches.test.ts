@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { agentProperties } from '../index.ts';
+import { agentProperties } from '../built-in.ts';
 import { ObservedRun } from '../observed-run.test-support.ts';
 
 const client = 3;

@@ -4,7 +4,6 @@ import type { Fixes } from '../../properties/data/fixes.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
 import { onCompiled } from '../../sim/programs/index.ts';
 import type { Read } from '../../sim/platform/real-reads.ts';
-import { runtimeOf } from '../engine/author/runtime-of.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { tuneForPrograms } from '../engine/campaign/engine.ts';
 import type { FoundRun, Request } from '../engine/campaign/worker-messages.ts';
@@ -106,7 +105,7 @@ export async function backendJob(
  * @throws CannotRun if the scenario imports another installation than the command
  */
 function checkInstallation(scenario: Scenario, pinned: Pinned | null): void {
-  const runtime = runtimeOf(scenario.system);
+  const runtime = scenario.system.runtime;
   const hasTrials = pinned === null ? steererOf(scenario) !== undefined : pinned.plan.trials !== undefined;
   if (!hasTrials || runtime === undefined || runtime.run === runPrograms) return;
   throw new CannotRun(

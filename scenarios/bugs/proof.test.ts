@@ -1,6 +1,7 @@
 /** A sample of the planted bugs. proof.long.test.ts runs the others. */
 import { describe, expect, test } from 'vitest';
-import { agentProperties, changeAnswers, configurationOrder } from '../../properties/index.ts';
+import { agentProperties } from '../../properties/built-in.ts';
+import { changeAnswers, configurationOrder } from '../../properties/index.ts';
 import { clientsSucceed } from '../../properties/liveness/clients-succeed.ts';
 import { waitsEnd } from '../../properties/liveness/waits-end.ts';
 import { caughtUpFirst } from '../../properties/raft/members/caught-up-first.ts';

@@ -350,7 +350,6 @@ export const commands = {
         describe:
           "take a cas that failed without an error as proof that it found another value (default: off for Jepsen's histories, otherwise on)",
       },
-      'ignore-times': { ...flag('has no effect: the order of the file counts'), hidden: true },
       out: folder('folder for a report, and for the operations that explain a violation'),
       json,
     },

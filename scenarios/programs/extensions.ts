@@ -5,7 +5,6 @@
  */
 import type { Finding } from '../../properties/finding.ts';
 import type { Counters } from '../../reports/result/counts/counters.ts';
-import type { Words } from '../../sim/random/distributions.ts';
 import type { Refusal } from '../../sim/programs/index.ts';
 import type { Scenario, ScenarioPlan } from '../engine/author/scenario.ts';
 import type { ReadMessage } from './messages/translation.ts';
@@ -39,13 +38,6 @@ declare module '../engine/author/scenario.ts' {
   interface Workload {
     /** Binds a generated workload to its system, which it may have to run to learn the routes. @internal */
     forSystem?(learner: Learner): Workload;
-    /**
-     * Nothing uses `drawRoute` and `routes`. They remain so that test doubles for 0.6.0 still compile.
-     * @internal
-     */
-    drawRoute?(route: string, context: { readonly random: Words; readonly unique: () => string }): unknown;
-    /** @internal */
-    readonly routes?: readonly string[];
     /**
      * Searches for working calls of the routes in `documented`. Only `atomicCalls()` calls it. The real type
      * is `RouteSearch`, which belongs to the layer of backends and cannot be imported here. @internal
@@ -113,11 +105,6 @@ declare module '../engine/author/scenario.ts' {
      * Turns a finding of `atomicCalls()` into a script or a test. Undefined if there are no trials. @internal
      */
     handOver?(asked: HandOver): HandedOver | undefined;
-    /**
-     * @deprecated Nothing reads this field. It remains so that test doubles for 0.5.0 still compile.
-     *   @internal
-     */
-    readonly baselineRuns?: Map<string, unknown>;
     /** This thread's cache of what `learn()` found out in runs without faults, by name. @internal */
     readonly learnt?: Map<string, { readonly pass: number; readonly value: unknown }>;
   }

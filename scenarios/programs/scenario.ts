@@ -8,7 +8,6 @@ import type { Scenario, ScenarioSpec, System, WrittenSpec } from '../engine/auth
 import { plainPlans } from '../engine/author/vary.ts';
 import './extensions.ts';
 import { withLivelockCheckers } from './own-raft/livelock-checkers.ts';
-import { withRuntime } from './runtime/runtime.ts';
 import { Experiments, experimentsBehind } from './schedule/experiments.ts';
 import { mixedOf } from './schedule/fault-mix.ts';
 
@@ -59,7 +58,6 @@ function withDefaults(written: WrittenSpec): ScenarioSpec {
   const isUsual = written.durationMs === undefined && system?.services !== undefined;
   return {
     ...written,
-    ...(system?.runsPrograms === true && { process: withRuntime(system) }),
     ...(isUsual && { durationMs: USUAL_DURATION_MS }),
   } as ScenarioSpec;
 }

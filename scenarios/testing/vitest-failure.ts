@@ -6,7 +6,7 @@ import { counted, hanging, label } from '../../reports/words/figures.ts';
 import { headingOf } from '../../reports/words/heading.ts';
 import { style } from '../../reports/words/style.ts';
 import { logLines } from '../../reports/words/visible-text.ts';
-import { traitsOf } from '../engine/author/runtime-of.ts';
+import { traitsOf } from '../engine/author/traits.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { shrunkViolation, type ShrunkRun } from '../engine/replay/shrunk-repro.ts';
 import type { SeedResult } from '../engine/run/run-contract.ts';

@@ -2,7 +2,7 @@
 import type { ExplainedViolation } from '../../reports/result/tally.ts';
 import type { Explained } from '../../reports/timeline/explanation.ts';
 import { planOf } from '../engine/author/plan-parts.ts';
-import { traitsOf } from '../engine/author/runtime-of.ts';
+import { traitsOf } from '../engine/author/traits.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { explainRun } from '../programs/explain/explain-run.ts';
 import type { ShrunkRun } from '../engine/replay/shrunk-repro.ts';

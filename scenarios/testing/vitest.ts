@@ -21,7 +21,7 @@ import type { ScenarioTest } from '../../reports/words/commands.ts';
 import { counted, hanging, label } from '../../reports/words/figures.ts';
 import { style } from '../../reports/words/style.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
-import { traitsOf } from '../engine/author/runtime-of.ts';
+import { traitsOf } from '../engine/author/traits.ts';
 import type { Scenario, ScenarioPlan } from '../engine/author/scenario.ts';
 import { buildIdentity } from '../engine/project/build-identity.ts';
 import { testLine } from '../engine/project/definition-line.ts';

@@ -19,13 +19,7 @@ import { splitName } from '../engine/project/variation.ts';
  * @throws InputError SCENARIO_FILE_NOT_FOUND, SCENARIO_FILE_KIND, SCENARIO_FILE_THREW, SCENARIO_FILE_EMPTY
  */
 export async function loadSource(source: Source): Promise<LoadedScenario[]> {
-  if (source.from === 'catalogue') return loadCatalogue(source.names);
-  const { withRuntime } = await import('../programs/runtime/runtime.ts');
-  // The file may import an older installation.
-  return (await loadFile(source.file)).map(({ ref, scenario }) => {
-    const system = withRuntime(scenario.system);
-    return { ref, scenario: system === scenario.system ? scenario : { ...scenario, system } };
-  });
+  return source.from === 'catalogue' ? loadCatalogue(source.names) : loadFile(source.file);
 }
 
 /**

@@ -215,7 +215,7 @@ function exports(): string {
   });
   return page('Exports', 'the comments of the exports', [
     'Most scenarios import only from `stormglass`. This page lists what the entry points export besides [the faults](faults.md) and [the functions with options](options.md). Your editor shows their whole comments.',
-    'Three more entry points are not listed: `stormglass/vitest-reporter` is [the reporter for Vitest](../testbed/test-runners.md#vitest), `stormglass/core` is the built-in Raft without a network or a disk, and `stormglass/sim` is [the simulator itself](../testbed/sim.md).',
+    'Three more entry points are not listed: `stormglass/vitest-reporter` is [the reporter for Vitest](../testbed/test-runners.md#vitest), `stormglass/core` has the replaceable parts of the built-in Raft (`raftRules`, `createMachine()`, and the `limits` and `timings` of a replica), and `stormglass/sim` is [the simulator itself](../testbed/sim.md).',
     ...blocks,
   ]);
 }

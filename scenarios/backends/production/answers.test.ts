@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { faultEntries } from '../../../reports/programs/log/faults.ts';
-import type { Handlers, Nemesis, Service } from '../../index.ts';
+import type { Handlers } from '../../../properties/index.ts';
+import type { Nemesis, Service } from '../../index.ts';
 import {
   atEnd,
   calls,

@@ -60,7 +60,7 @@ async function checked(
     return true;
   });
   try {
-    const usual = { 'ignore-times': false, json: false, color: false, debug: false };
+    const usual = { json: false, color: false, debug: false };
     const code = await check({ ...usual, files: [...files], ...options });
     return {
       code,

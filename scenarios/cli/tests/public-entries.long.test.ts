@@ -50,10 +50,10 @@ test('the entries have types', () => {
 test('a service in CommonJS can require the core', async () => {
   installPackage(folder);
   const files = {
-    'core.cjs': `const { CoreError } = require('stormglass/core');
-      require('node:http').createServer((_, response) => response.end(CoreError.name)).listen(80);`,
+    'core.cjs': `const { DiskError } = require('stormglass/core');
+      require('node:http').createServer((_, response) => response.end(DiskError.name)).listen(80);`,
     'client.cjs': `exports.ask = async () => (await fetch('http://core')).text();
-      exports.isThere = async () => require('node:assert').equal(await exports.ask(), 'CoreError');`,
+      exports.isThere = async () => require('node:assert').equal(await exports.ask(), 'DiskError');`,
     'core-scenario.cjs': `const { atEnd, calls, scenario, services } = require('stormglass');
       module.exports = scenario({
         name: 'core', clients: 1, durationMs: 2_000,

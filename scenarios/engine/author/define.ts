@@ -20,7 +20,7 @@ import { harmlessFaultsOn } from './harmless-faults.ts';
 import { goalNamed } from './goal-named.ts';
 import type { CoverageGoal } from './coverage-goal.ts';
 import { isOwnProtocol } from './own-protocol.ts';
-import { traitsOf } from './runtime-of.ts';
+import { traitsOf } from './traits.ts';
 import type { Range, Scenario, ScenarioSpec, System } from './scenario.ts';
 import { settlingPlan, withPauses } from './settle-plan.ts';
 import { withVariation } from './vary.ts';

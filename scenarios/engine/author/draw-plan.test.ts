@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { lostUpdates, raftSafety } from '../../../properties/index.ts';
 import type { Fault } from '../../../sim/faults/faults.ts';
 import { partitions } from '../../../sim/faults/nemesis/partitions.ts';
+import { programRuntime } from '../../programs/runtime/runtime.ts';
 import { scenario } from '../../programs/scenario.ts';
 import type { ScenarioSpec } from './scenario.ts';
 import { replica } from '../../replica/replica-system.ts';
@@ -85,7 +86,7 @@ describe('a plan', () => {
   test('gives ordinary programs right clocks and a good network, unless the author or a fault changes them', () => {
     const programs = {
       name: 'programs',
-      runsPrograms: true,
+      runtime: programRuntime(),
       servers: 4,
       process: () => ({ receive() {}, wake() {} }),
     };

@@ -30,7 +30,7 @@ import { damagePlanOf } from './disk-plan.ts';
 import { drawFrom } from './faults.ts';
 import { hostNamesOf } from './host-names.ts';
 import { missingSelector } from './missing-selector.ts';
-import { traitsOf } from './runtime-of.ts';
+import { traitsOf } from './traits.ts';
 import type { ClientPlan, Range, ScenarioPlan, System, Workload } from './scenario.ts';
 import { drawRange } from './workload.ts';
 

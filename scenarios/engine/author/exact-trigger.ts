@@ -6,7 +6,6 @@ import { ScenarioError } from '../input/scenario-error.ts';
 import { checkNames } from './check-names.ts';
 import type { ExactFault } from './exactly.ts';
 import { kindsOfPrograms } from './kinds-of-programs.ts';
-import { runtimeOf } from './runtime-of.ts';
 import type { System } from './scenario.ts';
 
 type On = NonNullable<ExactFault['on']>;
@@ -47,7 +46,7 @@ export function patternOf(entry: string, on: On, system: System): Pattern {
     return refuse('it names no event', "on: { event: 'fsync' }, or on: { event: 'note', name: 'saved' }");
   checkNames(`exactly(): ${entry}`, on, fields);
   const { event, host: _host, nth: _nth, afterMs: _afterMs, ...chosen } = on;
-  const isOfPrograms = runtimeOf(system) !== undefined;
+  const isOfPrograms = system.runtime !== undefined;
   const isNote = isOfPrograms && (event === 'note' || event === 'recorded');
   const choices = choicesOf.get(event) ?? (isNote ? ['name'] : []);
   const [unused] = Object.entries(chosen).flatMap(([name, value]) =>

@@ -25,7 +25,7 @@ import { checkDisk, damagePlanOf, diskOf } from './disk-plan.ts';
 import { cutOffRest } from './draw-plan.ts';
 import { patternOf, triggerWords } from './exact-trigger.ts';
 import { hostNamesOf } from './host-names.ts';
-import { traitsOf } from './runtime-of.ts';
+import { traitsOf } from './traits.ts';
 import type { ClientPlan, PlannedOperation, Scenario, ScenarioPlan } from './scenario.ts';
 import { settlingPlan, withAfterwardsOf } from './settle-plan.ts';
 import { usualPlanOf } from './plan-parts.ts';

@@ -1,9 +1,8 @@
-import { runtimeOf } from './runtime-of.ts';
 import type { System } from './scenario.ts';
 
 /**
  * Whether a user has written this system against the ports. It is neither programs nor the built-in replica.
  */
 export function isOwnProtocol(system: System): boolean {
-  return runtimeOf(system) === undefined && system.timings === undefined;
+  return system.runtime === undefined && system.timings === undefined;
 }

@@ -15,7 +15,7 @@ import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../../sim/fault
 import type { MessageTap } from '../../../sim/message-tap.ts';
 import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
 import type { CoverageGoal } from './coverage-goal.ts';
-import type { RuntimeHolder } from './runtime-of.ts';
+import type { RuntimeHolder } from './traits.ts';
 
 /** A fixed number, or a range [min, max] from which each seed draws. */
 export type Range = number | readonly [min: number, max: number];

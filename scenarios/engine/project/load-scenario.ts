@@ -13,6 +13,7 @@ import { asksForSpeed } from '../author/vary.ts';
 import { InputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { noteEnvironment, watchEnvironment } from '../secrets/environment.ts';
+import { refuseOtherVersion } from './other-version.ts';
 import { noteOwnFiles } from './own-secrets.ts';
 import type { ScenarioDescription, ScenarioDetails, ScenarioRef } from './scenario-ref.ts';
 
@@ -81,6 +82,7 @@ function detailsOf({
  * @throws InputError SCENARIO_FILE_NOT_FOUND, SCENARIO_FILE_KIND, SCENARIO_FILE_THREW, SCENARIO_FILE_EMPTY
  */
 export async function loadFile(file: string): Promise<LoadedScenario[]> {
+  refuseOtherVersion(file);
   const exports = await importFile(file, 'SCENARIO_FILE', 'scenario file');
   noteOwnFiles(file);
   const loaded: LoadedScenario[] = [];

@@ -22,7 +22,6 @@ import { defined } from '../../../sim/defined.ts';
 import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import { streamOf } from '../../../sim/random/random.ts';
 import type { World, WorldStats } from '../../../sim/world.ts';
-import { runtimeOf } from '../author/runtime-of.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { findData } from './dump-data.ts';
 import { headlineFirst } from './headline-first.ts';
@@ -99,7 +98,7 @@ export class Checkers {
     const from = performance.now();
     const envelope = { at, node: 0, group: 0, boot: 0, seq };
     if (this.watchers.findings.length === 0) this.watchers.end(envelope);
-    else if (runtimeOf(this.#run.scenario.system) === undefined) this.#checkResponsesSoFar(envelope);
+    else if (this.#run.scenario.system.runtime === undefined) this.#checkResponsesSoFar(envelope);
     this.#checkMs = performance.now() - from;
   }
 

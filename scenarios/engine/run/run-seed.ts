@@ -5,7 +5,6 @@
  */
 import type { Finding } from '../../../properties/finding.ts';
 import { checkNumbers, checkSeed } from '../author/check-numbers.ts';
-import { runtimeOf } from '../author/runtime-of.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { Checkers } from './checkers.ts';
 import { silently, withConsole } from './console-lines.ts';
@@ -45,7 +44,7 @@ function runOnce(run: Run): SeedResult {
 function runAndCheck(run: Run): SeedResult {
   const { scenario, options } = run;
   // Ordinary Node programs bring a runtime. Synchronous processes, such as the Raft core, need none.
-  const runtime = runtimeOf(scenario.system);
+  const runtime = scenario.system.runtime;
   if (runtime !== undefined) return runtime.run(withReleasedOptions(run));
 
   // In `isolated`, the time zone is UTC, and a process that leaves a real timer or a promise behind fails.
@@ -91,7 +90,7 @@ export function explainSeed(
 }
 
 function explain(run: Run, finding: Finding): LedTo {
-  const runtime = runtimeOf(run.scenario.system);
+  const runtime = run.scenario.system.runtime;
   return silently(
     () => runtime?.explain(withReleasedOptions(run), finding) ?? isolated(() => whatLedTo(run, finding)),
   );

@@ -4,7 +4,7 @@
  * engine then hands over whole runs, and the runtime builds them from the parts in this folder.
  */
 import type { Finding } from '../../../properties/finding.ts';
-import type { Traits } from '../author/runtime-of.ts';
+import type { Traits } from '../author/traits.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
 import type { VerifyOptions, Verification } from './verify-run.ts';

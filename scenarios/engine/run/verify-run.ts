@@ -3,7 +3,6 @@ import { heartbeat } from '../../../sim/heartbeat.ts';
 import { lockstep, type Divergence } from '../../../sim/lockstep.ts';
 import type { World } from '../../../sim/world.ts';
 import { checkSeed } from '../author/check-numbers.ts';
-import { runtimeOf } from '../author/runtime-of.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { settlesFromUs } from '../author/settle-plan.ts';
 import { silently } from './console-lines.ts';
@@ -44,7 +43,7 @@ export function verifyRun(
   const options = { onProgress, ...checkedHashField(checked), events, heartbeat };
   return silently(
     () =>
-      runtimeOf(scenario.system)?.verify(run, options) ?? isolated(() => runTwice(run, options, makeWorld)),
+      scenario.system.runtime?.verify(run, options) ?? isolated(() => runTwice(run, options, makeWorld)),
   );
 }
 

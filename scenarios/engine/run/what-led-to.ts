@@ -10,7 +10,7 @@ import { plainCodec } from '../../../sim/digest.ts';
 import { linksCut } from '../../../sim/faults/nemesis/partitions.ts';
 import { knownFaults } from '../author/faults.ts';
 import { isOwnProtocol } from '../author/own-protocol.ts';
-import { traitsOf } from '../author/runtime-of.ts';
+import { traitsOf } from '../author/traits.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import { makeWorld } from './make-world.ts';

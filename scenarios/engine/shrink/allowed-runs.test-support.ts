@@ -11,7 +11,7 @@ import { atElection, matched, selectorOf, waitsForRequest } from '../../../sim/f
 import * as stormglass from '../../index.ts';
 import { scenario } from '../author/define.ts';
 import { faultsOf, startOf, withWorld } from '../author/plan-parts.ts';
-import { traitsOf } from '../author/runtime-of.ts';
+import { traitsOf } from '../author/traits.ts';
 import type { Scenario, ScenarioPlan, System } from '../author/scenario.ts';
 import { reduce } from '../replay/reduce.ts';
 import { runSeed } from '../run/run-seed.ts';

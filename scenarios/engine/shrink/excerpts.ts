@@ -10,7 +10,7 @@ import type { Episode } from '../../../sim/plan.ts';
 import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { FaultModel } from '../author/fault-model.ts';
 import { faultsOf, startOf, withWorld } from '../author/plan-parts.ts';
-import { traitsOf } from '../author/runtime-of.ts';
+import { traitsOf } from '../author/traits.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { plannedId } from '../run/load-driver.ts';
 import { endingAfter, violationUs } from './cut.ts';

@@ -9,7 +9,7 @@
 import type { TimelineCalls } from '../../../reports/timeline/step.ts';
 import { faultModelOf, type FaultModel } from '../author/fault-model.ts';
 import { faultsOf, withWorld } from '../author/plan-parts.ts';
-import { traitsOf } from '../author/runtime-of.ts';
+import { traitsOf } from '../author/traits.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import type { Sought } from '../run/same-violation.ts';

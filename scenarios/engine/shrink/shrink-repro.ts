@@ -1,7 +1,7 @@
 /** Shrinks the run of a repro, after checking that it still shows its violation. */
 import type { TimelineCalls } from '../../../reports/timeline/step.ts';
 import type { RunSize } from '../../../reports/words/shrunk-words.ts';
-import { traitsOf } from '../author/runtime-of.ts';
+import { traitsOf } from '../author/traits.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import type { SeedResult } from '../run/run-contract.ts';

@@ -5,7 +5,7 @@
  * those that still show the violation. A smaller plan may pass by luck, so it is worth trying with other
  * seeds. That is too costly while the run is long, so the effort grows along each list.
  */
-import { traitsOf } from '../author/runtime-of.ts';
+import { traitsOf } from '../author/traits.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Sought } from '../run/same-violation.ts';
 import { defaultOptions, lessNoise, singleOutMessages } from './passes/conditions.ts';

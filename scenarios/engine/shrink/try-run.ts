@@ -4,7 +4,7 @@ import type { Handlers } from '../../../properties/property.ts';
 import { LOST_FOLDER } from '../../../properties/data/lost-folder.ts';
 import { goalsField } from '../../../reports/result/released-names.ts';
 import type { SentMessage } from '../../../sim/world.ts';
-import { traitsOf } from '../author/runtime-of.ts';
+import { traitsOf } from '../author/traits.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import { rerun, throwUnlessUnsupported } from '../replay/rerun.ts';

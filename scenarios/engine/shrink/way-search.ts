@@ -7,7 +7,7 @@
  */
 import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { FaultModel } from '../author/fault-model.ts';
-import { traitsOf } from '../author/runtime-of.ts';
+import { traitsOf } from '../author/traits.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { violationUs } from './cut.ts';
 import { strikesOf, withLastFaults, type Way } from './last-faults.ts';

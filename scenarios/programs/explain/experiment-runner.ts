@@ -7,7 +7,7 @@ import { logOf } from '../../../reports/programs/log/log.ts';
 import { momentsOf, type Moment } from '../../../reports/programs/moments.ts';
 import { withOverrides } from '../../../sim/programs/servers/index.ts';
 import type { Stacks } from '../../../sim/faults/steering.ts';
-import { traitsOf } from '../../engine/author/runtime-of.ts';
+import { traitsOf } from '../../engine/author/traits.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import type { Pinned } from '../../engine/replay/repro-fit.ts';
 import { rerun, type Rerun, type RunInputs } from '../../engine/replay/rerun.ts';

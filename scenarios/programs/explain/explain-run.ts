@@ -6,7 +6,7 @@ import { programTimeline } from '../../../reports/programs/program-timeline.ts';
 import { timelineField } from '../../../reports/result/released-names.ts';
 import { counted, exact } from '../../../reports/words/figures.ts';
 import { faultsOf } from '../../engine/author/plan-parts.ts';
-import { traitsOf } from '../../engine/author/runtime-of.ts';
+import { traitsOf } from '../../engine/author/traits.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import type { Pinned } from '../../engine/replay/repro-fit.ts';
 import { recordedSought, type FoundViolation } from '../../engine/run/same-violation.ts';

@@ -5,7 +5,6 @@ import { isOwn, Plumbing, type Sent } from '../../../properties/programs/request
 import { requestsIn, type Finding, type WarningLines } from '../../../properties/finding.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
-import { runtimeOf } from '../../engine/author/runtime-of.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import type { ProgramRuntime } from '../runtime/around-plan.ts';
 import { goesOn } from '../runtime/going-on.ts';
@@ -25,7 +24,7 @@ export function placeWarnings(
   const recorder = recorderOf(scenario, plan);
   const run = { scenario, seed, plan, options: { goesOn: goesOn(scenario), recorder } };
   // Only programs make requests, so only their warnings come here.
-  (runtimeOf(scenario.system) as ProgramRuntime).withWorld(run, (world) => {
+  (scenario.system.runtime as ProgramRuntime).withWorld(run, (world) => {
     const untilUs = Math.max(...times) + BEFORE_US;
     do {
       heartbeat();

@@ -2,7 +2,7 @@
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { watchingTimers } from '../../../sim/programs/index.ts';
 import { isOwnProtocol } from '../../engine/author/own-protocol.ts';
-import { traitsOf } from '../../engine/author/runtime-of.ts';
+import { traitsOf } from '../../engine/author/traits.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { replayJob } from '../../engine/campaign/replay-job.ts';
 import type { Request } from '../../engine/campaign/worker-messages.ts';

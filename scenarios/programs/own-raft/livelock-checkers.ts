@@ -11,7 +11,7 @@ export function withLivelockCheckers(spec: ScenarioSpec): ScenarioSpec {
   const listed: readonly (Property | undefined)[] = Array.isArray(spec.properties) ? spec.properties : [];
   const checksRaft = listed.some((one) => one?.family === 'raft' && one.hearsMessages === true);
   const hasThem = listed.some((one) => one?.id === followersCatchUp.id || one?.id === electionsEnd.id);
-  if (!checksRaft || hasThem || (spec.process as System | undefined)?.runsPrograms !== true) return spec;
+  if (!checksRaft || hasThem || (spec.process as System | undefined)?.runtime === undefined) return spec;
   const own = spec.properties.map((one) => (ofProgress.includes(one?.id) ? namingLoops(one) : one));
   return { ...spec, properties: [...own, followersCatchUp, electionsEnd] };
 }

@@ -1,7 +1,6 @@
 /** Sets up the thread for worlds with programs, and cleans up after them. */
 import { countingListeners } from '../../../sim/programs/index.ts';
 import type { World } from '../../../sim/world.ts';
-import { runtimeOf } from '../../engine/author/runtime-of.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import type { Run, SystemRuntime } from '../../engine/run/system-runtime.ts';
 import { hasRounds } from '../load/afterwards.ts';
@@ -13,7 +12,7 @@ export interface ProgramRuntime extends SystemRuntime, Installation {
 }
 
 export function installationOf(system: System): Installation {
-  return (runtimeOf(system) as ProgramRuntime | undefined) ?? thisInstallation;
+  return (system.runtime as ProgramRuntime | undefined) ?? thisInstallation;
 }
 
 /** Every world with programs must be made and run inside `work`. */

@@ -93,7 +93,7 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   const hasLimits = limits.findings.length > 0;
   const mayHaveRepro =
     first !== undefined || hasLimits || plan.trials !== undefined || options.resolutions !== undefined;
-  const files = mayHaveRepro ? installation.digestsOfFiles?.() : undefined;
+  const files = mayHaveRepro ? installation.digestsOfFiles() : undefined;
   const folderLosses = world.lostNames;
   const result = {
     ...checked,

@@ -29,7 +29,7 @@ export function endingAtEarlyRelease(
   // A replay that stops at an event gets no final check, and so no warning.
   const { until } = options;
   if (until === undefined && ![...result.findings, ...warnings].some(isOfBarrier)) return result;
-  if (installationOf(scenario.system).canNote?.('barrier.arrived') !== true) return result;
+  if (!installationOf(scenario.system).canNote('barrier.arrived')) return result;
   const again = { ...repeating(options), goesOn: options.goesOn === true, withTimeline: false };
   const atOnce = { ...again, expectsEarlyNotes: true, ...(until !== undefined && { until }) };
   const short = runOnce({ ...run, options: atOnce });

@@ -25,7 +25,6 @@ const GROWTH_BYTES_MIN = 320 << 20;
 /** The least that the heap has had since the last collection. */
 let liveBytes = Infinity;
 
-/** The `runtime` of `services()` has had these members since 0.4.0. Keep them, so that releases can mix. */
 export interface Installation {
   /** Sets up the thread, calls `work`, and cleans up. Every world with programs is made and run inside it. */
   aroundRun<T>(work: () => T): T;
@@ -37,9 +36,9 @@ export interface Installation {
     end(run: EndedRun): Reviewed;
   };
   /** The digests of the files that the programs of the latest world have used. */
-  readonly digestsOfFiles?: typeof digestsOfFiles;
+  readonly digestsOfFiles: typeof digestsOfFiles;
   /** Whether those files use a note that comes after its event. */
-  readonly canNote?: typeof canNote;
+  readonly canNote: typeof canNote;
   /** Undoes what programs have changed in built-in classes. @returns whether they had changed any */
   reset(): boolean;
   /** Starts the built-in servers, and runs the jobs of the set-up, unless that is done. @throws CannotRun */

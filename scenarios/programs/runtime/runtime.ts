@@ -1,8 +1,7 @@
 /** The runtime of ordinary programs, which `services()` gives its system. */
 import { lockstep, type Divergence } from '../../../sim/lockstep.ts';
 import type { World } from '../../../sim/world.ts';
-import type { Traits } from '../../engine/author/runtime-of.ts';
-import type { System } from '../../engine/author/scenario.ts';
+import type { Traits } from '../../engine/author/traits.ts';
 import { runTwice } from '../../engine/run/verify-run.ts';
 import { aroundPlan, type ProgramRuntime } from './around-plan.ts';
 import { thisInstallation, type Installation } from './installation.ts';
@@ -33,8 +32,6 @@ export function programRuntime(own: Partial<Installation> = {}): ProgramRuntime 
   const installation = { ...thisInstallation, ...own };
   return {
     ...installation,
-    // The commands of releases up to 0.7.0 read the traits here.
-    ...traits,
     traits,
     aroundRun(work) {
       installation.prepare?.();
@@ -52,16 +49,6 @@ export function programRuntime(own: Partial<Installation> = {}): ProgramRuntime 
         }),
       ),
   };
-}
-
-/**
- * Gives a runtime to a system of programs that has none with `run`. Either it comes from an installation of
- * 0.7.0 or older, or it was written for 0.2 or 0.3, and says only that it wraps the processes of
- * `services()`.
- */
-export function withRuntime(system: System): System {
-  if (system.runsPrograms !== true || 'traits' in (system.runtime ?? {})) return system;
-  return { ...system, runtime: programRuntime(system.runtime as Installation | undefined) };
 }
 
 /** Runs two worlds, and compares how they end. */

@@ -4,14 +4,12 @@
  */
 import type { Count, Counter } from '../../../properties/counters.ts';
 import type { Fault, Nemesis } from '../../../sim/faults/faults.ts';
-import type { PlanContext, Planner } from './experiments.ts';
+import type { Planner } from './experiments.ts';
 import { isMix } from '../../engine/author/faults.ts';
 import type { Mixed, Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 
 export interface Mix extends Nemesis, Planner {
   counter(scenario: Scenario, plan: ScenarioPlan, count: Count): Counter;
-  /** @deprecated Nothing calls it. Test doubles for release 0.5.0 may have it. */
-  lastTurn?(context: PlanContext): number;
 }
 
 export function mixedOf(items: readonly (Fault | Nemesis)[]): Mixed {

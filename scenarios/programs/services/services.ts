@@ -124,7 +124,6 @@ export function services(
       refusalsBefore: () => setUp?.refusals ?? [],
       warningsBefore: () => setUp?.warnings ?? [],
     }),
-    runsPrograms: true,
     addons: [
       ...new Set([...all.flatMap(({ addons = [] }) => addons), ...clientAddons, ...(setUp?.addons ?? [])]),
     ],

@@ -3,11 +3,11 @@ import type {
   Scenario,
   ScenarioPlan,
   Service,
-  SuspicionOptions as WarningOptions,
+  WarningOptions,
   WrittenSpec,
 } from '../../../index.ts';
 import { calls, crashes, inMacrotask, postgres, redis, repeatedCalls, runSeed } from '../../../index.ts';
-import { scenario, services, stub, suspicions as warnings } from '../../../index.ts';
+import { scenario, services, stub, warnings } from '../../../index.ts';
 import { folderWith } from '../../files.test-support.ts';
 
 const serve = (body: string, before = ''): string => `
