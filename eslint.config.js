@@ -2,7 +2,6 @@ import { readdirSync } from 'node:fs';
 import tseslint from 'typescript-eslint';
 import { createNodeResolver, importX } from 'eslint-plugin-import-x';
 import { entries, filesOf, forbiddenFor } from './dev/build/layers.mjs';
-import { plainWords } from './dev/build/plain-words.mjs';
 import { serverNames } from './dev/build/server-names.mjs';
 
 /**
@@ -117,7 +116,7 @@ const observations = [
   'core/observe-requests.ts',
   'core/observe-traffic.ts',
   'core/fault-excuse.ts',
-  'core/released-names.ts',
+  'core/final-check.ts',
 ];
 
 /** What each top-level folder may import besides itself. Tests obey as well. */
@@ -130,7 +129,7 @@ const allowed = {
     'core/observe-card.ts',
     'core/observe-requests.ts',
     'core/fault-excuse.ts',
-    'core/released-names.ts',
+    'core/final-check.ts',
     'core/text',
   ],
   properties: [...observations, 'core/text', statedFacts],
@@ -201,7 +200,15 @@ const orders = {
   ],
   'properties/programs': [['requests', 'card'], ['services'], ['notes'], ['sync']],
   'properties/backends': [['health'], ['warnings'], ['atomic']],
-  reports: [['words'], ['timeline'], ['result'], ['terminal', 'trace'], ['ci', 'page'], ['programs']],
+  reports: [
+    ['words'],
+    ['timeline'],
+    ['migrations'],
+    ['result'],
+    ['terminal', 'trace'],
+    ['ci', 'page'],
+    ['programs'],
+  ],
   scenarios: [
     ['engine'],
     ['coverage-goals', 'programs'],
@@ -356,7 +363,7 @@ export default tseslint.config(
     ],
   },
   ...tseslint.configs.recommended,
-  { plugins: { stormglass: { rules: { 'plain-words': plainWords, 'server-names': serverNames } } } },
+  { plugins: { stormglass: { rules: { 'server-names': serverNames } } } },
   { rules: { 'no-restricted-syntax': ['error', spreadLiteral] } },
   {
     // The formatter wraps code, but not comments. The hashes of test programs depend on their line numbers.
@@ -430,7 +437,7 @@ export default tseslint.config(
       // The list of servers, and the exports.
       'sim/programs/servers/list.ts',
       'scenarios/index.ts',
-          // The texts of the examples of `init services` and `init lock`.
+      // The texts of the examples of `init services` and `init lock`.
       'scenarios/cli/init/{payments,lock}-template.ts',
       // Parts of the file of options of PostgreSQL.
       'scenarios/programs/servers/{postgres-schema,migration-folder,prisma-tables}.ts',
@@ -445,18 +452,6 @@ export default tseslint.config(
       'scenarios/backends/discovered/watch/validators/{mongoose,shapes}.ts',
     ],
     rules: { 'stormglass/server-names': 'error' },
-  },
-  {
-    files: ['**/*.ts'],
-    ignores: [
-      // These translate released names, or read and write stored files.
-      '**/released-names.ts',
-      'properties/{checked-count,former-messages}.ts',
-      'reports/result/{json,repro,result}.ts',
-      // The files of earlier releases with their tests, and programs that stand for users' code.
-      'dev/{released,real-bugs/programs}/**',
-    ],
-    rules: { 'stormglass/plain-words': 'error' },
   },
   // An editor shows cycles at once. `npm run check` turns this slow rule off, because knip finds them there.
   {

@@ -26,7 +26,18 @@ export type { RaftOptions } from './raft/options.ts';
 export { raftRules } from './raft/rules.ts';
 
 /* The signatures of this entry and of the others need these types. */
-export type { ChangeRequest, ClientMessage, Hello, MembersRequest, ReadRequest, Refusal, ReplyMessage, ToldMembers, TransferRequest, Welcome } from './client-messages.ts';
+export type {
+  ChangeRequest,
+  ClientMessage,
+  Hello,
+  MembersRequest,
+  ReadRequest,
+  Refusal,
+  ReplyMessage,
+  ToldMembers,
+  TransferRequest,
+  Welcome,
+} from './client-messages.ts';
 export type { ClientOperation } from './client/calls.ts';
 export type { Client } from './client/client.ts';
 export type { ClientConfig, Following, ReadsAt } from './client/options.ts';
@@ -35,8 +46,24 @@ export type { CoreErrorCode } from './errors.ts';
 export type { GroupMessage } from './groups/host.ts';
 export type { GroupsMessage } from './groups/post.ts';
 export type { BarrierOperation, BarrierSpec } from './machine/barriers/operations.ts';
-export type { ExpireCommand, KeepAliveCommand, OpenCommand, RaiseTokensCommand, RequestCommand } from './machine/commands.ts';
-export type { Applied, DeadlineId, DeadlineKind, DeadlineSink, DueDeadline, Effects, Growth, LeaderView, Reply } from './machine/contract.ts';
+export type {
+  ExpireCommand,
+  KeepAliveCommand,
+  OpenCommand,
+  RaiseTokensCommand,
+  RequestCommand,
+} from './machine/commands.ts';
+export type {
+  Applied,
+  DeadlineId,
+  DeadlineKind,
+  DeadlineSink,
+  DueDeadline,
+  Effects,
+  Growth,
+  LeaderView,
+  Reply,
+} from './machine/contract.ts';
 export type { Deadlines } from './machine/deadlines.ts';
 export type { Guard, LockOperation } from './machine/locks/operations.ts';
 export type { ChangesQuery, Query } from './machine/queries.ts';
@@ -47,13 +74,56 @@ export type { MachineRules, StateSection } from './machine/rules.ts';
 export type { SessionRules } from './machine/session-rules.ts';
 export type { SettingsOperation } from './machine/settings/operations.ts';
 export type { Context, SiblingOperation } from './machine/siblings/operations.ts';
-export type { ConflictConfiguration, MergeFunction, MergeFunctions, PrefixStrategy, Strategy } from './machine/siblings/strategies.ts';
+export type {
+  ConflictConfiguration,
+  MergeFunction,
+  MergeFunctions,
+  PrefixStrategy,
+  Strategy,
+} from './machine/siblings/strategies.ts';
 export type { MemberMessage } from './message-table.ts';
-export type { DetailObservation, OfConnection, OpenResources, Origin, ProgramObservation } from './observe-programs.ts';
-export type { ClientObservation, CustomObservation, EntryKind, KnownObservation, MachineObservation, ObservationOf, OfBarrier, OfLock, Outcome, ReplicaObservation, RoundBegan, WorldObservation } from './observe.ts';
+export type {
+  DetailObservation,
+  OfConnection,
+  OpenResources,
+  Origin,
+  ProgramObservation,
+} from './observe-programs.ts';
+export type {
+  ClientObservation,
+  CustomObservation,
+  EntryKind,
+  KnownObservation,
+  MachineObservation,
+  ObservationOf,
+  OfBarrier,
+  OfLock,
+  Outcome,
+  ReplicaObservation,
+  RoundBegan,
+  WorldObservation,
+} from './observe.ts';
 export type { Clock, DiskEntry, FileHandle, Timers, Transport } from './ports.ts';
 export type { Members, Wish } from './raft/members.ts';
-export type { Append, Heartbeat, HeartbeatReply, PreVote, PreVoteReply, RaftMessage, ReadIndex, ReadIndexReply, Removed, Repair, Repaired, Sleep, Snapshot, SnapshotChunk, SnapshotChunkReply, TimeoutNow, Vote } from './raft/messages.ts';
+export type {
+  Append,
+  Heartbeat,
+  HeartbeatReply,
+  PreVote,
+  PreVoteReply,
+  RaftMessage,
+  ReadIndex,
+  ReadIndexReply,
+  Removed,
+  Repair,
+  Repaired,
+  Sleep,
+  Snapshot,
+  SnapshotChunk,
+  SnapshotChunkReply,
+  TimeoutNow,
+  Vote,
+} from './raft/messages.ts';
 export type { RaftLimits, RaftTimings } from './raft/options.ts';
 export type { LogPacking } from './raft/packed-entries.ts';
 export type { Configuration, VoteResult } from './raft/quorum.ts';

@@ -404,9 +404,9 @@ export type ProgramObservation =
    * A function that checks the outcome of the run was called, and ended: with the problem that it found, or
    * null.
    */
-  | { kind: 'judging'; name: string } // released name
+  | { kind: 'judging'; name: string }
   | {
-      kind: 'judged'; // released name
+      kind: 'judged';
       name: string;
       problem: {
         readonly message: string;

@@ -1,17 +1,10 @@
 import { expect, test } from 'vitest';
 import { agentProperties } from './built-in.ts';
-import {
-  barrierProperties,
-  linearizable,
-  lockProperties,
-  progress,
-  property,
-  raftSafety,
-} from './index.ts';
+import { barrierProperties, linearizable, lockProperties, progress, property, raftSafety } from './index.ts';
 import { ObservedRun } from './observed-run.test-support.ts';
 
 const checkedIn = (run: ObservedRun): { [key: string]: number } =>
-  run.end().watchers.counters.taken()!['judged']!;
+  run.end().watchers.counters.taken()!['checked']!;
 
 test('in an empty run, each property says that it checked nothing', () => {
   const all = [

@@ -1,7 +1,4 @@
-/**
- * A property that checked nothing has not passed, so each one counts what it checks. `WatchContext` was
- * released with an older word for "check", and only this file calls its two members of that name.
- */
+/** A property that checked nothing has not passed, so each one counts what it checks. */
 import type { CheckedCount, WatchContext } from './property.ts';
 
 /**
@@ -10,7 +7,7 @@ import type { CheckedCount, WatchContext } from './property.ts';
  * @param things in the plural: `elections`
  */
 export function checkedCount(context: WatchContext, things: string): CheckedCount {
-  return context.judges?.(things) ?? { count: 0 };
+  return context.startCount(things);
 }
 
 /**
@@ -19,10 +16,10 @@ export function checkedCount(context: WatchContext, things: string): CheckedCoun
  * @param shown how many it has received
  */
 export function countCheckedOperations(context: WatchContext, checked: number, shown: number): void {
-  context.judged?.(checked, shown);
+  context.countOperations(checked, shown);
 }
 
 /** For a property that runs inside another one, which does the counting itself. */
 export function withoutCheckedCount(context: WatchContext): WatchContext {
-  return { ...context, judges: undefined };
+  return { ...context, startCount: () => ({ count: 0 }) };
 }

@@ -1,6 +1,6 @@
 /** Counts of a run by section and key. */
 import { keyOfProperty, propertyAndRest } from './data/heard.ts';
-import { CHECKED_SECTION } from './data/released-names.ts';
+import { CHECKED_SECTION } from './data/checked.ts';
 import { madeAt } from './map-entries.ts';
 import type { Handlers, CheckedCount } from './property.ts';
 

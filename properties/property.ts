@@ -167,14 +167,11 @@ export interface WatchContext {
   /**
    * Starts a count of what the property checks. If it stays 0 in all runs, reports say "not checked".
    * @param things in the plural: `elections`
-   * @deprecated Call it as `checkedCount(context, things)`.
+   * @internal
    */
-  judges?: ((things: string) => CheckedCount) | undefined;
-  /**
-   * For properties that check histories: how many operations they checked, and how many they received.
-   * @deprecated Call it as `countCheckedOperations(context, checked, shown)`.
-   */
-  judged?: ((operations: number, shown: number) => void) | undefined;
+  startCount(things: string): CheckedCount;
+  /** For properties of histories: how many operations they checked, and how many they received. @internal */
+  countOperations(checked: number, shown: number): void;
 }
 
 /** Handles observations of one kind. The envelope is reused between calls. */

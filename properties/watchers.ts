@@ -1,7 +1,7 @@
 /** Checks the properties of one run. */
 import type { CustomObservation, Envelope, Observation } from '../core/observe.ts';
 import { RunCounters } from './counters.ts';
-import { MAY_CHECK_NOTHING_SECTION } from './data/released-names.ts';
+import { MAY_CHECK_NOTHING_SECTION } from './data/checked.ts';
 import { kindOfWarning, referenceTo, violationOf } from './finding.ts';
 import { textsIn } from './former-messages.ts';
 import type { Evidence, Finding, Warning, Violation } from './finding.ts';
@@ -20,7 +20,7 @@ import {
 /** The facts about the watched run. */
 export interface RunFacts extends Omit<
   WatchContext,
-  'shared' | 'fail' | 'suspect' | 'count' | 'undecided' | 'judges' | 'judged' // released name
+  'shared' | 'fail' | 'suspect' | 'count' | 'undecided' | 'startCount' | 'countOperations'
 > {
   /** Findings with one of these texts are only counted. */
   readonly ignore?: readonly string[] | undefined;
@@ -79,16 +79,6 @@ export class Watchers {
   private readonly watches: Watch[] = [];
   private shown: Observation | null = null;
   private now: Envelope = { at: 0, node: 0, group: 0, boot: 0, seq: 0 };
-
-  /** @deprecated Use `warnings`. @internal */
-  get suspicions(): Map<string, Warning> {
-    return this.warnings;
-  }
-
-  /** @deprecated Use `checkedOperations`. */
-  get judgedOperations(): number {
-    return this.checkedOperations;
-  }
 
   /**
    * @param properties must have unique ids
@@ -247,8 +237,8 @@ export class Watchers {
       suspect: (violation, advice) => this.suspect({ ...advice, finding: this.findingOf(owner, violation) }),
       count: this.counters.count,
       undecided: (message) => this.undecided.push({ property: id, message }),
-      judges: (things) => this.counters.checks(id, things), // released name
-      judged: (checked, shown) => this.countOperations(checked, shown), // released name
+      startCount: (things) => this.counters.checks(id, things),
+      countOperations: (checked, shown) => this.countOperations(checked, shown),
     };
     return context;
   }

@@ -105,7 +105,7 @@ export type { RaftFaultsOptions } from '../sim/faults/nemesis/raft-faults.ts';
 export { pauses } from '../sim/faults/nemesis/pauses.ts';
 export { storm } from '../sim/faults/nemesis/storm.ts';
 export type { Span, StormKind } from '../sim/faults/nemesis/storm.ts';
-export { faultPhaseUsOf } from '../sim/released-names.ts';
+export { faultPhaseUsOf } from '../sim/plan.ts';
 export { hosts, matched, selected } from '../sim/faults/targets.ts';
 
 /* The testbed: properties. */

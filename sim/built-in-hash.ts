@@ -6,7 +6,7 @@
  * errors whose text changes with the version of Node.
  */
 import type { Observation, Ports } from '../core/ports.ts';
-import { FINAL_CHECK_ENDED } from '../core/released-names.ts';
+import { FINAL_CHECK_ENDED } from '../core/final-check.ts';
 import { digestOfData } from './digest.ts';
 import type { Trace } from './trace.ts';
 

@@ -69,7 +69,7 @@ export function planOf(changes: Partial<WorldPlan> = {}): WorldPlan {
       wallOffsetUs: i,
     })),
     episodes: [],
-    phases: { weatherUs: 1_000_000, quorumUs: 0, allUs: 0, quorum: [] },
+    phases: { faultPhaseUs: 1_000_000, quorumUs: 0, allUs: 0, quorum: [] },
     ...changes,
   };
 }

@@ -62,7 +62,7 @@ describe('lockstep', () => {
     expect(lockstep(talking, talking)?.message).toMatch(
       /^event 1: start on node 0 .* did not observe the same/,
     );
-    const shorter = planOf({ phases: { weatherUs: 400_000, quorumUs: 0, allUs: 0, quorum: [] } });
+    const shorter = planOf({ phases: { faultPhaseUs: 400_000, quorumUs: 0, allUs: 0, quorum: [] } });
     const ended = lockstep(
       () => worldOf(planOf()).world,
       () => worldOf(shorter).world,

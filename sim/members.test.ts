@@ -7,7 +7,7 @@ import { restCutOff } from './faults/nemesis/partitions.ts';
 const plan = planOf({
   servers: 5,
   clients: 1,
-  phases: { weatherUs: 100_000, quorumUs: 100_000, allUs: 0, quorum: [0, 1, 2, 5] },
+  phases: { faultPhaseUs: 100_000, quorumUs: 100_000, allUs: 0, quorum: [0, 1, 2, 5] },
   episodes: [
     {
       id: 1,

@@ -206,11 +206,6 @@ export class Network {
     return this.link(from, to).cuts > 0;
   }
 
-  /** @deprecated Use `degrade`. */
-  addWeather(from: number, to: number, change: LinkQuality): void {
-    this.degrade(from, to, change);
-  }
-
   /** Adds to the loss, duplication, reordering and delay of a one-way link. */
   degrade(from: number, to: number, change: LinkQuality): void {
     const link = this.link(from, to);

@@ -5,7 +5,6 @@
  */
 
 import type { Schedule } from './explore/schedule.ts';
-import { faultPhaseUsOf } from './released-names.ts';
 
 /** A distribution of durations, in integer microseconds. */
 export interface DelaySpec {
@@ -142,8 +141,8 @@ export interface Episode {
  * healed for `allUs`. A length of 0 skips the phase.
  */
 export interface PhasePlan {
-  /** The length of the fault phase, which `faultPhaseUsOf` returns. */
-  readonly weatherUs: number; // released name
+  /** The length of the fault phase. */
+  readonly faultPhaseUs: number;
   readonly quorumUs: number;
   readonly allUs: number;
   /**
@@ -228,9 +227,17 @@ export interface Resolution {
 
 /** The length of a run with all its phases. */
 export function planLengthUs(plan: WorldPlan): number {
-  return faultPhaseUsOf(plan.phases) + plan.phases.quorumUs + plan.phases.allUs;
+  return plan.phases.faultPhaseUs + plan.phases.quorumUs + plan.phases.allUs;
 }
 
 export function hostName(host: number, { hostNames }: WorldPlan): string {
   return hostNames?.[host] ?? `n${host}`;
+}
+
+/**
+ * The length of the fault phase in microseconds. A run begins with that phase, and faults start only in it.
+ * @param holder the context that a fault's `draw` receives, or the `phases` of a plan
+ */
+export function faultPhaseUsOf(holder: { readonly faultPhaseUs: number }): number {
+  return holder.faultPhaseUs;
 }

@@ -7,8 +7,8 @@ import type { RecordedEvent } from './world.ts';
 
 describe('a seed', () => {
   test('determines the whole run: hash, checkpoints and counts', () => {
-    const a = ran(planOf({ phases: { weatherUs: 5_000_000, quorumUs: 0, allUs: 0, quorum: [] } }));
-    const b = ran(planOf({ phases: { weatherUs: 5_000_000, quorumUs: 0, allUs: 0, quorum: [] } }));
+    const a = ran(planOf({ phases: { faultPhaseUs: 5_000_000, quorumUs: 0, allUs: 0, quorum: [] } }));
+    const b = ran(planOf({ phases: { faultPhaseUs: 5_000_000, quorumUs: 0, allUs: 0, quorum: [] } }));
     expect(a.world.hash).toMatch(/^[0-9a-f]{12}$/);
     expect(a.world.hash).toBe(b.world.hash);
     expect(a.world.checkpoints).toEqual(b.world.checkpoints);
@@ -316,7 +316,7 @@ function sendingTo(ports: Ports, to: number): Process {
 
 test('a server that the plan leaves out never starts, also after faults and healing, and no other knows it', () => {
   const nodes = new Set<number>();
-  const phases = { weatherUs: 900_000, quorumUs: 0, allUs: 100_000, quorum: [] };
+  const phases = { faultPhaseUs: 900_000, quorumUs: 0, allUs: 100_000, quorum: [] };
   const episodes = [episode({ fault: 'crash', target: { hosts: [0, 1] } })];
   const { world } = worldOf(planOf({ absent: [1], phases, episodes }), {
     factory: (ports) => {

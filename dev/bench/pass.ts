@@ -1,7 +1,6 @@
 /** Runs a world with several seeds, one after another, and measures how long it takes. */
 import { sum } from 'd3-array';
 import { addHashes, emptyHash } from '../../reports/result/campaign-hash.ts';
-import { checkMsOf } from '../../reports/result/released-names.ts';
 import type { Scenario } from '../../scenarios/engine/author/scenario.ts';
 import type { SeedResult } from '../../scenarios/engine/run/run-contract.ts';
 import { runSeed } from '../../scenarios/engine/run/run-seed.ts';
@@ -26,7 +25,7 @@ export function runSeeds(world: Scenario, seeds: number): Pass {
   for (let seed = 1; seed <= seeds; seed += 1) results.push(runSeed(world, seed));
   const tookS = (performance.now() - beganMs) / 1e3;
   const { user, system } = process.cpuUsage(cpu);
-  const checkS = sum(results, checkMsOf) / 1e3;
+  const checkS = sum(results, ({ checkMs }) => checkMs) / 1e3;
   return {
     results,
     virtualS: sum(results, ({ virtualUs }) => virtualUs) / 1e6,

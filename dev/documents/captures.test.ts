@@ -3,7 +3,7 @@ import { renewedExcerpt } from './captures.test-support.ts';
 
 const output = `✗ isPaid — shop, seed 2
 
-  story         1  0.010 s  client-1 called pay()
+  timeline         1  0.010 s  client-1 called pay()
                 2  0.011 s  shop ran a timer
   decides       3  0.012 s  bank got from shop: POST /charges,
                             and did not answer

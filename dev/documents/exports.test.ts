@@ -9,6 +9,9 @@ import { allPages, readPage } from './manual.test-support.ts';
 const codeOfManual = allPages().flatMap((page) => readPage(page).match(/```[^]*?```|`[^`\n]+`/g) ?? []);
 const namesInManual = new Set(codeOfManual.join('\n').match(/\w+/g));
 
-test.each(Object.entries({ main, properties, core, sim }))('the manual names each value of %s', (_, entry) => {
-  expect(Object.keys(entry).filter((name) => !namesInManual.has(name))).toEqual([]);
-});
+test.each(Object.entries({ main, properties, core, sim }))(
+  'the manual names each value of %s',
+  (_, entry) => {
+    expect(Object.keys(entry).filter((name) => !namesInManual.has(name))).toEqual([]);
+  },
+);

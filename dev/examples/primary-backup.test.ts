@@ -23,7 +23,7 @@ describe('a custom primary-backup system', () => {
       true,
     );
     expect(once.lastEvents.length).toBeGreaterThan(0);
-    expect({ ...again, elapsedMs: 0, judgeMs: 0 }).toEqual({ ...once, elapsedMs: 0, judgeMs: 0 });
+    expect({ ...again, elapsedMs: 0, checkMs: 0 }).toEqual({ ...once, elapsedMs: 0, checkMs: 0 });
   });
 
   test('holds without partitions', () => {

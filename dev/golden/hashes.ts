@@ -20,7 +20,8 @@ const runSeeds = [1, 2, 3, 4] as const;
 export function planHashes(): string {
   const lines = catalogue.map(({ name, scenario }) => {
     const hashes = planSeeds.map((seed) => {
-      const plan = JSON.stringify(scenario.plan(seed));
+      // The stored hashes have this field under the name that repro files of schema 1 have.
+      const plan = JSON.stringify(scenario.plan(seed)).replace('"faultPhaseUs"', '"weatherUs"');
       return createHash('sha256').update(plan).digest('hex').slice(0, 12);
     });
     return `${name} ${hashes.join(' ')}`;

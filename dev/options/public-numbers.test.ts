@@ -181,7 +181,7 @@ function effectOf(made: unknown): unknown {
       clients: 1,
       servers: 3,
       totalUs: 5e6,
-      weatherUs: 5e6,
+      faultPhaseUs: 5e6,
       random,
       common: random,
     });

@@ -4,7 +4,6 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { warningsOf } from '../../reports/result/released-names.ts';
 import type { Verdict } from '../../reports/result/verdict.ts';
 
 export interface Command {
@@ -39,7 +38,7 @@ interface Result {
   readonly verdict: Verdict;
   readonly scenarios: readonly {
     readonly violations: readonly Seen[];
-    readonly suspicions?: readonly Warning[]; // released name
+    readonly suspicions?: readonly Warning[];
   }[];
 }
 
@@ -88,7 +87,7 @@ export async function campaign(
     : undefined;
   const first = result?.scenarios[0];
   const violations = first?.violations ?? [];
-  const warnings = (first && warningsOf(first)) ?? [];
+  const warnings = first?.suspicions ?? [];
   return {
     verdict: result?.verdict ?? 'internal-error',
     violations,

@@ -33,7 +33,7 @@ test.each([
   ['step 26', output(step(26, 'lock/lib/a.js:10'))],
   ['the stack of the violation', output('    at take (lock/lib/a.js:10)')],
   ['the run that holds', output('  closest pass │ api asked (lock/lib/a.js:10)')],
-  ['the story before shrinking', `${output(step(2, 'lock/lib/a.js:10'))}\n\n${output()}`],
+  ['the timeline before shrinking', `${output(step(2, 'lock/lib/a.js:10'))}\n\n${output()}`],
 ])('does not count %s', (_, text) => {
   expect(namedLine(text, fix)).toBeUndefined();
 });

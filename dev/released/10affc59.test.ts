@@ -4,7 +4,6 @@
  */
 import { expect, test } from 'vitest';
 import { hideKnownFindings, releasedProject } from './project.test-support.ts';
-import { missingPaths } from './result-paths.test-support.ts';
 
 const stormglass = releasedProject('10affc59');
 const inRaft = releasedProject('10affc59/raft');
@@ -69,12 +68,6 @@ test.each([
   const { code, out } = await stormglass(`run ${name} ${oneSeed} --ignore`, message);
   expect(out).toContain('All but the ignored findings passed');
   expect(code).toBe(0);
-});
-
-test('the same campaign has each path of the result', async () => {
-  // The result was made before its findings were accepted.
-  hideKnownFindings(stormglass);
-  expect(await missingPaths(stormglass, 'result.json', 'one-host two-hosts stale-read --scenario scenarios.mjs --seeds 1 --experiments 1')).toEqual([]);
 });
 
 test('the repro of a Raft with notes replays the same run', async () => {

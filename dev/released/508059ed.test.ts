@@ -3,8 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { GroupClient, startReplica } from '../../core/host/index.ts';
 import { needGo } from '../../scenarios/programs/go/go.test-support.ts';
 import { freePorts } from '../bench/host/free-ports.ts';
-import { hideKnownFindings, releasedProject } from './project.test-support.ts';
-import { missingPaths } from './result-paths.test-support.ts';
+import { releasedProject } from './project.test-support.ts';
 
 const stormglass = releasedProject('508059ed');
 
@@ -75,12 +74,6 @@ test('the findings of the same campaign are still known', async () => {
   const { code, out } = await stormglass(`run ${campaign} --no-shrink --workers 1 --json`);
   expect(JSON.parse(out)).toMatchObject({ findings: Array(3).fill({ status: 'known' }) });
   expect(code).toBe(0);
-});
-
-test('the same campaign has each path of the result', async () => {
-  // The result was made without the accepted findings.
-  hideKnownFindings(stormglass);
-  expect(await missingPaths(stormglass, 'result.json', campaign)).toEqual([]);
 });
 
 test('a replica starts from its folder of format 4, with all keys, its barriers and its lock', async () => {

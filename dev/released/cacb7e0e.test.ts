@@ -5,7 +5,6 @@
 import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { hideKnownFindings, releasedProject } from './project.test-support.ts';
-import { missingPaths } from './result-paths.test-support.ts';
 
 const stormglass = releasedProject('cacb7e0e');
 
@@ -44,14 +43,6 @@ test('the report of a campaign with an idle baseline run says why it ended', asy
   expect(out).toContain('no call succeeded, not even in the baseline run');
   expect(out).toContain('1 of 3 runs done');
   expect(code).toBe(4);
-});
-
-test.each([
-  ['result.json', 'orders --seeds 2'],
-  ['result-idle.json', 'idle --seeds 3'],
-])('the same campaign has each path of %s', async (file, flags) => {
-  hideKnownFindings(stormglass);
-  expect(await missingPaths(stormglass, file, `${flags} --scenario campaigns.mjs`)).toEqual([]);
 });
 
 test('a cleaned recording replays, with its password, its token, its id and its variable', async () => {

@@ -1,7 +1,6 @@
 /** Files of release 0.6.0 still open. README.md in this folder says what each is. `npm test` builds first. */
 import { expect, test } from 'vitest';
-import { hideKnownFindings, releasedProject } from './project.test-support.ts';
-import { missingPaths } from './result-paths.test-support.ts';
+import { releasedProject } from './project.test-support.ts';
 
 const stormglass = releasedProject('d19394fa', '@electric-sql');
 const inClub = releasedProject('d19394fa/club', '@electric-sql');
@@ -33,12 +32,6 @@ test('known findings are still known, and the recording is signed anew', async (
   const { code, out } = await stormglass('run race redeliveries --scenario scenarios.mjs --seeds 1 --workers 1 --json');
   expect(JSON.parse(out)).toMatchObject({ findings: [{ status: 'known' }, { status: 'known' }] });
   expect(code).toBe(0);
-});
-
-test('the same campaign has each path of the result', async () => {
-  // The result was made before its findings were accepted.
-  hideKnownFindings(stormglass);
-  expect(await missingPaths(stormglass, 'result.json', 'race redeliveries --scenario scenarios.mjs --seeds 1 --no-shrink')).toEqual([]);
 });
 
 test('a failed cas of its EDN has still compared, unless it has an error', async () => {

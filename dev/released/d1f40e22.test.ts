@@ -3,8 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { GroupClient, startReplica } from '../../core/host/index.ts';
 import { freePorts } from '../bench/host/free-ports.ts';
-import { hideKnownFindings, releasedProject } from './project.test-support.ts';
-import { missingPaths } from './result-paths.test-support.ts';
+import { releasedProject } from './project.test-support.ts';
 
 const stormglass = releasedProject('d1f40e22');
 const inRaft = releasedProject('d1f40e22/raft');
@@ -42,12 +41,6 @@ test('the known finding of a card is still known', async () => {
   const { code, out } = await stormglass(`run ${card} --workers 1 --json`);
   expect(JSON.parse(out)).toMatchObject({ findings: [{ status: 'known' }] });
   expect(code).toBe(0);
-});
-
-test('the same campaign has each path of the result', async () => {
-  // The result was made before its finding was accepted.
-  hideKnownFindings(stormglass);
-  expect(await missingPaths(stormglass, 'result.json', card)).toEqual([]);
 });
 
 test('the repro of a second run replays the same run', async () => {

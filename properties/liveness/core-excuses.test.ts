@@ -144,7 +144,7 @@ describe('progress in the built-in replica', () => {
     expect(findings).toEqual([]);
     expect(watchers.counters.taken()).toMatchObject({
       'unchecked-waits': { progress: 1 },
-      judged: { 'progress operations and logs after a healing': 0 },
+      checked: { 'progress operations and logs after a healing': 0 },
     });
   });
 });

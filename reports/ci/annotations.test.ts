@@ -77,7 +77,7 @@ describe('annotations', () => {
       },
     ] as const;
     const failing = scenario({ file: 'shop.scenario.ts', line: 4 }, [
-      { ...outcome(1, [{ ...lostEntry, details }]), story: timeline },
+      { ...outcome(1, [{ ...lostEntry, details }]), timeline },
     ]);
     const [reported] = formatAnnotations(campaignOf([failing]), (file) => file.replace('/ci/shop/', '')).map(
       parse,

@@ -13,7 +13,6 @@ import { commandsForCheckout, decidingStep, placeOfViolation, type InRepository 
 import { shrunkSentence } from '../words/shrunk-words.ts';
 import { ignoredFor } from '../result/warnings.ts';
 import { cellsByKind, coverageOf } from '../result/matrix.ts';
-import { warningsOf } from '../result/released-names.ts';
 import { isSkipped } from '../result/selection.ts';
 import { shownRun, type CampaignTally, type ScenarioTally, type Trouble } from '../result/tally.ts';
 import { cut, oneLine, visible } from '../words/visible-text.ts';
@@ -110,7 +109,7 @@ function ofScenario(tally: ScenarioTally, eventLimitMs: number | undefined): Ann
       add('warning', `${name(cell.property)} undecided in ${own}, seed ${seed}`, message);
     }
   }
-  for (const kind of warningsOf(tally) ?? []) {
+  for (const kind of tally.warnings ?? []) {
     const { finding, seed, seeds, toRule, toSilence } = kind;
     const { name: scenario, file, test } = tally.about;
     const said = [

@@ -12,7 +12,7 @@ import { verdictOf } from '../result/verdict.ts';
 import { style } from '../words/style.ts';
 import { formatCampaign } from '../terminal/terminal.ts';
 
-type Seed = Pick<SeedOutcome, 'seed' | 'counters' | 'suspicions'>;
+type Seed = Pick<SeedOutcome, 'seed' | 'counters' | 'warnings'>;
 
 function campaignOf(seeds: readonly Seed[]): CampaignTally {
   const about = {
@@ -23,7 +23,7 @@ function campaignOf(seeds: readonly Seed[]): CampaignTally {
     minSeeds: 50,
     properties: ['done-twice'],
   };
-  const tally = emptyTally({ ...about, faults: [], reach: [], assumptions: [] }, 1, seeds.length);
+  const tally = emptyTally({ ...about, faults: [], goals: [], assumptions: [] }, 1, seeds.length);
   const nothing = {
     findings: [],
     undecided: [],
@@ -32,7 +32,7 @@ function campaignOf(seeds: readonly Seed[]): CampaignTally {
     lastEvents: [],
     faults: {},
     touched: {},
-    reach: {},
+    goalHits: {},
   };
   const counts = { ...noCounts, activeRuns: 1 };
   const usual = {
@@ -78,12 +78,12 @@ const seeds: readonly Seed[] = [
       ignored: { gone: 2 },
       crashes: { 'shop died of Error': 1 },
     },
-    suspicions: [warning('orders', 'Order 2 has two rows.')],
+    warnings: [warning('orders', 'Order 2 has two rows.')],
   },
   {
     seed: 3,
     counters: JSON.parse('{ "own": { "__proto__": 1, "constructor": 0 } }') as Seed['counters'],
-    suspicions: [warning('mails', 'Mail 3 has two rows.'), warning('orders', 'Order 3 has two rows.')],
+    warnings: [warning('mails', 'Mail 3 has two rows.'), warning('orders', 'Order 3 has two rows.')],
   },
 ];
 

@@ -24,7 +24,7 @@ function explained(more: Partial<ExplainedViolation> = {}): CampaignTally {
   kind.smallest = {
     ...kind.told,
     repro: 'seats.shrunk.json',
-    story: timeline,
+    timeline,
     explanation,
     shrunkFrom,
     ...more,
@@ -66,7 +66,7 @@ test('the page of a campaign of programs has no plots of leaders, locks and barr
 
 test('an annotation stands at the deciding step, or else at the check', () => {
   expect(annotations(explained())).toContain('::error file=src/shop.ts,line=12,');
-  expect(annotations(explained({ story: timeline.slice(2) }))).toContain('::error file=client.ts,line=6,');
+  expect(annotations(explained({ timeline: timeline.slice(2) }))).toContain('::error file=client.ts,line=6,');
 });
 
 test.each(ofCi)('%o goes on with the experiments by a command that needs no repro', (format) => {
@@ -87,7 +87,7 @@ test.each([formatJunit, formatMarkdown])(
       number: i + 1,
       text: 'word '.repeat(96),
     }));
-    const text = format(explained({ story: long }));
+    const text = format(explained({ timeline: long }));
     expect(text).toMatch(/… \d+ lines left out/);
     expect(Buffer.byteLength(text)).toBeLessThan(maxBytes);
     for (const part of ['call B began 5 ms later', 'rpc.ts:26', 'The window is 2 ms long.', 'Run again:'])
@@ -97,5 +97,5 @@ test.each([formatJunit, formatMarkdown])(
 
 test('a sequence diagram keeps an early deciding step', () => {
   const later = Array.from({ length: 20 }, (_, i) => ({ ...timeline[0]!, number: i + 3 }));
-  expect(formatMarkdown(explained({ story: [timeline[1]!, ...later] }))).toContain('2. 0.002 s (trigger)');
+  expect(formatMarkdown(explained({ timeline: [timeline[1]!, ...later] }))).toContain('2. 0.002 s (trigger)');
 });

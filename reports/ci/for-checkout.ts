@@ -3,7 +3,6 @@
  * failed, the step that decided, and a command that finds the violation again.
  */
 import { stackFrame, thrownAt } from '../result/places.ts';
-import { timelineOf } from '../result/released-names.ts';
 import { goOnCommand, rerunCommand } from '../words/commands.ts';
 import { instant, label } from '../words/figures.ts';
 import type { CampaignTally, ExplainedViolation, ViolationKind } from '../result/tally.ts';
@@ -26,7 +25,7 @@ interface Place {
 /** The line of the deciding step, or else of the failed check; null if neither is known. */
 export function placeOfViolation(violation: ExplainedViolation): Place | null {
   const { finding } = violation;
-  const timeline = timelineOf(violation) ?? [];
+  const timeline = violation.timeline ?? [];
   // A path with a leading slash is outside the project, and only programs know it.
   const named = [finding.place, whatMatters(timeline)?.place].find((one) => /^[^/].*:\d+$/.test(one ?? ''));
   const [, file, line] = /^(.*):(\d+)$/.exec(named ?? thrownAt(finding)[0] ?? '') ?? [];
@@ -35,7 +34,7 @@ export function placeOfViolation(violation: ExplainedViolation): Place | null {
 
 /** `Triggered at 5.377 s: catalog got from shop: PUT /soap`; null if no single step is the trigger. */
 export function decidingStep(violation: ExplainedViolation): string | null {
-  const step = whatMatters(timelineOf(violation) ?? []);
+  const step = whatMatters(violation.timeline ?? []);
   return step === undefined ? null : `Triggered at ${instant(step.at)}: ${timelineSentence(step, violation)}`;
 }
 

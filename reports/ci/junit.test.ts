@@ -128,7 +128,7 @@ test('the report has a failure or an error exactly if the verdict is not "held"'
     campaignOf([states.held], { nondeterminism: [trouble('held')] }),
     campaignOf([states.held], { failures: [trouble('held')] }),
     campaignOf([states.held], { interrupted: true }),
-    campaignOf([scenario({ faults: [], reach: [] }, [outcome(1)])]),
+    campaignOf([scenario({ faults: [], goals: [] }, [outcome(1)])]),
   ];
   const verdicts = campaigns.map((campaign) => [
     verdictOf(campaign),

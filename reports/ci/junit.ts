@@ -11,7 +11,6 @@ import { counted, exact } from '../words/figures.ts';
 import { countsOf, junitFile, lines, maxMessage, seconds, testCase } from './junit-cases.ts';
 import type { Case, Outcome } from './junit-cases.ts';
 import { cellsByKind, coverageOf, type Cell } from '../result/matrix.ts';
-import { JUNIT_WARNING, warningsOf } from '../result/released-names.ts';
 import { isPartial } from '../result/selection.ts';
 import { campaignHash, shownRun } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble } from '../result/tally.ts';
@@ -23,6 +22,9 @@ import { element } from './xml.ts';
 import { checkedRunsIn, whyRunsWereIdle } from '../result/untested.ts';
 import { vanishedSentence } from '../result/counts/sync-counts.ts';
 import { NOT_THIS_PROJECT } from '../terminal/no-failure.ts';
+
+/** The first word in the name of a warning's test case. CI systems follow a test case by its name. */
+const JUNIT_WARNING = 'suspicion';
 
 /** Undecided searches, seeds that cannot be trusted, and things untried that are told one by one. */
 const listedMax = 5;
@@ -173,7 +175,7 @@ const first = (all: readonly string[]): string[] =>
 
 /** A warning fails nothing, so it is the output of a case that passed. */
 function warningCases(tally: ScenarioTally): Case[] {
-  return (warningsOf(tally) ?? []).map((kind) => ({
+  return (tally.warnings ?? []).map((kind) => ({
     name: [JUNIT_WARNING, kind.finding.property, kind.finding.rule, kind.subject].filter(Boolean).join(': '),
     outcome: { as: 'passed', note: lines(formatWarningKind(kind, tally, style(false))) },
   }));

@@ -109,7 +109,7 @@ test('a scenario shows the lowest seed that has faults, in any order of seeds', 
 test('the matrix shows what a property checked, also if one seed switched it off', () => {
   const tally = campaign([
     { ...outcome(1), switchedOff: ['committed-durable'] },
-    { ...outcome(2), counters: { judged: { 'committed-durable entries': 7 } } },
+    { ...outcome(2), counters: { checked: { 'committed-durable entries': 7 } } },
   ]);
   expect(matrixHtml(campaignPageOf(tally).matrix).text).toMatch(/"amount">7<.*"box switched-off">1</);
 });

@@ -101,7 +101,7 @@ test('warnings with other subjects are other alerts', () => {
   const campaign = campaignWith({});
   const scenario = campaign.scenarios[0]!;
   const warning = { ...scenario.kinds[0]!.told, seeds: 1, toRule: 'rule', toSilence: 'except' };
-  scenario.suspicions = ['pay', 'refund'].map((subject) => ({ ...warning, subject }));
+  scenario.warnings = ['pay', 'refund'].map((subject) => ({ ...warning, subject }));
   expect(new Set(alertsOf(campaign)).size).toBe(3);
   expect(runOf(campaign).results[1]).toMatchObject({
     level: 'warning',

@@ -86,19 +86,19 @@ describe('a sequence diagram', () => {
       },
       { number: 3, at: 4_182_000, node: 2, text: "applied c1's write under token 41" },
     ];
-    const diagram = sequenceDiagram({ ...told, story: timeline });
+    const diagram = sequenceDiagram({ ...told, timeline });
     expect(diagram.split('\n').slice(4)).toEqual([
       '  Note over n1,c0: 1. 3.000 s partition of n0, from 3.000 s on',
       '  c0->>n1: 2. 3.700 s request → granted lock L to c0',
       "  Note over n2: 3. 4.182 s ✗ applied c1's write under token 41",
     ]);
     await parses(diagram);
-    await parses(sequenceDiagram({ ...told, story: timeline.slice(0, 1) }));
+    await parses(sequenceDiagram({ ...told, timeline: timeline.slice(0, 1) }));
   });
 
   test('draws requests, responses and lost messages, and names no host twice', async () => {
     const hostNames = ['loop', 'proxy-x', 'client-1'];
-    const diagram = sequenceDiagram({ ...told, hostNames, story: exchange });
+    const diagram = sequenceDiagram({ ...told, hostNames, timeline: exchange });
     expect(diagram.split('\n').slice(1)).toEqual([
       '  participant h0 as loop',
       '  participant h1 as proxy-x',
@@ -112,9 +112,11 @@ describe('a sequence diagram', () => {
 
   test('does not depend on the wording of a step', () => {
     const reworded = exchange.map((step) => ({ ...step, text: 'did something else' }));
-    expect(sequenceDiagram({ ...told, story: reworded })).toBe(sequenceDiagram({ ...told, story: exchange }));
+    expect(sequenceDiagram({ ...told, timeline: reworded })).toBe(
+      sequenceDiagram({ ...told, timeline: exchange }),
+    );
     const withoutArrow = [{ number: 1, at: 0, node: 1, text: 'answered n0: ok' }];
-    expect(messages(sequenceDiagram({ ...told, story: withoutArrow }))).toEqual([
+    expect(messages(sequenceDiagram({ ...told, timeline: withoutArrow }))).toEqual([
       '  Note over n1: 1. 0.000 s ✗ answered n0: ok',
     ]);
   });

@@ -6,12 +6,6 @@
 import { deliveryOf } from '../words/event-text.ts';
 import { instant, wrap } from '../words/figures.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
-import {
-  timelineOf,
-  withoutTimeline,
-  type TimelineKey,
-  type WithTimeline,
-} from '../result/released-names.ts';
 import type { ExplainedViolation } from '../result/tally.ts';
 import { oneLine } from '../words/visible-text.ts';
 import type { StepArrow, TimelineStep } from '../timeline/step.ts';
@@ -50,11 +44,13 @@ interface Line {
  * events before it, the oldest left out (a note says how many).
  */
 export function sequenceDiagram(
-  reported: Omit<ExplainedViolation, TimelineKey> & WithTimeline<readonly DiagramStep[]>,
+  reported: Omit<ExplainedViolation, 'timeline'> & { readonly timeline?: readonly DiagramStep[] | undefined },
 ): string {
-  const timeline = timelineOf(reported) ?? [];
+  const timeline = reported.timeline ?? [];
   const lines =
-    timeline.length > 0 ? timelineLines(lastSteps(timeline)) : eventLines(withoutTimeline(reported));
+    timeline.length > 0
+      ? timelineLines(lastSteps(timeline))
+      : eventLines({ ...reported, timeline: undefined });
   for (const length of textLengths) {
     const diagram = draw(lines, reported, length);
     if (diagram.length <= maxCharacters) return diagram;

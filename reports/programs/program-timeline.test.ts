@@ -13,7 +13,7 @@ function timelineOf(run: RecordedServices, about?: { order: number }) {
   const log = logOf(record, finding);
   const { timeline } = programTimeline(record, log, finding);
   return {
-    story: timeline,
+    timeline,
     sentences: timeline.map((step) => timelineSentence(step, record)),
     calls: callsOfTimeline(record, log, finding),
   };
@@ -30,7 +30,7 @@ function pay(run: RecordedServices, order: number, work: (cause: string) => void
 test('a request has an arrow, which also carries its response once the two are joined', () => {
   const run = new RecordedServices('shop', 'client');
   pay(run, 7, () => {});
-  const arrows = timelineOf(run).story.flatMap(({ arrow }) => arrow ?? []);
+  const arrows = timelineOf(run).timeline.flatMap(({ arrow }) => arrow ?? []);
   expect(arrows).toEqual([{ from: 1, to: 0, kind: 'request', text: 'POST /pay/7 → 200 OK' }]);
 });
 
@@ -72,7 +72,7 @@ test('a small run is shown whole: polling is folded with its count, and twice is
       run.ask('shop', 'redis', 'RPUSH paid 7', { cause, answer, used: { paid: [null, answer] } });
     run.print('shop', 'paid');
   });
-  const { sentences, story: timeline } = timelineOf(run);
+  const { sentences, timeline } = timelineOf(run);
   expect(sentences).toEqual([
     'client called pay(order: 7)',
     'shop got from client: POST /pay/7',
@@ -108,7 +108,7 @@ test('a long run shows the calls about the value, and counts what it leaves out'
   const run = new RecordedServices('redis', 'shop', 'client');
   for (let order = 100; order < 130; order += 1)
     pay(run, order, (cause) => run.ask('shop', 'redis', `GET paid:${order}`, { cause, answer: 'nil' }));
-  const { sentences, story: timeline, calls } = timelineOf(run, { order: 110 });
+  const { sentences, timeline, calls } = timelineOf(run, { order: 110 });
   expect(
     sentences.slice(0, -1).every((one) => /110|returned/.test(one)),
     sentences.join('\n'),
@@ -122,7 +122,7 @@ test('a call with more different steps than fit keeps 25, and the count of the o
   pay(run, 7, () => {
     for (let i = 0; i < 40; i += 1) run.print('shop', 'x'.repeat(i + 1));
   });
-  const { story: timeline } = timelineOf(run);
+  const { timeline } = timelineOf(run);
   expect(timeline).toHaveLength(25);
   expect(timeline.reduce((sum, { skipped = 0 }) => sum + skipped, 0)).toBeGreaterThanOrEqual(17);
 });

@@ -58,7 +58,7 @@ test('a half-done request that a trial has found is no warning, whichever functi
     about: { function: 'buy' },
   };
   const warnings = [warning('buyAgain', 'shop.ts:7'), warning('refund', 'shop.ts:20')];
-  const tally = campaign([outcome(1, [ofTrial]), { ...outcome(2), suspicions: warnings }]);
+  const tally = campaign([outcome(1, [ofTrial]), { ...outcome(2), warnings }]);
   dropRepeatedWarnings(tally.scenarios[0]!);
   expect(findingsOf(tally)).toMatchObject([{ status: 'new' }, { warning: { subject: 'refund' } }]);
 });

@@ -4,7 +4,6 @@ import { byHeadline, kindOfViolation, type Finding } from '../../properties/find
 import { replayCommand, replayCommands } from '../words/commands.ts';
 import { harmOf, harms, type Harm } from './harm.ts';
 import { mistakeOf, type CodePlace } from './places.ts';
-import { setWarnings, warningsOf } from './released-names.ts';
 import { ignoredFor, type WarningKind } from './warnings.ts';
 import { shownRun, type CampaignTally, type ScenarioTally, type ViolationKind } from './tally.ts';
 
@@ -38,7 +37,7 @@ type Unnumbered<T> = Omit<T, 'number'>;
 /** New findings, then warnings, then known findings. Shrinking does not change the numbers. */
 export function findingsOf({ scenarios }: Pick<CampaignTally, 'scenarios'>): readonly ListedFinding[] {
   const warnings = scenarios.flatMap((scenario) =>
-    (warningsOf(scenario) ?? []).map((warning): Unnumbered<ListedWarning> => {
+    (scenario.warnings ?? []).map((warning): Unnumbered<ListedWarning> => {
       const { finding, seed, places = [] } = warning;
       return {
         status: 'warning',
@@ -63,7 +62,7 @@ export function findingsOf({ scenarios }: Pick<CampaignTally, 'scenarios'>): rea
  */
 export function dropRepeatedWarnings(scenario: ScenarioTally): void {
   const { kinds, known = [] } = scenario;
-  const warnings = warningsOf(scenario) ?? [];
+  const warnings = scenario.warnings ?? [];
   const places = [...[...kinds, ...known].map(({ told }) => told), ...warnings].flatMap(({ finding }) =>
     finding.rule === 'half-done' && finding.subject !== undefined ? (finding.place ?? []) : [],
   );
@@ -71,7 +70,7 @@ export function dropRepeatedWarnings(scenario: ScenarioTally): void {
     ({ finding: { rule, passedLines = [] } }) =>
       rule !== 'half-done' || !passedLines.some((line) => places.includes(line)),
   );
-  setWarnings(scenario, left.length === 0 ? undefined : left);
+  scenario.warnings = left.length === 0 ? undefined : left;
 }
 
 export function newFindingsOf(campaign: Pick<CampaignTally, 'scenarios'>): readonly ListedFailure[] {

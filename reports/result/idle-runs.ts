@@ -8,7 +8,6 @@ import { addCounters, type Counters } from './counts/counters.ts';
 import { whyTooFewWrites } from './counts/raft-messages.ts';
 import { isolatedRunsIn } from './counts/sync-counts.ts';
 import { whyNothingWritten } from './counts/writes.ts';
-import { checkedOperationsOf } from './released-names.ts';
 import type { CountData, ScenarioTally, SeedOutcome } from './tally.ts';
 
 /** The section of the counters that has the number of idle runs, by their reason. */
@@ -50,7 +49,7 @@ export function whyIdle(counts: CountData, unserved?: string): string | null {
   }
   if (asked === 0 && unserved?.startsWith(NOT_READY) === true) return unserved;
   if (counts.activeRuns === 0) return 'no process did anything';
-  return counts.operationsShown > 0 && checkedOperationsOf(counts) === 0
+  return counts.operationsShown > 0 && counts.operationsChecked === 0
     ? 'no linearizability model handles the operations of the workload'
     : null;
 }

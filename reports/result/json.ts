@@ -2,7 +2,7 @@
 import type { CardLayout } from '../../properties/data/card.ts';
 import { kindOfViolation, type Finding } from '../../properties/finding.ts';
 import { cellsOfCard } from './card/cells.ts';
-import { zeroCounts, addCounters, ignoredIn } from './counts/counters.ts';
+import { ignoredIn } from './counts/counters.ts';
 import { isConsistent } from './counts/histogram.ts';
 import { storedSmallest, withoutKnownSmallest } from './known-smallest.ts';
 import { measures } from './counts/measures.ts';
@@ -86,7 +86,7 @@ function toTroubles({ scenarios }: CampaignTally, troubles: readonly Trouble[]):
 function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
   const { name, file, line, digest, minSeeds, properties, assumptions, families, test } = tally.about;
   const { firstSeed, planned, seeds, verified, troubled, events, hash, counts, unserved, measures } = tally;
-  const { slowest, faults, touched, reach: goals } = tally;
+  const { slowest, faults, touched, goalHits } = tally;
   const notChecked = uncheckedIn(tally);
   return {
     name,
@@ -112,7 +112,7 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
     optionalFaults: tally.about.optionalFaults,
     card: tally.about.card && { ...tally.about.card, limits: tally.limits ?? [], cells: cellsOfCard(tally) },
     progressBoundUs: tally.about.progressBoundUs ?? null,
-    reachSentences: tally.about.reachSentences ?? [],
+    goalSentences: tally.about.goalSentences ?? [],
     test,
     violations: tally.violations.toSorted(bySeed),
     told: tally.kinds.toSorted(inOrder).map((kind) => toKindDocument(kind, tally)),
@@ -125,16 +125,16 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
     elapsedMs: Math.round(tally.elapsedMs),
     hash,
     counts,
-    counters: withSchedule(tally),
+    counters: tally.counters,
     ...(notChecked.length > 0 && { notJudged: notChecked }),
     sample: tally.sample,
-    suspicions: tally.suspicions as Unwritten<ScenarioDocument>['suspicions'],
+    suspicions: tally.warnings as Unwritten<ScenarioDocument>['suspicions'],
     unserved,
     measures,
     slowest,
     faults,
     touched,
-    reach: goals,
+    goalHits,
     switchedOff: tally.switchedOff.toSorted((a, b) => byText(a.property, b.property)),
   };
 }
@@ -151,17 +151,7 @@ function toKindDocument(kind: ViolationKind, { counters }: ScenarioTally): Unwri
 }
 
 function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<ViolationRunDocument, 'smallest'>> {
-  const {
-    seed,
-    servers,
-    hostNames,
-    finding,
-    story: timeline,
-    explanation,
-    isolation,
-    nearMiss,
-    repro,
-  } = violation;
+  const { seed, servers, hostNames, finding, timeline, explanation, isolation, nearMiss, repro } = violation;
   return {
     seed,
     servers,
@@ -214,7 +204,7 @@ export function fromRunDocument(document: RunDocument): CampaignTally {
 
 function fromScenario(document: ScenarioDocument): ScenarioTally {
   const { name, file, line, digest, minSeeds, properties, assumptions, families, test } = document;
-  const { faults, reach: goals, reachSentences, progressBoundUs } = document;
+  const { faults, goalHits, goalSentences, progressBoundUs } = document;
   const kinds = document.told.map((reported) => fromKindDocument(reported, document));
   const hasUntold = document.violations.some((one) => toldFindingOf(one, document) === undefined);
   if (hasUntold || kinds.some(({ seeds }) => seeds.length === 0)) {
@@ -238,16 +228,17 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
       optionalFaults: document.optionalFaults,
       ...(document.card !== undefined && { card: layoutIn(document.card) }),
       test,
-      reachSentences,
+      goalSentences,
       progressBoundUs,
       faults: Object.keys(faults),
-      reach: Object.keys(goals),
+      goals: Object.keys(goalHits),
     },
     firstSeed,
     planned,
     seeds,
     ...(document.part !== undefined && { part: document.part }),
-    ...scheduleIn(document),
+    ...(document.lastSeed !== undefined && { lastSeed: document.lastSeed }),
+    ...(document.isBaselineIdle && { isBaselineIdle: true }),
     ...(document.changed !== undefined && { changed: document.changed }),
     verified,
     troubled,
@@ -255,15 +246,14 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
     elapsedMs,
     hash,
     faults,
-    reach: goals,
+    goalHits,
     unserved,
     virtualUs: Math.round(document.virtualMs * 1000),
-    // Schema 4 says only that a fault fired, and that there was a run.
-    touched: document.touched ?? { ...faults },
-    counts: { ...document.counts, activeRuns: document.counts.activeRuns ?? seeds },
+    touched: document.touched,
+    counts: document.counts,
     counters: document.counters,
     ...(document.sample !== undefined && { sample: document.sample }),
-    suspicions: document.suspicions as ScenarioTally['suspicions'],
+    warnings: document.suspicions as ScenarioTally['warnings'],
     ...(document.card !== undefined && { limits: document.card.limits }),
     measures: document.measures,
     ...(document.envFiles !== undefined && { envFiles: document.envFiles }),
@@ -281,24 +271,6 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
 
 function layoutIn({ limits: _, cells: __, ...layout }: NonNullable<ScenarioDocument['card']>): CardLayout {
   return layout;
-}
-
-/** Readers that were written for 0.5.0 look for these two among the counters. */
-function withSchedule({ counters, lastSeed = 0, isBaselineIdle }: ScenarioTally): ScenarioTally['counters'] {
-  const sections = zeroCounts({
-    'last-seed': lastSeed > 0 ? [String(lastSeed)] : [],
-    baseline: isBaselineIdle === true ? ['idle'] : [],
-  });
-  return Object.keys(sections).length === 0 ? counters : addCounters(counters, sections);
-}
-
-/** Release 0.5.0 has these two only among the counters. */
-function scheduleIn(document: ScenarioDocument): Pick<ScenarioTally, 'lastSeed' | 'isBaselineIdle'> {
-  const { counters } = document;
-  const [oldLastSeed] = Object.keys(counters?.['last-seed'] ?? {}).map(Number);
-  const lastSeed = document.lastSeed ?? oldLastSeed;
-  const isIdle = document.isBaselineIdle === true || counters?.['baseline']?.['idle'] !== undefined;
-  return { ...(lastSeed !== undefined && { lastSeed }), ...(isIdle && { isBaselineIdle: true }) };
 }
 
 /** The finding that stands for a violation. Up to 0.8.0, one stood for all rules of a protocol's property. */
@@ -329,11 +301,12 @@ function fromKindDocument(
 }
 
 function fromViolationRun(
-  reported: Omit<ViolationRunDocument, 'smallest'>,
+  { story: timeline, ...reported }: Omit<ViolationRunDocument, 'smallest'>,
   { name, file, test, counters }: ScenarioDocument,
 ): ExplainedViolation {
   return {
     ...reported,
+    ...(timeline !== undefined && { timeline }),
     scenario: name,
     file,
     test,

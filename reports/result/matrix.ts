@@ -2,7 +2,6 @@
  * The result of each property in each scenario, and of the scenario's coverage: the cells of JUnit's cases
  * and of Markdown's table.
  */
-import { goalHitsOf } from './released-names.ts';
 import { isSkipped } from './selection.ts';
 import type { ScenarioTally, ViolationKind } from './tally.ts';
 import { checkedIn, uncheckedIn, type CheckedProperty } from './unchecked.ts';
@@ -112,6 +111,6 @@ export type Coverage =
 export function coverageOf(tally: ScenarioTally): Coverage | null {
   const missed = missedIn(tally).map(inWords);
   if (missed.length > 0) return { state: 'missed', untried: missed };
-  if (Object.keys(tally.faults).length + Object.keys(goalHitsOf(tally)).length === 0) return null;
+  if (Object.keys(tally.faults).length + Object.keys(tally.goalHits).length === 0) return null;
   return coverageChecked(tally) ? { state: 'met' } : { state: 'unchecked', untried: untriedIn(tally) };
 }

@@ -274,9 +274,9 @@ describe('a result document', () => {
   });
 
   test('with another schema is distinguished from a file of another kind', () => {
-    expect(problem(whole.replace('"schema":6', '"schema":7'))).toMatch(/^is of schema 7, .* newer/);
-    expect(problem(whole.replace('"schema":6', '"schema":3'))).toMatch(/^is of schema 3, .* older/);
-    expect(problem('{"schema":6}')).toMatch(/^is no result document: version: /);
+    expect(problem(whole.replace('"schema":7', '"schema":8'))).toMatch(/^is of schema 8, .* newer/);
+    expect(problem(whole.replace('"schema":7', '"schema":3'))).toMatch(/^is of schema 3, .* older/);
+    expect(problem('{"schema":7}')).toMatch(/^is no result document: version: /);
     expect(problem('[]')).toMatch(/^is no result document/);
     expect(problem('\0')).toMatch(/^is binary/);
   });

@@ -8,7 +8,6 @@ import { mergeCauses } from './card/causes.ts';
 import { ignoredIn } from './counts/counters.ts';
 import { dropRepeatedWarnings } from './findings.ts';
 import { fromRunDocument } from './json.ts';
-import { goalHitsOf } from './released-names.ts';
 import type { RunDocument } from './result.ts';
 import { skippedSeedsOf } from './selection.ts';
 import {
@@ -163,7 +162,7 @@ function selected({ changed }: RunDocument['scenarios'][number]): string {
 
 function demands(scenario: RunDocument['scenarios'][number]): string {
   const { minSeeds, properties, assumptions, faults, optionalFaults = [] } = scenario;
-  const goals = goalHitsOf(scenario);
+  const goals = scenario.goalHits;
   // A fault that only the variation adds is listed only by the shards in which it occurred.
   const required = Object.keys(faults).filter((name) => !optionalFaults.includes(name));
   return JSON.stringify([minSeeds, properties, assumptions, required, optionalFaults, Object.keys(goals)]);

@@ -1,8 +1,7 @@
 /** Decides which lines of the user's code a finding points at. */
 import type { Mistake } from '../../properties/data/mistake.ts';
 import type { Finding } from '../../properties/finding.ts';
-import type { TimelineStep } from '../timeline/step.ts';
-import { timelineField, timelineOf, type TimelineKey, type WithTimeline } from './released-names.ts';
+import type { Timeline, TimelineStep } from '../timeline/step.ts';
 
 /** A line in a file of the user. */
 export interface CodePlace {
@@ -12,7 +11,8 @@ export interface CodePlace {
   readonly line: number | null;
 }
 
-export interface RunWithTimeline extends WithTimeline {
+export interface RunWithTimeline {
+  readonly timeline?: Timeline | undefined;
   readonly finding: Finding;
   /** Hosts from this one on are clients. */
   readonly servers: number;
@@ -39,15 +39,15 @@ export function placesOf(run: RunWithTimeline): readonly string[] {
   // The mistake behind a lost folder is a call that is missing, so it has no line.
   if (run.finding.consequence !== undefined) return [];
   // The lines of other messages would be taken for the mistake's.
-  const mistake = timelineOf(run)?.find(({ isMistake }) => isMistake === true);
+  const mistake = run.timeline?.find(({ isMistake }) => isMistake === true);
   if (mistake !== undefined) return mistake.place === undefined ? [] : [mistake.place];
-  const places = timelineOf(run)?.at(-1)?.mistake?.places ?? placesWithoutMistake(run);
+  const places = run.timeline?.at(-1)?.mistake?.places ?? placesWithoutMistake(run);
   return places.length > 0 ? places : placesInTimeline(inPackages(run));
 }
 
-export function mistakeOf(run: Pick<RunWithTimeline, 'finding' | TimelineKey>): Mistake | undefined {
+export function mistakeOf(run: Pick<RunWithTimeline, 'finding' | 'timeline'>): Mistake | undefined {
   const { finding } = run;
-  const timeline = timelineOf(run);
+  const { timeline } = run;
   return finding.mistake ?? timeline?.at(-1)?.mistake;
 }
 
@@ -55,9 +55,10 @@ export function mistakeOf(run: Pick<RunWithTimeline, 'finding' | TimelineKey>): 
 function inPackages(run: RunWithTimeline): RunWithTimeline {
   return {
     ...run,
-    ...timelineField(
-      timelineOf(run)?.map((step) => ({ ...step, ...(step.within !== undefined && { place: step.within }) })),
-    ),
+    timeline: run.timeline?.map((step) => ({
+      ...step,
+      ...(step.within !== undefined && { place: step.within }),
+    })),
   };
 }
 
@@ -83,7 +84,7 @@ function hostOfPlace({ node, message }: TimelineStep): number | null {
 /** The steps that prove the finding, the last one first. Without such, the last step of the failing call. */
 function placesInTimeline(run: RunWithTimeline): readonly string[] {
   const { servers, finding } = run;
-  const timeline = timelineOf(run) ?? [];
+  const timeline = run.timeline ?? [];
   const isOwn = (step: TimelineStep): boolean => isOfService(step, servers);
   const proof = timeline.filter(({ rule }) => rule === 'conflict');
   const strand = proof.findLast((step) => step.strand !== undefined)?.strand;

@@ -3,7 +3,7 @@ import { readRepro } from './repro.ts';
 
 const delay = { minUs: 300, maxUs: 1_000, tailPpm: 0, tailMaxUs: 0 };
 const file = {
-  schema: 1,
+  schema: 2,
   version: '0.1.0',
   commit: '1a2b3c4',
   node: '20.20.2',
@@ -36,7 +36,7 @@ const file = {
           extra: 1,
         },
       ],
-      phases: { weatherUs: 1, quorumUs: 0, allUs: 0, quorum: [] },
+      phases: { faultPhaseUs: 1, quorumUs: 0, allUs: 0, quorum: [] },
     },
     clients: [{ mode: 'closed', operations: [{ waitUs: 0, op: { f: 'get' } }] }],
   },
@@ -64,7 +64,7 @@ describe('a repro file', () => {
     expect(problem(bytes(' \n'))).toBe('is empty');
     expect(problem(Uint8Array.of(0x1f, 0x8b, 0xff, 0x00))).toContain('is binary');
     expect(problem(bytes(JSON.stringify(file).slice(0, 400)))).toContain('it was cut');
-    expect(problem(bytes(JSON.stringify({ ...file, schema: 2 })))).toContain('newer stormglass');
+    expect(problem(bytes(JSON.stringify({ ...file, schema: 3 })))).toContain('newer stormglass');
     expect(problem(bytes(JSON.stringify({ ...file, seed: 0 })))).toContain('seed');
     expect(problem(bytes('[]'))).toContain('is no repro file');
   });

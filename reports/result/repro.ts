@@ -4,7 +4,7 @@
  * run.
  */
 import { z } from 'zod';
-import { isOfFormerRelease, timelinesWithFacts } from './former-sentences.ts';
+import { completeRepro, reshapeRepro } from '../migrations/repro.ts';
 import { reproSchemaVersion } from './schema-versions.ts';
 import { explanation, timeline } from './timeline.ts';
 import type { HasRoom } from './json-size.ts';
@@ -74,7 +74,7 @@ const worldPlan = z.looseObject({
     }),
   ),
   phases: z.looseObject({
-    weatherUs: count,
+    faultPhaseUs: count,
     quorumUs: count,
     allUs: count,
     quorum: z.array(count),
@@ -257,7 +257,7 @@ export const repro = z.looseObject({
    */
   otherSeeds: z.looseObject({ runs: count, violated: count }).optional(),
   /** The results of experiments on a run of programs. A replay of the same code prints them again. */
-  explained: z.looseObject({ story: timeline, explanation }).optional(),
+  explained: z.looseObject({ timeline, explanation }).optional(),
 });
 
 export type Repro = z.infer<typeof repro>;
@@ -270,10 +270,7 @@ export type ReproReading = { readonly repro: Repro } | Exclude<Reading<Repro>, {
  * schema.
  */
 export function readRepro(bytes: Uint8Array, hasRoom?: HasRoom): ReproReading {
-  const reading = readVersioned(bytes, 'a repro file', reproSchemaVersion, repro, hasRoom);
-  if (!('document' in reading)) return reading;
-  const { document } = reading;
-  const { explained, plan } = document;
-  if (explained === undefined || !isOfFormerRelease(document)) return { repro: document };
-  return { repro: { ...document, explained: timelinesWithFacts(explained, plan.world) } };
+  const migration = { reshape: reshapeRepro, complete: completeRepro<Repro> };
+  const reading = readVersioned(bytes, 'a repro file', reproSchemaVersion, repro, migration, hasRoom);
+  return 'document' in reading ? { repro: reading.document } : reading;
 }

@@ -36,7 +36,7 @@ test('so does a timeline, with advice and all that its steps can have', () => {
     dispensable: { connection: ' (connection 2)', sentAt: ', sent at 0.001 s', failedRequest: 'COMMIT' },
   };
   const isolation = 'Two transactions overlap.';
-  const document = toRunDocument(campaign([{ ...outcome(1, [lostEntry]), story: [step], isolation }]));
+  const document = toRunDocument(campaign([{ ...outcome(1, [lostEntry]), timeline: [step], isolation }]));
   const reading = readResult(Buffer.from(JSON.stringify(document)));
   if (!('document' in reading)) throw new Error(reading.problem);
   expect(toRunDocument(fromRunDocument(reading.document))).toEqual(document);
@@ -48,12 +48,14 @@ test('faults and coverage goals keep their counts whatever their names, and hold
   const document = toRunDocument(campaign([outcome(1)]));
   const read = (goals: unknown) =>
     readResult(
-      Buffer.from(JSON.stringify({ ...document, scenarios: [{ ...document.scenarios[0], reach: goals }] })),
+      Buffer.from(
+        JSON.stringify({ ...document, scenarios: [{ ...document.scenarios[0], goalHits: goals }] }),
+      ),
     );
   const odd = JSON.parse('{"__proto__":3,"constructor":0,"a":1}') as object;
   const reading = read(odd);
   if (!('document' in reading)) throw new Error(reading.problem);
-  expect(Object.entries(reading.document.scenarios[0]!.reach)).toEqual(Object.entries(odd));
+  expect(Object.entries(reading.document.scenarios[0]!.goalHits)).toEqual(Object.entries(odd));
   for (const bad of [[], null, 3, { a: -1 }, { a: '1' }]) expect(read(bad)).toHaveProperty('problem');
 });
 

@@ -1,12 +1,13 @@
 /**
  * The result of a campaign as a document for machines: the schema of what `run --json` prints, of what
  * `run --out` writes (`result.json`, of a shard `result-1of4.json`), and of what `report` reads. It holds all
- * that reports tell, so that shards can be added up, and told, later.
+ * that reports tell, so that shards can be added up, and told, later. The manual shows the keys `told`,
+ * `story`, `suspicions` and `notJudged`, so they stay, and `json.ts` translates them.
  */
 import { z } from 'zod';
 import { cardColumns, limitCauses } from '../../properties/data/card.ts';
 import { fixKinds, fixVerdicts } from '../../properties/data/fixes.ts';
-import { hasFormerDetails, isOfFormerRelease, runWithFacts, withDetailFacts } from './former-sentences.ts';
+import { completeResult, reshapeResult } from '../migrations/result.ts';
 import { binCount } from './counts/histogram.ts';
 import { byMeasure } from './counts/measures.ts';
 import { resultSchemaVersion } from './schema-versions.ts';
@@ -31,13 +32,13 @@ const us = z.number().nonnegative();
 const violation = z.strictObject({
   seed,
   property: z.string(),
-  /** Which rule of the property was broken; not in schemas 4 and 5. */
+  /** Which rule of the property was broken. */
   rule: z.string().optional(),
   /** Tells kinds of one property apart, if it has several. */
   subject: z.string().optional(),
   /** The same for findings in programs. */
   id: z.string().optional(),
-  /** Its row in a report card; not in results of 0.8.0. */
+  /** Its row in a report card. */
   row: z.string().optional(),
   message: z.string(),
   repro: z.string().nullable(),
@@ -157,13 +158,11 @@ const reported = violationRun.extend({
     .optional(),
 });
 
-const counts = z.strictObject({
-  ...(Object.fromEntries(Object.keys(noCounts).map((name) => [name, count])) as {
+const counts = z.strictObject(
+  Object.fromEntries(Object.keys(noCounts).map((name) => [name, count])) as {
     [K in keyof CountData]: typeof count;
-  }),
-  /** Not in schema 4, whose runs count as active. */
-  activeRuns: count.optional(),
-});
+  },
+);
 
 /** Counts by names that people gave. Not a `z.record`: that passes over a name `__proto__`. */
 const named = <T>(value: z.ZodType<T>) =>
@@ -259,8 +258,9 @@ const scenario = z.strictObject({
   lastSeed: count.optional(),
   /** What `--changed` has selected. */
   changed: selection.optional(),
-  /** Set if no call has succeeded in the baseline run. */
+  /** Set if other seeds may make up for what these have not tested. */
   part: z.enum(['shard', 'one-seed']).optional(),
+  /** Set if no call has succeeded in the baseline run. */
   isBaselineIdle: z.literal(true).optional(),
   /** The folders from which its findings name their places. */
   folders: z.array(z.string()).optional(),
@@ -274,7 +274,7 @@ const scenario = z.strictObject({
   minSeeds: count,
   properties: z.array(z.string()),
   assumptions: z.array(z.strictObject({ property: z.string(), assumes: z.array(z.string()) })),
-  /** Under which heading reports group properties, of those that name one; not in schemas 4 and 5. */
+  /** Under which heading reports group properties, of those that name one. */
   families: z.array(z.strictObject({ property: z.string(), family: z.string() })).optional(),
   /** Set if its hosts run programs. */
   ofPrograms: z.literal(true).optional(),
@@ -284,8 +284,8 @@ const scenario = z.strictObject({
   card: card.optional(),
   /** Bound of `progress`; null where that is not watched. */
   progressBoundUs: us.nullable(),
-  /** A sentence explains each reach that has one. */
-  reachSentences: z.array(z.strictObject({ name: z.string(), sentence: z.string() })),
+  /** A sentence explains each coverage goal that has one. */
+  goalSentences: z.array(z.strictObject({ name: z.string(), sentence: z.string() })),
   violations: z.array(violation),
   /** The test that ran it, of those that no `run` did. */
   test: z.strictObject({ file: z.string(), name: z.string() }).optional(),
@@ -316,12 +316,11 @@ const scenario = z.strictObject({
     .array(z.strictObject({ seed, events: count, elapsedMs: z.number().nonnegative() }))
     .max(maxSlowest),
   /**
-   * How often each fault class fired, how often it touched anything (not in schema 4), and how often each
-   * reach was reached.
+   * How often each fault class fired, how often it touched anything, and how often each coverage goal was reached.
    */
   faults: byName,
-  touched: byName.optional(),
-  reach: byName,
+  touched: byName,
+  goalHits: byName,
   /** Properties that were not watched in some seeds, and in how many. */
   switchedOff: z.array(z.strictObject({ property: z.string(), seeds: count })),
 });
@@ -361,7 +360,7 @@ const unseen = z.strictObject({
 });
 
 export const runDocument = z.strictObject({
-  schema: z.literal([4, 5, resultSchemaVersion]),
+  schema: z.literal(resultSchemaVersion),
   version: z.string(),
   commit: z.string(),
   node: z.string(),
@@ -401,20 +400,6 @@ export type Unwritten<T> = T extends object ? { readonly [K in keyof T]: Unwritt
  * another schema.
  */
 export function readResult(bytes: Uint8Array, hasRoom?: HasRoom): Reading<RunDocument> {
-  const reading = readVersioned(bytes, 'a result document', resultSchemaVersion, runDocument, hasRoom);
-  if (!('document' in reading) || !hasFormerDetails(reading.document)) return reading;
-  const { document } = reading;
-  const completed = <Run extends z.infer<typeof violationRun>>(run: Run): Run =>
-    withDetailFacts(isOfFormerRelease(document) ? runWithFacts(run) : run);
-  const withFacts = <Kind extends z.infer<typeof reported>>(kind: Kind): Kind => ({
-    ...completed(kind),
-    ...(kind.smallest !== undefined && { smallest: completed(kind.smallest) }),
-  });
-  const scenarios = document.scenarios.map((one) => ({
-    ...one,
-    told: one.told.map(withFacts),
-    ...(one.known !== undefined && { known: one.known.map(withFacts) }),
-    ...(one.suspicions !== undefined && { suspicions: one.suspicions.map(withDetailFacts) }),
-  }));
-  return { document: { ...document, scenarios } };
+  const migration = { reshape: reshapeResult, complete: completeResult<RunDocument> };
+  return readVersioned(bytes, 'a result document', resultSchemaVersion, runDocument, migration, hasRoom);
 }

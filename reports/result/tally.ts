@@ -19,17 +19,6 @@ import { withIdleRun } from './idle-runs.ts';
 import type { Selection } from './selection.ts';
 import { addWarnings, type WarningKind } from './warnings.ts';
 import type { CodePlace } from './places.ts';
-import {
-  goalHitsField,
-  goalHitsOf,
-  goalsOf,
-  setWarnings,
-  timelineField,
-  timelineOf,
-  warningsField,
-  warningsOf,
-  type TimelineKey,
-} from './released-names.ts';
 
 /** A fault in force around a violation; `toUs` is Infinity while it lasts. */
 export interface FaultData {
@@ -61,7 +50,7 @@ export const noCounts = {
   /** The operations that `linearizable()` gave to its models after the run, counted once for each model. */
   operationsShown: 0,
   /** Those among them that the models know, and checked. */
-  operationsJudged: 0, // released name
+  operationsChecked: 0,
   messagesSent: 0,
   messagesLost: 0,
   crashes: 0,
@@ -74,7 +63,7 @@ export const noCounts = {
 export type CountData = Readonly<typeof noCounts>;
 
 export interface SeedOutcome extends Readonly<
-  Pick<ScenarioTally, 'events' | 'virtualUs' | 'elapsedMs' | 'faults' | 'touched' | 'reach' | 'measures'> // released name
+  Pick<ScenarioTally, 'events' | 'virtualUs' | 'elapsedMs' | 'faults' | 'touched' | 'goalHits' | 'measures'>
 > {
   readonly seed: number;
   /** Null where the run has none: an event never ended. */
@@ -82,7 +71,7 @@ export interface SeedOutcome extends Readonly<
   /** First finding of each property, in order of detection; empty: all held. */
   readonly findings: readonly Finding[];
   /** The first of each kind, in order of detection. */
-  readonly suspicions?: readonly Warning[] | undefined; // released name
+  readonly warnings?: readonly Warning[] | undefined;
   /** The counts of the run and of its properties. */
   readonly counters?: Counters | undefined;
   /** As in `ScenarioTally`. */
@@ -98,7 +87,7 @@ export interface SeedOutcome extends Readonly<
   readonly inForce: readonly FaultData[];
   readonly lastEvents: readonly EventData[];
   /** The timeline of the first finding, if its run could be recorded. */
-  readonly story?: Timeline | undefined; // released name
+  readonly timeline?: Timeline | undefined;
   /** The results of experiments, if a repro has kept them. */
   readonly explanation?: Explanation | undefined;
   /** Advice for the user, if transactions that overlap are the cause. */
@@ -118,7 +107,7 @@ export interface ExplainedViolation extends RunHosts, FailingRun {
   readonly inForce: readonly FaultData[];
   readonly lastEvents: readonly EventData[];
   /** The timeline. If a run has several findings, only the first one has it. */
-  readonly story?: Timeline | undefined; // released name
+  readonly timeline?: Timeline | undefined;
   /** The timeline of a run of programs is about these operations of clients. */
   readonly calls?: TimelineCalls | undefined;
   /** Advice for the user, if transactions that overlap are the cause. */
@@ -199,19 +188,16 @@ export interface ScenarioAbout {
   readonly minSeeds: number;
   readonly properties: readonly string[];
   readonly faults: readonly string[];
-  readonly reach: readonly string[]; // released name
+  readonly goals: readonly string[];
   /** The meaning of each coverage goal that gives one, in a sentence. */
-  readonly reachSentences?: readonly { readonly name: string; readonly sentence: string }[]; // released name
+  readonly goalSentences?: readonly { readonly name: string; readonly sentence: string }[];
   /** Bound of `progress`, in microseconds of virtual time, where the scenario watches that. */
   readonly progressBoundUs?: number | null;
   /** Line of the file on which it is defined, from 1; null where that is not known, or `file` is null. */
   readonly line: number | null;
   /** The assumptions of properties about a plan: `drift<=rho`. */
   readonly assumptions: readonly { readonly property: string; readonly assumes: readonly string[] }[];
-  /**
-   * Under which heading reports group properties, of those that name one. Unknown in documents of schema 5
-   * and before.
-   */
+  /** Under which heading reports group properties, of those that name one. */
   readonly families?: readonly { readonly property: string; readonly family: string }[] | undefined;
   /** Set if its hosts run programs. */
   readonly ofPrograms?: true | undefined;
@@ -250,7 +236,7 @@ export const maxSlowest = 8;
 export interface ListedViolation {
   readonly seed: number;
   readonly property: string;
-  /** Which rule of the property was broken. Unknown in documents of schema 5 and before. */
+  /** Which rule of the property was broken. */
   readonly rule?: string | undefined;
   readonly subject?: string | undefined;
   readonly id?: string | undefined;
@@ -298,12 +284,12 @@ export interface ScenarioTally {
   /** Episodes by fault class, and those of them that touched anything: cut a message, interrupted work. */
   faults: { [fault: string]: number };
   touched: { [fault: string]: number };
-  reach: { [name: string]: number }; // released name
+  goalHits: { [name: string]: number };
   /** Properties that were not watched in some seeds, whose plans break what they assume. */
   switchedOff: { readonly property: string; seeds: number }[];
   counts: typeof noCounts;
   counters?: Counters | undefined;
-  suspicions?: readonly WarningKind[] | undefined; // released name
+  warnings?: readonly WarningKind[] | undefined;
   /** The limits of a report card, each with its lowest seed. @internal */
   limits?: readonly SeenLimit[] | undefined;
   unserved?: Unserved | undefined;
@@ -384,7 +370,7 @@ export function emptyTally(about: ScenarioAbout, firstSeed: number, planned: num
     hash: emptyHash,
     faults: Object.fromEntries(about.faults.map((name) => [name, 0])),
     touched: Object.fromEntries(about.faults.map((name) => [name, 0])),
-    ...goalHitsField(Object.fromEntries(goalsOf(about).map((name) => [name, 0]))),
+    goalHits: Object.fromEntries(about.goals.map((name) => [name, 0])),
     switchedOff: [],
     counts: { ...noCounts },
     measures: emptyMeasures(),
@@ -423,7 +409,7 @@ export function addSeed(
     ...(finding.card?.isScripted === true && { size: sizeOfRun(outcome, run) }),
     ...(secondRun && { nearMiss: secondRun.nearMiss, secondWorld: secondRun.plan.world }),
     ...(finding === findings[0] && {
-      ...timelineField(timelineOf(outcome)),
+      timeline: outcome.timeline,
       calls: outcome.calls,
       isolation: outcome.isolation,
     }),
@@ -441,15 +427,13 @@ export function addSeed(
     hash: outcome.hash ?? emptyHash,
     sample: sampleOf(outcome),
     switchedOff: outcome.switchedOff.map((property) => ({ property, seeds: 1 })),
-    ...warningsField(
-      warningsOf(outcome)?.map((one) => ({
-        ...one,
-        ...hostsOf(run),
-        seed,
-        seeds: 1,
-        ...(past.length > 0 && { past }),
-      })),
-    ),
+    warnings: outcome.warnings?.map((one) => ({
+      ...one,
+      ...hostsOf(run),
+      seed,
+      seeds: 1,
+      ...(past.length > 0 && { past }),
+    })),
     unserved: why === undefined ? undefined : { seed, why },
     // Rounded before they are compared: a document holds tenths, and shards are to come to what one run comes
     // to.
@@ -487,7 +471,7 @@ export function addSkippedSeeds(tally: ScenarioTally, count: number): void {
 export function addLedTo(
   { kinds }: ScenarioTally,
   kind: ViolationKind,
-  { lastEvents, ...led }: Pick<ExplainedViolation, 'lastEvents' | TimelineKey | 'calls' | 'isolation'>,
+  { lastEvents, ...led }: Pick<ExplainedViolation, 'lastEvents' | 'timeline' | 'calls' | 'isolation'>,
 ): void {
   const { seed, seeks } = kind.told;
   const sharing = seeks === undefined ? kinds.filter(({ told }) => told.seed === seed) : [kind];
@@ -503,7 +487,7 @@ export function addTally(
     into[sum] += from[sum];
   into.hash = addHashes(into.hash, from.hash);
   for (const counts of ['faults', 'touched'] as const) addCounts(into[counts], from[counts]);
-  addCounts(goalHitsOf(into), goalHitsOf(from));
+  addCounts(into.goalHits, from.goalHits);
   for (const name of Object.keys(noCounts) as (keyof CountData)[]) into.counts[name] += from.counts[name];
   into.measures = addMeasures(into.measures, from.measures);
   into.counters = addCounters(into.counters, from.counters);
@@ -511,7 +495,7 @@ export function addTally(
   if (from.envFiles !== undefined) into.envFiles = from.envFiles;
   if (from.folders !== undefined) into.folders = from.folders;
   if (from.isBaselineIdle) into.isBaselineIdle = true;
-  setWarnings(into, addWarnings(warningsOf(into), warningsOf(from)));
+  into.warnings = addWarnings(into.warnings, from.warnings);
   if (from.limits !== undefined) into.limits = addLimits(into.limits, from.limits);
   into.unserved = lowest(into.unserved, from.unserved);
   into.slowest = slowestOf(into.slowest, from.slowest);
@@ -525,7 +509,7 @@ export function addTally(
   }
   for (const kind of from.kinds) addKind(into.kinds, kind);
   for (const kind of from.known ?? []) addKind((into.known ??= []), kind);
-  setWarnings(into, withoutViolated(warningsOf(into), into.kinds));
+  into.warnings = withoutViolated(into.warnings, into.kinds);
 }
 
 /** A warning says nothing new if a violation has its rule, and its subject or its function. */

@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { unexpectedlyUnchecked, uncheckedIn } from './unchecked.ts';
 
 test('a checker that checked nothing names only the notes that it needs', () => {
-  const runs = { counters: { judged: { 'lock-exclusion grants': 0 } }, about: { ofPrograms: true } } as const;
+  const runs = {
+    counters: { checked: { 'lock-exclusion grants': 0 } },
+    about: { ofPrograms: true },
+  } as const;
   expect(uncheckedIn(runs)[0]?.why).toBe(
     'There were no grants. It needs lock.acquired(name, { ttlMs, askedAt }) and lock.releasing(name) of stormglass/notes.',
   );
@@ -10,6 +13,6 @@ test('a checker that checked nothing names only the notes that it needs', () => 
 
 test('a property gets no warning if it says that it may check nothing', () => {
   const checked = { 'one observations of voted': 0, 'other observations of voted': 0 };
-  const counters = { judged: checked, 'may-judge-nothing': { one: 0 } };
+  const counters = { judged: checked, 'may-check-nothing': { one: 0 } };
   expect(unexpectedlyUnchecked({ counters })).toMatchObject([{ property: 'other' }]);
 });

@@ -4,7 +4,7 @@
  */
 import { missingNote } from '../../core/text/note-words.ts';
 import { HANDLERS_SECTION, propertyAndRest } from '../../properties/data/heard.ts';
-import { CHECKED_SECTION, MAY_CHECK_NOTHING_SECTION } from '../../properties/data/released-names.ts';
+import { CHECKED_SECTION, MAY_CHECK_NOTHING_SECTION } from '../../properties/data/checked.ts';
 import { checkerGroups, type CheckerGroup } from './checker-groups.ts';
 import { whatWasEmitted } from './counts/emitted.ts';
 import { isOfOwnRaft, wasHeard } from './counts/raft-messages.ts';

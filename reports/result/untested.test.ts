@@ -16,7 +16,7 @@ const about = {
   minSeeds: 50,
   properties: ['paid'],
   faults: [],
-  reach: [],
+  goals: [],
   assumptions: [],
   families: [],
   digest: null,
@@ -42,7 +42,7 @@ function campaignOf(
       ...sizes,
       faults: {},
       touched: {},
-      reach: {},
+      goalHits: {},
       hash: null,
       counts,
       counters,
@@ -76,7 +76,7 @@ function stored(campaign: CampaignTally): RunDocument {
 const idle = { ok: 0 };
 const heard = (runs: number): Run => ({
   counters: {
-    judged: { 'paid observations of charged': runs },
+    checked: { 'paid observations of charged': runs },
     handlers: { 'paid charged': runs },
     emitted: { charge: 0, started: 0 },
   },

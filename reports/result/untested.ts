@@ -10,7 +10,6 @@ import { mayLackMessages, undecodedIn } from './counts/raft-messages.ts';
 import { unstruckFaultsIn } from './counts/written-faults.ts';
 import { hasNoWorkingCall } from './idle-baseline.ts';
 import { idleIn, idleRunsIn } from './idle-runs.ts';
-import { goalHitsOf } from './released-names.ts';
 import { isPartial } from './selection.ts';
 import type { ScenarioTally } from './tally.ts';
 import { mistranslationsIn } from './translated-rules.ts';
@@ -160,7 +159,7 @@ export function coverageChecked(tally: ScenarioTally): boolean {
 /** Faults that never fired or had no effect, and goals that were never reached, each in a few words. */
 export function untriedIn(tally: ScenarioTally): readonly string[] {
   const { about, faults, touched } = tally;
-  const goals = goalHitsOf(tally);
+  const goals = tally.goalHits;
   const untouched = Object.keys(faults).filter(
     (name) => (faults[name] === 0 || touched[name] === 0) && about.optionalFaults?.includes(name) !== true,
   );

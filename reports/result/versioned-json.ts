@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { jsonIn } from '../../core/text/plain-data.ts';
 import { conflictMarkerLine } from '../../core/text/merge-conflict.ts';
+import type { Migration } from '../migrations/migration.ts';
 import { fitsWhenParsed, type HasRoom } from './json-size.ts';
 
 /** The document in these bytes, or the reason why there is none, as the rest of a sentence. */
@@ -33,6 +34,7 @@ export function readVersioned<T>(
   what: string,
   version: number,
   schema: z.ZodType<T>,
+  migration: Migration<T>,
   hasRoom: HasRoom = () => true,
 ): Reading<T> {
   const none = what.replace(/^an? /, '');
@@ -41,7 +43,7 @@ export function readVersioned<T>(
   const text = decode(bytes);
   if (text === null || text.includes('\0')) return { problem: `is binary, not ${what}` };
   if (text.trim() === '') return { problem: 'is empty' };
-  const data = jsonIn(text);
+  const data = migration.reshape(jsonIn(text));
   if (data === undefined) {
     const marker = conflictMarkerLine(text);
     if (marker !== null) return { problem: `has a merge conflict at line ${marker}: keep one side's file` };
@@ -56,7 +58,7 @@ export function readVersioned<T>(
   }
   const mayParse = z.validate(schema, data) || hasRoom(mistakesPerByte * bytes.length);
   const result = mayParse ? schema.safeParse(data) : undefined;
-  if (result?.success === true) return { document: result.data };
+  if (result?.success === true) return { document: migration.complete(result.data) };
   if (typeof given === 'number' && given < version) {
     return {
       problem: `is of schema ${given}, written by an older stormglass; this one reads schema ${version}`,

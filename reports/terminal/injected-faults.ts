@@ -1,6 +1,6 @@
 /** Names the faults that the runs of a campaign have really had. */
 import { rollup, sum } from 'd3-array';
-import { CHECKED_SECTION } from '../../properties/data/released-names.ts';
+import { CHECKED_SECTION } from '../../properties/data/checked.ts';
 import type { CampaignTally } from '../result/tally.ts';
 import { exact } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';

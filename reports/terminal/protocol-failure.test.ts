@@ -18,7 +18,7 @@ const details = ['• put 1', ...Array<string>(20).fill('  put 2'), '✗ get 0',
 const detailRoles = ['proof', ...Array<'context'>(20).fill('context'), 'wrong', 'context', 'legend'] as const;
 const format = (room: number): string[] =>
   formatProtocolFailure(
-    { ...told, story: timeline, finding: { ...lostEntry, details, detailRoles } },
+    { ...told, timeline, finding: { ...lostEntry, details, detailRoles } },
     room,
     style(false),
   );
@@ -44,7 +44,7 @@ test('a long failure keeps its proof, its conflict and its last steps, and says 
 
 test('no step of the conflict is left out, however little room there is', () => {
   const conflicts = timeline.map((step): TimelineStep => ({ ...step, rule: 'conflict' }));
-  expect(formatProtocolFailure({ ...told, story: conflicts }, 5, style(false))).toContain('  timeline');
+  expect(formatProtocolFailure({ ...told, timeline: conflicts }, 5, style(false))).toContain('  timeline');
 });
 
 test('a wrong response keeps the table of its fields, and all steps', () => {
@@ -56,7 +56,7 @@ test('a wrong response keeps the table of its fields, and all steps', () => {
     fields: [{ name: 'count', expected: '2', observed: '1', differs: true }],
     alsoViolated: [{ property: 'limits-exact' }],
   };
-  const text = formatProtocolFailure({ ...told, story: timeline, finding }, 5, style(false)).join('\n');
+  const text = formatProtocolFailure({ ...told, timeline, finding }, 5, style(false)).join('\n');
   expect(text).toContain('    ✗ count  2         1\n\n    … 19 lines not shown');
   expect(text).toContain('The same run also violates limits-exact.');
   expect(text).not.toContain('of 12 steps');

@@ -5,7 +5,6 @@
  */
 import type { DetailRole } from '../../properties/finding.ts';
 import { faultsByState } from '../result/finding-faults.ts';
-import { timelineOf } from '../result/released-names.ts';
 import type { ExplainedViolation } from '../result/tally.ts';
 import { isDeciding, statesIn, timelineSentence, type TimelineStep } from '../timeline/step.ts';
 import { sidesOf } from '../words/about-words.ts';
@@ -39,7 +38,7 @@ const roleWeights = { context: 0, proof: 1, legend: 2, wrong: 3, field: 4 } as c
  */
 export function formatProtocolFailure(violation: ExplainedViolation, room: number, style: Style): string[] {
   const { finding } = violation;
-  const timeline = timelineOf(violation) ?? [];
+  const timeline = violation.timeline ?? [];
   if (timeline.length === 0) return formatViolation(violation, style);
   const { details = [], detailRoles } = finding;
   // A timeline has only one step for an event, so it may lack some of the evidence. That is shown above it.
@@ -99,7 +98,7 @@ function fieldLinesIn(roles: readonly DetailRole[] = []): number {
 /** The steps keep the numbers that they have on the page. */
 function timelineLines(steps: readonly TimelineStep[], violation: ExplainedViolation): string[] {
   const widest = Math.max(...steps.map(({ at }) => instant(at).length));
-  const all = timelineOf(violation)?.length ?? 0;
+  const all = violation.timeline?.length ?? 0;
   return [
     steps.length === all ? '  timeline' : `${label('timeline')}${steps.length} of ${all} steps`,
     ...steps.flatMap((step) =>

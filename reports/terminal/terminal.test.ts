@@ -49,7 +49,7 @@ describe('a campaign', () => {
   });
 
   test('checks coverage from minSeeds on, and only counts it below', () => {
-    const untried = { ...outcome(1), reach: {} };
+    const untried = { ...outcome(1), goalHits: {} };
     expect(formatCampaign(campaign([untried], 1), plain)[0]).toMatch(/^Coverage not met/);
     const few = formatCampaign(campaign([untried], 50), plain).join('\n');
     expect(few).toMatch(/^Passed/);
@@ -145,11 +145,11 @@ describe('a campaign', () => {
     expect(silent).toContain('  not checked  1 kind of fault or coverage goal has not occurred yet');
     const nothing = format({ operationsOk: 0, operationsFail: 0, operationsInfo: 0, activeRuns: 0 });
     expect(nothing).toContain('crash-during-fsync: no process did anything');
-    expect(format({ operationsJudged: 0 })).toMatch(
+    expect(format({ operationsChecked: 0 })).toMatch(
       /crash-during-fsync: no linearizability model handles the\s+operations of the workload\n/,
     );
     // Seeds whose plans switch the models off show them no operations.
-    expect(format({ operationsShown: 0, operationsJudged: 0 })).toContain('Passed');
+    expect(format({ operationsShown: 0, operationsChecked: 0 })).toContain('Passed');
     expect(format({ operationsOk: 0 }, [lostEntry])).not.toContain('succeeded');
     const alone = format({ operationsOk: 0 }, [], 1);
     expect(alone).toContain('Not all was checked: 0 runs');

@@ -35,7 +35,6 @@ import { someSeeds, formatKind } from './why.ts';
 import { injectedFaults } from './injected-faults.ts';
 import { noFailureTitle, NOT_THIS_PROJECT, whatIsLeft, whatWeakens } from './no-failure.ts';
 import { isCovered } from '../result/left-to-try.ts';
-import { checkedOperationsOf, goalHitsOf, warningsOf } from '../result/released-names.ts';
 
 const maxGoalsNamed = 8;
 const troublesListedMax = 3;
@@ -83,7 +82,7 @@ export function formatScenario(tally: ScenarioTally, style: Style): string[] {
   const { name, ofPrograms } = tally.about;
   const nameWidth = 25;
   const figures = `${seeds.padStart(12)}${duration(tally.virtualUs).padStart(13)} simulated${exact(endedOperations(tally)).padStart(11)} ops`;
-  const warnings = warningsOf(tally);
+  const { warnings } = tally;
   const notes = [
     ...groups(tally.kinds, ({ property }) => property).flatMap(([property, kinds]) =>
       formatSeedsOf({ property, seeds: [...new Set(kinds.flatMap(({ seeds }) => seeds))] }, tally),
@@ -394,7 +393,7 @@ function propertiesSentence(campaign: CampaignTally): string {
     (s) => s.kinds.length + s.undecided.length + unexpectedlyUnchecked(s).length > 0 || idleIn(s) !== null,
   );
   // Models check ends of sessions besides, and one operation may be known to several.
-  const checked = sum(campaign, (s) => Math.min(checkedOperationsOf(s.counts), endedOperations(s)));
+  const checked = sum(campaign, (s) => Math.min(s.counts.operationsChecked, endedOperations(s)));
   const operations =
     checked > 0 && !broken
       ? `${counted(checked, 'operation')} linearizable`
@@ -433,7 +432,7 @@ function faultsSentence(campaign: CampaignTally): string {
 }
 
 function reachedLines(campaign: CampaignTally): string[] {
-  const all = [...totals(campaign, goalHitsOf)];
+  const all = [...totals(campaign, ({ goalHits }) => goalHits)];
   if (all.length === 0) return [];
   const reached = all.filter(([, hits]) => hits > 0);
   const named = reached
@@ -446,7 +445,7 @@ function reachedLines(campaign: CampaignTally): string[] {
 }
 
 function suspectedLines(campaign: CampaignTally): string[] {
-  const kinds = sum(campaign, (s) => warningsOf(s)?.length ?? 0);
+  const kinds = sum(campaign, (s) => s.warnings?.length ?? 0);
   const sentence = `${counted(kinds, 'warning')}; a warning may be a false alarm, so it does not change the verdict`;
   return kinds === 0 ? [] : hanging(label('warnings'), sentence);
 }

@@ -7,7 +7,7 @@ test('a pair that its seed could not finish is not left for other seeds', () => 
     'atomic-singles': { 'a alone': 1 },
     'atomic-unfinished': unfinished,
     'atomic-begun': { 'a + a': 1, 'a + b': 1 },
-    judged: { 'atomic-calls trials': 40 },
+    checked: { 'atomic-calls trials': 40 },
   };
   expect(trialLines(pairs, { counters })).toEqual([
     [

@@ -1,5 +1,5 @@
 /** The lines of the summary that say what `atomicCalls()` has tried, and what is left. */
-import { CHECKED_SECTION } from '../../properties/data/released-names.ts';
+import { CHECKED_SECTION } from '../../properties/data/checked.ts';
 import { NEVER_SUCCEEDED, type Counts } from '../result/counts/counters.ts';
 import type { ScenarioTally } from '../result/tally.ts';
 import { counted, exact } from '../words/figures.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { notesToAdd } from './unchecked-lines.ts';
 
-const runs = { about: { ofPrograms: true }, counters: { judged: { 'election-safety elections': 0 } } };
+const runs = { about: { ofPrograms: true }, counters: { checked: { 'election-safety elections': 0 } } };
 
 test('notes are advised unless a checker has got some, and is undecided', () => {
   expect(notesToAdd(runs as never).join()).toContain('raft.leads(term)');
@@ -10,7 +10,7 @@ test('notes are advised unless a checker has got some, and is undecided', () => 
 });
 
 test('notes that came only after their lease are not asked for again', () => {
-  const counters = { judged: { 'lock-exclusion grants': 0 }, 'noted-after-lease': { 'lock-exclusion': 2 } };
+  const counters = { checked: { 'lock-exclusion grants': 0 }, 'noted-after-lease': { 'lock-exclusion': 2 } };
   const advice = notesToAdd({ ...runs, counters } as never).join(' ');
   expect(advice).toContain('came after its lease');
   expect(advice).not.toContain('no run has reached them');

@@ -1,6 +1,5 @@
 /** Warnings as text. They stand apart from violations, and say how to make them a rule or silence them. */
 import type { Warning } from '../../properties/finding.ts';
-import { warningsOf } from '../result/released-names.ts';
 import { ignoredFor, type WarningKind } from '../result/warnings.ts';
 import type { ExplainedViolation, ScenarioTally } from '../result/tally.ts';
 import { replayCommand } from '../words/commands.ts';
@@ -10,7 +9,7 @@ import { formatBody } from './why.ts';
 
 /** Each kind of warning of a scenario, with an empty line after it. */
 export function formatWarnings(tally: ScenarioTally, style: Style): string[] {
-  return (warningsOf(tally) ?? []).flatMap((kind) => [...formatWarningKind(kind, tally, style), '']);
+  return (tally.warnings ?? []).flatMap((kind) => [...formatWarningKind(kind, tally, style), '']);
 }
 
 /** @param code as in `formatBody` */

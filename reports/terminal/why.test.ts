@@ -39,7 +39,7 @@ test('its causes are a numbered timeline with advice if the run was recorded', (
     { number: 3, seq: 3_911, at: 14_182_000, node: 2, text: 'recovered up to 117', rule: 'conflict' },
   ] as const;
   const isolation = 'Two transactions overlap.';
-  const [tally] = campaign([{ ...outcome(31, [lostEntry]), story: timeline, isolation }]).scenarios;
+  const [tally] = campaign([{ ...outcome(31, [lostEntry]), timeline, isolation }]).scenarios;
   const lines = formatKind(tally!.kinds[0]!, tally!.seeds, style(false));
   const from = lines.findIndex((line) => line.startsWith('  timeline'));
   expect(lines.slice(from, from + 5).join('\n')).toBe(
@@ -74,7 +74,7 @@ test('the line for the debugger names the event and the hosts that decided', () 
     },
     { number: 2, seq: 3_911, at: 4_182_000, node: 2, text: 'found', rule: 'conflict' },
   ] as const;
-  const [tally] = campaign([{ ...outcome(31, [lostEntry]), story: timeline }]).scenarios;
+  const [tally] = campaign([{ ...outcome(31, [lostEntry]), timeline }]).scenarios;
   const lines = formatKind(tally!.kinds[0]!, tally!.seeds, style(false));
   expect(lines.at(-2)).toBe('  Debug:       replay with --until 3701 --focus n1,n0 --dump n0');
   expect(lines.join('\n')).toContain('("trigger" marks step 1: the failure went away');

@@ -6,7 +6,6 @@ import { wayLines, wholeLinesOf } from '../../properties/data/trial-report.ts';
 import type { Evidence, Finding } from '../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import { faultsByState } from '../result/finding-faults.ts';
-import { timelineOf } from '../result/released-names.ts';
 import type { EventData, ExplainedViolation, FaultData, ViolationKind } from '../result/tally.ts';
 import { shownRun } from '../result/tally.ts';
 import { placesOf, statesIn, timelineSentence } from '../timeline/step.ts';
@@ -138,7 +137,7 @@ export function nearMissLines({ nearMiss }: ExplainedViolation): readonly string
 
 /** The state of each server at the violation, if the processes have `describe()`. */
 export function stateLines(violation: ExplainedViolation): readonly string[] {
-  return statesIn(timelineOf(violation)).flatMap(({ node, text }, i) =>
+  return statesIn(violation.timeline).flatMap(({ node, text }, i) =>
     hanging(`${label(i === 0 ? 'states' : '')}${hostName(node, violation)}: `, text),
   );
 }
@@ -149,7 +148,7 @@ export function detailLine(line: string): string {
 
 /** A trial has these lines in its details. */
 function placeLines(violation: ExplainedViolation): readonly string[] {
-  const timeline = timelineOf(violation);
+  const { timeline } = violation;
   const { places = [], way = [] } = timeline?.at(-1)?.mistake ?? {};
   if (places.length === 0) return [];
   return [
@@ -179,7 +178,7 @@ export function replayHere(violation: ExplainedViolation): string[] {
 /** The run of a finding with a subject gets its timeline only in a replay. */
 function isUntold(violation: ExplainedViolation): boolean {
   const { finding } = violation;
-  const timeline = timelineOf(violation);
+  const { timeline } = violation;
   return finding.subject !== undefined && timeline === undefined;
 }
 
@@ -196,7 +195,7 @@ function debugLines(violation: ExplainedViolation): string[] {
   return [
     `${label('Debug:')}replay with --until ${until}${hosts}`,
     `${label('')}(stops at that event; prints ${printed})`,
-    ...(statesIn(timelineOf(violation)).length === 0
+    ...(statesIn(violation.timeline).length === 0
       ? []
       : [`${label('')}or with --changes (prints every change of a state)`]),
   ];
@@ -212,7 +211,7 @@ function debugTarget(violation: ExplainedViolation): {
   dumped: readonly string[];
 } {
   const { finding, lastEvents, explanation } = violation;
-  const timeline = timelineOf(violation) ?? [];
+  const timeline = violation.timeline ?? [];
   const parting = explanation?.beside?.failing.find(({ node }) => node !== null);
   const deciding = parting ?? timeline.find(({ decides }) => decides === true);
   if (deciding?.node != null) {
@@ -262,7 +261,7 @@ function faultWords({ fault, hosts, fromUs, toUs }: FaultData, run: RunHosts): s
 /** The timeline; where there is none, the last events of the hosts involved. */
 function whatLed(violation: ExplainedViolation): string[] {
   const { lastEvents } = violation;
-  const timeline = timelineOf(violation) ?? [];
+  const timeline = violation.timeline ?? [];
   if (timeline.length === 0) return before(lastEvents, violation);
   const digits = String(timeline.length).length;
   const widest = Math.max(...timeline.map((step) => instant(step.at).length));

@@ -51,6 +51,6 @@ export interface Explanation {
 
 /** A timeline whose deciding step comes from these experiments. */
 export interface Explained {
-  readonly story: Timeline; // released name
+  readonly timeline: Timeline;
   readonly explanation: Explanation;
 }

@@ -3,7 +3,7 @@
  * (term 3)".
  */
 import type { KnownObservation, Observation, ObservationOf } from '../../core/observe.ts';
-import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../core/released-names.ts';
+import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../core/final-check.ts';
 import { cutApart, ellipsized } from '../../core/text/cut-apart.ts';
 import { gotWords, sentWords } from '../../core/text/message-words.ts';
 import { noteWords } from '../../core/text/note-words.ts';

@@ -8,7 +8,6 @@ import { crashes, majorityRestarts } from '../../sim/faults/nemesis/crashes.ts';
 import { lossyLinks } from '../../sim/faults/nemesis/links.ts';
 import { isolated, partition, partitions } from '../../sim/faults/nemesis/partitions.ts';
 import { startsAt, storm } from '../../sim/faults/nemesis/storm.ts';
-import { faultPhaseUsOf } from '../../sim/released-names.ts';
 import { hosts } from '../../sim/faults/targets.ts';
 import type { Scenario, Workload } from '../engine/author/scenario.ts';
 import { agents } from '../replica/agent-system.ts';
@@ -39,7 +38,7 @@ const longOutage: Nemesis = {
   faults: [isolated],
   drawEpisodes(context) {
     const { servers, random } = context;
-    const faultPhaseUs = faultPhaseUsOf(context);
+    const { faultPhaseUs } = context;
     const when = { atUs: random.between(0, Math.floor(faultPhaseUs / 2)) };
     const durationUs = random.between(9_000_000, 13_000_000);
     return Array.from({ length: servers }, (_, host) => ({

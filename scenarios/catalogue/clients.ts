@@ -9,7 +9,6 @@ import { clientFaults } from '../../sim/faults/nemesis/clients.ts';
 import { connectionsCut, resets, silentConnections } from '../../sim/faults/nemesis/connections.ts';
 import { crashes } from '../../sim/faults/nemesis/crashes.ts';
 import { partitions } from '../../sim/faults/nemesis/partitions.ts';
-import { faultPhaseUsOf } from '../../sim/released-names.ts';
 import { selected } from '../../sim/faults/targets.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { busy } from '../replica/connected/busy-workload.ts';
@@ -32,7 +31,7 @@ const cutsAtLeader: Nemesis = {
   faults: [connectionsCut],
   drawEpisodes: (context) => {
     const { random } = context;
-    const faultPhaseUs = faultPhaseUsOf(context);
+    const { faultPhaseUs } = context;
     return [random.between(700_000, 1_500_000), random.between(8_000_000, 16_000_000)]
       .filter((atUs) => atUs < faultPhaseUs)
       .map((atUs) => ({

@@ -10,7 +10,6 @@ import { crash, powerCut } from '../../sim/faults/nemesis/crashes.ts';
 import { isolated } from '../../sim/faults/nemesis/partitions.ts';
 import { pause } from '../../sim/faults/nemesis/pauses.ts';
 import type { Pattern } from '../../sim/plan.ts';
-import { faultPhaseUsOf } from '../../sim/released-names.ts';
 import { matched } from '../../sim/faults/targets.ts';
 
 /** All that a replica can report. The type makes sure that no kind is missing. */
@@ -105,7 +104,7 @@ function blowAt(
   context: DrawContext,
 ): EpisodeDraft & { readonly fault: string } {
   const { random } = context;
-  const faultPhaseUs = faultPhaseUsOf(context);
+  const { faultPhaseUs } = context;
   return {
     fault: oneOf(blows, random).id,
     when: {

@@ -7,7 +7,6 @@ import type { DrawContext, EpisodeDraft, Nemesis } from '../../sim/faults/faults
 import { crash, powerCut } from '../../sim/faults/nemesis/crashes.ts';
 import { partitionOneWay } from '../../sim/faults/nemesis/partitions.ts';
 import type { Pattern } from '../../sim/plan.ts';
-import { faultPhaseUsOf } from '../../sim/released-names.ts';
 import { atChange, selected } from '../../sim/faults/targets.ts';
 
 type Draft = EpisodeDraft & { readonly fault: string };
@@ -31,7 +30,7 @@ export const faultsInChanges: Nemesis = {
   faults: [partitionOneWay, crash, powerCut],
   drawEpisodes(context) {
     const { random } = context;
-    const faultPhaseUs = faultPhaseUsOf(context);
+    const { faultPhaseUs } = context;
     const drafts: Draft[] = [];
     for (let afterUs = 0; afterUs < faultPhaseUs; afterUs += random.between(900_000, 1_400_000))
       drafts.push(...interruption(afterUs, context));

@@ -16,7 +16,6 @@ import { repairAbstains } from '../../properties/raft/repair-abstains.ts';
 import { replicationAdvances } from '../../properties/raft/replication/replication-advances.ts';
 import { reportedAtEnd } from '../../properties/raft/reported-at-end.ts';
 import { votersWait } from '../../properties/raft/voters-wait.ts';
-import { goalsOf } from '../../reports/result/released-names.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 
 /** A stored repro of the scenario must still reach the violation that it was made for. */
@@ -29,7 +28,7 @@ function reportingAtEnd(property: Property): Property {
 
 export function impliedCheckers(scenario: Scenario): readonly Property[] {
   const { properties, faults, spec } = scenario;
-  const goals = goalsOf(scenario);
+  const { goals } = scenario;
   const heals = spec?.healMs !== undefined;
   const transfers = goals.some(({ name }) => name === 'leadership-transferred');
   const damages = faults.some((fault) => fault.damages === true);

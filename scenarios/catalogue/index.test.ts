@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { catalogue } from './index.ts';
 
 test('the first six scenarios try elections, disks, locks, barriers, watches and members', () => {
-  const goals = catalogue.slice(0, 6).flatMap(({ scenario }) => scenario.reach.map(({ name }) => name));
+  const goals = catalogue.slice(0, 6).flatMap(({ scenario }) => scenario.goals.map(({ name }) => name));
   expect(goals).toEqual(
     expect.arrayContaining([
       're-elected',

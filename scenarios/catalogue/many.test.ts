@@ -18,7 +18,7 @@ test('51 servers that lose one message in fifty elect a leader within 2 s', () =
     process: replica(),
     network: { lossPpm: 20_000 },
     properties: [],
-    reach: [firstLeader],
+    coverageGoals: [firstLeader],
   });
   const seeds = Array.from({ length: 100 }, (_, i) => i + 1);
   const late = seeds.filter((seed) => {

@@ -13,7 +13,7 @@ const chaos = catalogued('standard-chaos');
 
 test('the plan has the given nodes, duration and faults, and no others', () => {
   const { world } = variedScenario(chaos, { nodes: 7, durationMs: 9_000, faults: ['pauses'] }).plan(1);
-  expect(world).toMatchObject({ servers: 7, phases: { weatherUs: 9_000_000 } });
+  expect(world).toMatchObject({ servers: 7, phases: { faultPhaseUs: 9_000_000 } });
   expect(new Set(world.episodes.map(({ fault }) => fault))).toEqual(new Set(['pause']));
   expect(variedScenario(chaos, { faults: [] }).plan(1).world.episodes).toEqual([]);
 });

@@ -7,7 +7,6 @@ import { clientCrash, clientPause } from '../../sim/faults/nemesis/clients.ts';
 import { minorityRestart } from '../../sim/faults/nemesis/crashes.ts';
 import { bridge, majoritiesRing, partitionFaults, restCutOff } from '../../sim/faults/nemesis/partitions.ts';
 import { streamOf } from '../../sim/random/random.ts';
-import { faultPhaseField, faultPhaseUsOf } from '../../sim/released-names.ts';
 import { checkNames } from '../engine/author/check-names.ts';
 import { scenario } from '../engine/author/define.ts';
 import { drawFrom } from '../engine/author/faults.ts';
@@ -70,7 +69,7 @@ function whyTooShort(varied: Scenario, spec: ScenarioSpec, named: Variation['fau
   const context = {
     servers: most(varied.nodes),
     clients: most(varied.clients),
-    ...faultPhaseField(durationMs * 1_000),
+    faultPhaseUs: durationMs * 1_000,
     random: streamOf(1, 'variation'),
     atlas: [0],
   };
@@ -80,7 +79,7 @@ function whyTooShort(varied: Scenario, spec: ScenarioSpec, named: Variation['fau
   const late = starts.indexOf(false);
   if (late < 0 || (named === undefined && starts.includes(true))) return undefined;
   return [
-    `${named?.[late] ?? 'its faults'} would not start within ${duration(faultPhaseUsOf(context))}`,
+    `${named?.[late] ?? 'its faults'} would not start within ${duration(context.faultPhaseUs)}`,
     'a longer --duration, or --faults none',
   ];
 }

@@ -155,7 +155,11 @@ describe('bad input', () => {
       },
       '0 loads for 2 clients',
     ],
-    ['a negative time', ({ plan }) => (plan.world.phases.weatherUs = -5), 'plan.world.phases.weatherUs'],
+    [
+      'a negative time',
+      ({ plan }) => (plan.world.phases.faultPhaseUs = -5),
+      'plan.world.phases.faultPhaseUs',
+    ],
     [
       'a delay that ends before it begins',
       ({ plan }) => (plan.world.network.delay.minUs = 1e9),

@@ -115,7 +115,7 @@ declare module '../engine/author/scenario.ts' {
     /**
      * Report no findings for this run, because each would only be the effect of a wrong setting. @internal
      */
-    readonly isUnjudged?: true; // released name
+    readonly isUnchecked?: true;
     /**
      * The plan's calls were selected from a longer list. `seed` generated that list, and `calls` says for
      * each client where the unused rest of its list begins. @internal

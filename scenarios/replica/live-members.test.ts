@@ -22,7 +22,7 @@ const quiet = (spec: Pick<ScenarioSpec, 'process' | 'workload'>): Scenario =>
     clients: 2,
     durationMs: 1_000,
     faults: [],
-    reach: [],
+    coverageGoals: [],
     ...spec,
   });
 const rulesBroken = (tested: Scenario, seed = 1): unknown[] =>

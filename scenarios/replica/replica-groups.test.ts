@@ -121,10 +121,10 @@ describe('groups on the same hosts', () => {
 
   test('have separate reaches: leaders of two groups are not two leaders of one', () => {
     const goals = ['two-leaders', 'groups-led-apart', 'leader-elected'];
-    const result = runSeed(scenario({ ...calm, properties: [], reach: goals }), 3);
-    expect(result.reach['two-leaders']).toBe(0);
-    expect(result.reach['groups-led-apart']).toBeGreaterThan(0);
-    expect(result.reach['leader-elected']).toBeGreaterThanOrEqual(3);
+    const result = runSeed(scenario({ ...calm, properties: [], coverageGoals: goals }), 3);
+    expect(result.goalHits['two-leaders']).toBe(0);
+    expect(result.goalHits['groups-led-apart']).toBeGreaterThan(0);
+    expect(result.goalHits['leader-elected']).toBeGreaterThanOrEqual(3);
   });
 
   test('have separate locks of the same name', () => {

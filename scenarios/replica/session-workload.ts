@@ -1,6 +1,5 @@
 /** Clients that end their sessions while other requests are under way, or that leave them idle. */
 import { oneOf } from '../../sim/random/distributions.ts';
-import { faultPhaseUsOf } from '../../sim/released-names.ts';
 import type { PlannedOperation, Range, Workload } from '../engine/author/scenario.ts';
 import { drawRange } from '../engine/author/workload.ts';
 
@@ -44,7 +43,7 @@ export function withQuietClients(
     ...workload,
     draw(context) {
       const { client, random } = context;
-      const faultPhaseUs = faultPhaseUsOf(context);
+      const { faultPhaseUs } = context;
       const plan = workload.draw(context);
       if (client === 0 || random.below(5) >= 2) return plan;
       const lastUs = drawRange(lastMs, random) * 1_000;

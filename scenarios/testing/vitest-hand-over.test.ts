@@ -20,7 +20,7 @@ const about = {
   minSeeds: 1,
   properties: [],
   faults: [],
-  reach: [],
+  goals: [],
   line: null,
   assumptions: [],
   digest: null,

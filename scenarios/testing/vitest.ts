@@ -4,7 +4,6 @@
  */
 import { badOption, isBlank, shown } from '../../core/text/bad-option.ts';
 import { cellsLeft } from '../../reports/result/card/cells.ts';
-import { warningsOf } from '../../reports/result/released-names.ts';
 import { unquoted } from '../../sim/faults/nemesis/option-numbers.ts';
 import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
 import { addSeed } from '../../reports/result/tally.ts';
@@ -96,7 +95,7 @@ async function runSeeds(given: Scenario, options: ExpectHoldsOptions): Promise<v
   for (let seed = first; seed < first + seeds && !hasNoWorkingCall(tally); seed += 1) {
     const result = masked(await inMacrotask(() => runGuarded(scenario, seed)));
     const failed = result.findings.length + result.undecided.length > 0;
-    const isTold = failed || warningsOf(result) !== undefined;
+    const isTold = failed || result.warnings !== undefined;
     addSeed(tally, result, isTold ? scenario.plan(seed).world : { servers: 0 }, null);
     if (failed) {
       // Loaded only here: a test that passes needs none of it.

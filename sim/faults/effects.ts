@@ -14,7 +14,6 @@ import type { HiccupCause } from './hiccups.ts';
 import type { Host } from '../host.ts';
 import type { Network } from '../network.ts';
 import type { WorldPlan } from '../plan.ts';
-import { faultPhaseUsOf } from '../released-names.ts';
 import type { AnsweredRequest } from './request-match.ts';
 import { ConnectionFaults } from '../streams/connection-faults.ts';
 import { Rollout } from '../supervisor.ts';
@@ -164,8 +163,7 @@ export class EpisodeControl implements FaultControl {
     this.effects.onLink(from, to, (network) => network.mend(from, to));
     this.effects.network.forgetTouch(from, to, this.besides);
   }
-  /** @deprecated Faults call it through `degradeLink`. */
-  weather(from: number, to: number, change: LinkQuality): void {
+  degradeLink(from: number, to: number, change: LinkQuality): void {
     this.hasActed = true;
     const { network } = this.effects;
     this.effects.onLink(from, to, () => network.degrade(from, to, change));
@@ -278,7 +276,7 @@ export class EpisodeControl implements FaultControl {
   }
   stallDisk(number: number, durationUs: number): void {
     // Healing cannot wake a call that hangs already.
-    const untilUs = Math.min(this.nowUs() + durationUs, faultPhaseUsOf(this.effects.plan.phases));
+    const untilUs = Math.min(this.nowUs() + durationUs, this.effects.plan.phases.faultPhaseUs);
     this.effects.on(number, ({ disk }) => disk.ioFaults.hang(this.cause, untilUs));
     this.stallFsync(number, untilUs - this.nowUs());
   }

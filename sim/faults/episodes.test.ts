@@ -130,7 +130,7 @@ describe('a stall of fsyncs', () => {
   });
 
   test('ends when its host is healed', () => {
-    const phases = { weatherUs: 500_000, quorumUs: 250_000, allUs: 250_000, quorum: [0, 1] };
+    const phases = { faultPhaseUs: 500_000, quorumUs: 250_000, allUs: 250_000, quorum: [0, 1] };
     const target = { hosts: [0, 2] };
     const run = ran(
       planOf({ phases, episodes: [episode({ fault: 'stall', target, durationUs: 9_000_000 })] }),
@@ -209,7 +209,7 @@ describe('a recorded trigger', () => {
   });
 
   test('that did not fire before the healing does not fire in a replay', () => {
-    const phases = { weatherUs: 600_000, quorumUs: 0, allUs: 400_000, quorum: [] };
+    const phases = { faultPhaseUs: 600_000, quorumUs: 0, allUs: 400_000, quorum: [] };
     const planOfNth = (nth: number): WorldPlan => planOf({ phases, episodes: [aimed(0, nth)] });
     const first = ran(planOfNth(1_000_000));
     expect(first.world.resolutions).toEqual([{ episode: 1, atUs: 600_000, hosts: [] }]);
@@ -253,7 +253,7 @@ describe('an inner rhythm', () => {
 });
 
 describe('healing', () => {
-  const phases = { weatherUs: 1_000_000, quorumUs: 1_000_000, allUs: 1_000_000, quorum: [0, 1] };
+  const phases = { faultPhaseUs: 1_000_000, quorumUs: 1_000_000, allUs: 1_000_000, quorum: [0, 1] };
   const forever = 10_000_000;
 
   test('heals the quorum and its links first, and everything else later', () => {

@@ -47,11 +47,8 @@ export interface ServiceFacts {
 export interface DrawContext {
   readonly servers: number;
   readonly clients: number;
-  /**
-   * Episodes start before this instant (the end of the faults).
-   * @deprecated Read it with `faultPhaseUsOf(context)` of `stormglass/sim`.
-   */
-  readonly weatherUs: number;
+  /** The length of the fault phase. Episodes start before this instant. */
+  readonly faultPhaseUs: number;
   /** Each fault class and position in the scenario has its own stream. */
   readonly random: Random;
   /** Servers whose durable data may be damaged; empty if no fault of the scenario damages any. */
@@ -88,9 +85,8 @@ export interface FaultControl {
   /**
    * Adds to the loss, duplication, reordering (ppm) and delay (µs) of a one-way link. Call it with negated
    * numbers to undo that.
-   * @deprecated Call it as `degradeLink(control, from, to, change)` of `stormglass/sim`.
    */
-  weather(from: number, to: number, change: LinkQuality): void;
+  degradeLink(from: number, to: number, change: LinkQuality): void;
   /**
    * Takes a host down. `power` false: only the process dies, and the page cache survives. `power` true: a
    * power cut, which loses or tears unsynced data.

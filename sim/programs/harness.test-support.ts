@@ -210,6 +210,6 @@ function planOf(
       target: { hosts: planned.hosts.map(numberOf) },
       args: planned.args ?? {},
     })),
-    phases: { weatherUs: durationMs * 1_000, quorumUs: 0, allUs: 0, quorum: [] },
+    phases: { faultPhaseUs: durationMs * 1_000, quorumUs: 0, allUs: 0, quorum: [] },
   };
 }

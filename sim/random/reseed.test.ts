@@ -3,7 +3,7 @@ import { episode, faultOf, pause, planOf, ran } from '../chatter.test-support.ts
 import type { WorldPlan } from '../plan.ts';
 import { Streams } from './random.ts';
 
-const long: Partial<WorldPlan> = { phases: { weatherUs: 5_000_000, quorumUs: 0, allUs: 0, quorum: [] } };
+const long: Partial<WorldPlan> = { phases: { faultPhaseUs: 5_000_000, quorumUs: 0, allUs: 0, quorum: [] } };
 
 /** The hash after each event. */
 function hashes(plan: WorldPlan, reseedAt?: { seq: number; salt: number }): string[] {

@@ -5,7 +5,6 @@
 import type { Observation } from '../../core/ports.ts';
 import type { Fault, FaultControl } from '../faults/faults.ts';
 import type { WorldPlan } from '../plan.ts';
-import { faultPhaseUsOf } from '../released-names.ts';
 import { earliestUs } from '../faults/targets.ts';
 import {
   arranged,
@@ -103,8 +102,7 @@ export class Rounds {
 
   /** A host is about to handle an input. */
   stepBegins(host: number): void {
-    if (host < this.#plan.servers && this.#world.nowUs() < faultPhaseUsOf(this.#plan.phases))
-      this.#sends = [];
+    if (host < this.#plan.servers && this.#world.nowUs() < this.#plan.phases.faultPhaseUs) this.#sends = [];
   }
 
   /** @returns whether the message is sent when the step is over */

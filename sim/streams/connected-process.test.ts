@@ -32,7 +32,7 @@ function counter({ clock, connect, emit, node, timers, transport }: ConnectedPor
 }
 
 const run = (changes: Partial<WorldPlan> = {}, make = counter) =>
-  ran(planOf({ phases: { weatherUs: 3_000_000, quorumUs: 0, allUs: 0, quorum: [] }, ...changes }), {
+  ran(planOf({ phases: { faultPhaseUs: 3_000_000, quorumUs: 0, allUs: 0, quorum: [] }, ...changes }), {
     factory: (ports) => new ProcessWithConnections(ports, make),
     codec: withSegments(numbers),
   });

@@ -22,8 +22,8 @@ const kill = faultOf(
 );
 const slow = faultOf(
   'slow',
-  (control, hosts) => hosts.forEach((host) => control.weather(host, 1 - host, { delayUs: 400_000 })),
-  (control, hosts) => hosts.forEach((host) => control.weather(host, 1 - host, { delayUs: -400_000 })),
+  (control, hosts) => hosts.forEach((host) => control.degradeLink(host, 1 - host, { delayUs: 400_000 })),
+  (control, hosts) => hosts.forEach((host) => control.degradeLink(host, 1 - host, { delayUs: -400_000 })),
 );
 const down = (host: number, atUs: number, durationUs: number, fault = 'crash') =>
   episode({ fault, when: { atUs }, durationUs, target: { hosts: [host] } });

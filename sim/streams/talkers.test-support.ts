@@ -189,7 +189,7 @@ export function talk(scripts: readonly [Script, Script], quality: LinkConditions
     plan: {
       ...plan,
       network: { ...plan.network, ...calm, ...network },
-      phases: { weatherUs: 20_000_000, quorumUs: 0, allUs: lastsUs, quorum: [] },
+      phases: { faultPhaseUs: 20_000_000, quorumUs: 0, allUs: lastsUs, quorum: [] },
     },
     factory: (ports) => (talkers[ports.node] = new Talker(ports, scripts, ends[ports.node]!)),
     codec: plainCodec,

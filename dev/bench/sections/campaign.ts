@@ -3,7 +3,7 @@
  * the time that the same requests take on plain Node with real servers.
  */
 import { randomUUID } from 'node:crypto';
-import { CHECKED_SECTION } from '../../../properties/data/released-names.ts';
+import { CHECKED_SECTION } from '../../../properties/data/checked.ts';
 import { atomicCalls } from '../../../scenarios/backends/atomic/atomic-calls.ts';
 import { runSeed } from '../../../scenarios/engine/run/run-seed.ts';
 import { FUNCTIONS, market, timed } from '../market.ts';

@@ -9,7 +9,6 @@
  *   than the total.
  */
 import { processAlive } from '../../../properties/index.ts';
-import { goalsField } from '../../../reports/result/released-names.ts';
 import { coordinationChaosLasting } from '../../../scenarios/catalogue/coordination-chaos.ts';
 import { runSeeds, violationsOf } from '../pass.ts';
 import { sharesOf } from '../profile.ts';
@@ -28,7 +27,7 @@ const LASTING_MS = 30_000;
 /** @throws Error if checkers changed the run of a world */
 export async function measure(measuring: Measuring): Promise<Measured> {
   // Reaches are not checkers, so they are left out.
-  const all = { ...coordinationChaosLasting(sized(measuring, LASTING_MS)), ...goalsField([]) };
+  const all = { ...coordinationChaosLasting(sized(measuring, LASTING_MS)), goals: [] };
   const none = { ...all, properties: all.properties.filter((one) => one === processAlive) };
   // Alternates between both, so that a temporarily slow machine affects both.
   const rounds = await repeated(measuring, 'off and on', () => ({

@@ -2,7 +2,6 @@
  * The world of catalogue/coordination-chaos.ts, with the seeds and lengths of standard-chaos. The figures are
  * void if it did too little.
  */
-import { goalHitsOf } from '../../../reports/result/released-names.ts';
 import { coordinationChaosLasting } from '../../../scenarios/catalogue/coordination-chaos.ts';
 import { perVirtualSecond, runSeeds, violationsOf } from '../pass.ts';
 import { repeated, sized } from '../section.ts';
@@ -32,7 +31,7 @@ export async function measure(measuring: Measuring): Promise<Measured> {
   const rates = Object.entries(least).map(([goal, min]) => ({
     goal,
     min,
-    rate: perVirtualSecond(pass, (result) => goalHitsOf(result)[goal] ?? 0) / REPLICAS,
+    rate: perVirtualSecond(pass, (result) => result.goalHits[goal] ?? 0) / REPLICAS,
   }));
   return {
     figures: chaosFigures(passes),

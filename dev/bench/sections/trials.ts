@@ -1,7 +1,7 @@
 /** The cost of a trial of `atomicCalls()`, beside that of its two requests. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CHECKED_SECTION } from '../../../properties/data/released-names.ts';
+import { CHECKED_SECTION } from '../../../properties/data/checked.ts';
 import { atomicCalls } from '../../../scenarios/backends/atomic/atomic-calls.ts';
 import { runSeed } from '../../../scenarios/engine/run/run-seed.ts';
 import { market, timed } from '../market.ts';

@@ -31,7 +31,8 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
     'BAD_SCENARIO, BAD_CONFIG':
       'A field of the scenario or of the configuration is unknown, or has an invalid value.',
     'UNKNOWN_SCENARIO, SCENARIO_TWICE': 'No scenario has this name, or two scenarios have it.',
-    MIXED_VERSIONS: 'A scenario file imports another version of Stormglass than the one whose command runs it.',
+    MIXED_VERSIONS:
+      'A scenario file imports another version of Stormglass than the one whose command runs it.',
     SCENARIO_GONE: 'A repro file refers to a scenario that has since been moved, renamed or deleted.',
     NO_SCENARIO_FILES: 'A pattern in the option `scenarios` of the configuration matches no file.',
     'SCENARIO_FILE_NOT_FOUND, MODEL_FILE_NOT_FOUND': 'The file of the scenario or the model does not exist.',

@@ -17,7 +17,7 @@ const seeds = Number(process.env['CORRECT_SEEDS'] ?? 3);
 const scenarios = join(import.meta.dirname, 'production.mjs');
 
 interface Report {
-  readonly scenarios: readonly { readonly suspicions?: readonly unknown[] }[];
+  readonly scenarios: readonly { readonly warnings?: readonly unknown[] }[];
 }
 
 test.each([
@@ -34,9 +34,7 @@ test.each([
       '--json',
     ]);
     expect(code, out + err).toBe(0);
-    expect((JSON.parse(out) as Report).scenarios.map(({ suspicions: warnings = [] }) => warnings)).toEqual([
-      [],
-    ]);
+    expect((JSON.parse(out) as Report).scenarios.map(({ warnings = [] }) => warnings)).toEqual([[]]);
   },
   900_000 + seeds * 100_000,
 );

@@ -113,13 +113,10 @@ const shortCauses: { readonly [service: string]: RegExp } = {
 const needMore = ['invoices', 'stale'];
 
 test.each(services)('%s', async (service, facts, from) => {
-  const {
-    story: timeline,
-    firstTimeline,
-    terminal,
-    short,
-    shortLines,
-  } = await firstExplained(await scenarioOf(service), from);
+  const { timeline, firstTimeline, terminal, short, shortLines } = await firstExplained(
+    await scenarioOf(service),
+    from,
+  );
   expect(
     facts.filter((fact) => !fact.test(terminal)),
     terminal,

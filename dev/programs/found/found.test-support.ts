@@ -35,11 +35,11 @@ export async function explainedSeed(scenario: Scenario, seed: number) {
   ))!;
   const about = { scenario: scenario.name, file: null };
   const violation = shrunkViolation(about, { ...shrunk, explained }, { seed, repro: null }, null);
-  const deciding = explained.story.find(({ decides }) => decides === true);
+  const deciding = explained.timeline.find(({ decides }) => decides === true);
   const shortLines = formatShortFailure(violation, new SourceFiles(scenario.system.folders), style(false));
   return {
     ...explained,
-    firstTimeline: first.story!,
+    firstTimeline: first.timeline!,
     decides: deciding === undefined ? null : timelineSentence(deciding, violation),
     terminal: inOneLine(formatViolation(violation, style(false))),
     short: inOneLine(shortLines),

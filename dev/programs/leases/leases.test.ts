@@ -17,7 +17,7 @@ test('the timeline names the line of the timer that ends a renewed lease too ear
     workload: calls({ acquire: ({ client }) => ({ client }) }),
     properties: [linearizable(lease)],
   });
-  const { findings, story: timeline } = await inMacrotask(() => runSeed(leases, 1));
+  const { findings, timeline } = await inMacrotask(() => runSeed(leases, 1));
   expect(findings[0]).toMatchObject({ property: 'linearizable-leased-lock' });
   const timers = timeline!.filter(({ text }) => text.startsWith('ran a timer of 500 ms'));
   expect(timers.map(({ place }) => place)).toContainEqual(expect.stringMatching(/keeper\.ts:34$/));

@@ -39,7 +39,7 @@ export async function compareWithTrace(
     nodes: [],
     evidence: [],
   };
-  const { story: timeline = [] } = await inMacrotask(() =>
+  const { timeline = [] } = await inMacrotask(() =>
     traced.findings.length > 0 && happenedAtUs === undefined
       ? runSeed(scenario, seed, told)
       : explainSeed(scenario, seed, backdated(finding, trace, happenedAtUs), told),

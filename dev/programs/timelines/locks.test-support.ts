@@ -42,6 +42,6 @@ export async function timelineOfLock(
     faults: [],
     properties: lockProperties,
   });
-  const { story: timeline = [] } = await inMacrotask(() => runSeed(staged, 1));
+  const { timeline = [] } = await inMacrotask(() => runSeed(staged, 1));
   return timeline.map((step) => timelineSentence(step, staged.plan(1).world));
 }

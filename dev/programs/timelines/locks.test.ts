@@ -57,7 +57,7 @@ test('a response that comes between the second grant of a lock and its report is
     properties: lockProperties,
   });
   expect((await compareWithTrace(staged, 1)).wrong).toEqual([]);
-  const { story: timeline = [] } = await inMacrotask(() => runSeed(staged, 1));
+  const { timeline = [] } = await inMacrotask(() => runSeed(staged, 1));
   expect(timeline.map(({ text }) => text).join('\n')).toMatch(
     /mark1x1x 0, and answered it later, at 1\.\d+ s/,
   );
@@ -74,7 +74,7 @@ async function onOneHost(start: string, work: string, properties = lockPropertie
     else { ${work} }`;
   const process = services({ redis: redis(), box: './box.mjs' }, { from: projectWith({ 'box.mjs': box }) });
   const staged = scenario({ name: 'one-host', durationMs: 2_000, process, faults: [], properties });
-  const { findings, story: timeline = [] } = await inMacrotask(() => runSeed(staged, 1));
+  const { findings, timeline = [] } = await inMacrotask(() => runSeed(staged, 1));
   return {
     finding: findings[0]!,
     steps: timeline.map((step) => timelineSentence(step, staged.plan(1).world)),

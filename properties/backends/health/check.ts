@@ -1,5 +1,5 @@
 /** The checks of `healthy()` share these parts. */
-import { CHECKED_SECTION } from '../../data/released-names.ts';
+import { CHECKED_SECTION } from '../../data/checked.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { patternOf } from '../../programs/patterns.ts';
 import { serviceNameAt } from '../../programs/services/service-at.ts';

@@ -1,5 +1,5 @@
 /** Warns of an error that a service prints again and again, without a fault or long after the faults. */
-import { CHECKED_SECTION } from '../../data/released-names.ts';
+import { CHECKED_SECTION } from '../../data/checked.ts';
 import { side, type Violation } from '../../finding.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { reporter, type WarningRules } from './warning-rules.ts';

@@ -80,5 +80,5 @@ test('the run names an option that the notes may lack', () => {
 test('a release without any arrival is not checked, and gets a warning', () => {
   const run = releasedFirst();
   expect(run.verdicts()).toEqual(['barrier-not-early?']);
-  expect(run.watchers.counters.taken()?.['judged']).toMatchObject({ 'barrier-not-early generations': 0 });
+  expect(run.watchers.counters.taken()?.['checked']).toMatchObject({ 'barrier-not-early generations': 0 });
 });

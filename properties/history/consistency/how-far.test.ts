@@ -21,7 +21,7 @@ describe('the consistency of a history', () => {
       summary: 'Linearizable.',
       linearizable: { verdict: 'ok' },
       sequential: null,
-      sessionGuarantees: { readYourWrites: { verdict: 'holds', reads: 1, unjudged: 0 } },
+      sessionGuarantees: { readYourWrites: { verdict: 'holds', reads: 1, unchecked: 0 } },
     });
   });
 

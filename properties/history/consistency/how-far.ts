@@ -3,7 +3,6 @@
  * least some of the session guarantees. Each implies the next, so the search goes from the strongest down.
  */
 import { checkNotNegative } from '../../../core/text/bad-option.ts';
-import { uncheckedAnswersOf } from '../../data/released-names.ts';
 import type { Operation } from '../history.ts';
 import { checkLinearizable, type CheckOptions, type CheckResult } from '../linearizability/check.ts';
 import type { Model } from '../linearizability/model.ts';
@@ -114,7 +113,7 @@ function summaryOf(
   const unchecked = Math.max(
     ...guarantees.map((g) => {
       const result = sessions[g];
-      return result.verdict === 'holds' ? uncheckedAnswersOf(result) : 0;
+      return result.verdict === 'holds' ? result.unchecked : 0;
     }),
   );
   const asFar =

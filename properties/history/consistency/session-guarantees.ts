@@ -28,7 +28,6 @@
  * the checked answers: such an order exists. If an answer does not say which write it shows, and nothing else
  * violates the guarantee, the guarantee is *not applicable*.
  */
-import { uncheckedAnswersField } from '../../data/released-names.ts';
 import type { Operation } from '../history.ts';
 import type { AnyModel, Model } from '../linearizability/model.ts';
 import { heardAt } from '../linearizability/explain/explain.ts';
@@ -59,7 +58,7 @@ export type GuaranteeResult<Op = unknown, Value = unknown> =
       readonly verdict: 'holds';
       readonly reads: number;
       /** The number of answers that were not checked: failed comparisons, and absences among deletes. */
-      readonly unjudged: number; // released name
+      readonly unchecked: number;
     }
   | {
       readonly verdict: 'violated';
@@ -144,7 +143,7 @@ function checkDotted(reported: readonly Dotted[]): SessionGuarantees {
   return ofEach((guarantee) => {
     const uncounted = firstUncounted(guarantee, reported);
     return uncounted === null
-      ? { verdict: 'holds', reads: reported.length, ...uncheckedAnswersField(0) }
+      ? { verdict: 'holds', reads: reported.length, unchecked: 0 }
       : { verdict: 'violated', ...uncounted };
   });
 }
@@ -160,7 +159,7 @@ function checker(history: ReadsFrom, orders: Orders): GuaranteeResult {
   if (reads === 0 && history.unchecked > 0) {
     return { verdict: 'not-applicable', operations: [], message: 'No response says which write it shows.' };
   }
-  return { verdict: 'holds', reads, ...uncheckedAnswersField(history.unchecked) };
+  return { verdict: 'holds', reads, unchecked: history.unchecked };
 }
 
 /** The cycle with the fewest operations; of several, the one that completed first. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Envelope } from '../../../core/observe.ts';
-import { CHECKED_SECTION } from '../../data/released-names.ts';
+import { CHECKED_SECTION } from '../../data/checked.ts';
 import { Watchers } from '../../watchers.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { linearizable } from './linearizable.ts';

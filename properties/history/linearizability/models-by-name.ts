@@ -48,8 +48,8 @@ export const builtInModels = {
   etcd,
 };
 
-/** The type of each built-in model, by name. `etcd` is optional so that older test doubles still compile. */
-export type BuiltInModels = Readonly<Omit<typeof builtInModels, 'etcd'> & { etcd?: typeof etcd }>;
+/** The type of each built-in model, by name. */
+export type BuiltInModels = Readonly<typeof builtInModels>;
 
 /** The name of a built-in model. */
 export type ModelName = keyof BuiltInModels;

@@ -334,7 +334,7 @@ describe('an early askedAt', () => {
 
   test('notes after their lease are counted apart', () => {
     expect(new LockRun().gets('a', queued).watchers.counters.taken()).toMatchObject({
-      judged: { 'lock-exclusion grants': 0 },
+      checked: { 'lock-exclusion grants': 0 },
       'noted-after-lease': { 'lock-exclusion': 1 },
     });
   });

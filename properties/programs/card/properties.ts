@@ -6,7 +6,7 @@
  */
 import { CARD_LIMITS, cardProperties, type CardColumn } from '../../data/card.ts';
 import { checkedCount } from '../../checked-count.ts';
-import { MAY_CHECK_NOTHING_SECTION } from '../../data/released-names.ts';
+import { MAY_CHECK_NOTHING_SECTION } from '../../data/checked.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { CardWatch } from './card-watch.ts';
 import type { CardRun } from './run-facts.ts';

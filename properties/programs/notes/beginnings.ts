@@ -2,7 +2,7 @@
  * When the work began that a note tells of. A note comes at the end of its work, so two notes may come in
  * another order than their effects. Each answer here is early rather than late.
  */
-import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../../core/released-names.ts';
+import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../../core/final-check.ts';
 import type { Handlers, WatchContext } from '../../property.ts';
 import { RequestIndex } from '../services/request-index.ts';
 import type { Note } from './note.ts';

@@ -2,7 +2,7 @@
 import { nearest } from '../../../core/text/nearest.ts';
 import { missingNote } from '../../../core/text/note-words.ts';
 import { withoutSubprocesses } from '../../../core/text/subprocess.ts';
-import { CHECKED_SECTION } from '../../data/released-names.ts';
+import { CHECKED_SECTION } from '../../data/checked.ts';
 import type { Violation } from '../../finding.ts';
 import { reworded } from '../../former-messages.ts';
 import { addAt } from '../../map-entries.ts';

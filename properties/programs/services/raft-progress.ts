@@ -3,7 +3,7 @@
  * failure, so the time counts only from when all replicas have heard each other again. If they never do, it
  * counts from when even such a wait must be over.
  */
-import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../../core/released-names.ts';
+import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../../core/final-check.ts';
 import { evidence, type Evidence } from '../../finding.ts';
 import { checkedCount } from '../../checked-count.ts';
 import type { Property } from '../../property.ts';

@@ -3,7 +3,6 @@ import { sum } from 'd3-array';
 import { notesToAdd } from '../../terminal/unchecked-lines.ts';
 import { comparisonsOf } from '../../result/card/comparison.ts';
 import { shownCard } from '../../result/card/shown-card.ts';
-import { goalHitsOf, goalSentencesOf } from '../../result/released-names.ts';
 import { seedCommand, shellWord } from '../../words/commands.ts';
 import { counted, duration, exact, short } from '../../words/figures.ts';
 import { campaignHash, slowestOf } from '../../result/tally.ts';
@@ -176,11 +175,13 @@ function faultsOf(scenarios: readonly ScenarioTally[]): readonly FaultTotal[] {
 /** Unmet ones first, then those that came most often. */
 function goalTotalsOf(scenarios: readonly ScenarioTally[]): readonly GoalTotal[] {
   const sentences = new Map(
-    scenarios.flatMap(({ about }) => goalSentencesOf(about).map((one) => [one.name, one.sentence] as const)),
+    scenarios.flatMap(({ about }) =>
+      (about.goalSentences ?? []).map((one) => [one.name, one.sentence] as const),
+    ),
   );
   const totals = new Map<string, { hits: number; missedIn: string[] }>();
   for (const tally of scenarios) {
-    for (const [name, hits] of Object.entries(goalHitsOf(tally))) {
+    for (const [name, hits] of Object.entries(tally.goalHits)) {
       const total = totals.get(name) ?? { hits: 0, missedIn: [] };
       if (hits === 0 && coverageChecked(tally)) total.missedIn.push(tally.about.name);
       totals.set(name, { ...total, hits: total.hits + hits });

@@ -324,7 +324,7 @@ describe('coverage', () => {
   });
 
   test('has no unmet items if there were too few seeds', () => {
-    const few = scenario({ name: 'few' }, [{ ...outcome(1), reach: { 're-elected': 0 } }]);
+    const few = scenario({ name: 'few' }, [{ ...outcome(1), goalHits: { 're-elected': 0 } }]);
     expect(campaignPageOf(campaignOf([few])).goals).toMatchObject([{ hits: 0, missedIn: [] }]);
   });
 

@@ -172,7 +172,7 @@ export function pictureCampaign(): CampaignTally {
   const scenarios = drawn.map(toTally);
   Object.assign(scenarios[0]!, {
     faults: Object.fromEntries(faults),
-    reach: Object.fromEntries(goals.map(([name, , hits]) => [name, hits])),
+    goalHits: Object.fromEntries(goals.map(([name, , hits]) => [name, hits])),
     measures: {
       leader: bells(31_204, 2_910_000, [214_000, 14, 1], [600_000, 10, 0.12]),
       unavailable: bells(18_770, 4_660_000, [388_000, 11, 1], [1_400_000, 12, 0.3]),
@@ -204,10 +204,10 @@ function toTally({
     name,
     properties,
     faults: [],
-    reach: [],
+    goals: [],
     progressBoundUs: 5_000_000,
     assumptions: off.map(([property]) => ({ property, assumes: ['drift<=rho'] })),
-    reachSentences: goals.map(([name, sentence]) => ({ name, sentence })),
+    goalSentences: goals.map(([name, sentence]) => ({ name, sentence })),
   };
   const tally = emptyTally(about, 1, 1_000);
   tally.counts.activeRuns = 1;
@@ -218,7 +218,7 @@ function toTally({
     const reported: Finding = { at: 4_182_000, seq: 3_911, nodes: [0], evidence: [], ...finding };
     addSeed(
       tally,
-      { ...outcome(seed, [reported]), elapsedMs: 40, faults: {}, reach: {}, measures: emptyMeasures() },
+      { ...outcome(seed, [reported]), elapsedMs: 40, faults: {}, goalHits: {}, measures: emptyMeasures() },
       { servers: 3 },
       null,
     );

@@ -138,7 +138,7 @@ export function hostileCampaign(text: string): CampaignTally {
       properties: [text, `${text}?`, `${text}!`],
       assumptions: [{ property: `${text}!`, assumes: [text] }],
       faults: [text],
-      reach: [text],
+      goals: [text],
     },
     [violated],
   );

@@ -4,7 +4,7 @@
  */
 import { isRoute, shownCall } from '../../../core/text/call-names.ts';
 import type { Observation, ObservationOf } from '../../../core/observe.ts';
-import { FINAL_CHECK_ENDED } from '../../../core/released-names.ts';
+import { FINAL_CHECK_ENDED } from '../../../core/final-check.ts';
 import { idOfCall, idOfCheck } from '../../../core/text/causes.ts';
 import { subprocessIn } from '../../../properties/run/processes.ts';
 import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';

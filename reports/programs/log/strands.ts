@@ -1,6 +1,6 @@
 /** Finds the strand of each entry, by following its causes up to a call, a check or a timer. */
 import type { ObservationOf } from '../../../core/observe.ts';
-import { FINAL_CHECK_BEGAN } from '../../../core/released-names.ts';
+import { FINAL_CHECK_BEGAN } from '../../../core/final-check.ts';
 import { idOfCall, idOfCheck } from '../../../core/text/causes.ts';
 import type { Request } from '../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';

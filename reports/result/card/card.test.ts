@@ -29,7 +29,7 @@ const card: CardLayout = {
   blind: [{ title: 'other races', why: 'They cannot be tried.' }],
 };
 const about = { name: 'mine', file: null, line: null, digest: null, minSeeds: 10, card };
-const empty = emptyTally({ ...about, properties: [], faults: [], reach: [], assumptions: [] }, 1, 10);
+const empty = emptyTally({ ...about, properties: [], faults: [], goals: [], assumptions: [] }, 1, 10);
 
 const scripts = (counts: readonly (readonly [...ScriptCount, number])[]) =>
   Object.fromEntries(counts.map(([row, name, outcome, count]) => [scriptKey(row, name, outcome), count]));

@@ -20,7 +20,7 @@ function shortOf(text: string, steps: number, more: Partial<Finding> = {}, decid
     inForce: [],
     lastEvents: [],
     finding: { ...lostEntry, message: text, rule: 'assertion-failed', ...more },
-    story: Array.from({ length: steps }, (_, i) => ({
+    timeline: Array.from({ length: steps }, (_, i) => ({
       number: i + 1,
       seq: i,
       at: i * 1_000,

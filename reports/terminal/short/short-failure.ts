@@ -6,7 +6,6 @@ import { keptFaultsSentence } from '../../result/finding-faults.ts';
 import { isOfService, mistakeOf, placesOf, type CodePlace } from '../../result/places.ts';
 import type { ExplainedViolation } from '../../result/tally.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { timelineOf } from '../../result/released-names.ts';
 import {
   fileAndLine,
   isDeciding,
@@ -99,7 +98,7 @@ function causeLines({ finding, explanation }: ExplainedViolation): readonly stri
 /** The lines that the cause names say more than that of an assertion, which only sees the damage. */
 function markedPlaces(run: ExplainedViolation, sources: Sources): readonly string[] {
   const { explanation, finding } = run;
-  const timeline = timelineOf(run) ?? [];
+  const timeline = run.timeline ?? [];
   const namedIn = (text = ''): readonly string[] =>
     (text.match(placeInText) ?? []).flatMap((named) => {
       const step = timeline.find(({ place = '' }) => fileAndLine(place) === fileAndLine(named));
@@ -135,7 +134,7 @@ function pendingLines(run: ExplainedViolation, sources: Sources): readonly strin
 /** A finding without a timeline, such as a trial of `atomicCalls()`, tells all in its details. */
 function whatHappened(run: ExplainedViolation, room: number): readonly string[] {
   const { finding } = run;
-  const timeline = timelineOf(run) ?? [];
+  const timeline = run.timeline ?? [];
   if (timeline.length === 0)
     return (finding.details ?? [])
       .filter((line) => line !== finding.editLine)

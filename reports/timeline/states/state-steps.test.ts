@@ -71,7 +71,7 @@ test('an early loss, a restart and a fault outlast hundreds of later changes on 
   expect(text).toMatch(/queue \[job298\] → \[\]; is wrong$/);
   expect(steps.length).toBeLessThanOrEqual(25);
   expect(schema.parse(steps)).toEqual(steps);
-  const diagram = sequenceDiagram({ servers: 2, story: steps } as ExplainedViolation);
+  const diagram = sequenceDiagram({ servers: 2, timeline: steps } as ExplainedViolation);
   expect(diagram).toMatch(/copy: log[^]*restarted/);
 });
 

@@ -91,12 +91,12 @@ test('a race at a limit is found, and its own plan shows it again', async () => 
   const { plan, result } = runs![0]!;
   const again = await run(world, { plan: JSON.parse(JSON.stringify(plan)), withTimeline: true });
   expect(again).toMatchObject({ hash: result.hash, findings });
-  expect(JSON.stringify(again.story)).toMatch(/c1x9002.*c1x9003/);
-  expect(JSON.stringify(again.story)).not.toContain('c1x9001');
+  expect(JSON.stringify(again.timeline)).toMatch(/c1x9002.*c1x9003/);
+  expect(JSON.stringify(again.timeline)).not.toContain('c1x9001');
 });
 
 test('the same limit in a script passes, with its pair tried', async () => {
-  const { findings, suspicions: warnings, counters } = await run(shop('safeSeat'));
+  const { findings, warnings, counters } = await run(shop('safeSeat'));
   expect([findings, warnings]).toEqual([[], undefined]);
   expect(counters!['atomic-pairs']).toEqual({ 'POST /safeSeat/* + POST /safeSeat/*': 1 });
 });
@@ -142,7 +142,7 @@ test('a crash in the survey is reported, and nothing counts as tried', async () 
   );
   const { findings, counters } = await run(shop('seat', {}, { process }));
   expect(findings).toMatchObject([{ property: 'process-alive', message: expect.stringContaining('broken') }]);
-  expect(counters!['judged']).toMatchObject({ 'atomic-calls trials': 0 });
+  expect(counters!['checked']).toMatchObject({ 'atomic-calls trials': 0 });
 });
 
 test('an accepted pair is not tried, and a route that never succeeds is named', async () => {

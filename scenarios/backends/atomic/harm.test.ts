@@ -69,7 +69,7 @@ const run = (world: Scenario, options = {}) =>
   inMacrotask(() => runSeed(world, 1, { withTimeline: false, ...options }));
 
 async function verdictOf(world: Scenario): Promise<string> {
-  const { findings, suspicions: warnings = [] } = await run(world);
+  const { findings, warnings = [] } = await run(world);
   return [
     ...findings.map(({ property, rule }) => `${property} ${rule}`),
     ...warnings.map(({ finding }) => `warning: ${finding.message}`),

@@ -42,7 +42,7 @@ test('a race in the middle of a journey is found, and named by its own route', a
     workload: recorded(`${from}/a.har`),
     properties: [atomicCalls({ except: ['POST /coupons'] })],
   });
-  const { findings, suspicions: warnings = [], counters } = await inMacrotask(() => runSeed(shop, 1));
+  const { findings, warnings = [], counters } = await inMacrotask(() => runSeed(shop, 1));
   // One user sends it twice, and the data is that of one order. So it is a warning.
   expect(findings).toEqual([]);
   expect(warnings.map(({ finding }) => finding.message)).toEqual([

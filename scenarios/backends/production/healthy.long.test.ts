@@ -52,7 +52,9 @@ describe('after the faults', () => {
     );
     expect(findings).toEqual([]);
     expect(counters).toMatchObject({ calls: { 'open order': 1 } });
-    expect(Object.entries(counters!['judged']!).find(([key]) => key.startsWith('calls-recover'))![1]).toBe(1);
+    expect(Object.entries(counters!['checked']!).find(([key]) => key.startsWith('calls-recover'))![1]).toBe(
+      1,
+    );
   });
 
   test('a written run has the same calls afterwards', async () => {

@@ -15,6 +15,6 @@ test.each([
 ])('a shutdown with %j is suspected of %j', async (env, messages) => {
   const faults = [deployments({ only: 'shop', everyMs: 2_500, drainMs: 0 })];
   // Slow requests are few, so their run takes longer to meet enough of them.
-  const { findings, suspicions: warnings = [] } = await run(env, faults, 'WAIT_MS' in env ? 12_000 : 6_000);
+  const { findings, warnings = [] } = await run(env, faults, 'WAIT_MS' in env ? 12_000 : 6_000);
   expect([findings, warnings.map(({ finding }) => finding.message)]).toEqual([[], messages]);
 });

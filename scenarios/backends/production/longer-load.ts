@@ -3,7 +3,6 @@ import { inUtc } from '../../../sim/platform/utc.ts';
 import { streamOf } from '../../../sim/random/random.ts';
 import type { PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
-import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { drawCallOf } from '../../programs/services/clients/single-calls.ts';
 
 /** A workload is drawn for twice the time, at most so often. */
@@ -22,7 +21,7 @@ export function longerLoad(
   isEnough: (operations: readonly PlannedOperation[]) => boolean,
 ): readonly PlannedOperation[] {
   for (let doublings = 2; ; doublings += 1) {
-    const faultPhaseUs = faultPhaseUsOf(phases);
+    const { faultPhaseUs } = phases;
     const totalUs = (faultPhaseUs + phases.quorumUs + (phases.settlesAfterUs ?? 0)) * (1 << doublings);
     const random = streamOf(seed, `plan/clients/${client}`);
     const common = streamOf(seed, 'plan/load');
@@ -32,7 +31,6 @@ export function longerLoad(
         client,
         clients,
         faultPhaseUs,
-        ...faultPhaseField(faultPhaseUs),
         totalUs,
         random,
         common,

@@ -17,7 +17,6 @@ import { BadFaultError, withDefaults } from '../../../sim/faults/nemesis/storm.t
 import { streamOf } from '../../../sim/random/random.ts';
 import { confined, earliestUs } from '../../../sim/faults/targets.ts';
 import { addCounters, zeroCounts } from '../../../reports/result/counts/counters.ts';
-import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { Experiment, PlanContext } from '../../programs/schedule/experiments.ts';
 import type { Mix } from '../../programs/schedule/fault-mix.ts';
@@ -176,7 +175,7 @@ function drawContextOf({ world }: ScenarioPlan, { scenario }: PlanContext): Draw
     servers,
     clients,
     services,
-    ...faultPhaseField(faultPhaseUsOf(phases)),
+    faultPhaseUs: phases.faultPhaseUs,
     atlas: [],
     random: streamOf(seed, 'plan/production'),
   };
@@ -197,13 +196,13 @@ function withDrawn(plan: ScenarioPlan, { drafts, bursts = [] }: Drawn): Scenario
   const endsUs = drafts.map(
     ({ fault, when, durationUs }) => earliestUs(when) + (fault === deployment.id ? 0 : durationUs),
   );
-  const faultPhaseUs = Math.max(faultPhaseUsOf(phases) + (bursts.at(-1) ?? 0), ...endsUs);
+  const faultPhaseUs = Math.max(phases.faultPhaseUs + (bursts.at(-1) ?? 0), ...endsUs);
   return withTimeForGrace({
     ...plan,
     world: {
       ...plan.world,
       episodes: [...episodes, ...added],
-      phases: { ...phases, ...faultPhaseField(faultPhaseUs) },
+      phases: { ...phases, faultPhaseUs },
     },
     clients: plan.clients.map((client) => withBursts(client, bursts)),
   });

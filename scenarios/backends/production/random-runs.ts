@@ -4,7 +4,6 @@ import { oneOf } from '../../../sim/random/distributions.ts';
 import type { DrawContext } from '../../../sim/faults/faults.ts';
 import { slow } from '../../../sim/faults/nemesis/links.ts';
 import { serversNamed } from '../../../sim/faults/nemesis/only.ts';
-import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { hosts } from '../../../sim/faults/targets.ts';
 import { drawFrom } from '../../engine/author/faults.ts';
 import { burstsUs } from './idle-gaps.ts';
@@ -46,7 +45,7 @@ export function delayRun(turn: number, choices: Choices): Drawn {
   const delayed: Draft = {
     fault: slow.id,
     when: { atUs: 1 },
-    durationUs: (bursts.at(-1) ?? 0) + (faultPhaseUsOf(context) >> 1),
+    durationUs: (bursts.at(-1) ?? 0) + (context.faultPhaseUs >> 1),
     target: hosts(...choices.hosts),
     args: { amount: delayUs },
   };
@@ -93,14 +92,12 @@ function draw(name: StormName, isLong: boolean, choices: Choices): readonly Draf
   // A shorter load gets as many faults, closer together.
   const { context } = choices;
   const storm: Storm = storms[name];
-  const faultPhaseUs = Math.max(faultPhaseUsOf(context), storm.isSteady === true ? 0 : STORM_US);
-  const sooner = (us: number): number => Math.floor(us * (faultPhaseUsOf(context) / faultPhaseUs));
-  return drawFrom(storm.make(targets, isLong), { ...context, ...faultPhaseField(faultPhaseUs) }).map(
-    ({ when, ...draft }) => ({
-      ...draft,
-      when: 'atUs' in when ? { atUs: sooner(when.atUs) } : { ...when, afterUs: sooner(when.afterUs) },
-    }),
-  );
+  const faultPhaseUs = Math.max(context.faultPhaseUs, storm.isSteady === true ? 0 : STORM_US);
+  const sooner = (us: number): number => Math.floor(us * (context.faultPhaseUs / faultPhaseUs));
+  return drawFrom(storm.make(targets, isLong), { ...context, faultPhaseUs }).map(({ when, ...draft }) => ({
+    ...draft,
+    when: 'atUs' in when ? { atUs: sooner(when.atUs) } : { ...when, afterUs: sooner(when.afterUs) },
+  }));
 }
 
 /** The names of the hosts that a storm may hit. */

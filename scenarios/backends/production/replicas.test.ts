@@ -31,9 +31,7 @@ test.each<[number, HealthyOptions, string[], string[]]>([
     faults: [crashes({ only: 'api-2', everyMs: 1_500, downMs: 1_000, power: 0 })],
     properties: healthy(options),
   });
-  const { suspicions: warnings = [], findings } = await inMacrotask(() =>
-    runSeed(world, 2, { withTimeline: false }),
-  );
+  const { warnings = [], findings } = await inMacrotask(() => runSeed(world, 2, { withTimeline: false }));
   expect(warnings.map(({ finding }) => finding.property)).toEqual(suspected);
   expect(findings.map(({ property }) => property)).toEqual(violated);
 });

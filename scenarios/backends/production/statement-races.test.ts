@@ -3,7 +3,7 @@ import { inMacrotask, runSeed, slowStatements } from '../../index.ts';
 import { racing } from './statement-races.test-support.ts';
 
 test('the first run of the sweep finds a race inside one statement, and its timeline says why', async () => {
-  const { findings, story: timeline = [] } = await inMacrotask(() => runSeed(racing('seat', false), 2));
+  const { findings, timeline = [] } = await inMacrotask(() => runSeed(racing('seat', false), 2));
   expect(findings.map(({ property }) => property)).toEqual(['nothingIsWrong']);
   const text = timeline.map((step) => step.text).join('\n');
   expect(text).toMatch(

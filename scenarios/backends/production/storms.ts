@@ -22,7 +22,6 @@ import { pauses } from '../../../sim/faults/nemesis/pauses.ts';
 import { repeatedCalls } from '../../../sim/faults/nemesis/repeated-calls.ts';
 import { drawUs, drawWhole, startsAt, storm, type Span } from '../../../sim/faults/nemesis/storm.ts';
 import type { Episode } from '../../../sim/plan.ts';
-import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { definitionOf } from '../../../sim/programs/servers/index.ts';
 import { hosts } from '../../../sim/faults/targets.ts';
 
@@ -79,7 +78,7 @@ function steady(fault: Fault, amount: Span): Storm {
       {
         fault: fault.id,
         when: { atUs: 1 },
-        durationUs: faultPhaseUsOf(context) - 1,
+        durationUs: context.faultPhaseUs - 1,
         target: hosts(...serversNamed(context, only)),
         args: { amount: drawWhole(amount, context.random) },
       },

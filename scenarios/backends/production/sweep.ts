@@ -4,7 +4,6 @@
  */
 import assert from 'node:assert';
 import type { DrawContext, ServiceFacts } from '../../../sim/faults/faults.ts';
-import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { PlanContext } from '../../programs/schedule/experiments.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Turn } from '../../programs/schedule/deal.ts';
@@ -54,7 +53,7 @@ export function sweepOf(context: PlanContext, allowed: readonly number[], repeat
     recoveries: recoveriesOf(context, { ...scope, pairs, databases: hostsOf(isDatabase) }),
   };
   const drawn = context.drawn(BASELINE_SEED);
-  const faultPhaseUs = faultPhaseUsOf(drawn.world.phases);
+  const faultPhaseUs = drawn.world.phases.faultPhaseUs;
   const timed = dealt(pairs, faultPhaseUs);
   const isStaged = workload !== undefined && mayStage(facts.calls, drawn) && timed.length > TIMED_RUNS_MAX;
   return isStaged ? stagedSweep(listed, facts) : timedSweep(listed, timed, faultPhaseUs);
@@ -96,7 +95,7 @@ function stagedSweep(listed: Listed, facts: BaselineFacts): Sweep {
     runs: runs.length,
     draw(turn, context, ownSeed) {
       const { clients, random } = context;
-      const faultPhaseUs = faultPhaseUsOf(context);
+      const { faultPhaseUs } = context;
       if (combinesPairs(turn) || clients === 0) return { drafts: combined(pairs, faultPhaseUs, random) };
       const isFirst = turn.pass === 0;
       const dealtRun = runs[turn.index];

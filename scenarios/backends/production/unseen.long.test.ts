@@ -27,7 +27,7 @@ test.each([
 });
 
 test('a warning of a printed error has its line', async () => {
-  const [warning] = (await run(shop('complains', {}))).suspicions!;
+  const [warning] = (await run(shop('complains', {}))).warnings!;
   expect(warning!.finding.message).toMatch(
     /^shop printed an error \d+ times without a fault: .* \(shop.mjs:28\)$/,
   );
@@ -65,7 +65,7 @@ test('so is a replica that is restarted slowly, while the others serve', async (
 });
 
 test('the timeline of a crash names the timer whose work it was', async () => {
-  const { story: timeline } = await inMacrotask(() => runSeed(shop('dies-in-a-timer'), 2));
+  const { timeline } = await inMacrotask(() => runSeed(shop('dies-in-a-timer'), 2));
   expect(timeline!.map(({ text }) => text).join()).toMatch(
     /nobody caught it. The rejected promise .* It was the work of an interval of 200 ms, set at shop.mjs:\d+/,
   );

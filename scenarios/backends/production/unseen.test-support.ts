@@ -77,9 +77,7 @@ export function shop(way: string, { options, service, ...more }: Setting = outag
 
 /** The violations and warnings of a run: `✗ handlers-end never-ends`, `? logged-errors goes-on`. */
 export async function verdictOf(world: Scenario): Promise<string> {
-  const { findings, suspicions: warnings = [] } = await inMacrotask(() =>
-    runSeed(world, 2, { withTimeline: false }),
-  );
+  const { findings, warnings = [] } = await inMacrotask(() => runSeed(world, 2, { withTimeline: false }));
   return [
     ...findings.map(({ property, rule }) => `✗ ${property} ${rule}`),
     ...warnings.map(({ finding: { property, rule } }) => `? ${property} ${rule}`),

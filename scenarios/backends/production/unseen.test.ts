@@ -5,7 +5,7 @@ import { sharingBaseline } from './baseline/shared-baseline.test-support.ts';
 import { outage, shop, verdictOf } from './unseen.test-support.ts';
 
 test('a handler that hangs is a violation with its line, although its client has a timeout', async () => {
-  const { findings, story: timeline } = await inMacrotask(() => runSeed(shop('hangs'), 2));
+  const { findings, timeline } = await inMacrotask(() => runSeed(shop('hangs'), 2));
   expect(findings).toMatchObject([
     { property: 'handlers-end', rule: 'never-ends', topic: 'shop GET /orders/*' },
   ]);

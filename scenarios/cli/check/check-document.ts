@@ -33,7 +33,7 @@ function entryOf(outcome: FileOutcome): object {
       failed,
       unknown,
       processes,
-      notJudged: notChecked, // released name
+      notJudged: notChecked,
     },
     ...(initial !== null && { initial: initial.value }),
     ...(streamed !== null && { streamed }),

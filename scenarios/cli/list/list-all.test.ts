@@ -14,7 +14,7 @@ test('every fault, property and coverage goal of the catalogue is listed with a 
     expect.arrayContaining(scenarios.flatMap((one) => one.properties.map(({ id }) => id))),
   );
   expect(names(tables.reaches)).toEqual(
-    expect.arrayContaining(scenarios.flatMap((one) => one.reach.map(({ name }) => name))),
+    expect.arrayContaining(scenarios.flatMap((one) => one.goals.map(({ name }) => name))),
   );
   for (const rows of Object.values(tables) as (readonly {
     readonly name: string;

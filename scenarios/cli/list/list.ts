@@ -1,5 +1,4 @@
 /** `stormglass list`: prints one line for each scenario, with its name and the start of its summary. */
-import { goalsField } from '../../../reports/result/released-names.ts';
 import { seedCommand } from '../../../reports/words/commands.ts';
 import { counted, hanging } from '../../../reports/words/figures.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
@@ -58,7 +57,7 @@ function toDocument({
     minSeeds,
     properties,
     faults,
-    ...goalsField(goals),
+    goals,
     from: ref.from,
     file: ref.file,
   };

@@ -314,7 +314,7 @@ describe('a file that is not the page of a run', () => {
     expect(refusal('foreign.html', '<!doctype html><title>x</title></html>')).toBe(
       'BAD_REPRO: /foreign.html is a page, but none of Stormglass.',
     );
-    expect(refusal('newer.html', page.replace('"schema":1,', '"schema":99,'))).toMatch(
+    expect(refusal('newer.html', page.replace('"schema":2,', '"schema":99,'))).toMatch(
       /^BAD_REPRO: \/newer\.html carries a repro that is of schema 99, written by a newer stormglass/,
     );
     expect(refusal('binary.html', new Uint8Array([0, 1, 2]))).toBe(

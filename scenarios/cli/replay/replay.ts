@@ -5,7 +5,6 @@ import { goOnCommand, replayCommand, seedCommand } from '../../../reports/words/
 import { columns, wrap } from '../../../reports/words/figures.ts';
 import { changeOfStormglass, formatReplay, replayAnswer } from '../../../reports/terminal/replay-answer.ts';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
-import { timelineField, timelineOf, warningsOf } from '../../../reports/result/released-names.ts';
 import { formatProtocolFailure, screenLines } from '../../../reports/terminal/protocol-failure.ts';
 import { formatWarning } from '../../../reports/terminal/warnings.ts';
 import { formatViolation } from '../../../reports/terminal/why.ts';
@@ -219,10 +218,10 @@ function printSeed(
 
 function printWarnings(replayed: Replayed, ref: ScenarioRef, outlet: Outlet): void {
   const { result, suspected = [] } = replayed;
-  for (const [i, warning] of (warningsOf(result) ?? []).entries()) {
+  for (const [i, warning] of (result.warnings ?? []).entries()) {
     const ledTo = suspected[i];
     const lastEvents = ledTo?.lastEvents ?? [];
-    const timeline = ledTo ? timelineOf(ledTo) : undefined;
+    const timeline = ledTo ? ledTo.timeline : undefined;
     const { finding } = warning;
     const run = {
       ...hostsOf(replayed),
@@ -231,7 +230,7 @@ function printWarnings(replayed: Replayed, ref: ScenarioRef, outlet: Outlet): vo
       file: fileOf(ref),
       repro: null,
     };
-    const told = { ...run, finding, ...timelineField(timeline), lastEvents, inForce: [] };
+    const told = { ...run, finding, timeline, lastEvents, inForce: [] };
     outlet.say([...formatWarning(warning, told, outlet.style), '']);
   }
 }

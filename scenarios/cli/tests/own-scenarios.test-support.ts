@@ -81,7 +81,7 @@ const files: { readonly [name: string]: string } = {
   'bad/throws.mjs': "throw new Error('not today');",
   'bad/empty.mjs': 'export const nothing = 1;',
   'bad/cut.json': '{"schema": 1, "ver',
-  'bad/newer.json': '{"schema": 2}',
+  'bad/newer.json': '{"schema": 99}',
   'bad/empty.json': '',
   'bad/file': '',
 };

@@ -2,7 +2,7 @@
  * Properties that are functions of the clients' module: each runs at the end of a run, and rejects if
  * something is wrong.
  */
-import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../../core/released-names.ts';
+import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../../core/final-check.ts';
 import { checkedCount } from '../../../properties/checked-count.ts';
 import { evidence } from '../../../properties/finding.ts';
 import type { Property } from '../../../properties/property.ts';

@@ -3,7 +3,6 @@ import { shown } from '../../../core/text/bad-option.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 import { processAlive } from '../../../properties/process-alive.ts';
 import type { Property } from '../../../properties/property.ts';
-import { goalsField, goalsOf } from '../../../reports/result/released-names.ts';
 import { count } from '../../../sim/faults/nemesis/number-rules.ts';
 import type { NamesOf } from '../../../sim/faults/nemesis/option-names.ts';
 import type { DelaySpec } from '../../../sim/plan.ts';
@@ -50,7 +49,6 @@ const fields: NamesOf<Omit<ScenarioSpec, 'extraFaults'>> = {
   rhoPpm: true,
   properties: true,
   coverageGoals: true,
-  reach: true, // released name
   progressBoundMs: true,
   vary: true,
 };
@@ -282,10 +280,7 @@ export function scenario(spec: ScenarioSpec): Scenario {
   }
   const nemeses = spec.faults ?? [];
   const faults = flattenFaults(name, nemeses, heal.quorum > 0);
-  // Released programs read and replace the goals in the `spec` of a scenario, so it holds them by their
-  // older name.
-  const { coverageGoals = goalsOf(spec), ...rest } = spec;
-  const goals = (coverageGoals ?? []).map((item) =>
+  const goals = (spec.coverageGoals ?? []).map((item) =>
     typeof item === 'string' ? goalNamed(name, item) : ownGoal(name, item),
   );
 
@@ -315,8 +310,8 @@ export function scenario(spec: ScenarioSpec): Scenario {
     system,
     properties,
     faults,
-    spec: 'coverageGoals' in spec ? { ...rest, ...goalsField(coverageGoals ?? []) } : spec,
-    ...goalsField(goals),
+    spec,
+    goals,
     progressBoundUs: progressBoundMs * 1_000,
     rhoPpm,
     plan(seed) {

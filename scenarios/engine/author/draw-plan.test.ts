@@ -18,32 +18,6 @@ const base: ScenarioSpec = {
   properties: [],
 };
 
-describe('the plain names of options', () => {
-  const goalsOf = (spec: ScenarioSpec) => scenario(spec).reach.map(({ name }) => name);
-
-  test('coverageGoals and the released reach can each replace the other in a spec', () => {
-    const { spec } = scenario({ ...base, coverageGoals: ['leader-elected'] });
-    expect(goalsOf(spec!)).toEqual(['leader-elected']);
-    expect(goalsOf({ ...spec!, reach: ['re-elected'] })).toEqual(['re-elected']);
-    expect(goalsOf({ ...spec!, coverageGoals: ['healed'] })).toEqual(['healed']);
-  });
-
-  test('a workload gets the length of the fault phase by both names', () => {
-    const lengths: number[] = [];
-    scenario({
-      ...base,
-      clients: 1,
-      workload: {
-        draw(context) {
-          lengths.push(context.faultPhaseUs, context.weatherUs);
-          return base.workload!.draw(context);
-        },
-      },
-    }).plan(1);
-    expect(lengths).toEqual([5_000_000, 5_000_000]);
-  });
-});
-
 describe('a plan', () => {
   test('depends only on the seed, and is JSON', () => {
     const { plan } = scenario(base);
@@ -112,7 +86,7 @@ describe('an invalid scenario is refused, with the correction', () => {
     [{ nodes: 0 }, /nodes takes a whole number from 1 to 51/],
     [{ nodes: [5, 3] as const }, /got \[5, 3\]/],
     [{ durationMs: -1 }, /durationMs takes a whole number of milliseconds/],
-    [{ reach: ['leader-electd'] }, /there is no coverage goal "leader-electd"/],
+    [{ coverageGoals: ['leader-electd'] }, /there is no coverage goal "leader-electd"/],
     [{ properties: [lostUpdates()] }, /lost-updates checks the requests of programs/],
     [
       { process: () => ({ receive() {}, wake() {} }) },
@@ -135,7 +109,7 @@ describe('an invalid scenario is refused, with the correction', () => {
     [{ nodes: undefined }, 'nodes takes a whole number from 1 to 51', 'Write nodes: 3.'],
     [{ properties: [raftSafety] }, 'properties[0] is not a property; got an array.', /\.\.\.raftSafety/],
     [
-      { reach: ['leader-electd'] },
+      { coverageGoals: ['leader-electd'] },
       'no coverage goal "leader-electd"',
       /^Write 'leader-elected'.*See all with: npx stormglass list --all/,
     ],

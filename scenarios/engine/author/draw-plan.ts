@@ -23,7 +23,6 @@ import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import { selectorOf } from '../../../sim/faults/targets.ts';
 import type { DelaySpec, Episode, NetworkPlan } from '../../../sim/plan.ts';
 import { streamOf, type Stream } from '../../../sim/random/random.ts';
-import { faultPhaseField } from '../../../sim/released-names.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { drawClocks, drawNetwork, driftBound } from './conditions.ts';
 import { damagePlanOf } from './disk-plan.ts';
@@ -115,7 +114,7 @@ export function drawPlan(source: PlanSource, seed: number, streams = 'plan'): Sc
       },
       clocks: drawClocks(servers + clients, drift, conditions, stream('clocks')),
       episodes,
-      phases: { ...faultPhaseField(faultPhaseUs), quorumUs, allUs, quorum },
+      phases: { faultPhaseUs, quorumUs, allUs, quorum },
       ...(damageable.length > 0 && { atlas: damageable }),
     },
     configuration,
@@ -138,7 +137,6 @@ function drawLoads(
       ...cluster,
       client,
       faultPhaseUs,
-      ...faultPhaseField(faultPhaseUs),
       totalUs,
       random,
       common: stream('load'),
@@ -251,7 +249,7 @@ function drawEpisodes(
     const context = {
       servers,
       clients,
-      ...faultPhaseField(faultPhaseUs),
+      faultPhaseUs,
       random,
       atlas: damageable,
       services: system.services,

@@ -3,7 +3,6 @@ import type { Group } from '../../../core/groups/host.ts';
 import { isBlank, shown } from '../../../core/text/bad-option.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { goalsField } from '../../../reports/result/released-names.ts';
 import { defined } from '../../../sim/defined.ts';
 import type { Fault } from '../../../sim/faults/faults.ts';
 import { builtInFaults } from '../../../sim/faults/nemesis/built-in.ts';
@@ -12,7 +11,6 @@ import type { NamesOf } from '../../../sim/faults/nemesis/option-names.ts';
 import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import type { ClockPlan, Decision, DelaySpec, Episode, NetworkPlan, Target } from '../../../sim/plan.ts';
 import { streamOf } from '../../../sim/random/random.ts';
-import { faultPhaseField } from '../../../sim/released-names.ts';
 import { MATCHED, REQUEST } from '../../../sim/faults/targets.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { isAtEnd } from './at-end.ts';
@@ -256,7 +254,7 @@ class Exactly {
     if (atEnd.length > 0 && allUs > 0) this.#clients = Math.max(1, this.#clients);
     const hosts = servers + this.#clients;
     const all = [...Array(hosts).keys()];
-    const phases = { ...faultPhaseField(faultPhaseUs), quorumUs, allUs, quorum: firstHealed ?? all };
+    const phases = { faultPhaseUs, quorumUs, allUs, quorum: firstHealed ?? all };
     const damaged = faults.filter(({ known }) => known.damages === true);
     const atlas = [...new Set(damaged.flatMap(({ episode: { target } }) => hostsIn(target) ?? all))]
       .filter((host) => host < servers)
@@ -324,7 +322,7 @@ class Exactly {
     return {
       ...this.#scenario,
       minSeeds: neverChecked,
-      ...goalsField([]),
+      goals: [],
       faults: [...used],
       mixed: undefined,
       written: this.#namesOfEntries(decisions),

@@ -12,7 +12,6 @@ import type { DrawContext, Fault, Nemesis } from '../../../sim/faults/faults.ts'
 import type { Episode, WorldPlan } from '../../../sim/plan.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';
 import { streamOf } from '../../../sim/random/random.ts';
-import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { aimedObservations, needsRequest } from '../../../sim/faults/targets.ts';
 import { FaultLimits, hostsHitAtOnce, observationsAwaited, turnsOf, type Draft } from './fault-limits.ts';
 import { drawFrom, isMix } from './faults.ts';
@@ -141,7 +140,7 @@ class FaultModel {
         servers,
         clients,
         atlas,
-        ...faultPhaseField(faultPhaseUs),
+        faultPhaseUs,
         services: system.services,
       };
       const { item } = source;
@@ -215,7 +214,7 @@ function distanceUs(earlier: Episode | null, later: Episode): number {
 /** The end of the fault phase may cut any fault short. */
 function keepsLength(limits: FaultLimits, from: Episode, to: Episode, { phases }: WorldPlan): boolean {
   const { least, most } = limits.durationsUs(from);
-  const leftUs = faultPhaseUsOf(phases) - startOf(to);
+  const leftUs = phases.faultPhaseUs - startOf(to);
   return (
     to.durationUs >= Math.min(least, from.durationUs, leftUs) &&
     Math.min(to.durationUs, leftUs) <= Math.max(most, from.durationUs)
@@ -235,7 +234,7 @@ function leastLastedUs(limits: FaultLimits, episode: Episode, world: WorldPlan):
 }
 
 function lastedUs(episode: Episode, { phases }: WorldPlan): number {
-  return Math.min(episode.durationUs, faultPhaseUsOf(phases) - startOf(episode));
+  return Math.min(episode.durationUs, phases.faultPhaseUs - startOf(episode));
 }
 
 /** Without an episode, the later ones of its class come a turn sooner. */

@@ -2,7 +2,7 @@
 import type { CardObservation } from '../../../core/observe-card.ts';
 import type { MessageObservation } from '../../../core/observe-messages.ts';
 import type { ClientObservation, ProgramObservation, WorldObservation } from '../../../core/observe.ts';
-import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../../core/released-names.ts';
+import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../../core/final-check.ts';
 
 type Observed =
   | ProgramObservation

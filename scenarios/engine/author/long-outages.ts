@@ -9,7 +9,6 @@ import type { ReplicaTimings } from '../../../properties/property.ts';
 import { oneOf } from '../../../sim/random/distributions.ts';
 import { isolated, restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import type { Episode, WorldPlan } from '../../../sim/plan.ts';
-import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { faultsOf } from './plan-parts.ts';
 import type { ScenarioPlan } from './scenario.ts';
 
@@ -66,14 +65,14 @@ function withTotalOutage(plan: ScenarioPlan, durationUs: number, random: Random)
   const outage = Array.from({ length: servers - spared }, (_, i) => ({
     id: episodes.length + 1 + i,
     fault: isolated.id,
-    when: { atUs: faultPhaseUsOf(phases) },
+    when: { atUs: phases.faultPhaseUs },
     durationUs,
     target: { hosts: [(first + i) % servers] },
     args: {},
   }));
   return withPhases(
     plan,
-    { ...phases, ...faultPhaseField(faultPhaseUsOf(phases) + durationUs) },
+    { ...phases, faultPhaseUs: phases.faultPhaseUs + durationUs },
     outage,
     LIGHT_LOAD_WAIT_US,
   );
@@ -90,11 +89,11 @@ function withPhases(
   const before = world.phases;
   const cutOff = world.episodes
     .filter(({ fault }) => fault === restCutOff.id)
-    .map((one) => ({ ...one, when: { atUs: faultPhaseUsOf(phases) - 1 }, durationUs: phases.quorumUs + 1 }));
+    .map((one) => ({ ...one, when: { atUs: phases.faultPhaseUs - 1 }, durationUs: phases.quorumUs + 1 }));
   // The operations that were drawn for the usual healing must last through the long one.
-  const restUs = faultPhaseUsOf(phases) + phases.quorumUs + phases.allUs - faultPhaseUsOf(before);
+  const restUs = phases.faultPhaseUs + phases.quorumUs + phases.allUs - before.faultPhaseUs;
   const factor = Math.ceil(restUs / (before.quorumUs + before.allUs));
-  const slowsDown = { fromUs: faultPhaseUsOf(before), waitUs, factor };
+  const slowsDown = { fromUs: before.faultPhaseUs, waitUs, factor };
   return {
     ...plan,
     world: { ...world, phases, episodes: [...faultsOf(plan), ...cutOff, ...added] },

@@ -59,10 +59,10 @@ export interface ClientProcess extends Process {
    * @param ended receives the thrown error, or null, and what to do about it. With `obstacle`, such as `db
    *   refused the connection`, the function could not run: it is tried again
    */
-  judge?(name: string, ended: FinalCheckEnded): void; // released name
+  finalCheck?(name: string, ended: FinalCheckEnded): void;
 }
 
-type FinalCheckEnded = (error: unknown, advice?: readonly string[], obstacle?: string) => void;
+export type FinalCheckEnded = (error: unknown, advice?: readonly string[], obstacle?: string) => void;
 
 /** The options of a system that a varied scenario may draw, because it has not fixed them. @internal */
 export interface Knobs<C> {
@@ -234,9 +234,7 @@ export interface WorkloadContext {
   /** The groups of this run, if the system has several. */
   readonly groups?: readonly Group[];
   /** The length of the fault phase, with which the run begins. */
-  readonly faultPhaseUs?: number;
-  /** @deprecated Use `faultPhaseUs`. */
-  readonly weatherUs: number;
+  readonly faultPhaseUs: number;
   /** The time to fill with operations. It includes the phases after the faults. */
   readonly totalUs: number;
   /** Random numbers for this client. */
@@ -309,8 +307,6 @@ export interface ScenarioSpec {
   readonly properties: readonly Property[];
   /** Situations that at least one seed must reach: names from `stormglass list --all`, or your own. */
   readonly coverageGoals?: readonly (string | CoverageGoal)[];
-  /** @deprecated Use `coverageGoals`, which wins if both are set. */
-  readonly reach?: readonly (string | CoverageGoal)[];
   /** How long the property `progress` lets an operation take after the faults. Default: 10,000. */
   readonly progressBoundMs?: number;
   /**
@@ -365,7 +361,7 @@ export interface Scenario {
     readonly faults: ReadonlyMap<number, string>;
     readonly messages: ReadonlyMap<string, string>;
   };
-  readonly reach: readonly CoverageGoal[]; // released name
+  readonly goals: readonly CoverageGoal[];
   readonly progressBoundUs: number;
   /** Bound of the clocks' drift. A plan that exceeds it switches off properties that assume `drift<=rho`. */
   readonly rhoPpm: number;

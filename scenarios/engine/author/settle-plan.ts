@@ -1,7 +1,6 @@
 /** Gives the properties of a scenario time to wait until the system has settled. */
 import type { Property } from '../../../properties/property.ts';
 import { streamOf } from '../../../sim/random/random.ts';
-import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { withWorld } from './plan-parts.ts';
 import type { ScenarioPlan } from './scenario.ts';
 
@@ -36,7 +35,7 @@ export function withPauses(plan: ScenarioPlan): ScenarioPlan {
   const random = streamOf(seed, 'plan/pauses');
   const length = random.below(2) === 0 ? 0 : random.between(...PAUSES);
   const pausesUs = Array.from({ length }, () =>
-    random.between(Math.ceil(faultPhaseUsOf(phases) / 10), faultPhaseUsOf(phases)),
+    random.between(Math.ceil(phases.faultPhaseUs / 10), phases.faultPhaseUs),
   );
   return withWorld(plan, { phases: { ...phases, pausesUs: pausesUs.sort((a, b) => a - b) } });
 }
@@ -58,6 +57,6 @@ export function withAfterwardsOf(drawn: ScenarioPlan, plan: ScenarioPlan): Scena
 /** When the usual load ends, in a plan that settles. Null: it does not settle, or was cut before that. */
 export function settlesFromUs({ world: { phases } }: ScenarioPlan): number | null {
   const { quorumUs, allUs, settlesAfterUs } = phases;
-  const faultPhaseUs = faultPhaseUsOf(phases);
+  const { faultPhaseUs } = phases;
   return settlesAfterUs === undefined || allUs === 0 ? null : faultPhaseUs + quorumUs + settlesAfterUs;
 }

@@ -8,7 +8,7 @@ import { acrossGroups, mix } from './workload.ts';
 function drawn(totalUs: number, thinkUs: number): readonly { readonly waitUs: number }[] {
   const random = streamOf(1, 'plan/clients/0');
   const common = streamOf(1, 'plan/load');
-  const context = { client: 0, clients: 1, servers: 3, weatherUs: totalUs, totalUs, random, common };
+  const context = { client: 0, clients: 1, servers: 3, faultPhaseUs: totalUs, totalUs, random, common };
   return mix({ put: 1, get: 1 }, { mode: 'closed', thinkUs }).draw(context).operations;
 }
 
@@ -34,7 +34,15 @@ describe('a workload across groups', () => {
   function spread(workload: Workload, among = groups): readonly PlannedOperation[] {
     const random = streamOf(1, 'plan/clients/0');
     const common = streamOf(1, 'plan/load');
-    const context = { client: 0, clients: 1, servers: 5, weatherUs: 1, totalUs: 20_000_000, random, common };
+    const context = {
+      client: 0,
+      clients: 1,
+      servers: 5,
+      faultPhaseUs: 1,
+      totalUs: 20_000_000,
+      random,
+      common,
+    };
     return acrossGroups(workload).draw({ ...context, groups: among }).operations;
   }
 

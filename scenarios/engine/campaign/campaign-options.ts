@@ -1,5 +1,4 @@
 /** The options of `runCampaign`, and the callbacks by which its caller hears of progress. */
-import type { TimelineKey } from '../../../reports/result/released-names.ts';
 import type { Selection } from '../../../reports/result/selection.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import type { ExplainedViolation, ScenarioTally, ViolationKind } from '../../../reports/result/tally.ts';
@@ -43,7 +42,7 @@ export interface CampaignOptions {
   readonly willShrink?: boolean;
 }
 
-export type FoundViolation = Pick<ExplainedViolation, 'scenario' | 'finding' | 'servers' | TimelineKey> &
+export type FoundViolation = Pick<ExplainedViolation, 'scenario' | 'finding' | 'servers' | 'timeline'> &
   Partial<Pick<ExplainedViolation, 'seed'>>;
 
 export interface CampaignWatch {

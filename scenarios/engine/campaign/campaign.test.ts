@@ -76,7 +76,7 @@ function pretend(
 
 function ledTo(seed: number): Reply {
   const step = { seq: 1, at: 0, host: 0, kind: 'start', hash: '', text: `seed ${seed}` };
-  return { type: 'seed-told', ledTo: { lastEvents: [step], story: [] } };
+  return { type: 'seed-told', ledTo: { lastEvents: [step], timeline: [] } };
 }
 
 const plan = { world: { servers: 3 }, configuration: null, clients: [] };

@@ -4,7 +4,6 @@
  */
 import { kindOfWarning, requestsIn, type WarningLines } from '../../../properties/finding.ts';
 import { placesOf } from '../../../reports/result/places.ts';
-import { setWarnings, warningsOf } from '../../../reports/result/released-names.ts';
 import type { WarningKind } from '../../../reports/result/warnings.ts';
 import { addLedTo, type ScenarioTally, type ViolationKind } from '../../../reports/result/tally.ts';
 import { defined } from '../../../sim/defined.ts';
@@ -124,7 +123,7 @@ export class FollowUps {
 
 /** The warnings of this seed that no lower one has, and whose lines only stack traces can tell. */
 function unplacedWarnings(tally: ScenarioTally, seed: number): readonly WarningKind[] {
-  const warnings = warningsOf(tally) ?? [];
+  const warnings = tally.warnings ?? [];
   return warnings.filter(
     (one) =>
       one.seed === seed &&
@@ -141,11 +140,8 @@ function addPlaces(
   places: readonly WarningLines[],
 ): void {
   const kinds = warnings.map(kindOfWarning);
-  setWarnings(
-    tally,
-    warningsOf(tally)?.map((warning) => ({
-      ...warning,
-      finding: { ...warning.finding, ...places[kinds.indexOf(kindOfWarning(warning))] },
-    })),
-  );
+  tally.warnings = tally.warnings?.map((warning) => ({
+    ...warning,
+    finding: { ...warning.finding, ...places[kinds.indexOf(kindOfWarning(warning))] },
+  }));
 }

@@ -2,7 +2,6 @@
 import type { Finding } from '../../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
 import { emptyMeasures } from '../../../reports/result/counts/measures.ts';
-import { checkMsField, goalHitsField } from '../../../reports/result/released-names.ts';
 import { noCounts } from '../../../reports/result/tally.ts';
 import { exact } from '../../../reports/words/figures.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
@@ -49,13 +48,13 @@ export function resultUpTo(finding: Finding, ref: ScenarioRef, seed: number, ela
     events: finding.seq,
     virtualUs: finding.at,
     elapsedMs,
-    ...checkMsField(0),
+    checkMs: 0,
     findings: [finding],
     undecided: [],
     switchedOff: [],
     faults: {},
     touched: {},
-    ...goalHitsField({}),
+    goalHits: {},
     counts: { ...noCounts, finalTerm: 0, snapshotsInstalled: 0, bytesWritten: 0 },
     measures: emptyMeasures(),
     resolutions: [],

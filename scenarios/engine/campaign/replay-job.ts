@@ -4,7 +4,6 @@ import { HistoryRecorder } from '../../../properties/history/history.ts';
 import { isLinearizability } from '../../../properties/history/linearizability/linearizable.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { isBuiltIn } from '../../../properties/history/linearizability/models-by-name.ts';
-import { warningsField, warningsOf } from '../../../reports/result/released-names.ts';
 import { defined } from '../../../sim/defined.ts';
 import { withWholeMessages } from '../../../sim/digest.ts';
 import { planLengthUs } from '../../../sim/plan.ts';
@@ -105,7 +104,7 @@ export function replayJob(
     undecided: own.undecided.filter(
       ({ property }) => undecided?.some((open) => open.property === property) ?? true,
     ),
-    ...(warnings.length > 0 && warningsField([...(warningsOf(own) ?? []), ...warnings])),
+    ...(warnings.length > 0 && { warnings: [...(own.warnings ?? []), ...warnings] }),
   };
   const [finding] = ran.findings;
   // The run for the timeline is not traced.
@@ -135,7 +134,7 @@ export function replayJob(
     seedEpoch,
     difference: null,
     // The warnings of a seed's trials come from other runs.
-    suspected: warningsOf(result)
+    suspected: result.warnings
       ?.slice(0, result.runs === undefined ? warningsToldMax : 0)
       .map((one) => explainSeed(scenario, seed, one.finding, { ...options, findIsolation: false })),
     described: describeScenario(scenario),

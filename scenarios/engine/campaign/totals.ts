@@ -3,7 +3,6 @@ import assert from 'node:assert';
 import { kindOfViolation, type Finding } from '../../../properties/finding.ts';
 import { isSameLimit } from '../../../reports/result/card/cells.ts';
 import { thrownAt } from '../../../reports/result/places.ts';
-import { goalSentencesField, goalsField } from '../../../reports/result/released-names.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import {
   addSeed,
@@ -146,8 +145,8 @@ export function emptyCampaign(options: CampaignOptions): CampaignTally {
           file: scenario.ref.from === 'file' ? shownPath(scenario.ref.file) : null,
           line: scenario.ref.from === 'file' ? definitionLine(scenario.ref) : null,
           digest: digestOf(scenario.ref),
-          ...goalsField(scenario.goals.map((goal) => goal.name)),
-          ...goalSentencesField(scenario.goals.map(({ name, sentence }) => ({ name, sentence }))),
+          goals: scenario.goals.map((goal) => goal.name),
+          goalSentences: scenario.goals.map(({ name, sentence }) => ({ name, sentence })),
         },
         seed(0),
         count,

@@ -1,5 +1,4 @@
 /** The jobs that a worker does for any scenario. Each loads only the code that it needs. */
-import { warningsOf } from '../../../reports/result/released-names.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import { planOf } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
@@ -38,7 +37,7 @@ export async function testbedJob(
         };
         const result = runSeed(scenario, request.seed, options);
         const { secondRun, undecided } = result;
-        const warnings = (warningsOf(result) ?? []).filter(({ finding }) => finding.rule === NEAR_MISS);
+        const warnings = (result.warnings ?? []).filter(({ finding }) => finding.rule === NEAR_MISS);
         return { type: 'second-run', nearMisses: { secondRun, warnings, undecided } };
       };
     case 'run':
@@ -144,7 +143,7 @@ export function runJob(
     // Only a replay compares checkpoints, and only for violations.
     result: violated ? result : { ...result, checkpoints: [] },
     // A client may have changed its arguments.
-    plan: violated || warningsOf(result) !== undefined ? scenario.plan(seed) : null,
+    plan: violated || result.warnings !== undefined ? scenario.plan(seed) : null,
     seedEpoch,
     difference: verified?.same === false ? verified.message : null,
   };

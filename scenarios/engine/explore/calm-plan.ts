@@ -2,7 +2,6 @@
 import { defined } from '../../../sim/defined.ts';
 import type { Deviation } from '../../../sim/explore/schedule.ts';
 import type { DelaySpec } from '../../../sim/plan.ts';
-import { faultPhaseField } from '../../../sim/released-names.ts';
 import { withWorld } from '../author/plan-parts.ts';
 import type { ClientPlan, Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { asWritten } from '../author/vary.ts';
@@ -36,7 +35,7 @@ export function calmPlan(scenario: Scenario, { servers, operations, events, seed
       },
       clocks: world.clocks.map((clock) => ({ ...clock, driftPpm: 0 })),
       episodes: [],
-      phases: { ...faultPhaseField(LENGTH_US), quorumUs: 0, allUs: 0, quorum: [] },
+      phases: { faultPhaseUs: LENGTH_US, quorumUs: 0, allUs: 0, quorum: [] },
       schedule: { deviations: [], events },
     },
   };

@@ -5,7 +5,6 @@ import { plainCodec } from '../../../sim/digest.ts';
 import { holdsMessage, type Deviation } from '../../../sim/explore/schedule.ts';
 import { Survey } from '../../../sim/explore/survey.ts';
 import { Witness, type ToldDeviation } from '../../../sim/explore/witness.ts';
-import { faultPhaseField } from '../../../sim/released-names.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { runSeed } from '../run/run-seed.ts';
@@ -94,7 +93,7 @@ export class Explorer {
   /** Runs a schedule again for its timeline. */
   explain({ deviations, untilUs }: FoundSchedule): Violating {
     const { world, ...rest } = withDeviations(this.plan, deviations);
-    const plan = { ...rest, world: { ...world, phases: { ...world.phases, ...faultPhaseField(untilUs) } } };
+    const plan = { ...rest, world: { ...world, phases: { ...world.phases, faultPhaseUs: untilUs } } };
     const witness = new Witness(this.codec);
     runSeed(this.scenario, world.seed, { plan, scout: witness, withTimeline: false });
     return { deviations: witness.told, plan, result: runSeed(this.scenario, world.seed, { plan }) };

@@ -2,7 +2,6 @@
 import { mergeCauses } from '../../../reports/result/card/causes.ts';
 import { dropRepeatedWarnings } from '../../../reports/result/findings.ts';
 import { placesOf } from '../../../reports/result/places.ts';
-import { setWarnings, warningsOf } from '../../../reports/result/released-names.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
 import { defined } from '../../../sim/defined.ts';
 import { shownPath } from '../input/shown-path.ts';
@@ -18,17 +17,14 @@ export function locate(campaign: CampaignTally, scenarios: readonly ScenarioDesc
     dropRepeatedWarnings(tally);
     const { folders } = defined(scenarios[i], 'each tally has its scenario');
     const sources = new SourceFiles(folders);
-    if (tally.kinds.length + (warningsOf(tally)?.length ?? 0) > 0)
+    if (tally.kinds.length + (tally.warnings?.length ?? 0) > 0)
       tally.folders = folders?.map((folder) => shownPath(folder) || '.');
     if (envFiles.length > 0) tally.envFiles = envFiles;
     for (const kind of tally.kinds) kind.identity = identityOf(kind.told, sources);
     mergeCauses(tally);
-    setWarnings(
-      tally,
-      warningsOf(tally)?.map((one) => ({
-        ...one,
-        places: placesOf(one).flatMap((place) => sources.find(place) ?? []),
-      })),
-    );
+    tally.warnings = tally.warnings?.map((one) => ({
+      ...one,
+      places: placesOf(one).flatMap((place) => sources.find(place) ?? []),
+    }));
   }
 }

@@ -72,7 +72,7 @@ export function longRun(durationMs: number): RunPageInput {
   return {
     record,
     finding,
-    timeline: result.story ?? [],
+    timeline: result.timeline ?? [],
     about: aboutOf(record, result.hash),
     rule: long.properties[0]!.sentence,
     linearizability: null,

@@ -35,7 +35,7 @@ export function plantedPage(property: string, bugId: string, name: string, known
     const page = runPageOf({
       record,
       finding,
-      timeline: result.story ?? [],
+      timeline: result.timeline ?? [],
       about: aboutOf(record, result.hash),
       rule: alone[0]?.sentence ?? null,
       linearizability: null,

@@ -6,7 +6,6 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { conflictLine } from '../../../core/text/merge-conflict.ts';
-import { goalsOf } from '../../../reports/result/released-names.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { asksForSpeed } from '../author/vary.ts';
@@ -30,7 +29,7 @@ export interface LoadedScenario {
 /** Describes a scenario without running it. */
 export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 'ref'> {
   const { name, summary, minSeeds, properties, faults, progressBoundUs } = scenario;
-  const goals = goalsOf(scenario);
+  const { goals } = scenario;
   const { mixed, extraFaults = [] } = scenario;
   const added = extraFaults.filter((fault) => !faults.includes(fault)).map(({ id }) => id);
   const optional = [...(mixed?.optional ?? []), ...added];

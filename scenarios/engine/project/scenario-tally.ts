@@ -1,5 +1,4 @@
 /** Tests and replays run seeds without a campaign. They add them up all the same, to get the same verdict. */
-import { goalSentencesField, goalsField } from '../../../reports/result/released-names.ts';
 import { emptyTally, type ScenarioAbout, type ScenarioTally } from '../../../reports/result/tally.ts';
 import type { ScenarioDescription } from './scenario-ref.ts';
 
@@ -14,8 +13,8 @@ export function emptyTallyOf(
     ...place,
     progressBoundUs: null,
     digest: null,
-    ...goalsField(description.goals.map(({ name }) => name)),
-    ...goalSentencesField(description.goals),
+    goals: description.goals.map(({ name }) => name),
+    goalSentences: description.goals,
   };
   return emptyTally(about, first, seeds);
 }

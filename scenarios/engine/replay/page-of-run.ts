@@ -6,7 +6,6 @@ import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { runPageOf } from '../../../reports/page/data/run-page-of.ts';
 import type { PlacedHistory, RunAbout, RunPage } from '../../../reports/page/run-page.ts';
 import { placesOf } from '../../../reports/result/places.ts';
-import { timelineOf } from '../../../reports/result/released-names.ts';
 import type { Timeline } from '../../../reports/timeline/step.ts';
 import { buildTimeline } from '../../../reports/timeline/timeline.ts';
 import { traitsOf } from '../author/traits.ts';
@@ -117,7 +116,7 @@ function timelineOfFinding(
   finding: Finding,
   tell: typeof buildTimeline,
 ): Timeline {
-  const known = finding === result.findings[0] ? timelineOf(result) : undefined;
+  const known = finding === result.findings[0] ? result.timeline : undefined;
   return known ?? tell(record, finding);
 }
 

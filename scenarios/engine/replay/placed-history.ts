@@ -36,7 +36,6 @@ import type { Handlers } from '../../../properties/property.ts';
 import type { PlacedHistory, PlacedOperation } from '../../../reports/page/run-page.ts';
 import { describeInFull } from '../../../properties/history/linearizability/explain/explain.ts';
 import { either } from '../../../properties/history/linearizability/explain/for-people.ts';
-import { goalsField } from '../../../reports/result/released-names.ts';
 import { STATES_MAX } from '../run/checkers.ts';
 import type { RunOptions } from '../run/run-contract.ts';
 import { runSeed } from '../run/run-seed.ts';
@@ -128,7 +127,7 @@ function hear(
     return bothInto(recordInto(whole, false), recordInto(before, false), lastSeq);
   };
   const listener = plan.groups === undefined ? listen() : routed(plan.groups, listen);
-  runSeed({ ...scenario, properties: [], ...goalsField([]) }, seed, { ...options, plan, listener });
+  runSeed({ ...scenario, properties: [], goals: [] }, seed, { ...options, plan, listener });
   return heard;
 }
 

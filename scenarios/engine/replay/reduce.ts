@@ -15,7 +15,6 @@
  */
 import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import type { ClockPlan, DelaySpec, Episode, PhasePlan } from '../../../sim/plan.ts';
-import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { isMinority } from '../author/draw-plan.ts';
 import { constant } from '../author/exactly.ts';
 import { faultModelOf } from '../author/fault-model.ts';
@@ -61,7 +60,7 @@ export function sizeOf(plan: ScenarioPlan): {
     clients,
     episodes: faultsOf(plan).length,
     operations: plan.clients.reduce((sum, client) => sum + client.operations.length, 0),
-    virtualUs: faultPhaseUsOf(phases) + phases.quorumUs + phases.allUs,
+    virtualUs: phases.faultPhaseUs + phases.quorumUs + phases.allUs,
   };
 }
 
@@ -215,18 +214,18 @@ export function withPhases(plan: ScenarioPlan, change: Partial<PhasePlan>): Scen
   const episodes = plan.world.episodes.flatMap((episode): readonly Episode[] => {
     if (episode.fault === restCutOff.id) {
       if (phases.quorumUs === 0) return [];
-      return [{ ...episode, when: { atUs: faultPhaseUsOf(phases) - 1 }, durationUs: phases.quorumUs + 1 }];
+      return [{ ...episode, when: { atUs: phases.faultPhaseUs - 1 }, durationUs: phases.quorumUs + 1 }];
     }
-    return startOf(episode) < faultPhaseUsOf(phases) ? [episode] : [];
+    return startOf(episode) < phases.faultPhaseUs ? [episode] : [];
   });
   return withWorld(plan, { phases, episodes });
 }
 
 function* shorter(plan: ScenarioPlan): Generator<ScenarioPlan> {
   const { phases, episodes } = plan.world;
-  const wholeUs = faultPhaseUsOf(phases);
+  const wholeUs = phases.faultPhaseUs;
   for (const faultPhaseUs of [Math.floor(wholeUs / 4), Math.floor(wholeUs / 2)]) {
-    if (faultPhaseUs >= shortestFaultPhaseUs) yield withPhases(plan, faultPhaseField(faultPhaseUs));
+    if (faultPhaseUs >= shortestFaultPhaseUs) yield withPhases(plan, { faultPhaseUs });
   }
   if (phases.allUs > 0) yield withPhases(plan, { allUs: 0 });
   if (phases.quorumUs > 0) yield withPhases(plan, { quorumUs: 0 });

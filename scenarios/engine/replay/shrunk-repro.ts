@@ -1,7 +1,6 @@
 /** The repro of a shrunk run, and what reports tell of it. */
 import { basename } from 'node:path';
 import { hostName, hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
-import { timelineField, timelineOf } from '../../../reports/result/released-names.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import type { ExplainedViolation } from '../../../reports/result/tally.ts';
 import type { Explained } from '../../../reports/timeline/explanation.ts';
@@ -84,7 +83,7 @@ export function violationOf(
   finding = defined(result.findings[0], 'the run has a violation'),
 ): Omit<ExplainedViolation, 'repro' | 'file'> {
   const { scenario, seed, findings, inForce, lastEvents, isolation, explanation, secondRun } = result;
-  const timeline = timelineOf(result);
+  const { timeline } = result;
   const reported = {
     scenario,
     seed,
@@ -94,7 +93,5 @@ export function violationOf(
     lastEvents,
     nearMiss: secondRun?.nearMiss,
   };
-  return finding === findings[0]
-    ? { ...reported, ...timelineField(timeline), isolation, explanation }
-    : reported;
+  return finding === findings[0] ? { ...reported, timeline, isolation, explanation } : reported;
 }

@@ -33,7 +33,7 @@ export function violating(property: string | null, bugId: string, name: string, 
   return {
     scenario,
     record,
-    facts: { plan, result, timeline: result.story!, steps: record.steps, progressBoundUs },
+    facts: { plan, result, timeline: result.timeline!, steps: record.steps, progressBoundUs },
   };
 }
 

@@ -29,7 +29,6 @@ import { calmFrom, faultsOf, strikeOf } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { faultOnHosts } from '../../../reports/words/fault-words.ts';
-import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { rerun, throwUnlessUnsupported, withoutFaults, type RunInputs } from './rerun.ts';
 
 /**
@@ -141,7 +140,7 @@ export function askWhatIf(
   const foundUs = ofHistory ? conflict.at : finding.at;
   // The functions at the end may run much later in another run.
   const { settlesAfterUs } = plan.world.phases;
-  const faultPhaseUs = faultPhaseUsOf(plan.world.phases);
+  const faultPhaseUs = plan.world.phases.faultPhaseUs;
   const hasSettled = settlesAfterUs !== undefined && finding.at > faultPhaseUs;
   const checkedLast = hasSettled || plan.atEnd?.includes(finding.property) === true;
   // So may a stage of the load.

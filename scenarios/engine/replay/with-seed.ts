@@ -1,6 +1,5 @@
 /** The same faults and operations with other random choices. */
 import type { Repro } from '../../../reports/result/repro.ts';
-import { faultPhaseField, faultPhaseUsOf, type WithFaultPhase } from '../../../sim/released-names.ts';
 
 /**
  * A shrunk run ends at its violation. With other random choices the first election alone may take this much
@@ -10,7 +9,7 @@ const moreUs = 1_000_000;
 
 interface World {
   readonly seed: number;
-  readonly phases: WithFaultPhase & { readonly quorumUs: number; readonly allUs: number };
+  readonly phases: { readonly faultPhaseUs: number; readonly quorumUs: number; readonly allUs: number };
 }
 
 export function worldWithSeed<W extends World>(world: W, seed: number): W {
@@ -19,7 +18,7 @@ export function worldWithSeed<W extends World>(world: W, seed: number): W {
   return {
     ...world,
     seed,
-    ...(isShrunk && { phases: { ...phases, ...faultPhaseField(faultPhaseUsOf(phases) + moreUs) } }),
+    ...(isShrunk && { phases: { ...phases, faultPhaseUs: phases.faultPhaseUs + moreUs } }),
   };
 }
 

@@ -6,7 +6,6 @@ import { max, range } from 'd3-array';
 import type { DrawContext, EpisodeDraft, Fault, FaultControl } from '../../../sim/faults/faults.ts';
 import type { Episode } from '../../../sim/plan.ts';
 import { streamOf } from '../../../sim/random/random.ts';
-import { faultPhaseField } from '../../../sim/released-names.ts';
 import type { AllowedRestarts } from '../../../sim/rounds/round.ts';
 import { selectorOf } from '../../../sim/faults/targets.ts';
 import { awayLimits, drawFrom } from '../author/faults.ts';
@@ -56,7 +55,7 @@ function crashesOf({ faults, system }: Scenario, spec: ScenarioSpec, { servers, 
   const context = {
     servers,
     clients,
-    ...faultPhaseField(spec.durationMs * 1_000),
+    faultPhaseUs: spec.durationMs * 1_000,
     atlas: [],
     services: system.services,
   };

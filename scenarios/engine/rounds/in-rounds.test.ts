@@ -110,7 +110,7 @@ describe('rounds restart servers', () => {
     };
     const process = { name: 'gossip', process: gossip(null), selectors };
     const deep = inRounds(usual({ nodes: 3, process, faults: [aimed] }));
-    expect([restartsOf(deep), deep.reach.map(({ name }) => name)]).toEqual([
+    expect([restartsOf(deep), deep.goals.map(({ name }) => name)]).toEqual([
       restarts,
       ['restarted-in-round'],
     ]);

@@ -2,12 +2,10 @@
 import { shown } from '../../../core/text/bad-option.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
 import type { Property } from '../../../properties/property.ts';
-import { withoutGoals } from '../../../reports/result/released-names.ts';
 import type { Nemesis } from '../../../sim/faults/faults.ts';
 import { count } from '../../../sim/faults/nemesis/number-rules.ts';
 import { planLengthUs } from '../../../sim/plan.ts';
 import { streamOf } from '../../../sim/random/random.ts';
-import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { argsOf, round, type AllowedRestarts } from '../../../sim/rounds/round.ts';
 import { drawRounds } from '../../../sim/rounds/themes.ts';
 import { checkNames } from '../author/check-names.ts';
@@ -71,7 +69,7 @@ export function inRounds(usual: Scenario, options: RoundsOptions = {}): Scenario
   const pace = (): Pace => (known ??= paceOfRounds(measuredPace(usual), timeoutMs));
   const restarts = allowedRestarts(usual, spec, { servers: fewest, clients: [usual.clients].flat()[0] ?? 0 });
   const mayRestart = restarts.mayCrash.length + restarts.mayLosePower.length > 0;
-  const { coverageGoals: _goals, ...kept } = withoutGoals(spec);
+  const { coverageGoals: _goals, ...kept } = spec;
   const short: ScenarioSpec = {
     ...kept,
     name,
@@ -108,7 +106,7 @@ function lengthMsOf(usual: Scenario): number {
 
 /** Also true of a plan whose healing was cut off by shrinking. */
 function endsEarly(plan: ScenarioPlan): boolean {
-  return (settlesFromUs(plan) ?? 0) <= faultPhaseUsOf(plan.world.phases) + HEALED_MS * 1_000;
+  return (settlesFromUs(plan) ?? 0) <= plan.world.phases.faultPhaseUs + HEALED_MS * 1_000;
 }
 
 /** Faults at the start of a run find bugs, too. So rounds wait for the servers only if those take long. */

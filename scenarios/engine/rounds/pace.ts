@@ -4,7 +4,6 @@
  */
 import { max, median } from 'd3-array';
 import type { Fault } from '../../../sim/faults/faults.ts';
-import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { typeOfMessage } from '../../../sim/rounds/message-type.ts';
 import type { SentMessage } from '../../../sim/world.ts';
 import { withWorld } from '../author/plan-parts.ts';
@@ -46,7 +45,7 @@ export function measuredPace(scenario: Scenario): Pace {
 function paceOf(scenario: Scenario, seed: number): { readonly [Name in keyof Pace]: number | undefined } {
   const drawn = scenario.plan(seed);
   const { servers, phases } = drawn.world;
-  const cutUs = Math.floor(faultPhaseUsOf(phases) / 2);
+  const cutUs = Math.floor(phases.faultPhaseUs / 2);
   const cut = {
     id: 1,
     fault: cutAll.id,

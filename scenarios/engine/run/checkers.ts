@@ -10,12 +10,6 @@ import { perGroup, routed } from '../../../properties/per-group.ts';
 import type { Handlers, Property } from '../../../properties/property.ts';
 import { Watchers, type RunFacts } from '../../../properties/watchers.ts';
 import { WRITTEN_FAULTS_SECTION } from '../../../reports/result/counts/written-faults.ts';
-import {
-  checkMsField,
-  goalHitsField,
-  goalsOf,
-  warningsField,
-} from '../../../reports/result/released-names.ts';
 import type { FaultData } from '../../../reports/result/tally.ts';
 import { UNASKED } from '../../../reports/result/idle-runs.ts';
 import { defined } from '../../../sim/defined.ts';
@@ -27,7 +21,6 @@ import { findData } from './dump-data.ts';
 import { headlineFirst } from './headline-first.ts';
 import { noteCounter } from './note-counter.ts';
 import type { ChosenProperties } from './properties-for.ts';
-import { SEARCH_STREAM } from './released-names.ts';
 import type { SeedResult } from './run-contract.ts';
 import { RunMeasures } from './run-measures.ts';
 import { countsOf, faultsAround, Tally } from './run-tally.ts';
@@ -43,6 +36,8 @@ export const STATES_MAX = 8_000_000;
  * an order all the same, which tests the checker itself.
  */
 const SEARCH_EVERY = 16;
+/** The name of a random stream decides its numbers, so this one cannot change. */
+const SEARCH_STREAM = 'judge/search';
 /** A system may put ids into the kinds of its observations. */
 const KINDS_MAX = 200;
 
@@ -141,15 +136,15 @@ export class Checkers {
       events: world.events,
       virtualUs: world.nowUs,
       elapsedMs: performance.now() - this.#startedAt,
-      ...checkMsField(this.#checkMs),
+      checkMs: this.#checkMs,
       findings,
-      ...(warnings.length > 0 && warningsField(warnings)),
+      ...(warnings.length > 0 && { warnings }),
       ...(counters !== undefined && { counters }),
       undecided: watchers.undecided,
       switchedOff: this.properties.off,
       faults,
       touched: byFault(scenario, world.touched),
-      ...goalHitsField(this.#goalHits),
+      goalHits: this.#goalHits,
       counts: countsOf(world, watchers, this.tally, faults),
       measures: this.#measures.taken(),
       resolutions: world.resolutions,
@@ -222,7 +217,7 @@ function countGoals(
 ): { readonly hits: Record<string, number>; readonly handlers: readonly Handlers[] } {
   // No prototype, so that `__proto__` is an ordinary name.
   const goals = Object.create(null) as Record<string, number>;
-  const handlers = goalsOf(scenario).map((item) => {
+  const handlers = scenario.goals.map((item) => {
     goals[item.name] = 0;
     const hit = (): void => {
       goals[item.name] = defined(goals[item.name], 'each goal has a count') + 1;

@@ -7,15 +7,13 @@
 import assert, { type AssertionError } from 'node:assert';
 import type { ObservationOf } from '../../../core/observe.ts';
 import type { Ports, Process } from '../../../core/ports.ts';
-import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../../core/released-names.ts';
+import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../../core/final-check.ts';
 import { formatError, valuesOf } from '../../../core/text/errors.ts';
-import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { supervisorOf } from '../../../sim/supervisor.ts';
 import type { World } from '../../../sim/world.ts';
 import type { ClientProcess, ScenarioPlan } from '../author/scenario.ts';
 import { FINAL_CALLS_TIMER } from './load-timer.ts';
 import type { Load } from './load-driver.ts';
-import { finalCheckOf } from './released-names.ts';
 import { emitBuiltIn } from '../../../sim/built-in-hash.ts';
 
 /** How often to check whether the clients are done. */
@@ -58,7 +56,7 @@ export class FinalCalls {
     this.#framesOf = framesOf;
     this.#loadIsOver = loadIsOver;
     const { quorumUs, allUs } = plan.world.phases;
-    const faultPhaseUs = faultPhaseUsOf(plan.world.phases);
+    const faultPhaseUs = plan.world.phases.faultPhaseUs;
     this.#names = names;
     this.#loads = loads;
     this.#world = world;
@@ -115,7 +113,7 @@ export class FinalCalls {
     }
     const beganUs = this.#world().nowUs;
     ports.emit({ kind: FINAL_CHECK_BEGAN, name });
-    const finalCheck = finalCheckOf(client);
+    const finalCheck = client.finalCheck?.bind(client);
     assert(finalCheck !== undefined, 'a client that has final calls can make them');
     finalCheck(name, (error, advice = [], obstacle) => {
       const pauseUs = obstacle === undefined ? null : this.#pauseUs(tries, beganUs);

@@ -72,7 +72,7 @@ test('terminal, page, JUnit and result document show the finding of a new proper
   const { goals, ...known } = describeScenario(payments);
   const about = {
     ...known,
-    reach: goals.map(({ name }) => name),
+    goals: goals.map(({ name }) => name),
     file: 'payments.ts',
     line: null,
     digest: null,
@@ -88,7 +88,7 @@ test('terminal, page, JUnit and result document show the finding of a new proper
   const page = runPageOf({
     record,
     finding: finding!,
-    timeline: result.story ?? [],
+    timeline: result.timeline ?? [],
     about: aboutOf(record, result.hash),
     rule: paidOnce.sentence,
     linearizability: null,

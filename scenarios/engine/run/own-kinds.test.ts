@@ -35,7 +35,7 @@ function failingAt(kind: string) {
 }
 
 test.each(kindsOfProcesses)("a user's observation may be called %s, as one of ours is", (kind) => {
-  const { findings, story: timeline } = runSeed(failingAt(kind), 1);
+  const { findings, timeline } = runSeed(failingAt(kind), 1);
   expect(findings.map(({ message }) => message)).toEqual(['A second one came.']);
   expect(timeline!.map(({ text }) => text).join()).not.toMatch(/undefined|NaN/);
 });

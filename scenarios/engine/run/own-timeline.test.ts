@@ -14,7 +14,7 @@ import type { ClientProcess, Done, Scenario } from '../author/scenario.ts';
 
 function firstTimeline(one: Scenario, servers: number): string[] {
   for (let seed = 1; seed <= 30; seed += 1) {
-    const { story: timeline, findings } = runSeed(one, seed);
+    const { timeline, findings } = runSeed(one, seed);
     if (findings.length > 0) return timeline!.map((step) => timelineSentence(step, { servers }));
   }
   throw new Error('nothing was violated');

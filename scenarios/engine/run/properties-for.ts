@@ -6,7 +6,6 @@ import { isMinority } from '../author/draw-plan.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { settlesFromUs } from '../author/settle-plan.ts';
 import { asksForSpeed } from '../author/vary.ts';
-import { wantsHistoryCheck } from './released-names.ts';
 import type { Run } from './system-runtime.ts';
 
 /** Whether damage hits only a minority of each group. Plans edited by hand may violate that. */
@@ -55,7 +54,7 @@ export function propertiesFor(
       property.assumes.some((assumption) => broken.has(assumption)) ||
       (skipsHealing && asksForSpeed(property.id));
     if (!isAskedFor(property, plan) || isUnfit) off.push(property.id);
-    else if (checksHistory) on.push(...(wantsHistoryCheck(options) ? [property] : []));
+    else if (checksHistory) on.push(...(options.checkHistory !== false ? [property] : []));
     else if (isCut) on.push(withoutEnd(property, () => off.push(property.id)));
     // reports/terminal/unchecked-lines.ts reads this key.
     else if (endsEarly)

@@ -41,8 +41,6 @@ export interface RunOptions {
   readonly onSecondRun?: (plan: ScenarioPlan) => void;
   /** Run a seed again after a violation, to make the timeline of what led to it; default true. */
   readonly withTimeline?: boolean;
-  /** @deprecated Use `withTimeline`, which wins if both are set. */
-  readonly tellStory?: boolean;
   /**
    * With the timeline: run the seed up to three times more, to find out whether transactions that overlap are
    * the cause; default true.
@@ -78,8 +76,6 @@ export interface RunOptions {
   readonly recorder?: RunRecorder;
   /** Gets the record from which the timeline of a violation is made. @internal */
   readonly onTimelineRecord?: (record: RunRecord) => void;
-  /** @deprecated Use `onTimelineRecord`. @internal */
-  readonly onStoryRecord?: (record: RunRecord) => void;
   /** Looks at a run that follows a schedule, and receives its observations. @internal */
   readonly scout?: Scout & Pick<RunRecorder, 'observe'>;
   /** Stop after this event, and do not check the history. */
@@ -92,8 +88,6 @@ export interface RunOptions {
   readonly onBeforeLast?: () => void;
   /** Check the history after the run (linearizability); default true. */
   readonly checkHistory?: boolean;
-  /** @deprecated Use `checkHistory`, which wins if both are set. */
-  readonly judgeHistory?: boolean;
 }
 
 /** One event of a trace, for reading and for `diff`. */
@@ -110,7 +104,7 @@ export interface SeedResult extends SeedOutcome {
   /** Rolling hash every 1,000 events, hex. A replay must match all of them. */
   readonly checkpoints: readonly string[];
   /** Part of `elapsedMs`: checking the history. */
-  readonly judgeMs: number; // released name
+  readonly checkMs: number;
   readonly counts: RunCounts;
   readonly resolutions: readonly Resolution[];
   readonly lastEvents: readonly TracedEvent[];

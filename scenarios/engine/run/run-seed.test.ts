@@ -39,7 +39,7 @@ describe('a run', () => {
   });
 
   test('reaches crashed-in-fsync only if an fsync was in flight', () => {
-    const { reach: goals, counts } = runSeed(crashDuringFsync, 4);
+    const { goalHits: goals, counts } = runSeed(crashDuringFsync, 4);
     expect(goals['crashed-in-fsync']).toBe(counts.crashesInFsync);
     expect(counts.crashesInFsync).toBeGreaterThan(0);
     expect(counts.crashesInFsync).toBeLessThan(counts.crashes);
@@ -96,14 +96,14 @@ describe('a run', () => {
       durationMs: 2_000,
       process: replica(),
       properties: [],
-      reach: odd.map((name) => ({
+      coverageGoals: odd.map((name) => ({
         name,
         sentence: 'a leader was elected',
         watch: (hit: () => void) => ({ on: { leaderElected: hit } }),
       })),
     });
     const renamed = { ...calm, faults: odd.map((id) => ({ id, start() {}, stop() {} })) };
-    const { reach: goals, faults } = runSeed(renamed, 1);
+    const { goalHits: goals, faults } = runSeed(renamed, 1);
     expect(Object.keys(goals)).toEqual(odd);
     expect(Object.values(goals).every((hits) => hits > 0)).toBe(true);
     expect(Object.entries(faults)).toEqual(odd.map((id) => [id, 0]));

@@ -11,7 +11,6 @@ import { silently, withConsole } from './console-lines.ts';
 import { isolated } from './leak-detector.ts';
 import { makeWorld } from './make-world.ts';
 import { propertiesFor } from './properties-for.ts';
-import { timelineOptions, wantsTimeline, withReleasedOptions } from './released-names.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
 import { runToEnd } from './run-to-end.ts';
 import { withProgressDecided } from './second-runs/ask-again.ts';
@@ -45,7 +44,7 @@ function runAndCheck(run: Run): SeedResult {
   const { scenario, options } = run;
   // Ordinary Node programs bring a runtime. Synchronous processes, such as the Raft core, need none.
   const runtime = scenario.system.runtime;
-  if (runtime !== undefined) return runtime.run(withReleasedOptions(run));
+  if (runtime !== undefined) return runtime.run(run);
 
   // In `isolated`, the time zone is UTC, and a process that leaves a real timer or a promise behind fails.
   return isolated(() => {
@@ -56,7 +55,7 @@ function runAndCheck(run: Run): SeedResult {
 
     // A campaign asks for timelines later, and only for the violations that it shows.
     const [violation] = result.findings;
-    if (violation === undefined || !wantsTimeline(options)) return result;
+    if (violation === undefined || options.withTimeline === false) return result;
     return { ...result, ...explain(run, violation) };
   });
 }
@@ -72,7 +71,7 @@ function runForVerdict(run: Run): SeedResult {
  * of a finding from a second run.
  */
 function asksOnlyForVerdict(options: RunOptions): boolean {
-  const ofVerdict = [...timelineOptions, 'findIsolation', 'onProgress', 'eachSecond', 'onPrint'];
+  const ofVerdict = ['withTimeline', 'findIsolation', 'onProgress', 'eachSecond', 'onPrint'];
   return Object.entries(options).every(([name, value]) => value === undefined || ofVerdict.includes(name));
 }
 
@@ -91,7 +90,5 @@ export function explainSeed(
 
 function explain(run: Run, finding: Finding): LedTo {
   const runtime = run.scenario.system.runtime;
-  return silently(
-    () => runtime?.explain(withReleasedOptions(run), finding) ?? isolated(() => whatLedTo(run, finding)),
-  );
+  return silently(() => runtime?.explain(run, finding) ?? isolated(() => whatLedTo(run, finding)));
 }

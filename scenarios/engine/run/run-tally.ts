@@ -2,7 +2,6 @@
 import type { Handlers } from '../../../properties/property.ts';
 import type { Watchers } from '../../../properties/watchers.ts';
 import { JUST_ENDED_US } from '../../../reports/result/finding-faults.ts';
-import { checkedOperationsField } from '../../../reports/result/released-names.ts';
 import type { FaultData } from '../../../reports/result/tally.ts';
 import { partitionFaults } from '../../../sim/faults/nemesis/partitions.ts';
 import type { World } from '../../../sim/world.ts';
@@ -84,7 +83,7 @@ export function countsOf(
     operationsInfo: tally.counts.info,
     operationsOpen: tally.counts.open,
     operationsShown: watchers.shownOperations,
-    ...checkedOperationsField(watchers.checkedOperations),
+    operationsChecked: watchers.checkedOperations,
     messagesSent: stats.messagesSent,
     messagesLost: stats.messagesLost,
     crashes: stats.crashes,

@@ -3,7 +3,6 @@
  * ended, and no watch waits. It looks between events, so it changes nothing but the length of the run.
  */
 import type { Watchers } from '../../../properties/watchers.ts';
-import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { World } from '../../../sim/world.ts';
 import { isAtEnd } from '../author/at-end.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
@@ -23,7 +22,7 @@ export class Settling {
   constructor(simulation: Simulation, plan: ScenarioPlan, { watchers, properties }: Checkers) {
     this.#simulation = simulation;
     this.#watchers = watchers;
-    this.#healedAtUs = faultPhaseUsOf(plan.world.phases) + plan.world.phases.quorumUs;
+    this.#healedAtUs = plan.world.phases.faultPhaseUs + plan.world.phases.quorumUs;
     this.#atEndUs = properties.on
       .filter(isAtEnd)
       .reduce((us, one) => us + (one.settleMs ?? 0) * 1_000, AT_END_US);

@@ -28,7 +28,7 @@ function runOf(property: string, bugId: string, name: string, known: number) {
     const [finding] = result.findings;
     if (finding === undefined) continue;
     const { servers } = plan.world;
-    return { record: recorder.record(name, seed, plan.world), finding, story: result.story!, servers };
+    return { record: recorder.record(name, seed, plan.world), finding, timeline: result.timeline!, servers };
   }
   throw new Error(`${bugId} was not caught`);
 }
@@ -55,7 +55,7 @@ function pastOf({ steps, messages }: RunRecord, events: ReadonlySet<number>): Se
 }
 
 /** Must hold for every timeline. */
-function checkTimeline({ record, finding, story: timeline }: ReturnType<typeof runOf>): void {
+function checkTimeline({ record, finding, timeline }: ReturnType<typeof runOf>): void {
   expect(timeline.length).toBeGreaterThanOrEqual(5);
   expect(timeline.length).toBeLessThanOrEqual(12);
   expect(timeline.map((step) => step.number)).toEqual(timeline.map((_, i) => i + 1));
@@ -164,13 +164,13 @@ describe('the timeline of a planted bug has the decisive steps', () => {
   ] as const)('$bug.0: $what', ({ bug: [property, bug, name, seed], sentences }) => {
     const run = runOf(property, bug, name, seed);
     checkTimeline(run);
-    expectSteps(run.story, run.servers, sentences);
+    expectSteps(run.timeline, run.servers, sentences);
   });
 
   test('linearizable-lock: the grant that stood when another holding was released', () => {
     const run = runOf('linearizable-lock', 'unlock-by-name', 'zombie-holder', 1);
     checkTimeline(run);
-    expectSteps(run.story, run.servers, [
+    expectSteps(run.timeline, run.servers, [
       /granted l0 .* token 88/,
       /asked: release l0 under token 45/,
       /freed l0, token 45/,
@@ -220,11 +220,11 @@ describe('where nothing went on, the timeline shows what was sent, refused and v
     },
   ] as const)('$bug.0: $what', ({ bug: [bug, name, seed], sentences }) => {
     const run = runOf('progress', bug, name, seed);
-    expectSteps(run.story, run.servers, sentences);
-    expect(run.story.length).toBeLessThanOrEqual(12);
+    expectSteps(run.timeline, run.servers, sentences);
+    expect(run.timeline.length).toBeLessThanOrEqual(12);
   });
 });
 
 test('a run that holds has no timeline', () => {
-  expect(runSeed(catalogued('leader-crash'), 1, { checkHistory: false })).not.toHaveProperty('story');
+  expect(runSeed(catalogued('leader-crash'), 1, { checkHistory: false })).not.toHaveProperty('timeline');
 });

@@ -30,7 +30,7 @@ function underCrashes(workload: Workload, properties: Scenario['properties']): S
     workload,
     faults: [crashes({ everyMs: [500, 1_500], downMs: [100, 500], leader: 0.5 })],
     properties: properties.filter(({ id }) => id !== 'progress'),
-    reach: [],
+    coverageGoals: [],
   });
 }
 
@@ -77,10 +77,10 @@ test('two hundred leases that expire together end together', () => {
     workload: { draw: ({ client }) => ({ mode: 'closed', operations: acquires(client) }) },
     faults: [],
     properties: lockSafety.filter(({ id }) => id !== 'progress'),
-    reach: ['lease-expired'],
+    coverageGoals: ['lease-expired'],
   });
   for (let seed = 1; seed <= 3; seed += 1) {
-    const { findings, reach: goals } = runSeed(many, seed);
+    const { findings, goalHits: goals } = runSeed(many, seed);
     expect(findings).toEqual([]);
     expect(goals['lease-expired']).toBeGreaterThanOrEqual(8 * each);
   }

@@ -8,7 +8,6 @@ import { settlesFromUs } from '../author/settle-plan.ts';
 import { silently } from './console-lines.ts';
 import { isolated } from './leak-detector.ts';
 import { makeWorld } from './make-world.ts';
-import { checkedHashField, checkedHashOf } from './released-names.ts';
 import type { RunOptions } from './run-contract.ts';
 import type { Run } from './system-runtime.ts';
 
@@ -40,17 +39,16 @@ export function verifyRun(
 ): Verification {
   if ((scenario.system.addons ?? []).length > 0) return { same: true };
   const run = { scenario, seed: plan.world.seed, plan, options: choices };
-  const options = { onProgress, ...checkedHashField(checked), events, heartbeat };
+  const options = { onProgress, checkedHash: checked, events, heartbeat };
   return silently(
-    () =>
-      scenario.system.runtime?.verify(run, options) ?? isolated(() => runTwice(run, options, makeWorld)),
+    () => scenario.system.runtime?.verify(run, options) ?? isolated(() => runTwice(run, options, makeWorld)),
   );
 }
 
 /** The parameters of `verifyRun`, as it hands them to a runtime. */
 export interface VerifyOptions {
   readonly onProgress: ((virtualUs: number) => void) | undefined;
-  readonly judged: string | null; // released name
+  readonly checkedHash: string | null;
   readonly events: number | undefined;
   /** A runtime may come from another installation, whose own heartbeat reaches no worker. */
   readonly heartbeat: () => void;
@@ -64,7 +62,7 @@ export function runTwice(
   compare = (make: () => World): Divergence | null => lockstep(make, make, options.onProgress),
 ): Verification {
   const { events, heartbeat } = options;
-  const checked = checkedHashOf(options);
+  const checked = options.checkedHash;
   const settles = settlesFromUs(run.plan) !== null;
   let twin!: World;
   const divergence = compare(() => {

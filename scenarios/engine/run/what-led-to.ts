@@ -3,7 +3,6 @@
  * most runs have no violation. The repetition is exact, because the plan and the seed decide everything.
  */
 import type { Finding } from '../../../properties/finding.ts';
-import { timelineField } from '../../../reports/result/released-names.ts';
 import type { Timeline, TimelineCalls } from '../../../reports/timeline/step.ts';
 import { buildTimeline } from '../../../reports/timeline/timeline.ts';
 import { plainCodec } from '../../../sim/digest.ts';
@@ -14,7 +13,6 @@ import { traitsOf } from '../author/traits.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import { makeWorld } from './make-world.ts';
-import { timelineListenerOf } from './released-names.ts';
 import type { TracedEvent } from './run-contract.ts';
 import { RunRecorder } from './run-recorder.ts';
 import { stepWhile } from './run-to-end.ts';
@@ -26,7 +24,7 @@ const LAST_EVENTS = 6;
 export interface LedTo {
   /** The last events of each host involved. */
   readonly lastEvents: readonly TracedEvent[];
-  readonly story: Timeline; // released name
+  readonly timeline: Timeline;
   /** The timeline of a run of programs is about these operations of clients. */
   readonly calls?: TimelineCalls | undefined;
   /** Advice, if transactions that overlap are the cause. */
@@ -40,8 +38,8 @@ export function whatLedTo(run: Run, finding: Finding): LedTo {
   const { world } = makeWorld({ ...run, options: { ...options, recorder, onEvent: last.hear } }, () => {});
   stepWhile(world, () => !last.isAtFinding, options.onProgress);
   const record = recorder.record(scenario.name, plan.world.seed, plan.world);
-  timelineListenerOf(options)?.(record);
-  return { lastEvents: last.events, ...timelineField(buildTimeline(record, finding)) };
+  options.onTimelineRecord?.(record);
+  return { lastEvents: last.events, timeline: buildTimeline(record, finding) };
 }
 
 /** Keeps the last events of the hosts that a finding names, up to the finding. */

@@ -189,7 +189,8 @@ function brokenLimits(name: string, options: Options, found: Made, made: Made): 
     return gapUs < Math.min(everyMs[0] * 1_000, ...foundUs);
   };
   const isTooShort = (one: Episode) =>
-    one.durationUs < Math.min(lastMs[0] * 1_000, drawn(one.id).durationUs, phases.weatherUs - startOf(one));
+    one.durationUs <
+    Math.min(lastMs[0] * 1_000, drawn(one.id).durationUs, phases.faultPhaseUs - startOf(one));
   const isAway = (host: number) => name === 'crashes' && hit.length > 0 && (only === undefined || host > 1);
   const checks = {
     'comes too soon': episodes.some(isTooSoon),

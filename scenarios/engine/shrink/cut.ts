@@ -1,6 +1,5 @@
 /** Cuts a run at its violation. What comes later cannot be its cause, and makes each further run slow. */
 import { defined } from '../../../sim/defined.ts';
-import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { FaultModel } from '../author/fault-model.ts';
 import { faultsOf, startOf } from '../author/plan-parts.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
@@ -13,7 +12,7 @@ const SPARE_US = 500_000;
 
 /** When the violation happened; null: after the time of the faults and the load. */
 export function violationUs({ run, finding }: Shown): number | null {
-  const faultPhaseUs = faultPhaseUsOf(run.plan.world.phases);
+  const faultPhaseUs = run.plan.world.phases.faultPhaseUs;
   if (finding.at < faultPhaseUs) return finding.at;
   // A history is checked after the run. Other verdicts at the end may need all of its time.
   const isOfHistory = finding.wrongAnswer !== undefined || !checksLast(run.plan);
@@ -37,9 +36,9 @@ export function cutAtViolation(shown: Shown, model: FaultModel): ScenarioPlan {
 
 /** The faults and the load end soon after this instant. Checks at the end keep their healed phases. */
 export function endingAfter(plan: ScenarioPlan, atUs: number, model: FaultModel): ScenarioPlan {
-  const faultPhaseUs = Math.min(atUs + SPARE_US, faultPhaseUsOf(plan.world.phases));
+  const faultPhaseUs = Math.min(atUs + SPARE_US, plan.world.phases.faultPhaseUs);
   if (!checksLast(plan)) return endingAt(plan, faultPhaseUs);
-  return withPhases(plan, faultPhaseField(Math.max(faultPhaseUs, model.leastFaultPhaseUs(plan))));
+  return withPhases(plan, { faultPhaseUs: Math.max(faultPhaseUs, model.leastFaultPhaseUs(plan)) });
 }
 
 export function checksLast({ atEnd, world }: ScenarioPlan): boolean {

@@ -23,7 +23,6 @@ import { withoutStages } from './stages.ts';
 import type { Shown } from './try-run.ts';
 import { isShown, tryRun, worldEvents } from './try-run.ts';
 import type { Pattern } from '../../../sim/plan.ts';
-import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 
 /** How many seeds a test runs: the first of these in which enough seeds show the violation. */
 const seedCounts = [20, 50, 100, 200, 500];
@@ -241,7 +240,7 @@ function wholeRun(scenario: Scenario, shown: Shown): ExactRun {
   const { world } = plan;
   const { phases, servers, clients } = world;
   const nameOf = (host: number): string => hostName(host, world);
-  const untilMs = faultPhaseUsOf(phases) / 1_000;
+  const untilMs = phases.faultPhaseUs / 1_000;
   const usual = usualPlanOf(scenario).world;
   const drifting = world.clocks.flatMap(({ driftPpm }, host) =>
     driftPpm === 0 ? [] : [[nameOf(host), driftPpm] as const],

@@ -7,7 +7,6 @@
  */
 import { sum } from 'd3-array';
 import type { Episode } from '../../../sim/plan.ts';
-import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { FaultModel } from '../author/fault-model.ts';
 import { faultsOf, startOf, withWorld } from '../author/plan-parts.ts';
 import { traitsOf } from '../author/traits.ts';
@@ -160,7 +159,7 @@ function excerpt(
   operations: readonly BegunOperation[],
   model: FaultModel,
 ): ScenarioPlan {
-  const endUs = violationUs(shown) ?? faultPhaseUsOf(shown.run.plan.world.phases);
+  const endUs = violationUs(shown) ?? shown.run.plan.world.phases.faultPhaseUs;
   const succeeded = shown.taken.flatMap((own) => [...own.values()]).filter(({ isOk }) => isOk === true);
   const firstFaultUs = Math.min(...faultsOf(shown.run.plan).map(startOf));
   const startedUs = Math.min(firstFaultUs, ...succeeded.map(({ toUs }) => toUs));

@@ -38,5 +38,5 @@ test.each([1, 2, 3, 4, 5])('round %i repeats two of the last faults from the fir
   const [earlier, later, other] = faultsOf(plan);
   expect([earlier!.id >= 14, later!.id <= 19, other]).toEqual([true, true, undefined]);
   expect([earlier!.when, later!.when]).toMatchObject([{ nth: 1 }, { nth: 1 + later!.id - earlier!.id }]);
-  expect(plan.world.phases.weatherUs).toBeLessThan(8_000_000);
+  expect(plan.world.phases.faultPhaseUs).toBeLessThan(8_000_000);
 });

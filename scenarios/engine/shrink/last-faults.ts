@@ -10,7 +10,6 @@ import { pairs } from 'd3-array';
 import type { Random } from '../../../core/ports.ts';
 import type { Episode } from '../../../sim/plan.ts';
 import { streamOf } from '../../../sim/random/random.ts';
-import { faultPhaseField } from '../../../sim/released-names.ts';
 import type { FaultModel } from '../author/fault-model.ts';
 import { faultsOf, withWorld } from '../author/plan-parts.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
@@ -77,7 +76,7 @@ export function withLastFaults(way: Way, count: number, round: number, model: Fa
   const endUs = untilUs - soonerUs;
   const short =
     way.needsHealing === true
-      ? withPhases(moved, faultPhaseField(endUs))
+      ? withPhases(moved, { faultPhaseUs: endUs })
       : endingAt(moved, endUs + SPARE * electionUs);
   // The run's own seed elects the same first leader again, so faults that name a host can be aimed, too.
   const namesHosts = chosen.some(({ target }) => 'hosts' in target);

@@ -1,5 +1,4 @@
 /** Smaller plans for a violation among the calls that clients make after the healing. */
-import { faultPhaseField } from '../../../sim/released-names.ts';
 import { withWorld } from '../author/plan-parts.ts';
 import type { Afterwards, ScenarioPlan } from '../author/scenario.ts';
 
@@ -27,7 +26,7 @@ export function withoutRounds(plan: ScenarioPlan): ScenarioPlan {
 /** No fault, and no other call. That is all that most leaks need. */
 export function onlyLaterCalls(plan: ScenarioPlan): ScenarioPlan {
   const clients = plan.clients.map((client) => ({ ...client, operations: [] }));
-  const phases = { ...plan.world.phases, ...faultPhaseField(START_US), quorumUs: 0, settlesAfterUs: 0 };
+  const phases = { ...plan.world.phases, faultPhaseUs: START_US, quorumUs: 0, settlesAfterUs: 0 };
   return withWorld({ ...plan, clients }, { episodes: [], phases });
 }
 

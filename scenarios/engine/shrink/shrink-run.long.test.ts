@@ -21,7 +21,7 @@ describe('shrinkRun', () => {
     expect(Math.min(...faultsOf(shown.run.plan).map(startOf))).toBeGreaterThanOrEqual(500_000);
     // Anybody who runs the smaller plan sees the same violation.
     const { plan } = shown.run;
-    const [finding] = runSeed(planted, plan.world.seed, { plan, tellStory: false }).findings;
+    const [finding] = runSeed(planted, plan.world.seed, { plan, withTimeline: false }).findings;
     expect(finding).toMatchObject({ property: 'vote-once', rule: 'forgotten-vote' });
   });
 

@@ -7,7 +7,7 @@ import { isShown, tryRun } from './try-run.ts';
 
 export function shrink(scenario: Scenario, seed: number, eventsMax?: number): Shrunk {
   const plan = scenario.plan(seed);
-  const { findings, resolutions } = runSeed(scenario, seed, { plan, tellStory: false });
+  const { findings, resolutions } = runSeed(scenario, seed, { plan, withTimeline: false });
   const sought = soughtOf(findings[0]!);
   const shown = tryRun(scenario, sought, { plan, decisions: [], resolutions }, () => {});
   if (!isShown(shown)) throw new Error('the run holds when it is repeated');

@@ -2,7 +2,6 @@
 import { defined } from '../../../sim/defined.ts';
 import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import type { Episode, Resolution } from '../../../sim/plan.ts';
-import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { needsRequest, selectorOf } from '../../../sim/faults/targets.ts';
 import { calmNetwork, constant } from '../author/exactly.ts';
 import type { FaultModel } from '../author/fault-model.ts';
@@ -37,7 +36,7 @@ export function plainFaults(
 
 /** The run ends at this instant, without healed phases. */
 export function endingAt(plan: ScenarioPlan, untilUs: number): ScenarioPlan {
-  const phases = { ...plan.world.phases, ...faultPhaseField(untilUs), quorumUs: 0, allUs: 0 };
+  const phases = { ...plan.world.phases, faultPhaseUs: untilUs, quorumUs: 0, allUs: 0 };
   return withWorld(plan, { phases, episodes: faultsOf(plan).filter((fault) => startOf(fault) < untilUs) });
 }
 
@@ -270,7 +269,7 @@ export function sooner(shown: Shown, fromUs: number, lessUs: number): ScenarioPl
   const { phases } = plan.world;
   const earlier = withWorld(plan, {
     episodes,
-    phases: { ...phases, ...faultPhaseField(faultPhaseUsOf(phases) - lessUs) },
+    phases: { ...phases, faultPhaseUs: phases.faultPhaseUs - lessUs },
   });
   return withOperations(earlier, shown, operationsOf(shown), moved);
 }

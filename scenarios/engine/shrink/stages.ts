@@ -1,6 +1,5 @@
 /** Smaller plans for a run whose load has stages (`../../programs/load/load-stages.ts`). */
 import { defined } from '../../../sim/defined.ts';
-import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { withWorld } from '../author/plan-parts.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import { plannedId } from '../run/load-driver.ts';
@@ -67,7 +66,7 @@ export function withParts(plan: ScenarioPlan, parts: readonly Part[]): ScenarioP
     { ...plan, clients },
     {
       episodes: episodes.filter(({ id }) => !dropped.includes(id)),
-      phases: { ...phases, ...faultPhaseField(Math.min(faultPhaseUsOf(phases), neededUs)) },
+      phases: { ...phases, faultPhaseUs: Math.min(phases.faultPhaseUs, neededUs) },
     },
   );
 }

@@ -2,7 +2,6 @@
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import { LOST_FOLDER } from '../../../properties/data/lost-folder.ts';
-import { goalsField } from '../../../reports/result/released-names.ts';
 import type { SentMessage } from '../../../sim/world.ts';
 import { traitsOf } from '../author/traits.ts';
 import type { Scenario } from '../author/scenario.ts';
@@ -74,11 +73,11 @@ export function tryRun(
 /** The scenario with one property. */
 export function watching(scenario: Scenario, property: string): Scenario {
   // A lost folder has no checker of its own. Any of the others may see its consequence.
-  if (property === LOST_FOLDER) return { ...scenario, ...goalsField([]) };
+  if (property === LOST_FOLDER) return { ...scenario, goals: [] };
   return {
     ...scenario,
     properties: scenario.properties.filter(({ id }) => id === property),
-    ...goalsField([]),
+    goals: [],
   };
 }
 

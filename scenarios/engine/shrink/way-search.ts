@@ -5,7 +5,6 @@
  * break the rule than reach the violation. A second run, or luck, must then lead on to the violation: only a
  * run that fails the same checker is kept.
  */
-import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { FaultModel } from '../author/fault-model.ts';
 import { traitsOf } from '../author/traits.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
@@ -129,5 +128,5 @@ function wayToViolation(shown: Shown): Way {
     course,
   } = shown;
   const atUs = violationUs(shown);
-  return { plan, course, untilUs: atUs ?? faultPhaseUsOf(plan.world.phases), needsHealing: atUs === null };
+  return { plan, course, untilUs: atUs ?? plan.world.phases.faultPhaseUs, needsHealing: atUs === null };
 }

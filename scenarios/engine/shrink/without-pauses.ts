@@ -2,7 +2,6 @@
  * Writes a run with pauses as a plan without any. A pause lasts as long as the replicas need, so in a smaller
  * run it would hold back other faults and operations than in this one.
  */
-import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { withWorld } from '../author/plan-parts.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import { operationsOf, withOperations } from './smaller-plans.ts';
@@ -20,10 +19,10 @@ export function withoutPauses(shown: Shown): ScenarioPlan {
   });
   const { phases } = plan.world;
   // A pause that never ended was the end of the faults and the load.
-  const faultPhaseUs = pauses.find(({ hasEnded }) => !hasEnded)?.atUs ?? faultPhaseUsOf(phases);
+  const faultPhaseUs = pauses.find(({ hasEnded }) => !hasEnded)?.atUs ?? phases.faultPhaseUs;
   const plain = withWorld(plan, {
     episodes,
-    phases: { ...phases, ...faultPhaseField(faultPhaseUs), pausesUs: [] },
+    phases: { ...phases, faultPhaseUs, pausesUs: [] },
   });
   return withOperations(plain, shown, operationsOf(shown));
 }

@@ -2,7 +2,6 @@
 import { IN_QUEUE, type Mistake } from '../../../properties/data/mistake.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { mistakeOf, placesOf, placesWithoutMistake, thrownAt } from '../../../reports/result/places.ts';
-import type { TimelineKey } from '../../../reports/result/released-names.ts';
 import type { ExplainedViolation, Identity } from '../../../reports/result/tally.ts';
 import { namesOfCardMistake } from './card-identity.ts';
 import { digestOf, relatedChecksOf } from './fingerprints.ts';
@@ -10,7 +9,7 @@ import { formerMatchesOf } from './former-identity.ts';
 import type { SourceFiles } from './source-files.ts';
 import { stableName, withStableNames } from './stable-name.ts';
 
-type Run = Pick<ExplainedViolation, 'scenario' | 'finding' | 'servers' | TimelineKey>;
+type Run = Pick<ExplainedViolation, 'scenario' | 'finding' | 'servers' | 'timeline'>;
 type Names = Pick<Identity, 'fingerprints' | 'matches'>;
 
 /** The engine throws these at the line that is wrong. A helper throws others for a mistake of its caller. */

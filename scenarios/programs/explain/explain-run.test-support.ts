@@ -75,10 +75,10 @@ export async function explained(
     ...run,
   });
   const plan = one.plan(1);
-  const { findings, story: first } = await inMacrotask(() => runSeed(one, 1));
+  const { findings, timeline: first } = await inMacrotask(() => runSeed(one, 1));
   expect(first!.some(({ decides }) => decides)).toBe(false);
   const pinned = { plan, decisions: [], resolutions: [] };
-  const { story: timeline, explanation } = (await inMacrotask(() =>
+  const { timeline, explanation } = (await inMacrotask(() =>
     explainRun(one, pinned, findings[0]!, { runsMax, onProgress() {} }),
   ))!;
   const decides = timeline.filter((step) => step.decides).map((step) => timelineSentence(step, plan.world));

@@ -3,7 +3,6 @@ import type { Explained, Explanation, Wait } from '../../../reports/timeline/exp
 import { besideOf } from '../../../reports/programs/beside.ts';
 import type { Line } from '../../../reports/programs/log/line.ts';
 import { programTimeline } from '../../../reports/programs/program-timeline.ts';
-import { timelineField } from '../../../reports/result/released-names.ts';
 import { counted, exact } from '../../../reports/words/figures.ts';
 import { faultsOf } from '../../engine/author/plan-parts.ts';
 import { traitsOf } from '../../engine/author/traits.ts';
@@ -126,7 +125,7 @@ function explained(runner: ExperimentRunner, known: Known): Explained {
     runs: runner.runs,
     isComplete,
   };
-  return { ...timelineField(told.timeline), explanation };
+  return { timeline: told.timeline, explanation };
 }
 
 function withoutResult({ runs, passed: held }: ExperimentRunner, { isSearched }: Known): string {

@@ -4,7 +4,7 @@ import { isLaterCase } from './later-case.ts';
 import type { Setup } from './setup.ts';
 
 /** The shown run ended at 2 s, and its experiment runs until 7 s. */
-const setup = { plan: { world: { phases: { weatherUs: 7_000_000, quorumUs: 0, allUs: 0 } } } } as Setup;
+const setup = { plan: { world: { phases: { faultPhaseUs: 7_000_000, quorumUs: 0, allUs: 0 } } } } as Setup;
 
 function doneTwice(id: number, at: number) {
   const evidence = { at, node: 0, text: `recorded done: id ${id}` };

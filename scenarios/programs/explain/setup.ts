@@ -2,7 +2,6 @@
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { HeldBack } from '../../../sim/faults/held-back.ts';
 import type { Decision, Episode } from '../../../sim/plan.ts';
-import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { ServerOverrides } from '../../../sim/programs/servers/index.ts';
 import { needsRequest } from '../../../sim/faults/targets.ts';
 import { faultsOf, withWorld } from '../../engine/author/plan-parts.ts';
@@ -36,7 +35,7 @@ export function setupOf(plan: ScenarioPlan, decisions: readonly Decision[], reco
     return { ...client, operations: client.operations.slice(0, last + 1) };
   });
   const { quorumUs, allUs } = plan.world.phases;
-  const faultPhaseUs = faultPhaseUsOf(plan.world.phases);
+  const faultPhaseUs = plan.world.phases.faultPhaseUs;
   const own = faultsOf(plan);
   const episodes = plan.world.episodes.flatMap((episode): readonly Episode[] => {
     if (!own.includes(episode)) return [episode];
@@ -56,7 +55,7 @@ export function setupOf(plan: ScenarioPlan, decisions: readonly Decision[], reco
 /** Whether this instant lies in the extra time of an experiment, beyond the usual drift. */
 export function isInSlack({ plan }: Setup, atUs: number): boolean {
   const { quorumUs, allUs } = plan.world.phases;
-  const faultPhaseUs = faultPhaseUsOf(plan.world.phases);
+  const faultPhaseUs = plan.world.phases.faultPhaseUs;
   return quorumUs + allUs === 0 && atUs > faultPhaseUs - slackUs + driftUs;
 }
 
@@ -65,7 +64,7 @@ export function longer(setup: Setup, byUs: number): Setup {
   if (byUs <= 0) return setup;
   return {
     ...setup,
-    plan: withPhases(setup.plan, faultPhaseField(faultPhaseUsOf(setup.plan.world.phases) + byUs)),
+    plan: withPhases(setup.plan, { faultPhaseUs: setup.plan.world.phases.faultPhaseUs + byUs }),
   };
 }
 

@@ -2,7 +2,7 @@
 import { inspect } from 'node:util';
 import type { KnownObservation, Observation, ObservationOf } from '../../../core/observe.ts';
 import type { Codec } from '../../../core/ports.ts';
-import { FINAL_CHECK_BEGAN } from '../../../core/released-names.ts';
+import { FINAL_CHECK_BEGAN } from '../../../core/final-check.ts';
 import { protocolWords } from '../../../core/text/protocol-words.ts';
 import { bySubprocess } from '../../../core/text/subprocess.ts';
 import { duration } from '../../../reports/words/figures.ts';

@@ -5,7 +5,6 @@
  */
 import type { CustomObservation, Envelope, Observation } from '../../../core/observe.ts';
 import { Calls } from '../../../properties/programs/services/calls.ts';
-import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import type { World } from '../../../sim/world.ts';
 import { startOf } from '../../engine/author/plan-parts.ts';
 import type { LoadStage, ScenarioPlan } from '../../engine/author/scenario.ts';
@@ -38,7 +37,7 @@ export class LoadStages {
     this.#firstClient = plan.servers;
     this.#plannedFaults = new Set(plan.episodes.map(({ id }) => id));
     this.#ofStart = new Set(plan.episodes.flatMap((one) => (startOf(one) === 0 ? one.id : [])));
-    this.#healedAtUs = faultPhaseUsOf(plan.phases);
+    this.#healedAtUs = plan.phases.faultPhaseUs;
     this.#reached = Array<number>(plan.clients).fill(0);
     this.#called = Array<number>(plan.clients).fill(-1);
   }

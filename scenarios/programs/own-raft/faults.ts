@@ -1,7 +1,6 @@
 /** The faults of `raftScenario()`: those of `raftFaults()`, on the replicas only, after a calm beginning. */
 import type { EpisodeDraft, Nemesis } from '../../../sim/faults/faults.ts';
 import { aimedRaftFaults, type Aim } from '../../../sim/faults/nemesis/raft-faults.ts';
-import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { atElection, confined } from '../../../sim/faults/targets.ts';
 
 /**
@@ -27,10 +26,10 @@ export function usualFaults({ replicas, aim, ...options }: Settings): readonly N
   return aimedRaftFaults(options, aim).map((nemesis) => ({
     ...nemesis,
     drawEpisodes(context) {
-      const faultPhaseUs = Math.max(1, faultPhaseUsOf(context) - calmUs);
+      const faultPhaseUs = Math.max(1, context.faultPhaseUs - calmUs);
       const atlas = context.atlas.filter((host) => host < replicas);
       return nemesis
-        .drawEpisodes({ ...context, servers: replicas, atlas, ...faultPhaseField(faultPhaseUs) })
+        .drawEpisodes({ ...context, servers: replicas, atlas, faultPhaseUs })
         .map((draft) => delayed(draft, calmUs, leadsUs))
         .map((draft) => amongReplicas(draft, replicas, context.servers - replicas));
     },

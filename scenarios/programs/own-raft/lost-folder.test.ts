@@ -68,6 +68,6 @@ test('another bug keeps its own finding in a seed that also loses a folder', asy
 });
 
 test('a warning about the Raft is dropped if it follows from the loss', async () => {
-  const { findings, suspicions: warnings, hasSyncedFolders } = await run(8, {});
+  const { findings, warnings, hasSyncedFolders } = await run(8, {});
   expect([findings, warnings, hasSyncedFolders]).toEqual([[], undefined, true]);
 });

@@ -6,14 +6,11 @@ import { processAlive } from '../../../properties/process-alive.ts';
 import type { Property } from '../../../properties/property.ts';
 import { addCounters } from '../../../reports/result/counts/counters.ts';
 import { FOLDER_SYNCS, keyOfFolder, UNSYNCED_NAMES } from '../../../reports/result/counts/folder-syncs.ts';
-import { warningsField, warningsOf } from '../../../reports/result/released-names.ts';
-import { faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { selectorOf } from '../../../sim/faults/targets.ts';
 import type { World } from '../../../sim/world.ts';
 import { knownFaults } from '../../engine/author/faults.ts';
 import { Checkers } from '../../engine/run/checkers.ts';
 import { propertiesFor, type ChosenProperties } from '../../engine/run/properties-for.ts';
-import { isUnchecked } from '../../engine/run/released-names.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { runToEnd } from '../../engine/run/run-to-end.ts';
 import { withId } from '../../engine/run/same-violation.ts';
@@ -82,7 +79,7 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   const found =
     all?.findings ?? checkers.watchers.findings.map((one) => (plan.seeks ? withId(scenario, one) : one));
   // reports/terminal/service-lines.ts reads this.
-  const isCut = all === null && plan.trials === undefined && world.nowUs < faultPhaseUsOf(plan.world.phases);
+  const isCut = all === null && plan.trials === undefined && world.nowUs < plan.world.phases.faultPhaseUs;
   if (isCut && found.length > 0) count('ended-early', 'runs');
   for (const one of counters) one.end?.(world.nowUs, found.length > 0);
   const reviewed = review.end({ world, plan, findings: found, succeeded: checkers.tally.counts.ok, count });
@@ -120,7 +117,7 @@ function propertiesOfPrograms(run: Run): ChosenProperties {
     on,
     off: scenario.properties.filter((one) => !on.includes(one)).map(({ id }) => id),
   });
-  if (isUnchecked(plan)) return only([]);
+  if (plan.isUnchecked === true) return only([]);
   // Trials put data back and have no load, so other properties cannot check them.
   if (plan.trials !== undefined) return only([steererOf(scenario)!, processAlive]);
   const all = scenario.properties.map((one) => propertyFor(plan, one));
@@ -157,12 +154,12 @@ function completed({ scenario, plan }: Run, result: SeedResult, reviewed: Review
   const { undecided, unserved, refusals = [] } = reviewed;
   const withEdits = (one: Finding): Finding =>
     withEditLine(one, scenario.workload?.editsFor?.(one, plan) ?? []);
-  const warnings = warningsOf(result)?.map((one) => ({ ...one, finding: withEdits(one.finding) }));
+  const warnings = result.warnings?.map((one) => ({ ...one, finding: withEdits(one.finding) }));
   return {
     ...result,
     findings: result.findings.map(withEdits),
     undecided: [...result.undecided, ...undecided],
-    ...(warnings && warningsField(warnings)),
+    ...(warnings && { warnings }),
     ...(plan.counters && { counters: addCounters(result.counters, plan.counters) }),
     ...(plan.lastSeed !== undefined && { lastSeed: plan.lastSeed }),
     ...(plan.isBaselineIdle && { isBaselineIdle: true }),

@@ -6,10 +6,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Finding } from '../../../properties/finding.ts';
 import { barrierNotEarly } from '../../../properties/barriers/barrier-not-early.ts';
-import { warningsOf } from '../../../reports/result/released-names.ts';
 import { planLengthUs } from '../../../sim/plan.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
-import { wantsTimeline } from '../../engine/run/released-names.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import type { Run } from '../../engine/run/system-runtime.ts';
 import { installationOf } from './around-plan.ts';
@@ -25,7 +23,7 @@ export function endingAtEarlyRelease(
   runOnce: (run: Run) => SeedResult,
 ): SeedResult {
   const { scenario, plan, options } = run;
-  const warnings = (warningsOf(result) ?? []).map(({ finding }) => finding);
+  const warnings = (result.warnings ?? []).map(({ finding }) => finding);
   // A replay that stops at an event gets no final check, and so no warning.
   const { until } = options;
   if (until === undefined && ![...result.findings, ...warnings].some(isOfBarrier)) return result;
@@ -46,9 +44,8 @@ export function endingAtEarlyRelease(
     proves(result) ||
     (endsSoon && proves(runOnce({ ...run, plan: longer, options: { ...again, untilUs: Infinity } })));
   if (!isProved) return result;
-  const told = wantsTimeline(options)
-    ? runOnce({ ...run, options: { ...atOnce, withTimeline: true } })
-    : short;
+  const told =
+    options.withTimeline !== false ? runOnce({ ...run, options: { ...atOnce, withTimeline: true } }) : short;
   // Only the first run has the state at the event that the caller has asked for.
   return until === undefined ? told : { ...result, findings: told.findings };
 }

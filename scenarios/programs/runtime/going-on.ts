@@ -1,5 +1,5 @@
 /** Lets a run go on past its findings: to list all of them, or to reach the one of its repro. */
-import { FINAL_CHECK_BEGAN } from '../../../core/released-names.ts';
+import { FINAL_CHECK_BEGAN } from '../../../core/final-check.ts';
 import { namesTypeScript } from '../../../properties/data/former-lines.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';

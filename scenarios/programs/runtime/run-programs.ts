@@ -3,9 +3,7 @@ import assert from 'node:assert';
 import type { Finding } from '../../../properties/finding.ts';
 import { textsIn } from '../../../properties/former-messages.ts';
 import { addCounters } from '../../../reports/result/counts/counters.ts';
-import { warningsField, warningsOf } from '../../../reports/result/released-names.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
-import { isUnchecked, wantsTimeline } from '../../engine/run/released-names.ts';
 import type { RunOptions, SeedResult } from '../../engine/run/run-contract.ts';
 import { explainSeed, runSeed } from '../../engine/run/run-seed.ts';
 import type { Run } from '../../engine/run/system-runtime.ts';
@@ -21,13 +19,13 @@ export function runPrograms(run: Run): SeedResult {
   const { plan } = run;
   const result =
     plan.trials === undefined ? endingAtEarlyRelease(run, runOnce(run), runOnce) : runTrials(run);
-  if (!isUnchecked(plan)) checkRefusalsOf(run, result);
+  if (plan.isUnchecked !== true) checkRefusalsOf(run, result);
   return plan.unserved === undefined ? result : { ...result, unserved: plan.unserved };
 }
 
 function runOnce(run: Run): SeedResult {
   const explain = (finding: Finding): LedTo => explainPrograms(run, finding);
-  return aroundPlan(run, () => checkedRun(run, wantsTimeline(run.options) ? explain : undefined));
+  return aroundPlan(run, () => checkedRun(run, run.options.withTimeline !== false ? explain : undefined));
 }
 
 function checkRefusalsOf({ scenario, plan, options }: Run, result: SeedResult): void {
@@ -82,7 +80,7 @@ function runTrials(run: Run): SeedResult {
     }),
   );
   const [finding] = result.findings;
-  if (finding === undefined || result.runs !== undefined || !wantsTimeline(options)) return result;
+  if (finding === undefined || result.runs !== undefined || options.withTimeline === false) return result;
   return { ...result, ...explainSeed(scenario, seed, finding, { ...options, plan, findIsolation: false }) };
 }
 
@@ -98,16 +96,16 @@ export function shownPlan(scenario: Scenario, seed: number, options: RunOptions 
 /** Trials get their findings after their runs, so the checkers could not leave the ignored ones out. */
 function withoutIgnored(result: SeedResult, texts: readonly string[] = []): SeedResult {
   if (texts.length === 0) return result;
-  const all = [...result.findings, ...(warningsOf(result) ?? []).map(({ finding }) => finding)];
+  const all = [...result.findings, ...(result.warnings ?? []).map(({ finding }) => finding)];
   const isKept = (finding: Finding): boolean => textsIn(finding, texts).length === 0;
   const ignored = Object.fromEntries(
     texts.map((text) => [text, all.filter((one) => textsIn(one, [text]).length > 0).length]),
   );
-  const warnings = warningsOf(result)?.filter(({ finding }) => isKept(finding));
+  const warnings = result.warnings?.filter(({ finding }) => isKept(finding));
   return {
     ...result,
     findings: result.findings.filter(isKept),
-    ...warningsField(warnings?.length === 0 ? undefined : warnings),
+    warnings: warnings?.length === 0 ? undefined : warnings,
     ...(result.runs && { runs: result.runs.filter((run) => run.result.findings.every(isKept)) }),
     counters: addCounters(result.counters, { ignored }),
   };

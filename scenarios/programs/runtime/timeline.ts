@@ -5,9 +5,7 @@ import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { callsOfTimeline } from '../../../reports/programs/calls-of-timeline.ts';
 import { logOf } from '../../../reports/programs/log/log.ts';
 import { programTimeline } from '../../../reports/programs/program-timeline.ts';
-import { timelineField } from '../../../reports/result/released-names.ts';
 import { completeErrors } from '../../../sim/programs/index.ts';
-import { timelineListenerOf } from '../../engine/run/released-names.ts';
 import type { RunOptions } from '../../engine/run/run-contract.ts';
 import type { RunRecorder } from '../../engine/run/run-recorder.ts';
 import { stepWhile } from '../../engine/run/run-to-end.ts';
@@ -26,14 +24,14 @@ const ignore = (): void => {};
 export function explainPrograms(run: Run, finding: Finding): LedTo {
   const last = new LastEvents(run.plan, finding);
   const record = recordUpTo(run, finding, last);
-  timelineListenerOf(run.options)?.(record);
+  run.options.onTimelineRecord?.(record);
   const log = logOf(record, finding);
   const { timeline } = programTimeline(record, log, finding);
   const isolation =
     run.options.findIsolation === false ? null : isolationOf(record, timeline, finding, again(run, finding));
   return {
     lastEvents: last.events,
-    ...timelineField(timeline),
+    timeline,
     calls: callsOfTimeline(record, log, finding),
     ...(isolation !== null && { isolation }),
   };

@@ -56,7 +56,7 @@ test('among thousands of notes, a timeline keeps the write, its fsync, the power
     properties: [nothingLost()],
   });
   const records: RunRecord[] = [];
-  const { story: timeline = [] } = await firstFailing(journal, {
+  const { timeline = [] } = await firstFailing(journal, {
     onTimelineRecord: (one) => records.push(one),
   });
   expect(timeline.map(({ text, place }) => `${text} ${place}`).join('\n')).toMatch(

@@ -10,7 +10,6 @@ import { usualPlanOf } from '../../engine/author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Usage } from '../schedule/selection.ts';
 import { showDeath } from '../../engine/run/phases.ts';
-import { uncheckedField } from '../../engine/run/released-names.ts';
 import { learn } from '../schedule/learning.ts';
 import { lasting, startPlanOf, tryStart, withoutFaults } from './start-run.ts';
 import { NeverReached } from './unreached.ts';
@@ -85,5 +84,5 @@ function planAfterStart(scenario: Scenario, experiments: Experiments): ScenarioP
 
 function withoutClients({ name, system }: Scenario, why: string): ScenarioPlan {
   const alone = define({ name, process: system, clients: 0, durationMs: SHOWN_MS, properties: [] });
-  return { ...alone.plan(SEED), unserved: `${NOT_READY}: ${why}`, ...uncheckedField };
+  return { ...alone.plan(SEED), unserved: `${NOT_READY}: ${why}`, isUnchecked: true };
 }

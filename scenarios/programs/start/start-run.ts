@@ -1,9 +1,7 @@
 /** The first run of a campaign. It has no faults, and ends as soon as the system has shown that it works. */
 import { processAlive } from '../../../properties/process-alive.ts';
 import { functionOf } from '../../../properties/programs/services/calls.ts';
-import { goalsField } from '../../../reports/result/released-names.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
-import { faultPhaseField, faultPhaseUsOf } from '../../../sim/released-names.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { ClientPlan, Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { listening } from '../runtime/listening.ts';
@@ -36,7 +34,7 @@ export function withoutFaults(plan: ScenarioPlan): ScenarioPlan {
 }
 
 export function lasting(plan: ScenarioPlan, faultPhaseUs: number): ScenarioPlan {
-  return withWorld(plan, { phases: { ...faultPhaseField(faultPhaseUs), quorumUs: 0, allUs: 0, quorum: [] } });
+  return withWorld(plan, { phases: { faultPhaseUs, quorumUs: 0, allUs: 0, quorum: [] } });
 }
 
 export function startPlanOf({ world, clients }: ScenarioPlan, later = firstOfEachFunction): ScenarioPlan {
@@ -45,7 +43,7 @@ export function startPlanOf({ world, clients }: ScenarioPlan, later = firstOfEac
     return { mode, operations: [...firstOfEachFunction(operations), ...second] };
   };
   const plan = { world, configuration: { restartMs: RESTART_MS }, clients: clients.map(inTwoRounds) };
-  return lasting(withoutFaults(plan), START_US + faultPhaseUsOf(world.phases));
+  return lasting(withoutFaults(plan), START_US + world.phases.faultPhaseUs);
 }
 
 function firstOfEachFunction(operations: ClientPlan['operations']): ClientPlan['operations'] {
@@ -93,7 +91,7 @@ function runStart(scenario: Scenario, plan: ScenarioPlan): Start {
     ...scenario,
     system,
     properties: [processAlive, watch.property, counting],
-    ...goalsField([]),
+    goals: [],
   };
   const { unserved, refusals = [] } = leavingRefusals(() =>
     runSeed(watched, plan.world.seed, {

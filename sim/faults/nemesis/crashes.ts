@@ -25,7 +25,6 @@ import {
 import type { Moment } from '../targets.ts';
 import type { Episode, Target } from '../../plan.ts';
 import { minorityOf } from '../../readiness.ts';
-import { faultPhaseUsOf } from '../../released-names.ts';
 import { fraction, overlap } from './number-rules.ts';
 import { limitable } from './only.ts';
 import type { Only } from './only.ts';
@@ -326,11 +325,11 @@ function outagesIn(perMs: number, lastMs: Span, atMs: Span): Nemesis {
     faults: [outage],
     drawEpisodes(context) {
       const drafts = [];
-      for (let fromUs = 0; fromUs < faultPhaseUsOf(context); fromUs += perMs * 1_000) {
+      for (let fromUs = 0; fromUs < context.faultPhaseUs; fromUs += perMs * 1_000) {
         const atUs = fromUs + drawUs(atMs, context.random);
         const durationUs = drawUs(lastMs, context.random);
         const target = hosts(drawServer(context));
-        if (atUs < faultPhaseUsOf(context)) {
+        if (atUs < context.faultPhaseUs) {
           drafts.push({ when: { atUs }, durationUs, target, args: {}, fault: outage.id });
         }
       }

@@ -9,7 +9,6 @@
 import { oneOf } from '../../random/distributions.ts';
 import type { DrawContext, EpisodeDraft, Fault, Nemesis, ServiceFacts } from '../faults.ts';
 import type { WorldPlan } from '../../plan.ts';
-import { faultPhaseUsOf } from '../../released-names.ts';
 import { hosts } from '../targets.ts';
 import type { Only } from './only.ts';
 import { serversNamed } from './only.ts';
@@ -75,7 +74,7 @@ export function deployments(options: DeploymentOptions = {}): Nemesis {
     faults: [deployment],
     drawEpisodes(context: DrawContext) {
       const { random } = context;
-      const faultPhaseUs = faultPhaseUsOf(context);
+      const { faultPhaseUs } = context;
       const services = deployable(context, options).map((service) => ({ service, deployments: 0 }));
       const drafts = [];
       const nextUs = (): number => Math.max(1_000, drawUs(everyMs, random));

@@ -6,7 +6,6 @@
  */
 import type { Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Episode } from '../../plan.ts';
-import { faultPhaseUsOf } from '../../released-names.ts';
 import { atTermChange, drawTrigger, hosts, matched, selected } from '../targets.ts';
 import { fraction } from './number-rules.ts';
 import { limitable } from './only.ts';
@@ -87,7 +86,7 @@ export function isolatedStalledLeaders(
         target: selected('leader'),
         args: {
           longerUs: drawUs(longerMs, context.random),
-          untilUs: faultPhaseUsOf(context),
+          untilUs: context.faultPhaseUs,
           spared: someClients(context),
         },
       })),
@@ -126,11 +125,11 @@ export function fsyncStalls(
         startsAt(fsyncStall, Math.max(0, 1_000 - leaderWeight - inVoteWeight), (context) => {
           const order = drawOrder(context);
           const count = context.random.between(1, Math.max(1, context.servers >>> 1));
-          return { target: hosts(...order.slice(0, count)), args: { untilUs: faultPhaseUsOf(context) } };
+          return { target: hosts(...order.slice(0, count)), args: { untilUs: context.faultPhaseUs } };
         }),
         startsAt(leaderFsyncStall, leaderWeight, (context) => ({
           target: selected('leader'),
-          args: { untilUs: faultPhaseUsOf(context) },
+          args: { untilUs: context.faultPhaseUs },
         })),
         {
           fault: fsyncStallInVote,
@@ -139,7 +138,7 @@ export function fsyncStalls(
             when: drawTrigger(atTermChange, atUs, context.random),
             durationUs,
             target: matched,
-            args: { untilUs: faultPhaseUsOf(context) },
+            args: { untilUs: context.faultPhaseUs },
           }),
         },
       ],

@@ -7,7 +7,6 @@
 import type { Random } from '../../../core/ports.ts';
 import { oneOf } from '../../random/distributions.ts';
 import type { EpisodeDraft, Nemesis } from '../faults.ts';
-import { faultPhaseUsOf } from '../../released-names.ts';
 import { atElection, confined, hosts, matched } from '../targets.ts';
 import { slowInbound } from './links.ts';
 import { serversNamed, type Only } from './only.ts';
@@ -46,7 +45,7 @@ export function leaderChurn(options: { readonly electionMs?: number; readonly on
     faults: [leaderLinkCut, slowInbound],
     drawEpisodes(context) {
       const { random } = context;
-      const faultPhaseUs = faultPhaseUsOf(context);
+      const { faultPhaseUs } = context;
       const replicas = serversNamed(context, only);
       const habits = {
         cutAtOnce: oneOf([20, 40, 60], random),

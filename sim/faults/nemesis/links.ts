@@ -7,7 +7,6 @@
 import type { FaultExcuse } from '../../../core/fault-excuse.ts';
 import type { DrawContext, Fault, FaultControl, LinkQuality, Nemesis } from '../faults.ts';
 import type { Episode } from '../../plan.ts';
-import { degradeLink } from '../../released-names.ts';
 import { hosts } from '../targets.ts';
 import { microseconds, orRange, rate } from './number-rules.ts';
 import type { Only } from './only.ts';
@@ -56,11 +55,11 @@ function withLinkQuality(
     excuses,
     start(control, targets, episode) {
       const worse = change(amountOf(episode));
-      links(control, targets, (from, to) => degradeLink(control, from, to, worse));
+      links(control, targets, (from, to) => control.degradeLink(from, to, worse));
     },
     stop(control, targets, episode) {
       const better = change(-amountOf(episode));
-      links(control, targets, (from, to) => degradeLink(control, from, to, better));
+      links(control, targets, (from, to) => control.degradeLink(from, to, better));
     },
   };
 }

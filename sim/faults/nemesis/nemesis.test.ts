@@ -32,7 +32,7 @@ class Counting implements FaultControl {
   nowUs = (): number => 1_000_000;
   cut = (from: number, to: number): void => this.#add(`link ${from}>${to}`, 1);
   mend = (from: number, to: number): void => this.#add(`link ${from}>${to}`, -1);
-  weather = (from: number, to: number, change: object): void => {
+  degradeLink = (from: number, to: number, change: object): void => {
     for (const [what, by] of Object.entries(change)) this.#add(`${what} ${from}>${to}`, by as number);
   };
   crash = (host: number): void => this.#add(`down ${host}`, 1);
@@ -60,7 +60,7 @@ class Counting implements FaultControl {
 function draw(nemesis: Nemesis, seed = 7, faultPhaseUs = 60_000_000): Episode[] {
   const random = streamOf(seed, 'test/faults');
   return nemesis
-    .drawEpisodes({ servers, clients, weatherUs: faultPhaseUs, random, atlas: [1, 3] })
+    .drawEpisodes({ servers, clients, faultPhaseUs: faultPhaseUs, random, atlas: [1, 3] })
     .map((draft, i) => ({ id: i + 1, ...draft }));
 }
 
@@ -146,7 +146,7 @@ test.each([
     { name: 'api', hosts: [0, 1, 2], kind: 'program' },
     { name: 'worker', hosts: [3, 4], kind: 'program' },
   ];
-  const context = { servers, clients, weatherUs: 2e9, random: streamOf(1, 'test'), atlas: [], services };
+  const context = { servers, clients, faultPhaseUs: 2e9, random: streamOf(1, 'test'), atlas: [], services };
   const hit = make({ only: ['worker', 'api-2'] })
     .drawEpisodes(context)
     .flatMap(({ target, when }) => ('match' in when ? when.match.host : 'hosts' in target && target.hosts));

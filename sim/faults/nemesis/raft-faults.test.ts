@@ -12,7 +12,7 @@ const services = [
 ];
 
 function draw(nemesis: Nemesis, seed: number) {
-  const context = { servers: 4, clients: 2, weatherUs: 4_000_000, atlas: [], services, seed };
+  const context = { servers: 4, clients: 2, faultPhaseUs: 4_000_000, atlas: [], services, seed };
   return nemesis.drawEpisodes({ ...context, random: streamOf(seed, 'test/faults') });
 }
 

@@ -7,7 +7,6 @@ import type { Random } from '../../../core/ports.ts';
 import { shown } from '../../../core/text/bad-option.ts';
 import type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis } from '../faults.ts';
 import type { Episode } from '../../plan.ts';
-import { faultPhaseUsOf } from '../../released-names.ts';
 import { earliestUs } from '../targets.ts';
 import { frequency, overlap } from './number-rules.ts';
 import { wrongName } from './option-names.ts';
@@ -181,7 +180,7 @@ export function stormOfChecked(options: Parameters<typeof storm>[0]): Nemesis {
     faults: [...new Set(kinds.map((kind) => kind.fault))],
     drawEpisodes(context) {
       const { random } = context;
-      const faultPhaseUs = faultPhaseUsOf(context);
+      const { faultPhaseUs } = context;
       const drafts: (EpisodeDraft & { fault: string })[] = [];
       /** The ends of the faults that are still in force. */
       let endsUs: number[] = [];

@@ -8,7 +8,7 @@ import first from './scenario.ts';
 export default scenario({
   name: first.name,
   clients: first.clients,
-  durationMs: first.plan(1).world.phases.weatherUs / 1_000,
+  durationMs: first.plan(1).world.phases.faultPhaseUs / 1_000,
   process: first.system,
   workload: first.workload,
   faults: production(),

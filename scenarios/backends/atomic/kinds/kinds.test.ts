@@ -34,7 +34,7 @@ async function tried(world: Scenario) {
   const pairs = results.map(({ counters }) => counters).reduce(addCounters)!['atomic-pairs']!;
   return {
     violations: results.flatMap(({ findings }) => findings.map(({ place, rule }) => `${place} ${rule}`)),
-    warnings: results.flatMap(({ suspicions: warnings = [] }) => warnings),
+    warnings: results.flatMap(({ warnings = [] }) => warnings),
     left: Object.keys(pairs).filter((pair) => pairs[pair] === 0),
   };
 }

@@ -1,5 +1,5 @@
 /** Holds the ranked race tests of `atomicCalls()`, and decides which batch of them each seed runs. */
-import { CHECKED_SECTION } from '../../../../properties/data/released-names.ts';
+import { CHECKED_SECTION } from '../../../../properties/data/checked.ts';
 import { NEVER_SUCCEEDED, type Counters } from '../../../../reports/result/counts/counters.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { Only } from '../../../programs/schedule/selection.ts';

@@ -1,6 +1,5 @@
 /** The part of a plan that tells a simulation of `atomicCalls()` its task, such as to run one trial. */
 import type { Roles } from '../../../../properties/backends/atomic/roles.ts';
-import { faultPhaseField } from '../../../../sim/released-names.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { LeftOutEntry } from './caps.ts';
 import type { Case, PlannedCall, Subject, Trial } from './trial.ts';
@@ -74,7 +73,7 @@ export function quietPlan({ world, clients }: ScenarioPlan): ScenarioPlan {
       ...world,
       network: { ...world.network, delay, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 },
       episodes: [],
-      phases: { ...faultPhaseField(LENGTH_US), quorumUs: 0, allUs: 0, quorum: [] },
+      phases: { faultPhaseUs: LENGTH_US, quorumUs: 0, allUs: 0, quorum: [] },
     },
     configuration: { restartMs: RESTART_MS },
     clients: clients.map(() => ({ mode: 'closed', operations: [] })),

@@ -1,13 +1,12 @@
 /** Finishes a seed of `atomicCalls()`: confirms its failed trials in fresh simulations, and runs the rest. */
 import assert from 'node:assert';
 import { keyOfMistake } from '../../../../properties/backends/atomic/findings.ts';
-import { CHECKED_SECTION } from '../../../../properties/data/released-names.ts';
+import { CHECKED_SECTION } from '../../../../properties/data/checked.ts';
 import type { Finding, Warning } from '../../../../properties/finding.ts';
 import { oldestMessageOf } from '../../../../properties/former-messages.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
 import { addCounters, type Counts } from '../../../../reports/result/counts/counters.ts';
-import { warningsField, warningsOf } from '../../../../reports/result/released-names.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { OwnRun, SeedResult } from '../../../engine/run/run-contract.ts';
 import type { Checking, SteeredRun } from '../../../programs/runtime/steerer.ts';
@@ -88,7 +87,7 @@ export class SeedChecker {
     for (const confirm of this.#mayWarn) confirm();
     for (const run of this.#crashes.confirmAll()) {
       this.#keep(run);
-      for (const warning of warningsOf(run.result) ?? []) this.#warnings.set(warning.subject ?? '', warning);
+      for (const warning of run.result.warnings ?? []) this.#warnings.set(warning.subject ?? '', warning);
     }
     for (const name of this.#undecided)
       this.#leaveOut(name, 'a run from a fresh start neither confirmed nor ruled out a suspected race');
@@ -242,7 +241,7 @@ export class SeedChecker {
     if (verdict.state === 'undecided' || plain.undecided.length > 0) this.#undecided.add(name);
     if (verdict.state !== 'found' || plain.undecided.length > 0) return;
     const result = withFound(plain, verdict, suspect.trial, checker.settings, taskOf(plan).walk);
-    const [warning] = warningsOf(result) ?? [];
+    const [warning] = result.warnings ?? [];
     const lines = keyOfMistake(verdict.described.violation.mistake);
     if (warning !== undefined && !this.#warnings.has(lines)) this.#warnings.set(lines, warning);
     if (warning !== undefined && suspect.unread !== undefined) {
@@ -345,7 +344,7 @@ export class SeedChecker {
       findings,
       runs,
       ...(whyNone !== undefined && runs.length === 0 && { undecided: [{ property: ID, message: whyNone }] }),
-      ...(warnings.length > 0 && warningsField(warnings)),
+      ...(warnings.length > 0 && { warnings }),
       counters: addCounters(result.counters, counters),
     };
   }

@@ -13,7 +13,6 @@ import {
 import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
 import { processAlive } from '../../../../properties/process-alive.ts';
 import { serviceAt } from '../../../../properties/programs/services/service-at.ts';
-import { warningsField } from '../../../../reports/result/released-names.ts';
 import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts';
 import { inPhase } from '../../../engine/run/phases.ts';
 import type { OwnRun, SeedResult } from '../../../engine/run/run-contract.ts';
@@ -182,7 +181,7 @@ export class CrashChecker {
     if (excuse !== null && !settings.isRule([name, ...callers])) {
       const finding = { ...found, property: ID, message: `${found.message.replace(/\.$/, '')}. ${excuse}` };
       const warning = { finding, subject, toRule: optionLine('rule', name), toSilence };
-      return { ...result, findings: [], ...warningsField([warning]) };
+      return { ...result, findings: [], warnings: [warning] };
     }
     const advice =
       this.#check === undefined

@@ -3,7 +3,6 @@ import { keyOfMistake, type Described } from '../../../../properties/backends/at
 import { withEditLine } from '../../../../properties/programs/edit-line.ts';
 import type { Finding, Warning } from '../../../../properties/finding.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
-import { warningsField } from '../../../../reports/result/released-names.ts';
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
 import type { Settings } from '../plan/options.ts';
 import { ID } from '../plan/task.ts';
@@ -38,7 +37,7 @@ export function withFound(
     toRule: optionLine('rule', name),
     toSilence: toAccept,
   };
-  return { ...result, ...warningsField([warning]) };
+  return { ...result, warnings: [warning] };
 }
 
 export function optionLine(option: 'except' | 'rule', text: string): string {

@@ -8,7 +8,6 @@ import type { Property } from '../../../../properties/property.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
-import { faultPhaseField, faultPhaseUsOf } from '../../../../sim/released-names.ts';
 import { earliestUs } from '../../../../sim/faults/targets.ts';
 import type { PlanContext } from '../../../programs/schedule/experiments.ts';
 import type {
@@ -124,7 +123,7 @@ export function runUnchecked(
     withTimeline: false,
     onProgress(nowUs) {
       heartbeat();
-      showProgress(`${seconds(nowUs)} of ${seconds(faultPhaseUsOf(plan.world.phases))} simulated seconds`);
+      showProgress(`${seconds(nowUs)} of ${seconds(plan.world.phases.faultPhaseUs)} simulated seconds`);
     },
   });
 }
@@ -140,7 +139,7 @@ function planWith(
       ...world,
       network: { ...world.network, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 },
       episodes: drafts.map((draft, i) => ({ id: i + 1, ...draft })),
-      phases: { ...world.phases, ...faultPhaseField(faultPhaseUs), quorumUs: 0, allUs: 0 },
+      phases: { ...world.phases, faultPhaseUs, quorumUs: 0, allUs: 0 },
     },
     configuration,
     clients,

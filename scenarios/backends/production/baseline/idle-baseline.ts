@@ -1,5 +1,4 @@
 /** Marks the plans of a scenario in whose baseline run no call succeeds. A campaign then ends early. */
-import { faultPhaseUsOf } from '../../../../sim/released-names.ts';
 import type { PlanContext } from '../../../programs/schedule/experiments.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import { baselineOf, baselinePlanOf } from './baseline-run.ts';
@@ -20,6 +19,6 @@ export function planOfCrashLoop(context: PlanContext): ScenarioPlan | null {
   const { hasWorked, crashesUs } = baselineOf(context);
   if (hasWorked) return null;
   const { ignore: _, ...plan } = markedIfIdle(baselinePlanOf(context), context);
-  const late = crashesUs.filter((atUs) => 2 * atUs > faultPhaseUsOf(plan.world.phases));
+  const late = crashesUs.filter((atUs) => 2 * atUs > plan.world.phases.faultPhaseUs);
   return plan.isBaselineIdle === true && late.length >= LATE_CRASHES ? plan : null;
 }

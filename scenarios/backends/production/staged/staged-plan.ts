@@ -2,7 +2,6 @@
 import assert from 'node:assert';
 import { group, mean, rollup, sum } from 'd3-array';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
-import { faultPhaseField, faultPhaseUsOf } from '../../../../sim/released-names.ts';
 import { withWorld } from '../../../engine/author/plan-parts.ts';
 import type { LoadStage, PlannedOperation, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
 import { LOOK_US } from '../../../programs/load/load-stages.ts';
@@ -33,7 +32,7 @@ export function stagedPlan(plan: ScenarioPlan, workload: Workload | undefined, s
   const slowerUs = slowerUsOf(plan);
   const likelyUs = sum(staged.stages, (stage) => stage.likelyUs + LOOK_US + 2 * slowerUs);
   const faultPhaseUs = Math.max(
-    faultPhaseUsOf(phases),
+    phases.faultPhaseUs,
     likelyUs * (staged.isBusyAtRest ? SLACK.busy : SLACK.idle),
   );
   const episodes = [...own];
@@ -57,7 +56,7 @@ export function stagedPlan(plan: ScenarioPlan, workload: Workload | undefined, s
     ),
   );
   return {
-    ...withWorld(plan, { episodes, phases: { ...phases, ...faultPhaseField(faultPhaseUs) } }),
+    ...withWorld(plan, { episodes, phases: { ...phases, faultPhaseUs } }),
     clients: loads.map(({ operations }) => ({ mode: 'closed', operations })),
     stages,
     pickedFrom: { seed: staged.seed, calls: loads.map(({ used }) => used) },
@@ -109,7 +108,7 @@ function pick(
 /** As many as the drawn plan has. */
 function callsAfterHealing({ world, clients }: ScenarioPlan, client: number): number {
   const { quorumUs, allUs, settlesAfterUs = allUs } = world.phases;
-  const faultPhaseUs = faultPhaseUsOf(world.phases);
+  const faultPhaseUs = world.phases.faultPhaseUs;
   const healedUs = quorumUs + settlesAfterUs;
   return Math.ceil(((clients[client]?.operations.length ?? 0) * healedUs) / (faultPhaseUs + healedUs));
 }

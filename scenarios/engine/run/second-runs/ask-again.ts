@@ -5,7 +5,6 @@
  */
 import { progress } from '../../../../properties/liveness/progress.ts';
 import { raftSafety } from '../../../../properties/built-in.ts';
-import { faultPhaseUsOf } from '../../../../sim/released-names.ts';
 import type { ScenarioPlan } from '../../author/scenario.ts';
 import type { SeedResult } from '../run-contract.ts';
 import { optionsOfSecondRun, withViolation } from './second-runs.ts';
@@ -44,7 +43,7 @@ function withAddedClient(plan: ScenarioPlan, probes: readonly unknown[]): Scenar
   const { world } = plan;
   const { phases, hostNames } = world;
   const host = world.servers + world.clients;
-  const healings = [faultPhaseUsOf(phases), faultPhaseUsOf(phases) + phases.quorumUs];
+  const healings = [phases.faultPhaseUs, phases.faultPhaseUs + phases.quorumUs];
   const operations = healings.flatMap((atUs) =>
     probes.map((op) => ({ waitUs: 0, notBeforeUs: atUs + AFTER_HEALING_US, op })),
   );

@@ -3,7 +3,6 @@ import type { NearMiss } from '../../../../properties/raft/near-misses/near-miss
 import { powerCut } from '../../../../sim/faults/nemesis/crashes.ts';
 import { partition, partitionOneWay } from '../../../../sim/faults/nemesis/partitions.ts';
 import type { Episode, Resolution } from '../../../../sim/plan.ts';
-import { faultPhaseField } from '../../../../sim/released-names.ts';
 import { calmFrom, withWorld } from '../../author/plan-parts.ts';
 import type { ScenarioPlan } from '../../author/scenario.ts';
 
@@ -29,7 +28,7 @@ export function finishingPlans(miss: NearMiss, first: FirstRun): readonly Scenar
   const { plan, resolutions, moreUs } = first;
   const endUs = miss.atUs + moreUs;
   const lastId = Math.max(0, ...plan.world.episodes.map(({ id }) => id));
-  const phases = { ...plan.world.phases, ...faultPhaseField(endUs), quorumUs: 0, allUs: 0 };
+  const phases = { ...plan.world.phases, faultPhaseUs: endUs, quorumUs: 0, allUs: 0 };
   return finishesOf(miss, plan, endUs).map(({ calmFromUs, faults }) => {
     const kept = calmFrom(calmFromUs, plan, resolutions).world.episodes;
     const added = faults.map((fault, i) => ({ id: lastId + 1 + i, ...fault }));

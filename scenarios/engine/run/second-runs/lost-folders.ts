@@ -10,12 +10,10 @@ import type { Finding, Warning } from '../../../../properties/finding.ts';
 import { textsIn } from '../../../../properties/former-messages.ts';
 import { lostFolderFinding, type FolderLoss } from '../../../../properties/raft/lost-folder.ts';
 import { addCounters } from '../../../../reports/result/counts/counters.ts';
-import { warningsField, warningsOf, withoutTimeline } from '../../../../reports/result/released-names.ts';
 import { FOLDERS_SYNCED } from '../../../../reports/words/near-miss-words.ts';
 import { hostName } from '../../../../sim/plan.ts';
 import { withWorld } from '../../author/plan-parts.ts';
 import type { ScenarioPlan } from '../../author/scenario.ts';
-import { timelineListenerOf, wantsTimeline } from '../released-names.ts';
 import type { RunOptions, SeedResult } from '../run-contract.ts';
 import { isSameViolation, soughtOf } from '../same-violation.ts';
 import { checksRaft, optionsOfSecondRun, withViolation } from './second-runs.ts';
@@ -34,7 +32,7 @@ export function withLostFolders(run: Run, runner: Runner): SeedResult {
   const { plan, result: failed } = first.runs?.[0] ?? { plan: run.plan, result: first };
   // A warning, such as that of a near miss, blames the Raft, too.
   const isAfterLoss = ({ finding }: Warning): boolean => lossBefore(finding, first) !== undefined;
-  const warning = runner.isOfSeed ? warningsOf(first)?.find(isAfterLoss) : undefined;
+  const warning = runner.isOfSeed ? first.warnings?.find(isAfterLoss) : undefined;
   const suspect = failed.findings[0] ?? warning?.finding;
   const loss = suspect && lossBefore(suspect, failed);
   if (suspect === undefined || loss === undefined || !isConcerned(run, first)) return first;
@@ -51,11 +49,11 @@ export function withLostFolders(run: Run, runner: Runner): SeedResult {
   const lost = lostFolderFinding(suspect, loss, hostName(loss.host, plan.world));
   const texts = textsIn(lost, plan.ignore ?? []);
   if (texts.length > 0) return ignored(runner.isOfSeed ? inPlaceOfFirst : withoutFindings(first), texts);
-  const ledTo = wantsTimeline(run.options) ? runner.explain(unheard({ ...run, plan }), lost) : {};
+  const ledTo = run.options.withTimeline !== false ? runner.explain(unheard({ ...run, plan }), lost) : {};
   const renamed = { findings: [lost], ...ledTo };
   const runs = first.runs && [{ plan, result: { ...failed, ...renamed } }];
-  const warnings = warningsOf(first)?.filter((one) => !isAfterLoss(one));
-  return { ...first, ...renamed, ...warningsField(warnings), elapsedMs, ...(runs && { runs }) };
+  const warnings = first.warnings?.filter((one) => !isAfterLoss(one));
+  return { ...first, ...renamed, warnings, elapsedMs, ...(runs && { runs }) };
 }
 
 function isConcerned({ scenario, plan }: Run, { runs, secondRun }: SeedResult): boolean {
@@ -88,13 +86,14 @@ function sameRunUnheard(options: RunOptions): RunOptions {
 
 /** The page of a replay is made from the record of the timeline, so its listener stays. */
 function unheard(run: Run): Run {
-  const onTimelineRecord = timelineListenerOf(run.options);
+  const onTimelineRecord = run.options.onTimelineRecord;
   const options = { ...sameRunUnheard(run.options), findIsolation: false };
   return { ...run, options: { ...options, ...(onTimelineRecord && { onTimelineRecord }) } };
 }
 
 function withoutFindings({ calls: _calls, ...result }: SeedResult): SeedResult {
-  return { ...withoutTimeline(result), findings: [], inForce: [], lastEvents: [] };
+  const { timeline: _, ...rest } = result;
+  return { ...rest, findings: [], inForce: [], lastEvents: [] };
 }
 
 function ignored(result: SeedResult, texts: readonly string[]): SeedResult {

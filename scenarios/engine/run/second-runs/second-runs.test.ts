@@ -21,7 +21,7 @@ describe('a seed of figure 8 that passes', () => {
     expect(first.findings).toEqual([]);
     expect(result).toMatchObject({ hash: first.hash, findings: [{ property: 'leader-completeness' }] });
     expect(nearMiss).toMatch(/^n0 committed entry 331, but n2 does not have that entry/);
-    expect(result.story?.at(-1)?.text).toContain('was elected leader');
+    expect(result.timeline?.at(-1)?.text).toContain('was elected leader');
   });
 
   test('has an ordinary plan for that run, although its scenario has no such partition', () => {
@@ -32,7 +32,7 @@ describe('a seed of figure 8 that passes', () => {
   });
 
   test('gets no warning if the user ignores what that run finds', () => {
-    const { findings, suspicions: warnings, counters } = runSeed(ignoring(figure8, [':']), seed, quiet);
+    const { findings, warnings, counters } = runSeed(ignoring(figure8, [':']), seed, quiet);
     expect([findings, warnings]).toEqual([[], undefined]);
     expect(counters?.['ignored']?.[':']).toBeGreaterThan(0);
   });
@@ -56,7 +56,7 @@ describe('a near miss that no second run confirms', () => {
   const stopped: Scenario = { ...figure8, properties: [...figure8.properties, noPartition] };
 
   test('is a warning with its evidence, and another property does not fail the seed', () => {
-    const { findings, suspicions: warnings, counters } = runSeed(stopped, seed, quiet);
+    const { findings, warnings, counters } = runSeed(stopped, seed, quiet);
     expect(findings).toEqual([]);
     expect(warnings).toMatchObject([
       { finding: { property: 'leader-completeness', rule: 'near-miss', evidence: [{ node: 0 }] } },
@@ -65,7 +65,7 @@ describe('a near miss that no second run confirms', () => {
   });
 
   test('can be ignored', () => {
-    const { suspicions: warnings, counters } = runSeed(ignoring(stopped, ['near-miss']), seed, quiet);
+    const { warnings, counters } = runSeed(ignoring(stopped, ['near-miss']), seed, quiet);
     expect([warnings, counters?.['ignored']]).toEqual([undefined, { 'near-miss': 1 }]);
   });
 });

@@ -14,21 +14,13 @@ import type { NearMiss } from '../../../../properties/raft/near-misses/near-miss
 import { NearMisses } from '../../../../properties/raft/near-misses/near-misses.ts';
 import { stateMachineSafety } from '../../../../properties/raft/state-machine-safety.ts';
 import { addCounters, type Counters } from '../../../../reports/result/counts/counters.ts';
-import {
-  timelineField,
-  timelineOf,
-  warningsField,
-  warningsOf,
-} from '../../../../reports/result/released-names.ts';
 import { CannotRun } from '../../../../sim/cannot-run.ts';
 import { mayCutPower } from '../../../../sim/faults/nemesis/crashes.ts';
 import { partitionFaults } from '../../../../sim/faults/nemesis/partitions.ts';
-import { faultPhaseUsOf } from '../../../../sim/released-names.ts';
 import { canFinish } from '../../author/faults.ts';
 import { isHandWritten } from '../../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../../author/scenario.ts';
 import { finishingPlans } from './finishing-plans.ts';
-import { wantsTimeline } from '../released-names.ts';
 import type { RunOptions, SeedResult } from '../run-contract.ts';
 import type { Run } from '../system-runtime.ts';
 
@@ -94,7 +86,7 @@ export function withSecondRuns(run: Run, runOnce: RunOnce): SeedResult {
 /** Leaves out those who listen to the first run, because they could not tell a second one from it. */
 export function optionsOfSecondRun(options: RunOptions): RunOptions {
   const { findIsolation, onProgress, eachSecond, onEntering } = options;
-  const withTimeline = wantsTimeline(options);
+  const withTimeline = options.withTimeline !== false;
   return { withTimeline, findIsolation, onProgress, eachSecond, onEntering } as RunOptions;
 }
 
@@ -124,7 +116,7 @@ function triesFor(
   { resolutions }: SeedResult,
   electionUs: number,
 ): readonly Try[] {
-  const faultPhaseUs = faultPhaseUsOf(plan.world.phases);
+  const faultPhaseUs = plan.world.phases.faultPhaseUs;
   const moreUs = Math.max(MORE_US_MIN, Math.min(ELECTIONS * electionUs, faultPhaseUs));
   const rankOf = (miss: NearMiss): number => misses.filter(({ kind }) => kind === miss.kind).indexOf(miss);
   // A plan cannot start faults once the healing has begun.
@@ -182,13 +174,13 @@ export function withViolation(
   second: SeedResult,
 ): SeedResult {
   const { hash, inForce, lastEvents, calls } = second;
-  const timeline = timelineOf(second);
+  const { timeline } = second;
   return {
     ...first,
     findings: second.findings.slice(0, 1),
     inForce,
     lastEvents,
-    ...(timeline !== undefined && { ...timelineField(timeline), calls }),
+    ...(timeline !== undefined && { timeline, calls }),
     runs: [{ plan, result: second }],
     secondRun: { nearMiss, plan, hash },
   };
@@ -201,7 +193,7 @@ function withWarnings(result: SeedResult, all: readonly Warning[], ignore: reado
   );
   return firsts.reduce((sum, warning): SeedResult => {
     const [text] = textsIn(warning.finding, ignore);
-    if (text === undefined) return { ...sum, ...warningsField([...(warningsOf(sum) ?? []), warning]) };
+    if (text === undefined) return { ...sum, warnings: [...(sum.warnings ?? []), warning] };
     return counted(sum, { ignored: { [text]: 1 } });
   }, result);
 }

@@ -1,5 +1,4 @@
 /** The passes that make a run shorter in virtual time. */
-import { faultPhaseField, faultPhaseUsOf } from '../../../../sim/released-names.ts';
 import { faultsOf, startOf } from '../../author/plan-parts.ts';
 import { withPhases } from '../../replay/reduce.ts';
 import { checksLast, cutAtViolation } from '../cut.ts';
@@ -45,8 +44,8 @@ const AFTER_VIOLATION_US = [1_000, 500_000];
 export function endSooner(search: Search): void {
   const { plan } = search;
   const { finding, result } = search.best;
-  if (checksLast(plan) && finding.at > faultPhaseUsOf(plan.world.phases)) return healSooner(search);
-  const endUs = faultPhaseUsOf(plan.world.phases) + plan.world.phases.quorumUs + plan.world.phases.allUs;
+  if (checksLast(plan) && finding.at > plan.world.phases.faultPhaseUs) return healSooner(search);
+  const endUs = plan.world.phases.faultPhaseUs + plan.world.phases.quorumUs + plan.world.phases.allUs;
   // A finding made after the run is about its evidence.
   const happenedUs = finding.seq < result.events ? finding.at : (finding.evidence.at(-1)?.at ?? finding.at);
   for (const afterUs of AFTER_VIOLATION_US) {
@@ -66,8 +65,8 @@ function healSooner(search: Search): void {
   const lastUs = lastOperationUs(search.best);
   const leastUs = search.model.leastFaultPhaseUs(plan);
   for (const faultPhaseUs of new Set(AFTER_OPERATIONS_US.map((us) => Math.max(leastUs, lastUs + us)))) {
-    const isSooner = faultPhaseUs < faultPhaseUsOf(plan.world.phases) - LEAST_GAIN_US;
-    if (isSooner && search.keeps(withPhases(plan, faultPhaseField(faultPhaseUs)), 0)) return;
+    const isSooner = faultPhaseUs < plan.world.phases.faultPhaseUs - LEAST_GAIN_US;
+    if (isSooner && search.keeps(withPhases(plan, { faultPhaseUs }), 0)) return;
   }
 }
 
@@ -90,6 +89,6 @@ export function shorterIdleTimes(search: Search): void {
 /** When the operations and the faults of the fault phase begin. */
 function startsLatestFirst({ best, plan }: Search): readonly number[] {
   return [...operationsOf(best).map(({ fromUs }) => fromUs), ...faultsOf(plan).map(startOf)]
-    .filter((atUs) => atUs < faultPhaseUsOf(plan.world.phases))
+    .filter((atUs) => atUs < plan.world.phases.faultPhaseUs)
     .sort((a, b) => b - a);
 }

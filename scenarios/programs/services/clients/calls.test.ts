@@ -7,7 +7,7 @@ test('in some seeds the last client only reads, and the others never do', () => 
   const onlyReads = (client: number) =>
     [1, 2, 3, 4, 5, 6, 7, 8].map((seed) => {
       const [random, common] = [streamOf(seed, 'own'), streamOf(seed, 'common')];
-      const context = { client, clients: 3, servers: 3, weatherUs: 2e6, totalUs: 2e6, random, common };
+      const context = { client, clients: 3, servers: 3, faultPhaseUs: 2e6, totalUs: 2e6, random, common };
       return workload.draw(context).operations.every(({ op }) => (op as { f: string }).f === 'read');
     });
   expect(new Set([...onlyReads(0), ...onlyReads(1)])).toEqual(new Set([false]));

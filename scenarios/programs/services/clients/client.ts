@@ -26,8 +26,7 @@ import {
   Kernel,
   workOn,
 } from '../../../../sim/programs/index.ts';
-import type { ClientProcess, Done } from '../../../engine/author/scenario.ts';
-import { finalCheckField } from '../../../engine/run/released-names.ts';
+import type { ClientProcess, Done, FinalCheckEnded } from '../../../engine/author/scenario.ts';
 import { CheckTraffic } from './check-traffic.ts';
 import type { ClientState } from '../../runtime/unserved.ts';
 import { Callee } from './callee.ts';
@@ -103,7 +102,7 @@ export function clientOf(
         );
       });
     },
-    ...finalCheckField((name, ended) => {
+    finalCheck(name: string, ended: FinalCheckEnded) {
       traffic.begin();
       const earlier = new Set(kernel.endpoints.connections.filter((one) => one.awaitsReply));
       const leftOpen = (): boolean =>
@@ -126,7 +125,7 @@ export function clientOf(
           },
         );
       });
-    }),
+    },
   });
 }
 

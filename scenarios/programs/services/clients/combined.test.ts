@@ -9,7 +9,7 @@ const withId = ({ unique }: CallContext) => ({ id: unique() });
 
 function drawn(workload: Workload, totalUs: number) {
   const [random, common] = [streamOf(1, 'client'), streamOf(1, 'load')];
-  const context = { client: 0, clients: 1, servers: 1, weatherUs: totalUs, totalUs, random, common };
+  const context = { client: 0, clients: 1, servers: 1, faultPhaseUs: totalUs, totalUs, random, common };
   return workload.draw(context).operations.map(({ op }) => op as { f: string; id: string });
 }
 

@@ -29,7 +29,7 @@ test.each(['Date.now()', '+new Date()', 'performance.now()', 'Number(process.hrt
       if (now + 100 - ${second} < 0) throw new Error('negative delay');
     }, 200);`;
     const world = worldOf(app(now));
-    const { story: timeline = [] } = await inMacrotask(() => runSeed(world, 1));
+    const { timeline = [] } = await inMacrotask(() => runSeed(world, 1));
     const text = timeline.map((step) => JSON.stringify(step)).join('\n');
     expect(text).toMatch(/stood still for 150 ms inside a callback.*app\.mjs:3/);
     expect((await observedRun(worldOf(app('now')))).findings).toEqual([]);

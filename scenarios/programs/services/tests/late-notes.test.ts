@@ -17,7 +17,7 @@ function barrierWith(lastNote: string, durationMs: number, options = {}) {
 
 test.each([2_000, 150])('in a run of %i ms, the last note decides about a release', async (durationMs) => {
   const late = await barrierWith('barrier.arrived', durationMs);
-  expect([late.findings, late.suspicions?.length]).toEqual([[], 1]);
+  expect([late.findings, late.warnings?.length]).toEqual([[], 1]);
   const plain = await barrierWith('barrier.arriving', durationMs);
   const mixed = await barrierWith("barrier[process.env.NOTE ?? 'arriving']", durationMs);
   expect(plain.findings).toHaveLength(1);

@@ -52,7 +52,7 @@ describe('a timeline shows', () => {
     ['DNS lookups of shop failed (EAI_AGAIN)', s.dnsFailures({ only: 'shop', slow: 0, everyMs: 0 })],
   ])('%s', async (words, fault) => {
     const world = scenarioWith(fault);
-    const { story: timeline = [] } = await inMacrotask(() => runSeed(world, 1));
+    const { timeline = [] } = await inMacrotask(() => runSeed(world, 1));
     expect(timeline.map((step) => timelineSentence(step, world.plan(1).world)).join('\n')).toContain(words);
     expect(await inMacrotask(() => verifySeed(world, 1))).toEqual({ same: true });
   });

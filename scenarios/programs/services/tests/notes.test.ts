@@ -76,7 +76,7 @@ test('a timeline shows notes with their lines', async () => {
   const program = `record('done', { job: 7 });
     await sleep(10); sometimes('it came again');
     record('done', { job: '7' });`;
-  const { story: timeline } = await resultOf(noting({ 'a.js': program }, [atMostOnce()]), true);
+  const { timeline } = await resultOf(noting({ 'a.js': program }, [atMostOnce()]), true);
   expect(timeline!.filter(({ text }) => /^re/.test(text)).map(({ text, place }) => [text, place])).toEqual([
     ['recorded done: job 7', 'a.js:1'],
     ['reached: it came again', 'a.js:2'],

@@ -77,7 +77,7 @@ describe('a cluster whose workers are killed', () => {
 
   test('charges an order twice, and the timeline shows why', async () => {
     const world = worldOf({});
-    const { story: timeline = [] } = await inMacrotask(() => runSeed(world, SEED));
+    const { timeline = [] } = await inMacrotask(() => runSeed(world, SEED));
     const text = timeline.map((step) => timelineSentence(step, world.plan(SEED).world)).join('\n');
     expect(text).toMatch(
       /shop \(pid \d+\) got from client-\d: POST \/(\d+), and did not answer[^]*bank got from shop \(pid \d+\): POST \/\1[^]*shop had its child process \d+ \(node program-\d+\.mjs\) killed\. This ended connection 1[^]*bank got from shop \(pid \d+\): POST \/\1/,

@@ -158,7 +158,7 @@ describe('exports', () => {
         scenario({ name: 'queue', durationMs: 4_000, process, workload, faults, properties }),
         2,
       );
-      expect([ran.faults['deployment']! > 0, ran.messages, ran.suspicions]).toEqual([true, [], undefined]);
+      expect([ran.faults['deployment']! > 0, ran.messages, ran.warnings]).toEqual([true, [], undefined]);
     },
   );
 

@@ -1,11 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type {
-  Scenario,
-  ScenarioPlan,
-  Service,
-  WarningOptions,
-  WrittenSpec,
-} from '../../../index.ts';
+import type { Scenario, ScenarioPlan, Service, WarningOptions, WrittenSpec } from '../../../index.ts';
 import { calls, crashes, inMacrotask, postgres, redis, repeatedCalls, runSeed } from '../../../index.ts';
 import { scenario, services, stub, warnings } from '../../../index.ts';
 import { folderWith } from '../../files.test-support.ts';
@@ -97,7 +91,7 @@ function shop(
 }
 
 async function suspected(world: Scenario): Promise<readonly string[]> {
-  const { findings, suspicions: all = [] } = await inMacrotask(() =>
+  const { findings, warnings: all = [] } = await inMacrotask(() =>
     runSeed(world, 1, { withTimeline: false }),
   );
   return [

@@ -45,7 +45,7 @@ export const shop = (keepMs: number, options: Partial<BalancerOptions> = {}) =>
 
 export async function firstTimeline(one: ReturnType<typeof shop>): Promise<string | null> {
   for (const seed of [1, 2, 3]) {
-    const { findings, story: timeline } = await inMacrotask(() => runSeed(one, seed));
+    const { findings, timeline } = await inMacrotask(() => runSeed(one, seed));
     if (findings.length > 0)
       return timeline!.map((step) => timelineSentence(step, one.plan(seed).world)).join('\n');
   }

@@ -104,8 +104,8 @@ test('finds lost updates in Redis and in files', async () => {
 });
 
 test('a lost update of a file is placed in the service, and not at its client', async () => {
-  const { findings, story: timeline } = await inMacrotask(() => runSeed(counters('file'), 1));
-  expect(placesOf({ finding: findings[0]!, story: timeline, servers: 2 })[0]).toMatch(/counters\.ts:13$/);
+  const { findings, timeline } = await inMacrotask(() => runSeed(counters('file'), 1));
+  expect(placesOf({ finding: findings[0]!, timeline, servers: 2 })[0]).toMatch(/counters\.ts:13$/);
 });
 
 test('accuses no guarded update, and changes nothing in the run', async () => {

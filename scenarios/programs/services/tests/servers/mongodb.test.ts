@@ -51,7 +51,7 @@ test('an upsert that gives way makes a second document, and the timeline says wh
   const faults = [
     { atMs: 1, forMs: 400, fault: 'slow-statement', on: { event: 'statement', text: 'pages.updateOne' } },
   ] as const;
-  const { story: timeline = [], views } = await run(
+  const { timeline = [], views } = await run(
     [],
     [{ f: 'visit' }, { f: 'visit' }, { f: 'isOne' }],
     faults,
@@ -84,7 +84,7 @@ test('a lost update in a package has its lines, although the driver has not read
     'lib/node_modules/site/index.mjs': client,
   };
   const ops = [{ f: 'visit' }, { f: 'change', filter: {}, update: { $set: { n: 7 } } }, { f: 'visit' }];
-  const { story: timeline = [] } = await run([lostUpdates()], ops, [], [], files);
+  const { timeline = [] } = await run([lostUpdates()], ops, [], [], files);
   expect(timeline.at(-1)?.mistake?.places).toEqual(['site/index.mjs:9', 'site/index.mjs:7']);
 });
 

@@ -48,7 +48,7 @@ test('the timeline of a lost update has all its steps, with the lines of the pro
       op: { f: 'pay', account: 1, amount: 5 + i },
     })),
   });
-  const { story: timeline = [] } = await inMacrotask(() => runSeed(run, 1));
+  const { timeline = [] } = await inMacrotask(() => runSeed(run, 1));
   const told = timeline.filter(({ rule, text }) => rule === 'conflict' || text.includes('began for'));
   expect(
     told.map(

@@ -83,7 +83,7 @@ export const violated = async (client: string): Promise<string[]> => {
   const messages: string[] = [];
   for (const seed of [1, 2, 3]) {
     const one = shop(client);
-    const { findings, story: timeline = [] } = await inMacrotask(() => runSeed(one, seed));
+    const { findings, timeline = [] } = await inMacrotask(() => runSeed(one, seed));
     messages.push(...findings.map(({ message }) => message));
     messages.push(...timeline.map((step) => timelineSentence(step, one.plan(seed).world)));
     if (messages.length > 0) break;

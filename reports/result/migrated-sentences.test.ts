@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { TimelineStep } from '../timeline/step.ts';
 import { campaign, lostEntry, outcome } from './campaign.test-support.ts';
 import { untriedLines } from '../terminal/trial-lines.ts';
-import { runWithFacts, timelinesWithFacts } from './former-sentences.ts';
+import { findingWithFacts, timelinesWithFacts } from '../migrations/sentences.ts';
 import { toRunDocument } from './json.ts';
 import { readResult } from './result.ts';
 
@@ -27,7 +27,7 @@ test.each([
   [replicas, step(1, 'voted, on vote from n0', 0, 'vote'), '0 1 request vote → voted'],
   [replicas, step(null, 'A fault began: partition'), undefined],
 ])('a stored step gets its arrow: %#', (hosts, stored, expected) => {
-  const [{ arrow } = stored] = timelinesWithFacts({ story: [stored] }, hosts).story;
+  const [{ arrow } = stored] = timelinesWithFacts({ timeline: [stored] }, hosts).timeline;
   expect(arrow && `${arrow.from} ${arrow.to} ${arrow.kind} ${arrow.text}`).toBe(expected);
 });
 
@@ -48,7 +48,7 @@ test('the steps of both compared runs get the parts that a report may cut', () =
 test('a stored finding gets its short message, and the line that accepts it', () => {
   const acceptLine = "To accept it: atomicCalls({ except: ['pay'] })";
   const finding = { message: 'Although no fault was in force, pay() failed.', details: ['more', acceptLine] };
-  expect(runWithFacts({ ...programs, finding }).finding).toEqual({
+  expect(findingWithFacts(finding)).toEqual({
     ...finding,
     shortMessage: 'pay() failed.',
     acceptLine,
@@ -63,7 +63,7 @@ test.each([
   ['1.0.0', false],
 ])('the sentences in a result of %s are parsed: %s', (version, isParsed) => {
   const timeline = [step(1, 'answered n0: ok')];
-  const document = { ...toRunDocument(campaign([{ ...outcome(1, [lostEntry]), story: timeline }])), version };
+  const document = { ...toRunDocument(campaign([{ ...outcome(1, [lostEntry]), timeline }])), version };
   const reading = readResult(Buffer.from(JSON.stringify(document)));
   if (!('document' in reading)) throw new Error(reading.problem);
   expect(reading.document.scenarios[0]?.told[0]?.story?.[0]?.arrow !== undefined).toBe(isParsed);

@@ -9,7 +9,6 @@
 import type { DetailRole } from '../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import type { DispensableParts, StepArrow, Timeline, TimelineStep } from '../timeline/step.ts';
-import { timelineField, timelineOf, type WithTimeline } from './released-names.ts';
 
 /**
  * `answered shop: GET price → 100`, `got from client-1, sent at 3.148 s: POST /pay`,
@@ -25,24 +24,25 @@ const editLineStart = 'It needs an account that was changed in the simulated dat
 /** By the first character of a line of a history. */
 const rolesByMark: { readonly [mark: string]: DetailRole } = { '✗': 'wrong', '•': 'proof', '(': 'legend' };
 
-interface Timelines extends WithTimeline {
+export interface Timelines {
+  readonly timeline?: Timeline | undefined;
   readonly explanation?:
     | { readonly beside?: { readonly failing: Timeline; readonly holding: Timeline } | undefined }
     | undefined;
 }
 
-interface StoredFinding {
+export interface StoredFinding {
   readonly message: string;
   readonly details?: readonly string[] | undefined;
 }
 
 /** Whether a release that stored only sentences wrote this result or repro file. */
-export function isOfFormerRelease({ version }: { readonly version: string }): boolean {
+export function hasOnlySentences({ version }: { readonly version: string }): boolean {
   return /^0\.[1-7]\./.test(version);
 }
 
 /** Whether the release that wrote this result stored the details of a finding only as text. */
-export function hasFormerDetails({ version }: { readonly version: string }): boolean {
+export function hasPlainDetails({ version }: { readonly version: string }): boolean {
   return /^0\.[1-8]\./.test(version);
 }
 
@@ -55,22 +55,14 @@ export function withDetailFacts<Run extends { readonly finding: StoredFinding }>
   return { ...run, finding: { ...run.finding, ...facts } };
 }
 
-/** Adds the facts to a violation of a result document: to its finding, and to the steps of its timelines. */
-export function runWithFacts<Run extends Timelines & RunHosts & { readonly finding: StoredFinding }>(
-  run: Run,
-): Run {
-  return { ...timelinesWithFacts(run, run), finding: findingWithFacts(run.finding) };
-}
-
 /** Adds the facts to the steps of a timeline, and to those of the passing run that is shown beside it. */
 export function timelinesWithFacts<Stored extends Timelines>(stored: Stored, hosts: RunHosts): Stored {
-  const { explanation } = stored;
-  const timeline = timelineOf(stored);
+  const { timeline, explanation } = stored;
   const beside = explanation?.beside;
   const withFacts = (steps: Timeline): Timeline => steps.map((step) => stepWithFacts(step, hosts));
   return {
     ...stored,
-    ...(timeline !== undefined && timelineField(withFacts(timeline))),
+    ...(timeline !== undefined && { timeline: withFacts(timeline) }),
     ...(beside !== undefined && {
       explanation: {
         ...explanation,
@@ -80,7 +72,7 @@ export function timelinesWithFacts<Stored extends Timelines>(stored: Stored, hos
   };
 }
 
-function findingWithFacts(finding: StoredFinding): StoredFinding {
+export function findingWithFacts(finding: StoredFinding): StoredFinding {
   const shortMessage = /^Although [^,]* in force, (.*)$/s.exec(finding.message)?.[1];
   const acceptLine = finding.details?.find((line) => line.startsWith('To accept it'));
   return {

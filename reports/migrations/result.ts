@@ -1,0 +1,88 @@
+/** Opens the result documents of schemas 4 to 6, which the releases up to 0.10.0 wrote. */
+import type { RunHosts } from '../../properties/run/hosts.ts';
+import type { Timeline } from '../timeline/step.ts';
+import { changedAt, isFields, renamedAt, type Fields } from './json-paths.ts';
+import { renamedSections } from './migration.ts';
+import {
+  findingWithFacts,
+  hasOnlySentences,
+  hasPlainDetails,
+  timelinesWithFacts,
+  withDetailFacts,
+  type StoredFinding,
+  type Timelines,
+} from './sentences.ts';
+
+interface StoredRun extends RunHosts, Pick<Timelines, 'explanation'> {
+  readonly finding: StoredFinding;
+  readonly story?: Timeline | undefined;
+  readonly smallest?: StoredRun | undefined;
+}
+
+interface StoredResult {
+  readonly version: string;
+  readonly scenarios: readonly {
+    readonly told: readonly StoredRun[];
+    readonly known?: readonly StoredRun[] | undefined;
+    readonly suspicions?: readonly { readonly finding: StoredFinding }[] | undefined;
+  }[];
+}
+
+const earlierSchemas: readonly unknown[] = [4, 5, 6];
+
+export function reshapeResult(data: unknown): unknown {
+  if (!isFields(data) || !earlierSchemas.includes(data['schema'])) return data;
+  let result: unknown = { ...data, schema: 7 };
+  result = renamedAt(result, ['scenarios'], { reach: 'goalHits', reachSentences: 'goalSentences' });
+  result = renamedAt(result, ['scenarios', 'counts'], { operationsJudged: 'operationsChecked' });
+  result = renamedAt(result, ['scenarios', 'counters'], renamedSections);
+  return changedAt(result, ['scenarios'], (scenario) => withSchedule(withActivity(scenario)));
+}
+
+/** Schema 4 says only that a fault fired, and that there was a run. */
+function withActivity(scenario: Fields): Fields {
+  const filled = { touched: scenario['faults'], ...scenario };
+  return changedAt(filled, ['counts'], (counts) => ({ activeRuns: scenario['seeds'], ...counts })) as Fields;
+}
+
+/** Release 0.5.0 has these two fields only among the counters. */
+function withSchedule(scenario: Fields): Fields {
+  const keysOf = (section: string): string[] => {
+    const { counters } = scenario;
+    return isFields(counters) && isFields(counters[section]) ? Object.keys(counters[section]) : [];
+  };
+  const [lastSeed] = keysOf('last-seed').map(Number);
+  return {
+    ...(lastSeed !== undefined && { lastSeed }),
+    ...(keysOf('baseline').includes('idle') && { isBaselineIdle: true }),
+    ...scenario,
+  };
+}
+
+export function completeResult<Result extends StoredResult>(result: Result): Result {
+  if (!hasPlainDetails(result)) return result;
+  const completed = (run: StoredRun): StoredRun => ({
+    ...withDetailFacts(hasOnlySentences(result) ? runWithFacts(run) : run),
+    ...(run.smallest !== undefined && { smallest: completed(run.smallest) }),
+  });
+  const scenarios = result.scenarios.map((one) => ({
+    ...one,
+    told: one.told.map(completed),
+    ...(one.known !== undefined && { known: one.known.map(completed) }),
+    ...(one.suspicions !== undefined && { suspicions: one.suspicions.map(withDetailFacts) }),
+  }));
+  return { ...result, scenarios };
+}
+
+function runWithFacts(run: StoredRun): StoredRun {
+  const { timeline, explanation } = timelinesWithFacts(
+    { timeline: run.story, explanation: run.explanation },
+    run,
+  );
+  return {
+    ...run,
+    finding: findingWithFacts(run.finding),
+    ...(timeline !== undefined && { story: timeline }),
+    ...(explanation !== undefined && { explanation }),
+  };
+}
