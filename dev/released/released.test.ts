@@ -43,7 +43,7 @@ test('a result document gives the same report', async () => {
   expect(code).toBe(1);
 });
 
-test.each(['edn', 'jsonl', 'txt'])('history.%s is judged as before', async (format) => {
+test.each(['edn', 'jsonl', 'txt'])('history.%s is checked as before', async (format) => {
   const { code, out } = await stormglass('check', `history.${format}`);
   expect(out).toContain(`✓ Linearizable — history.${format}, 6 operations`);
   expect(out).toContain('5 ok, 0 failed, 1 with an unknown outcome, by 2 processes');

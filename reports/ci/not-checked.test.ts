@@ -19,7 +19,7 @@ import { formatSarif } from './sarif.ts';
 
 /** Ordinary programs with properties of the family `raft`. @param seeds what each seed has checked */
 function checking(seeds: readonly Counts[], more: Partial<ScenarioAbout> = {}): CampaignTally {
-  const all = campaign(seeds.map((checked, i) => ({ ...outcome(i + 1), counters: { judged: checked } })));
+  const all = campaign(seeds.map((checked, i) => ({ ...outcome(i + 1), counters: { checked } })));
   const tally = all.scenarios[0]!;
   const properties = more.properties ?? Object.keys(seeds[0]!).map((key) => key.split(' ')[0]!);
   const families = properties.map((property) => ({ property, family: 'raft' }));
@@ -34,9 +34,9 @@ const elected = { ...blind, 'election-safety elections': 7 };
 const summaryOf = (tally: CampaignTally): string => formatSummary(tally, style(false)).join('\n');
 
 test.each([
-  ['no checker of Raft has judged', checking([blind]), 4],
-  ['only sessions were judged', checking([{ ...blind, 'exactly-once requests': 3 }]), 4],
-  ['one checker has judged in one seed', checking([blind, elected]), 0],
+  ['no checker of Raft has checked', checking([blind]), 4],
+  ['only sessions were checked', checking([{ ...blind, 'exactly-once requests': 3 }]), 4],
+  ['one checker has checked in one seed', checking([blind, elected]), 0],
   ['the hosts run a protocol', checking([blind], { ofPrograms: undefined }), 0],
   ['an own property has a built-in id', checking([blind], { families: [] }), 4],
   ['an own property has a built-in family', checking([{ 'one-leader terms': 0 }]), 0],

@@ -1,12 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { deflateRawSync } from 'node:zlib';
-import type { Repro } from '../result/repro.ts';
+import { readRepro, type Repro } from '../result/repro.ts';
 import { embeddedRepro, looksLikePage, pageBytesMax, readPageRepro } from './embedded-repro.ts';
 
-const recorded = JSON.parse(
-  readFileSync(new URL('../../dev/corpus/failing-disks-328.json', import.meta.url), 'utf8'),
-) as { [field: string]: unknown };
+const stored = readFileSync(new URL('../../dev/corpus/failing-disks-328.json', import.meta.url));
+const { repro: recorded } = readRepro(stored) as { repro: Repro };
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const head =

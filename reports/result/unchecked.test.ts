@@ -13,6 +13,6 @@ test('a checker that checked nothing names only the notes that it needs', () => 
 
 test('a property gets no warning if it says that it may check nothing', () => {
   const checked = { 'one observations of voted': 0, 'other observations of voted': 0 };
-  const counters = { judged: checked, 'may-check-nothing': { one: 0 } };
+  const counters = { checked, 'may-check-nothing': { one: 0 } };
   expect(unexpectedlyUnchecked({ counters })).toMatchObject([{ property: 'other' }]);
 });

@@ -169,6 +169,7 @@ test('properties of one run share one recorded history', () => {
       if (!shared.has(key)) shared.set(key, make());
       return shared.get(key) as T;
     },
+    startCount: () => ({ count: 0 }),
   } as unknown as WatchContext;
   const watches = [linearizable('register'), linearizable('lock'), linearizable('barrier')].map((one) =>
     one.watch(context),
