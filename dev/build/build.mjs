@@ -155,7 +155,8 @@ const bundle = (files, options) =>
     platform: 'node',
     format: 'esm',
     target: 'node20.19',
-    sourcemap: true,
+    // The package has no maps, so its files must not link to them. `source-place.ts` finds them by name.
+    sourcemap: 'external',
     sourcesContent: false,
     plugins,
     metafile: true,
@@ -214,22 +215,18 @@ function removeOld(made) {
   }
 }
 
-/** A file that only joins chunks has a source map without sources. */
-function removeEmptyMaps(files) {
-  for (const map of files.filter((file) => file.endsWith('.js.map')).map((file) => join(root, file))) {
-    if (JSON.parse(readFileSync(map, 'utf8')).sources.length > 0) continue;
-    const code = map.slice(0, -'.map'.length);
-    writeFileSync(code, readFileSync(code, 'utf8').replace(/^\/\/# sourceMappingURL=.*\n?/m, ''));
-    rmSync(map);
-  }
-}
-
-/** Tells npm to leave out the files that no entry of the package imports. */
+/**
+ * Tells npm to leave out the files that no entry of the package imports. That includes the source maps, which
+ * lead to sources that only a clone has.
+ */
 function ignoreDevFiles(outputs, entries) {
   const shipped = new Set(entries.map((name) => `dist/${name}.js`));
   for (const file of shipped)
     for (const { path, external } of outputs[file]?.imports ?? []) if (!external) shipped.add(path);
-  const ignored = Object.keys(outputs).filter((file) => !shipped.has(file.replace(/\.map$/, '')));
+  const ignored = [
+    ...Object.keys(outputs).filter((file) => !shipped.has(file)),
+    ...largeServers.map((folder) => `dist/${folder}/server.cjs.map`),
+  ];
   writeFileSync(
     join(root, 'dist/.npmignore'),
     ignored.map((file) => `${file.slice('dist'.length)}\n`).join(''),
@@ -260,7 +257,6 @@ removeOld(
     ...largeServers.flatMap(splitServer),
   ]),
 );
-removeEmptyMaps(Object.keys(made[0].metafile.outputs));
 ignoreDevFiles({ ...made[0].metafile.outputs, ...made[1].metafile.outputs }, [...shared, ...single, notes]);
 cpSync(join(root, goOverlay), join(root, 'dist', goOverlay), { recursive: true });
 // Older versions of Node cannot `require` an ES module.

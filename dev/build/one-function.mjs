@@ -13,13 +13,11 @@ function partsOf(text) {
   const sourceOf = ({ start, end }) => text.slice(start, end);
   let code = '';
   for (const link of links) code += text.slice(code.length, link.start) + sourceOf(link).replace(/./g, ' ');
-  const end = text.lastIndexOf('//# sourceMappingURL=');
   return {
-    code: code + text.slice(code.length, end),
+    code: code + text.slice(code.length),
     links: links.map(sourceOf),
     given: namesIn(imports),
     made: [...new Set(namesIn(exports))],
-    mapComment: text.slice(end),
   };
 }
 
@@ -33,10 +31,10 @@ function partsOf(text) {
  * never change: the linter sees to that.
  */
 export function inOneFunction(text) {
-  const { code, links, given, made, mapComment } = partsOf(text);
+  const { code, links, given, made } = partsOf(text);
   const own = made.filter((name) => !given.includes(name));
   const call = `const {${own}} = (function (${given}) {${code}return {${own}}; })(${given});`;
-  return [call, ...links, mapComment].join('\n');
+  return [call, ...links, ''].join('\n');
 }
 
 /**
@@ -55,9 +53,6 @@ export function withCodeInCommonJs(text, name) {
       `import startServer from './${name}';`,
       `await startServer(import.meta, ${given});\n`,
     ].join('\n'),
-    commonJs: [
-      `module.exports = async function (import_meta, ${given}) { 'use strict'; ${body}};`,
-      `//# sourceMappingURL=${name}.map\n`,
-    ].join('\n'),
+    commonJs: `module.exports = async function (import_meta, ${given}) { 'use strict'; ${body}};\n`,
   };
 }

@@ -15,7 +15,7 @@ type CommandLine = typeof commandLine;
 type Bundle = (require: NodeJS.Require, load: (name: string) => Promise<unknown>, url: string) => CommandLine;
 
 const badInput = 2;
-/** `--debug` needs source maps. The others load a scenario in this thread, which the bundle cannot do. */
+/** `--debug` needs readable stacks. The others load a scenario in this thread, which the bundle cannot do. */
 const rareOptions = /^--(debug|break|nodes|servers|duration|faults)\b/;
 
 /** Tests run several commands in one process. */

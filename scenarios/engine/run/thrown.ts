@@ -47,8 +47,9 @@ export function describeThrown(error: unknown): ThrownError {
   return { place: frames.map(lineOf)[0], details: [...frames, ...advice], about: valuesOf(error) };
 }
 
-/** File name and line of a frame: `stock.ts:3`. */
+/** File name and line of a frame: `stock.ts:3`. A frame of the installed package has no line. */
 function lineOf(frame: string): string {
-  const [file = '', line = ''] = frame.slice(frame.lastIndexOf('/') + 1).split(':');
-  return `${file.slice(file.lastIndexOf(' ') + 1)}:${Number.parseInt(line, 10)}`;
+  const [file = '', line] = frame.slice(frame.lastIndexOf('/') + 1).split(':');
+  const name = file.slice(file.lastIndexOf(' ') + 1);
+  return line === undefined ? name.replace(/\)$/, '') : `${name}:${Number.parseInt(line, 10)}`;
 }
