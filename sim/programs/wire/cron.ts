@@ -1,6 +1,7 @@
 /** Reads cron expressions, as queues store them. */
 import { createRequire } from 'node:module';
 import type * as CronParser from 'cron-parser';
+import { rulesOfZone } from './time-zones.ts';
 
 export interface Cron {
   readonly text: string;
@@ -8,14 +9,8 @@ export interface Cron {
   readonly zone?: string | undefined;
 }
 
-/** Both count the minutes behind UTC: at an instant, and at a time of the zone's clocks. */
-interface Zone {
-  utcOffset(ms: number): number;
-  parse(ms: number): number;
-}
-
 const MINUTE_MS = 60_000;
-// Few scenarios need these two packages.
+// Few scenarios need the parser. It gets all times in UTC, because it would ask Node for a zone's rules.
 const require = createRequire(import.meta.url);
 
 /** @param values of one statement: an expression, and perhaps its zone. Null: none is an expression */
@@ -24,14 +19,14 @@ export function cronAmong(values: readonly string[]): Cron | null {
   if (text === undefined) return null;
   return {
     text,
-    zone: values.find((value) => /^[\w/+-]+$/.test(value) && value !== 'UTC' && zoneOf(value) !== null),
+    zone: values.find((value) => /^[\w/+-]+$/.test(value) && value !== 'UTC' && rulesOfZone(value) !== null),
   };
 }
 
 /** The first time from `fromMs` on. */
 export function nextRunMs({ text, zone }: Cron, fromMs: number): number {
   const { CronExpressionParser } = require('cron-parser') as typeof CronParser;
-  const rules = zone === undefined ? null : zoneOf(zone);
+  const rules = zone === undefined ? null : rulesOfZone(zone);
   const currentDate = Math.ceil(fromMs) - 1 - (rules?.utcOffset(fromMs) ?? 0) * MINUTE_MS;
   const localMs = CronExpressionParser.parse(text, { currentDate, tz: 'UTC', hashSeed: text })
     .next()
@@ -46,9 +41,4 @@ function isExpression(text: string): boolean {
   } catch {
     return false;
   }
-}
-
-/** Node's own rules change with its version, so they come from a pinned package. */
-function zoneOf(name: string): Zone | null {
-  return (require('moment-timezone') as { tz: { zone(name: string): Zone | null } }).tz.zone(name);
 }

@@ -1,5 +1,5 @@
 /** Time zones, by their offset or by their name in the IANA database. */
-import { createRequire } from 'node:module';
+import { rulesOfZone } from '../../../../wire/time-zones.ts';
 import { typeOf } from '../../values/types.ts';
 import type { Maybe } from '../fields.ts';
 import { fail } from '../fields.ts';
@@ -7,14 +7,7 @@ import { fail } from '../fields.ts';
 /** @returns how many milliseconds the clocks of the zone are ahead of UTC at this time */
 export type Zone = (time: number) => number;
 
-/** `utcOffset` counts the minutes behind UTC. */
-interface Database {
-  readonly tz: { zone(name: string): { name: string; utcOffset(time: number): number } | null };
-}
-
 const DAY = 86_400_000;
-const require = createRequire(import.meta.url);
-let database: Database | undefined;
 
 export const utc: Zone = () => 0;
 
@@ -24,9 +17,7 @@ export function zoneOf(name: Maybe): Zone {
   if (/^(Etc\/)?(UTC|GMT)$/.test(name)) return utc;
   const [, sign, hours, minutes = 0] = /^([-+])(\d\d):?(\d\d)?$/.exec(name) ?? [];
   if (sign) return () => Number(`${sign}1`) * (Number(hours) * 60 + Number(minutes)) * 60_000;
-  // Node's own rules change with its version, so they come from a pinned package. It takes 40 ms to load.
-  database ??= require('moment-timezone') as Database;
-  const rules = database.tz.zone(name);
+  const rules = rulesOfZone(name);
   if (rules?.name !== name) fail(40_485, `unrecognized time zone identifier: "${name}"`);
   return (time) => Math.round(-rules.utcOffset(time) * 60) * 1_000;
 }
