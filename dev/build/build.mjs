@@ -18,6 +18,7 @@ import {
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { buildCommandLine } from './command-line-bundle.mjs';
+import { buildCopies, copyZod, requireCopies, writeLicences } from './copied-packages.mjs';
 import { writeDeclarations } from './declarations.mjs';
 import { isFresh, markFresh, stampOfInputs } from './freshness.mjs';
 import { keepClassNames } from './class-names.mjs';
@@ -93,7 +94,8 @@ const notes = 'sim/notes';
 
 /**
  * Keeps what code can see of itself: the URL of its module, relative to which it finds files, and the names
- * of classes. esbuild renames one of two classes with the same name.
+ * of classes. esbuild renames one of two classes with the same name. A file has only one loader, so this one
+ * also points `require` to the copies of packages.
  */
 const keepNames = {
   name: 'keep-names',
@@ -101,7 +103,7 @@ const keepNames = {
     onLoad({ filter: /\.ts$/ }, async ({ path }) => {
       const source = relative(root, path).replaceAll('\\', '/');
       const url = `import.meta.url.replace(/\\/dist\\/(?!.*\\/dist\\/).*/, '/dist/${source.replace(/ts$/, 'js')}')`;
-      const text = await keepClassNames(readFileSync(path, 'utf8'));
+      const text = await keepClassNames(requireCopies(readFileSync(path, 'utf8'), source));
       return { contents: await keepUrl(text, source, url), loader: 'ts' };
     });
   },
@@ -140,7 +142,7 @@ const scriptParts = {
   },
 };
 
-const plugins = [hashTransformer, scriptParts, keepNames];
+const plugins = [hashTransformer, scriptParts, keepNames, copyZod];
 
 /** Bundles files of the package, named without their extension. */
 const bundle = (files, options) =>
@@ -246,6 +248,7 @@ const made = await Promise.all([
   bundle([...shared, ...devPrograms], { splitting: true }),
   bundle([...single, ...devSingle, notes]),
   buildBrowser(join(root, 'dist/reports/page')),
+  ...buildCopies(root),
 ]);
 for (const file of Object.keys(made[0].metafile.outputs).filter((name) => /\/chunk-\w+\.js$/.test(name)))
   writeFileSync(join(root, file), inOneFunction(readFileSync(join(root, file), 'utf8')));
@@ -261,6 +264,7 @@ ignoreDevFiles({ ...made[0].metafile.outputs, ...made[1].metafile.outputs }, [..
 cpSync(join(root, goOverlay), join(root, 'dist', goOverlay), { recursive: true });
 // Older versions of Node cannot `require` an ES module.
 await bundle([notes], { format: 'cjs', outExtension: { '.js': '.cjs' }, sourcemap: false });
-await buildCommandLine(root, bundle, plugins);
+const ofCommandLine = await buildCommandLine(root, bundle, plugins);
+writeLicences(root, [...made.map(({ metafile }) => metafile), ...ofCommandLine]);
 chmodSync(join(root, 'dist/scenarios/cli/main.js'), 0o755);
 markFresh(root, inputs);

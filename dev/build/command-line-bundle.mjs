@@ -4,8 +4,9 @@
  */
 import { tokenizer, tokTypes } from 'acorn';
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
+import { licenceNotice } from './copied-packages.mjs';
 
 const folder = 'dist/scenarios/cli';
 /** The commands of each script. */
@@ -53,9 +54,6 @@ const leaveOut = (commands) => ({
     onLoad({ filter: /./, namespace: 'left-out' }, ({ path }) => ({
       contents: `throw new Error(${JSON.stringify(`invariant broken: ${path} is not in the bundle`)});`,
     }));
-    onLoad({ filter: /zod[\\/]v4[\\/]locales[\\/]index\.js$/ }, () => ({
-      contents: "export { default as en } from './en.js';",
-    }));
   },
 });
 
@@ -63,9 +61,12 @@ const opening = `(function (require, importModule, bundleUrl) { 'use strict';
 const module = {};
 const urlOfYargsShim = () => new URL('lib/platform-shims/esm.mjs', require('node:url').pathToFileURL(require.resolve('yargs/package.json')));`;
 
-/** @param bundle and `plugins` as for the other files of the package */
+/**
+ * @param bundle and `plugins` as for the other files of the package
+ * @returns esbuild's metafiles
+ */
 export async function buildCommandLine(root, bundle, plugins) {
-  const inputs = [];
+  const metafiles = [];
   for (const [name, commands] of Object.entries(scripts)) {
     const { outputFiles, metafile } = await bundle(['scenarios/cli/command-line'], {
       packages: 'bundle',
@@ -79,11 +80,10 @@ export async function buildCommandLine(root, bundle, plugins) {
     });
     const code = inAscii(`${opening}\n${withImportModule(outputFiles[0].text)}\nreturn module.exports; })`);
     const hash = createHash('sha256').update(code).digest('hex');
-    const notice = '// This file has copies of packages. Their licences are in bundle-licences.txt.';
-    writeFileSync(join(root, folder, `${name}.bundle`), `// ${hash}\n${notice}\n${code}\n`);
-    inputs.push(...Object.keys(metafile.inputs).filter((path) => !path.includes(':')));
+    writeFileSync(join(root, folder, `${name}.bundle`), `// ${hash}\n${licenceNotice}\n${code}\n`);
+    metafiles.push(metafile);
   }
-  writeFileSync(join(root, folder, 'bundle-licences.txt'), licencesOf(root, inputs));
+  return metafiles;
 }
 
 /** A script from the code cache cannot use `import()`, so it gets a function for that. */
@@ -104,18 +104,4 @@ function withImportModule(code) {
  */
 function inAscii(code) {
   return code.replace(/[^\0-\x7f]/g, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`);
-}
-
-function licencesOf(root, inputs) {
-  const packages = new Set(
-    inputs.flatMap((path) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []),
-  );
-  return [...packages]
-    .sort()
-    .map((path) => {
-      const { name, version, license } = JSON.parse(readFileSync(join(root, path, 'package.json'), 'utf8'));
-      const text = readdirSync(join(root, path)).find((file) => /^licen[cs]e/i.test(file));
-      return `${name} ${version} (${license})\n\n${text === undefined ? '' : readFileSync(join(root, path, text), 'utf8')}`;
-    })
-    .join('\n\n');
 }

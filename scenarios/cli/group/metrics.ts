@@ -1,5 +1,6 @@
 /** The metrics of one replica, in Prometheus' format. Only `serve --http` loads this file. */
-import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
+import { createRequire } from 'node:module';
+import type * as Prometheus from 'prom-client';
 import { FileDisk } from '../../../core/host/index.ts';
 import type { HostDisk, SyncEnded } from '../../../core/host/index.ts';
 import type { ReplicaStatus } from '../../../core/host/running-replica.ts';
@@ -7,6 +8,11 @@ import { ownLevel } from '../../../core/level.ts';
 import type { Observation, ObservationOf } from '../../../core/observe.ts';
 import type { FileHandle } from '../../../core/ports.ts';
 import { packageVersion } from '../../engine/project/build-identity.ts';
+
+// The package has a copy of only these five (`dev/build/copied-packages.mjs`).
+const require = createRequire(import.meta.url);
+const { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } =
+  require('prom-client') as typeof Prometheus;
 
 type Peer = ReplicaStatus['peers'][number];
 
@@ -122,7 +128,7 @@ export class Metrics {
     return this.#registry.metrics();
   }
 
-  #named(name: string, help: string): { name: string; help: string; registers: Registry[] } {
+  #named(name: string, help: string): { name: string; help: string; registers: Prometheus.Registry[] } {
     return { name: `stormglass_${name}`, help, registers: [this.#registry] };
   }
 }

@@ -25,6 +25,30 @@ test('it has no tool of developers, except the benchmarks of a command', () => {
   expect(files.filter((file) => /standard-chaos\.js|bench\/main|sections\/etcd/.test(file))).toEqual([]);
 });
 
+test('its code loads no package that only developers install', () => {
+  const manifest = JSON.parse(readFileSync(join(dist, '../package.json'), 'utf8')) as Record<string, object>;
+  const { devDependencies, peerDependencies } = manifest;
+  // The bundler writes double quotes. The code in templates and comments has single ones.
+  const loaded = code.flatMap(
+    (text) => text.match(/(?<=(from |import\(|require\d*\()")(@[\w-]+\/)?[\w.-]+/g) ?? [],
+  );
+  expect(loaded).toContain('yargs');
+  expect(loaded.filter((name) => name in devDependencies! && !(name in peerDependencies!))).toEqual([]);
+});
+
+test('it has the licence of each package that it has code of', () => {
+  const licences = readFileSync(join(dist, 'licences.txt'), 'utf8').split(/^(?=\S+ \d+\.\d+\.\d+ \()/m);
+  const copied = new Set(
+    code.flatMap((text) => text.match(/(?<=^\/\/ node_modules\/)(@[\w-]+\/)?[\w.-]+/gm) ?? []),
+  );
+  expect([...copied]).toEqual(expect.arrayContaining(['luxon', 'moment-timezone', 'prom-client', 'zod']));
+  for (const name of copied)
+    expect(
+      licences.find((text) => text.startsWith(`${name} `)),
+      name,
+    ).toMatch(/copyright/i);
+});
+
 test('a stack leaves out the frames of the world, and names the source of our other frames', () => {
   installPackage(project);
   writeFileSync(
