@@ -19,6 +19,7 @@ import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { levels, ownLevel } from '../../level.ts';
 import type { Disk } from '../../ports.ts';
+import { isObject, jsonIn } from '../../text/plain-data.ts';
 import { segmentsAmong } from '../../wal/file-names.ts';
 import { syncFolder, syncParents } from './durable-folder.ts';
 import { errorOfBan } from './folder-bans.ts';
@@ -360,12 +361,8 @@ function readJson(path: string, name: string): unknown {
     if (systemCode(error) === 'ENOENT') return null;
     throw error;
   }
-  try {
-    const value: unknown = JSON.parse(text);
-    if (typeof value === 'object' && value !== null) return value;
-  } catch {
-    // A file that is not JSON is reported below.
-  }
+  const value = jsonIn(text);
+  if (isObject(value)) return value;
   throw damaged(path, name);
 }
 

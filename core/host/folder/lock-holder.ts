@@ -1,6 +1,7 @@
 /** The process that uses a folder, as its lock file names it. */
 import { readFileSync, readlinkSync } from 'node:fs';
 import { hostname } from 'node:os';
+import { jsonIn } from '../../text/plain-data.ts';
 import { systemCode } from '../host-error.ts';
 
 /**
@@ -30,14 +31,10 @@ export function ownHolder(): Required<Holder> {
 
 /** @returns null if the text names no process */
 export function parseHolder(text: string): Holder | null {
-  try {
-    const holder = JSON.parse(text) as Partial<Holder> | null;
-    const { pid, startedAt, machineBoot: boot } = holder ?? {};
-    if (typeof pid !== 'number' || typeof startedAt !== 'number' || typeof boot !== 'string') return null;
-    return holder as Holder;
-  } catch {
-    return null;
-  }
+  const holder = jsonIn(text) as Partial<Holder> | null | undefined;
+  const { pid, startedAt, machineBoot: boot } = holder ?? {};
+  if (typeof pid !== 'number' || typeof startedAt !== 'number' || typeof boot !== 'string') return null;
+  return holder as Holder;
 }
 
 /** Names a holder for people: `process 12`, and its container or machine if it is another one. */

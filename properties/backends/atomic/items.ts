@@ -1,5 +1,5 @@
 /** The changes of a trial that count, in a form that can be compared. */
-import { isRecord } from '../../../core/text/plain-data.ts';
+import { isRecord, jsonIn } from '../../../core/text/plain-data.ts';
 import type { Json } from '../../../core/observe-requests.ts';
 import { isIdempotencyHeader } from '../../../core/text/shapes.ts';
 import { firstOfEach } from '../../map-entries.ts';
@@ -94,11 +94,7 @@ export function leavesOf(
 /** A text that holds JSON counts as that JSON. */
 export function opened(value: Json): Json {
   if (typeof value !== 'string' || !/^[[{]/.test(value)) return value;
-  try {
-    return JSON.parse(value) as Json;
-  } catch {
-    return value;
-  }
+  return (jsonIn(value) as Json | undefined) ?? value;
 }
 
 /** Its texts and numbers, without the names of its fields. */

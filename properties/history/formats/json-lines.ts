@@ -18,6 +18,7 @@
  * A file contains events or operations, not both. Numbers are doubles. An integer beyond 2^53 is refused,
  * because different ones could become equal. A decimal that would lose digits becomes a text.
  */
+import { jsonIn } from '../../../core/text/plain-data.ts';
 import type { Operation } from '../history.ts';
 import { hasLongNumber, parseWithAllDigits } from './exact-numbers.ts';
 import { cutAdvice, HistoryError, quoted } from './history-error.ts';
@@ -90,12 +91,7 @@ export function readJsonElement(element: JsonElement, limits: HistoryLimits, isJ
 }
 
 function faultIn({ text, line }: TextLine, isJepsens: boolean): SaidEvent {
-  let fields: Fields;
-  try {
-    fields = JSON.parse(text) as Fields;
-  } catch {
-    fields = { f: /"f"\s*:\s*"([^"]*)"/.exec(text)?.[1] };
-  }
+  const fields = (jsonIn(text) ?? { f: /"f"\s*:\s*"([^"]*)"/.exec(text)?.[1] }) as Fields;
   const { f, value } = fields;
   const timeUs = timeOf(fields, isJepsens);
   const us = typeof timeUs === 'number' ? timeUs : NaN;

@@ -2,7 +2,7 @@
  * Compares stored values part by part: a request that changes one field of a document undoes no change of
  * another field.
  */
-import { isRecord } from '../../../core/text/plain-data.ts';
+import { isRecord, jsonIn } from '../../../core/text/plain-data.ts';
 
 /** The parts of a document by path, `cart.count`. A value without parts has the path ''. */
 type Parts = ReadonlyMap<string, string>;
@@ -31,12 +31,8 @@ export function partsOf(text: string | null, isWhole: boolean): Parts | null {
 /** Null: it is no object in JSON. */
 export function documentIn(text: string): object | null {
   if (!text.startsWith('{')) return null;
-  try {
-    const value: unknown = JSON.parse(text);
-    return isRecord(value) ? value : null;
-  } catch {
-    return null;
-  }
+  const value = jsonIn(text);
+  return isRecord(value) ? value : null;
 }
 
 /** Whether two texts mean the same value: databases return `t` for `true`, and `5.00` for `5`. */

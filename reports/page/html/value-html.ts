@@ -1,4 +1,5 @@
 /** One field of a user's state, from `ReplicaTable.values`: its value, or its change as old → new. */
+import { jsonIn } from '../../../core/text/plain-data.ts';
 import { counted } from '../../words/figures.ts';
 import { cut, oneLine } from '../../words/visible-text.ts';
 import { valueDifference, valueExcerpt, valueText, type ValuePart } from '../state/value-parts.ts';
@@ -8,15 +9,6 @@ import { html, type Html } from './html.ts';
 const beginningMax = 80;
 const openedMax = 10_000;
 
-/** Undefined if the field is absent, or its text was cut. */
-function parsed(json: string): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return undefined;
-  }
-}
-
 export function valueHtml(now: string, before: string | undefined): Html {
   const shown = before === undefined ? excerptHtml(now) : changeHtml(before, now);
   const isShortened = now !== '' && shown.text.includes('…');
@@ -25,7 +17,8 @@ export function valueHtml(now: string, before: string | undefined): Html {
 
 function excerptHtml(json: string): Html {
   if (json === '') return html`–`;
-  const value = parsed(json);
+  // A text that was cut is no JSON.
+  const value = jsonIn(json);
   return html`${value === undefined ? oneLine(json, beginningMax) : valueExcerpt(value)}`;
 }
 
@@ -37,7 +30,7 @@ function changeHtml(before: string, now: string): Html {
 
 /** Both values, with marks on the parts that differ. Null if they cannot be compared, or share nothing. */
 function markedHtml(before: string, now: string): readonly [Html, Html] | null {
-  const values = [parsed(before), parsed(now)];
+  const values = [jsonIn(before), jsonIn(now)];
   if (values.includes(undefined)) return null;
   const [old, fresh] = valueDifference(values[0], values[1]);
   // A digit that is struck out is hard to read, and the arrow already says that it was replaced.
@@ -53,7 +46,7 @@ function partsHtml(parts: readonly ValuePart[], mark: (text: string) => Html): H
 }
 
 function openingHtml(json: string): Html {
-  const value = parsed(json);
+  const value = jsonIn(json);
   return html`<details class="whole-value">
     <summary>${Array.isArray(value) ? counted(value.length, 'element') : 'more'}</summary>
     <pre tabindex="0">${cut(value === undefined ? json : valueText(value), openedMax)}</pre>

@@ -5,6 +5,7 @@
  *
  * If later seeds have searched longer, the sections `discovered-later…` have the newer state.
  */
+import { jsonIn } from '../../../core/text/plain-data.ts';
 import type { Counters } from './counters.ts';
 import { workingWrites } from './writes.ts';
 
@@ -51,12 +52,9 @@ export function refusalsIn(counters: Counters = {}): readonly StoredRefusal[] {
 }
 
 function fromJson(key: string): readonly StoredRefusal[] {
-  try {
-    return [JSON.parse(key) as StoredRefusal];
-  } catch {
-    // The mask of a secret has replaced a quote.
-    return [];
-  }
+  // The key is no JSON if the mask of a secret has replaced a quote.
+  const refusal = jsonIn(key) as StoredRefusal | undefined;
+  return refusal === undefined ? [] : [refusal];
 }
 
 function fromLine(key: string, rank: number): StoredRefusal {

@@ -3,7 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, extname, resolve } from 'node:path';
 import type * as Yaml from 'yaml';
-import { percentDecoded, isRecord } from '../../../core/text/plain-data.ts';
+import { isRecord, jsonIn, percentDecoded } from '../../../core/text/plain-data.ts';
 import { conflictLine } from '../../../core/text/merge-conflict.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { decodeText } from '../../engine/input/decode-text.ts';
@@ -171,11 +171,9 @@ function refuseSize(place: string, size: number): never {
 
 function parsed(text: string, place: string): unknown {
   if (text.length > BYTES_MAX) refuseSize(place, text.length);
-  try {
-    return JSON.parse(text);
-  } catch {
-    // YAML includes JSON, and its parser names the line of a mistake.
-  }
+  const json = jsonIn(text);
+  if (json !== undefined) return json;
+  // YAML includes JSON, and its parser names the line of a mistake.
   const conflict = conflictLine(text);
   if (conflict !== null) refuse(`${place}, line ${conflict}`, 'it has a merge conflict', 'Resolve it.');
   const { parseDocument } = require('yaml') as typeof Yaml;

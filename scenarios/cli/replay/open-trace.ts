@@ -1,5 +1,6 @@
 /** Reads trace files (trace-file.ts). */
 import { z } from 'zod';
+import { jsonIn } from '../../../core/text/plain-data.ts';
 import { hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
 import type { TracedEvent } from '../../engine/run/run-contract.ts';
 
@@ -30,12 +31,10 @@ export interface RecordedTrace extends RunHosts {
 
 /** `null` if the text is not a trace, or is incomplete. */
 export function readTrace(text: string): RecordedTrace | null {
-  const [first, ...rest] = text.trimEnd().split('\n');
-  try {
-    const { scenario, seed, events: count, ...run } = header.parse(JSON.parse(first ?? ''));
-    const events = rest.map((line) => event.parse(JSON.parse(line)));
-    return events.length === count ? { scenario, seed, ...hostsOf(run), events } : null;
-  } catch {
-    return null;
-  }
+  const [first = '', ...rest] = text.trimEnd().split('\n');
+  const head = header.safeParse(jsonIn(first)).data;
+  if (head === undefined) return null;
+  const { scenario, seed, events: count, ...run } = head;
+  const events = z.array(event).safeParse(rest.map(jsonIn)).data;
+  return events?.length === count ? { scenario, seed, ...hostsOf(run), events } : null;
 }

@@ -1,4 +1,5 @@
 /** What the decoders make of a body or a message. */
+import { jsonIn } from '../../../core/text/plain-data.ts';
 
 /** All that stands outside of a message, and may name its group. */
 export interface Address {
@@ -33,9 +34,5 @@ export interface Decoded {
 export function parsed(text: string): unknown {
   // An exception costs more than all else that is done with a message.
   if (!/^\s*([[{"]|true|false)/.test(text)) return undefined;
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+  return jsonIn(text);
 }

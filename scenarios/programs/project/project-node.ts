@@ -1,6 +1,7 @@
 /** Finds the version of Node that a project says it runs on. */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { jsonIn } from '../../../core/text/plain-data.ts';
 
 export interface ProjectNode {
   readonly major: number;
@@ -40,12 +41,8 @@ function firstLine(text: string): string | undefined {
 }
 
 function fromManifest(text: string): string | undefined {
-  try {
-    const { volta, engines } = JSON.parse(text) as Record<string, { readonly node?: unknown } | undefined>;
-    return String(volta?.node ?? engines?.node ?? '');
-  } catch {
-    return undefined;
-  }
+  const { volta, engines } = (jsonIn(text) ?? {}) as Record<string, { readonly node?: unknown } | undefined>;
+  return String(volta?.node ?? engines?.node ?? '');
 }
 
 /** Returns the oldest major version of a range, such as `>=22 <25`. */

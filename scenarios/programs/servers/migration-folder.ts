@@ -3,6 +3,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { byCodeUnit } from '../../../core/text/by-code-unit.ts';
+import { jsonIn } from '../../../core/text/plain-data.ts';
 import { readSource } from '../../../sim/platform/line-ends.ts';
 import type { Schema } from '../../../sim/programs/servers/postgres/schema/load.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
@@ -44,12 +45,9 @@ export function readMigrations(folder: string, files: readonly string[]): Schema
 
 /** Drizzle applies only the files that its journal lists, in that order. */
 function listedIn({ text, file }: Schema, files: readonly string[]): string[] {
-  let listed: string[];
-  try {
-    listed = journal.parse(JSON.parse(text)).entries.map(({ tag }) => `${tag}.sql`);
-  } catch {
+  const listed = journal.safeParse(jsonIn(text)).data?.entries.map(({ tag }) => `${tag}.sql`);
+  if (listed === undefined)
     throw new ScenarioError(`postgres(): ${file} is not a valid journal of Drizzle.`, 'Correct that file.');
-  }
   const missing = listed.find((path) => !files.includes(path));
   if (missing === undefined) return listed;
   throw new ScenarioError(

@@ -1,5 +1,6 @@
 /** Reads the body of a request as JSON, and writes it again: JSON itself, a form, or a message of gRPC. */
 import type { Json } from '../../../../core/observe-requests.ts';
+import { jsonIn } from '../../../../core/text/plain-data.ts';
 import type { HttpRequest } from '../plan/trial.ts';
 
 /** A body has one character for each byte. */
@@ -10,13 +11,7 @@ interface BodyFormat {
 }
 
 const json: BodyFormat = {
-  read(body) {
-    try {
-      return JSON.parse(Buffer.from(body, 'latin1').toString()) as Json;
-    } catch {
-      return null;
-    }
-  },
+  read: (body) => (jsonIn(Buffer.from(body, 'latin1').toString()) ?? null) as Json,
   write: (value) => Buffer.from(JSON.stringify(value)).toString('latin1'),
 };
 

@@ -1,4 +1,5 @@
 /** Classifies a response of HTTP, gRPC, GraphQL or a client's function as succeeded, refused or failed. */
+import { jsonIn } from '../../../../core/text/plain-data.ts';
 import type { Response } from '../../../../properties/backends/atomic/outcome.ts';
 import { errorResult, listedError, saysNo } from '../../../programs/services/clients/graphql-errors.ts';
 import type { Resent } from '../../../programs/services/clients/resend.ts';
@@ -34,19 +35,11 @@ function httpResponse({ status, grpcStatus, body }: Resent, isOfGraphQl: boolean
       body,
     };
   if (status >= 400) return { status: String(status), result: status >= 500 ? 'failed' : 'refused', body };
-  const value = parsed(body);
+  const value = jsonIn(body) ?? null;
   // GraphQL does not say whether a mutation with errors has changed anything.
   if (listedError(value) !== undefined) return { status: `${status} with errors`, result: 'failed', body };
   if (isOfGraphQl && errorResult(value) !== undefined)
     return { status: `${status} with an error result`, result: 'refused', body };
   // Such a request may count as not made. Its status is still compared as it is.
   return { status: String(status), result: saysNo(value) ? 'refused' : 'succeeded', body };
-}
-
-function parsed(body: string): unknown {
-  try {
-    return JSON.parse(body);
-  } catch {
-    return null;
-  }
 }

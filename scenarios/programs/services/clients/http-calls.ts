@@ -1,5 +1,6 @@
 /** Sends the calls of `openApi()` and `discovered()` with the `fetch` of a client's program. */
 import type { Json } from '../../../../core/observe-requests.ts';
+import { jsonIn } from '../../../../core/text/plain-data.ts';
 import type { Guest } from '../../../../sim/programs/index.ts';
 import { FROM_LOGIN, hasGuess, KnownValues, ownersOf } from './known-values.ts';
 import { EarlierWrites, type Limits } from './same-values.ts';
@@ -286,9 +287,6 @@ function dataOf(text: string, location: string | null): Json {
 }
 
 function parsed(text: string): Json {
-  try {
-    return JSON.parse(text) as Json;
-  } catch {
-    return text;
-  }
+  const json = jsonIn(text) as Json | undefined;
+  return json === undefined ? text : json;
 }

@@ -2,7 +2,7 @@
  * Finds the values in a request or a response, and replaces them. One walk serves to link a recording, to
  * clean it and to replay it, so all three see the same fields.
  */
-import { percentDecoded } from '../../../../core/text/plain-data.ts';
+import { jsonIn, percentDecoded } from '../../../../core/text/plain-data.ts';
 import { mapValues, valueAt, type Place } from '../clients/response-values.ts';
 import { kindOfBase64, withEntities, withoutEntities } from './encodings.ts';
 
@@ -261,11 +261,7 @@ function encoded(written: string, change: (text: string) => string): string {
 export function parsed(text: string): unknown {
   // Most texts are no JSON, and an error with its stack is slow.
   if (!/^\s*([[{"\d-]|true|false|null)/.test(text)) return undefined;
-  try {
-    return isTooDeep(text) ? undefined : JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+  return isTooDeep(text) ? undefined : jsonIn(text);
 }
 
 /** Whether a text is JSON with more than `LEVELS_MAX` levels. */

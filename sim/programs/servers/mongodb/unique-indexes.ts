@@ -1,5 +1,5 @@
 /** Turns the filter of a read into the unique indexes that enforce it. */
-import { isRecord } from '../../../../core/text/plain-data.ts';
+import { isRecord, jsonIn } from '../../../../core/text/plain-data.ts';
 import type { Json, UniqueIndex } from '../../../store.ts';
 import { allOf, ruleOf, type IsConstant, type Statement } from '../fixes.ts';
 
@@ -43,11 +43,8 @@ export function isCount(read: Statement): boolean {
 function callOf(text: string): { collection: string; method: string; args: readonly Json[] } | null {
   const [, collection, method, args] = /^(.+?)\.(\w+)\(([{["].*)\)$/s.exec(text) ?? [];
   if (collection === undefined || method === undefined) return null;
-  try {
-    return { collection, method, args: JSON.parse(`[${args}]`) as Json[] };
-  } catch {
-    return null;
-  }
+  const values = jsonIn(`[${args}]`) as Json[] | undefined;
+  return values === undefined ? null : { collection, method, args: values };
 }
 
 /** Drivers count documents with a pipeline. */

@@ -10,6 +10,7 @@ import { dirname } from 'node:path';
 import process from 'node:process';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { jsonIn } from '../../../../core/text/plain-data.ts';
 import type { Json } from '../../../store.ts';
 import { savedList } from '../saved-list.ts';
 import { simulator } from '../simulator.ts';
@@ -163,9 +164,6 @@ function between([least, most]: readonly [number, number], random: () => number)
 }
 
 function parsed(given: string): unknown {
-  try {
-    return JSON.parse(given);
-  } catch {
-    return given;
-  }
+  const json = jsonIn(given);
+  return json === undefined ? given : json;
 }
