@@ -1,16 +1,14 @@
 /** Where Stormglass keeps what is slow to make. The folder can be deleted at any time. */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { findUp } from './real-paths.ts';
 
 /** The cache in the nearest `node_modules`; `null` if there is none. */
 export function cacheFolder(from: string): string | null {
-  for (let at = resolve(from); ; at = dirname(at)) {
-    const packages = join(at, 'node_modules');
-    if (existsSync(packages)) return join(packages, '.cache', 'stormglass');
-    if (at === dirname(at)) return null;
-  }
+  const packages = findUp(resolve(from), 'node_modules');
+  return packages === undefined ? null : join(packages, '.cache', 'stormglass');
 }
 
 /**

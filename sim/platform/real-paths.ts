@@ -2,7 +2,7 @@
  * Paths of the real machine. They are written with `/` on every system, which Windows accepts:
  * `C:/shop/main.ts`.
  */
-import { realpathSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 
@@ -19,6 +19,19 @@ export function slashed(given: string, system: { readonly sep: string } = path):
 /** The path without links. @throws Error if there is nothing */
 export function realPath(given: string): string {
   return slashed(realpathSync(given));
+}
+
+/** A folder and all above it, the nearest first: `/shop/src`, `/shop` and `/`. */
+export function foldersUpFrom(folder: string): string[] {
+  const parent = path.dirname(folder);
+  return parent === folder ? [folder] : [folder, ...foldersUpFrom(parent)];
+}
+
+/** The nearest file or folder with one of these names, in a folder or above it. */
+export function findUp(folder: string, ...names: readonly string[]): string | undefined {
+  return foldersUpFrom(folder)
+    .flatMap((at) => names.map((name) => path.join(at, name)))
+    .find((one) => existsSync(one));
 }
 
 let movedTo: string | undefined;

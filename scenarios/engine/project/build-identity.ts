@@ -11,6 +11,7 @@ import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readCached, writeCached } from '../../../sim/platform/cache-folder.ts';
 import { withLf } from '../../../sim/platform/line-ends.ts';
+import { findUp } from '../../../sim/platform/real-paths.ts';
 
 /** Folders whose code takes part in a run. The last one holds the code that the files of a build share. */
 const rooms = ['core', 'sim', 'properties', 'scenarios', 'chunks'];
@@ -75,8 +76,8 @@ export function digestOfBuild(scenarioFile: string | null): string {
   const hash = createHash('sha256').update(built);
   if (scenarioFile !== null) {
     addScenario(hash, scenarioFile);
-    const lock = lockFileAbove(dirname(scenarioFile));
-    if (lock !== null) add(hash, 'packages', lock);
+    const lock = findUp(dirname(scenarioFile), ...lockFiles);
+    if (lock !== undefined) add(hash, 'packages', lock);
   }
   return hash.digest('hex').slice(0, 32);
 }
@@ -148,12 +149,6 @@ function add(hash: Hash, name: string, file: string): void {
 }
 
 const lockFiles = ['package-lock.json', 'pnpm-lock.yaml', 'yarn.lock', 'bun.lock'];
-
-function lockFileAbove(folder: string): string | null {
-  const found = lockFiles.map((name) => join(folder, name)).find((file) => existsSync(file));
-  if (found !== undefined) return found;
-  return folder === dirname(folder) ? null : lockFileAbove(dirname(folder));
-}
 
 const quotedPaths = /['"`](\.{1,2}\/[^'"`\n]+|[\w./-]+\.(?:[cm]?[jt]s|sql))['"`]/g;
 

@@ -1,6 +1,7 @@
 /** Finds the user's project from any of its subfolders. */
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
+import { foldersUpFrom } from '../../../sim/platform/real-paths.ts';
 import { knownFile } from './known-names.ts';
 import { configNames } from './config-names.ts';
 
@@ -14,8 +15,9 @@ export function configIn(folder: string): string | undefined {
  * it is the current folder. What lies above a Git repository belongs to another project.
  */
 export function projectFolder(): string {
-  for (let folder = process.cwd(); ; folder = dirname(folder)) {
+  for (const folder of foldersUpFrom(process.cwd())) {
     if (configIn(folder) !== undefined || existsSync(join(folder, knownFile))) return folder;
-    if (existsSync(join(folder, '.git')) || folder === dirname(folder)) return process.cwd();
+    if (existsSync(join(folder, '.git'))) break;
   }
+  return process.cwd();
 }

@@ -1,6 +1,7 @@
 /** Finds the `.proto` files of a project, and those that they import. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, normalize, resolve, sep } from 'node:path';
+import { foldersUpFrom } from '../../../sim/platform/real-paths.ts';
 
 const FOLDER_DEPTH_MAX = 6;
 
@@ -23,7 +24,7 @@ export class ProtoFiles {
 
   /** The files that an import may mean. The program's include folders are not known, so any may be one. */
   imported(target: string, importer: string): readonly string[] {
-    const near = foldersAbove(importer)
+    const near = foldersUpFrom(dirname(importer))
       .flatMap((folder) => [resolve(folder, target), join(folder, 'node_modules', target)])
       .find((file) => file !== importer && existsSync(file));
     if (near !== undefined) return [near];
@@ -37,11 +38,6 @@ export class ProtoFiles {
     this.#ofPackages ??= protoFilesIn(join(this.#folder, 'node_modules'), FOLDER_DEPTH_MAX);
     return this.#ofPackages.filter(fits);
   }
-}
-
-function foldersAbove(path: string): string[] {
-  const folder = dirname(path);
-  return folder === path ? [] : [folder, ...foldersAbove(folder)];
 }
 
 function protoFilesIn(folder: string, depth: number): string[] {

@@ -1,8 +1,9 @@
 /** package.json, the installed packages, and the package manager. */
-import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join, posix } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { dirname, posix } from 'node:path';
 import { z } from 'zod';
 import { jsonIn } from '../../../core/text/plain-data.ts';
+import { findUp } from '../../../sim/platform/real-paths.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import type { Project } from './project.ts';
 
@@ -67,11 +68,10 @@ export interface Installed {
 
 /** Finds a package as Node does from a folder, without loading it. */
 export function installed(from: string, name: string): Installed | undefined {
-  const folder = join(from, 'node_modules', name);
-  if (!existsSync(join(folder, 'package.json')))
-    return from === dirname(from) ? undefined : installed(dirname(from), name);
-  const { data } = manifestSchema.safeParse(jsonIn(readFileSync(join(folder, 'package.json'), 'utf8')));
-  return data && { folder, manifest: data };
+  const file = findUp(from, `node_modules/${name}/package.json`);
+  if (file === undefined) return undefined;
+  const { data } = manifestSchema.safeParse(jsonIn(readFileSync(file, 'utf8')));
+  return data && { folder: dirname(file), manifest: data };
 }
 
 /** pnpm installs a package only for the members that name it. */

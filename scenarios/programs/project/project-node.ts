@@ -1,7 +1,8 @@
 /** Finds the version of Node that a project says it runs on. */
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { jsonIn } from '../../../core/text/plain-data.ts';
+import { foldersUpFrom } from '../../../sim/platform/real-paths.ts';
 
 export interface ProjectNode {
   readonly major: number;
@@ -25,15 +26,15 @@ const readers: readonly (readonly [file: string, read: (text: string) => string 
  * than 20.
  */
 export function projectNode(folder: string, running = process.versions.node): ProjectNode {
-  for (let at = folder; ; at = dirname(at)) {
+  for (const at of foldersUpFrom(folder)) {
     for (const [file, read] of readers) {
       const path = join(at, file);
       const major = existsSync(path) ? majorIn(read(readFileSync(path, 'utf8')) ?? '') : undefined;
       if (major !== undefined) return { major: Math.max(OLDEST, major), file };
     }
-    if (at === dirname(at) || existsSync(join(at, '.git')))
-      return { major: parseInt(running, 10), file: null };
+    if (existsSync(join(at, '.git'))) break;
   }
+  return { major: parseInt(running, 10), file: null };
 }
 
 function firstLine(text: string): string | undefined {

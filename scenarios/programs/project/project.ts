@@ -1,8 +1,8 @@
 /** The files of a project, as `init app` may see them. Paths are relative to its folder, with `/`. */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { dirname, join, posix, relative, resolve } from 'node:path';
+import { join, posix, relative, resolve } from 'node:path';
 import { conflictLine } from '../../../core/text/merge-conflict.ts';
-import { slashed } from '../../../sim/platform/real-paths.ts';
+import { foldersUpFrom, slashed } from '../../../sim/platform/real-paths.ts';
 import { decodeText } from '../../engine/input/decode-text.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { ignoredBy } from './ignored.ts';
@@ -141,10 +141,6 @@ export function badFile(path: string, line: number | null, cause: string): Input
 
 export function lineAt(text: string, offset: number): number {
   return text.slice(0, offset).split('\n').length;
-}
-
-function foldersUpFrom(folder: string): string[] {
-  return folder === dirname(folder) ? [folder] : [folder, ...foldersUpFrom(dirname(folder))];
 }
 
 /** A folder may belong to another user, as the volume of a database does. */

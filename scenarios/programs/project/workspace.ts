@@ -3,7 +3,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, posix, relative } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { slashed } from '../../../sim/platform/real-paths.ts';
+import { foldersUpFrom, slashed } from '../../../sim/platform/real-paths.ts';
 import { decodeText } from '../../engine/input/decode-text.ts';
 import { filesMatching } from '../../engine/project/glob.ts';
 
@@ -29,7 +29,7 @@ const memberSchema = z.object({ name: z.string().catch(''), scripts: texts, depe
 
 /** The workspace whose root or member this folder is. */
 export function findWorkspace(folder: string): Workspace | undefined {
-  for (let at = folder; at !== dirname(at); at = dirname(at)) {
+  for (const at of foldersUpFrom(folder).slice(0, -1)) {
     const patterns =
       listed.safeParse(contentOf(join(at, 'pnpm-workspace.yaml'), parse)).data ??
       rootSchema.safeParse(contentOf(join(at, 'package.json'), JSON.parse)).data?.workspaces;

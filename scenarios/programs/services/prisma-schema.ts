@@ -1,6 +1,7 @@
 /** What `postgres()` and `init app` both must know about a schema of Prisma. */
-import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { findUp } from '../../../sim/platform/real-paths.ts';
 
 const ENGINE = '@prisma/schema-engine-wasm';
 /* Prisma 7 refuses a `url` in the schema, and the older ones demand it. These are of 6.19 and 7.10. */
@@ -25,19 +26,14 @@ export function providerIn(schema: string): string | undefined {
 
 /** The folder of the package that makes tables from the schema at this path. */
 export function findSchemaEngine(path: string): string | undefined {
-  return findAbove(path, ENGINE);
+  const manifest = findUp(path, `node_modules/${ENGINE}/package.json`);
+  return manifest === undefined ? undefined : dirname(manifest);
 }
 
 /** As `name@version`. @param wanted the version of the client, if none is installed */
 export function schemaEngineFor(path: string, wanted = ''): string {
-  const client = findAbove(path, '@prisma/client');
-  const manifest = client === undefined ? '{}' : readFileSync(join(client, 'package.json'), 'utf8');
+  const client = findUp(path, 'node_modules/@prisma/client/package.json');
+  const manifest = client === undefined ? '{}' : readFileSync(client, 'utf8');
   const { version = wanted } = JSON.parse(manifest) as { readonly version?: string };
   return `${ENGINE}@${Number(/\d+/.exec(version)) >= 7 ? FROM_7 : UP_TO_6}`;
-}
-
-function findAbove(path: string, name: string): string | undefined {
-  const folder = join(path, 'node_modules', name);
-  if (existsSync(join(folder, 'package.json'))) return folder;
-  return path === dirname(path) ? undefined : findAbove(dirname(path), name);
 }

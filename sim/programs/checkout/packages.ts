@@ -1,7 +1,7 @@
 /** Finds the packages of the real disk. All paths here are real. */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { slashed } from '../../platform/real-paths.ts';
+import { foldersUpFrom, slashed } from '../../platform/real-paths.ts';
 
 export interface Manifest {
   readonly name?: string;
@@ -48,11 +48,9 @@ export function foldersOfPackages(file: string): readonly string[] {
   const start = slashed(dirname(file));
   const known = packageFolders.get(start);
   if (known !== undefined) return known;
-  const folders: string[] = [];
-  for (let folder = start; ; folder = dirname(folder)) {
-    if (basename(folder) !== 'node_modules') folders.push(slashed(join(folder, 'node_modules')));
-    if (folder === dirname(folder)) break;
-  }
+  const folders = foldersUpFrom(start)
+    .filter((folder) => basename(folder) !== 'node_modules')
+    .map((folder) => slashed(join(folder, 'node_modules')));
   packageFolders.set(start, folders);
   return folders;
 }

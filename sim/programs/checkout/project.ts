@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { isIn, realFolder, realPath } from '../../platform/real-paths.ts';
+import { foldersUpFrom, isIn, realFolder, realPath } from '../../platform/real-paths.ts';
 import type { Mount } from './mounts.ts';
 import { Mounts } from './mounts.ts';
 import { isBuiltInProgram } from './own-code.ts';
@@ -95,7 +95,7 @@ function packagesFor(folder: string): readonly string[] {
 
 /** The workspace (npm, yarn or pnpm) that contains the project; otherwise the project itself. */
 function workspaceOf(project: string): string {
-  for (let folder = project; folder !== dirname(folder); folder = dirname(folder)) {
+  for (const folder of foldersUpFrom(project).slice(0, -1)) {
     const own = packageOf(`${folder}/package.json`);
     const hasProjects = own?.folder === folder && 'workspaces' in own.manifest;
     if (hasProjects || existsSync(join(folder, 'pnpm-workspace.yaml'))) return folder;
