@@ -1,9 +1,10 @@
 /** Where Stormglass keeps what is slow to make. The folder can be deleted at any time. */
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findUp } from './real-paths.ts';
+import { replaceFile } from './replace-file.ts';
 
 /** The cache in the nearest `node_modules`; `null` if there is none. */
 export function cacheFolder(from: string): string | null {
@@ -41,13 +42,11 @@ export function readCached(name: string, key: string): Buffer | undefined {
 export function writeCached(name: string, key: string, make: () => Uint8Array): void {
   const folder = codeCacheFolder();
   if (folder === null) return;
-  const aside = join(folder, `${name}.${process.pid}`);
   try {
     mkdirSync(folder, { recursive: true });
     const bytes = make();
-    writeFileSync(aside, Buffer.concat([sumOf(key, bytes), bytes]), { mode: 0o600 });
-    renameSync(aside, join(folder, name));
+    replaceFile(join(folder, name), Buffer.concat([sumOf(key, bytes), bytes]), { mode: 0o600 });
   } catch {
-    if (existsSync(aside)) rmSync(aside);
+    // The next command makes the entry again.
   }
 }

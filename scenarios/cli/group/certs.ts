@@ -1,5 +1,5 @@
 /** `stormglass certs`: makes an authority for tests, and certificates of it. */
-import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { HostError, systemCode } from '../../../core/host/host-error.ts';
 import { usualCluster } from '../../../core/host/network/network.ts';
@@ -9,6 +9,7 @@ import { certificatesIn, keyIn, readPem } from '../../../core/host/tls/credentia
 import { uriOf } from '../../../core/host/tls/identity.ts';
 import type { Identity } from '../../../core/host/tls/identity.ts';
 import { endOf, showTime, untimeliness } from '../../../core/host/tls/validity.ts';
+import { replaceFile } from '../../../sim/platform/replace-file.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ArgumentsOf } from '../commands.ts';
@@ -114,19 +115,11 @@ function write(dir: string, path: string, { certificate, key }: Issued): void {
   const [pem, keyFile] = filesOf(path);
   try {
     mkdirSync(dir, { recursive: true });
-    replace(keyFile, key.export({ type: 'pkcs8', format: 'pem' }), 0o600);
-    replace(pem, certificate.toString(), 0o644);
+    replaceFile(keyFile, key.export({ type: 'pkcs8', format: 'pem' }), { mode: 0o600 });
+    replaceFile(pem, certificate.toString(), { mode: 0o644 });
   } catch (error) {
     throw new InputError('FOLDER_UNUSABLE', `${dir} cannot be written (${systemCode(error)}).`, [
       'Choose another --dir.',
     ]);
   }
-}
-
-/** Only a new file gets the mode. */
-function replace(path: string, text: string | Buffer, mode: number): void {
-  const aside = `${path}.aside`;
-  rmSync(aside, { force: true });
-  writeFileSync(aside, text, { mode, flag: 'wx' });
-  renameSync(aside, path);
 }

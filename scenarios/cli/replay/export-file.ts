@@ -1,10 +1,10 @@
 /** `replay --export FORMAT=FILE`: writes the replayed run for other tools. */
-import { renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { replaceFile } from '../../../sim/platform/replace-file.ts';
 import { exportFormats, type ExportFormat } from '../../engine/replay/export-run.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import type { Replayed } from '../../engine/campaign/replay-run.ts';
-import { asideOf, makeFolders, remove } from '../../engine/input/whole-file.ts';
+import { makeFolders } from '../../engine/input/whole-file.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 
 export interface ExportTarget {
@@ -61,13 +61,10 @@ export function writeExports(
         ],
       );
     }
-    const aside = asideOf(file);
     try {
       makeFolders(dirname(file));
-      writeFileSync(aside, text);
-      renameSync(aside, file);
+      replaceFile(file, text);
     } catch (error) {
-      remove(aside);
       throw new InputError('OUT_NOT_WRITABLE', `${file}: ${(error as Error).message}.`, [
         `try: … --export ${format}=FILE, in a folder of your own`,
       ]);

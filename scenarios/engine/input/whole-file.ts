@@ -2,10 +2,10 @@
  * Writes output files completely or not at all, so that an error such as a full disk leaves the old file
  * unchanged.
  */
-import { randomUUID } from 'node:crypto';
-import { existsSync, mkdirSync, renameSync, rmdirSync, unlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmdirSync, unlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { slashed } from '../../../sim/platform/real-paths.ts';
+import { asideOf, replaceFile } from '../../../sim/platform/replace-file.ts';
 import { InputError } from './input-error.ts';
 import { shownPath } from './shown-path.ts';
 
@@ -17,24 +17,13 @@ import { shownPath } from './shown-path.ts';
  */
 export function writeWhole(folder: string, name: string, text: string): string {
   const path = join(folder, name);
-  const aside = asideOf(path);
   try {
     makeFolders(folder);
-    writeFileSync(aside, text, { flush: true });
-    renameSync(aside, path);
+    replaceFile(path, text, { flush: true });
   } catch (error) {
-    remove(aside);
     throw notWritable(folder, error);
   }
   return slashed(path);
-}
-
-/**
- * The name of the temporary file. It is random, because processes in two containers that share a volume may
- * have the same id.
- */
-export function asideOf(path: string): string {
-  return `${path}.${randomUUID()}.tmp`;
 }
 
 export function remove(path: string): void {

@@ -3,18 +3,19 @@
  * all files that its run has read are the same. So a cached and a fresh campaign have the same plans.
  */
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { replaceFile } from '../../../sim/platform/replace-file.ts';
 import { cacheFolder } from '../../../sim/programs/index.ts';
 import { ownWork } from '../../../sim/heartbeat.ts';
 import { withLock } from '../../../sim/platform/once.ts';
 import { realFolder } from '../../../sim/platform/real-paths.ts';
 import { isUnchanged, unrecorded, type Read } from '../../../sim/platform/real-reads.ts';
 import { packageUrl } from '../../engine/input/source-place.ts';
-import { asideOf, checkWritable, makeFolders, remove } from '../../engine/input/whole-file.ts';
+import { checkWritable, makeFolders } from '../../engine/input/whole-file.ts';
 import { hasTakenSecrets } from '../../engine/secrets/sources.ts';
 import { sharedEntries } from '../../../sim/platform/shared-entries.ts';
 
@@ -87,17 +88,14 @@ function open<T>(key: string, read: () => Uint8Array | undefined): Kept<T> | nul
 function keep(file: string, kept: Kept<unknown>, mayStore: boolean): void {
   // Programs read data files at each boot. So the run may have seen a later version than the first read.
   if (!kept.reads.every(isUnchanged)) return;
-  const aside = asideOf(file);
   try {
     const bytes = gzipSync(serialize(kept), { level: 1 });
     sharedEntries.set(file, bytes);
     // Real secrets must not reach the disk.
     if (!mayStore || hasTakenSecrets()) return;
-    writeFileSync(aside, bytes, { mode: 0o600 });
-    renameSync(aside, file);
+    replaceFile(file, bytes, { mode: 0o600 });
   } catch {
     // The disk is full, or a program has noted a function.
-    remove(aside);
   }
 }
 
