@@ -1,5 +1,5 @@
 /** The faults that a recorded history mentions, and those that a report of a violation shows. */
-import { countWhile } from '../count-while.ts';
+import { countWhile } from '../../core/text/count-while.ts';
 
 /** One action of the process that injects faults, such as the start or the end of a partition. */
 export interface HistoryFault {

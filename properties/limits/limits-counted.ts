@@ -3,7 +3,7 @@
  * that replicas observe say how many.
  */
 import type { Envelope, MachineObservation } from '../../core/observe.ts';
-import { countWhile } from '../count-while.ts';
+import { countWhile } from '../../core/text/count-while.ts';
 import { evidence, side, type About } from '../finding.ts';
 import { madeAt } from '../map-entries.ts';
 import type { WatchContext } from '../property.ts';

@@ -2,7 +2,8 @@
  * Computes the servers' logs at any moment from the table of their changes. It is indexed once, because a
  * page asks at each key press.
  */
-import { countWhile, logChanges, type LogColumns, type RunRecord } from './run-record.ts';
+import { countWhile } from '../../core/text/count-while.ts';
+import { logChanges, type LogColumns, type RunRecord } from './run-record.ts';
 
 const [appended, truncated, committed, , restored] = logChanges.keys();
 

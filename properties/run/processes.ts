@@ -1,8 +1,9 @@
 /** Tells the processes of a host apart: its starts, and the child processes and threads of each. */
 import type { Observation } from '../../core/observe.ts';
+import { countWhile } from '../../core/text/count-while.ts';
 import type { OfSubprocess } from '../../core/text/subprocess.ts';
 import { addAt } from '../map-entries.ts';
-import { countWhile, type RunRecord } from './run-record.ts';
+import type { RunRecord } from './run-record.ts';
 
 /** Names the child process or thread that has made an observation: `pid 201`. */
 export function subprocessIn(observation: Observation): string | undefined {

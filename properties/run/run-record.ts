@@ -7,11 +7,9 @@
  * several hosts or of none.
  */
 import type { Observation } from '../../core/observe.ts';
+import { countWhile } from '../../core/text/count-while.ts';
 import type { RunHosts } from './hosts.ts';
-import { countWhile } from '../count-while.ts';
 import type { RecordedState } from './states.ts';
-
-export { countWhile };
 
 /** Steps in the order of the run. All columns have the same length. */
 export interface StepColumns {

@@ -3,9 +3,10 @@
  * observed, and the entries, terms, objects and operations of these observations.
  */
 import type { Observation } from '../../core/observe.ts';
+import { countWhile } from '../../core/text/count-while.ts';
 import { isReferredTo, type Evidence, type Finding } from '../../properties/finding.ts';
 import type { Causes } from '../../properties/run/causality.ts';
-import { countWhile, type RunRecord } from '../../properties/run/run-record.ts';
+import type { RunRecord } from '../../properties/run/run-record.ts';
 import { heardBefore } from './heard-before.ts';
 
 export interface ConflictStep {

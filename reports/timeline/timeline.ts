@@ -7,13 +7,14 @@
  * of the plan come from outside, and are added. `rules.ts` decides which steps matter. If the processes of a
  * user's protocol have `describe()`, `states/` does.
  */
+import { countWhile } from '../../core/text/count-while.ts';
 import { ellipsized } from '../../core/text/cut-apart.ts';
 import type { Observation } from '../../core/observe.ts';
 import { causalPast, causesOf } from '../../properties/run/causality.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import { oneLine, formatObservation, responseWords } from '../words/observation-words.ts';
 import { observationText } from '../words/step-words.ts';
-import { countWhile, observationsOf, type RunRecord } from '../../properties/run/run-record.ts';
+import { observationsOf, type RunRecord } from '../../properties/run/run-record.ts';
 import { deciders } from './deciders.ts';
 import { conflictOf, subjectOf, type ConflictStep, type TimelineSources } from './conflict.ts';
 import { followValue } from './follow-value.ts';

@@ -1,8 +1,9 @@
 /** A step of a recorded run in words, by what its host received, or by what the world did. */
 import type { Observation, ObservationOf } from '../../core/observe.ts';
+import { countWhile } from '../../core/text/count-while.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import type { ObservedStep, RunRecord } from '../../properties/run/run-record.ts';
-import { countWhile, observationsOf } from '../../properties/run/run-record.ts';
+import { observationsOf } from '../../properties/run/run-record.ts';
 import { deliveryOf } from './event-text.ts';
 import { instant } from './figures.ts';
 import { fileLossWords } from './file-loss-words.ts';

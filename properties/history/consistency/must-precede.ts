@@ -7,7 +7,7 @@
  * memories", 1997, and Biswas and Enea, "On the complexity of checking transactional consistency", 2019). A
  * cycle proves that no such order exists. Without a cycle, a search must decide.
  */
-import { countWhile } from '../../count-while.ts';
+import { countWhile } from '../../../core/text/count-while.ts';
 import { groupBy } from '../../map-entries.ts';
 import type { ProgramOrder } from './program-order.ts';
 import { placesBelow } from './session-order.ts';

@@ -4,7 +4,7 @@
  * completion, and a number describes them. An operation of unknown result never completed for its client, and
  * precedes nothing.
  */
-import { countWhile } from '../../count-while.ts';
+import { countWhile } from '../../../core/text/count-while.ts';
 import type { Operation } from '../history.ts';
 import type { Access } from './reads-from.ts';
 

@@ -1,8 +1,9 @@
 /** The connections of a recorded run of programs: what became of each, and what its ends wrote and read. */
+import { countWhile } from '../../../core/text/count-while.ts';
 import { withBody } from '../../../core/text/status-line.ts';
 import type { OfSubprocess } from '../../../core/text/subprocess.ts';
 import type { KnownObservation, ObservationOf } from '../../../core/observe.ts';
-import { countWhile, type RunRecord } from '../../run/run-record.ts';
+import type { RunRecord } from '../../run/run-record.ts';
 
 /** An observation with its step, and its index in `record.observations`. */
 export type Noted<O> = O & Readonly<OfSubprocess> & { readonly step: number; readonly observed: number };

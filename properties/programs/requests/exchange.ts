@@ -1,5 +1,6 @@
 /** Finds the messages that carried requests and answers, where a record has no notes about their bytes. */
-import { countWhile, type RunRecord } from '../../run/run-record.ts';
+import { countWhile } from '../../../core/text/count-while.ts';
+import type { RunRecord } from '../../run/run-record.ts';
 
 export class Exchange {
   /** The first step that received a message, or a repetition of it. */

@@ -3,7 +3,8 @@
  * messages of a window round the violation, then those of its causal past, the latest first, as far as there
  * is room; the others are counted.
  */
-import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';
+import { countWhile } from '../../../core/text/count-while.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { isRoutine } from '../../timeline/messages.ts';
 import type { PageSources } from './page-sources.ts';
 import type { Density, TimeWindow } from '../run-page.ts';

@@ -1,8 +1,9 @@
 /**
  * The sources for all parts of a page: the record, the conflict, and its causal past. They are computed once.
  */
+import { countWhile } from '../../../core/text/count-while.ts';
 import { causalPast, causesOf } from '../../../properties/run/causality.ts';
-import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { conflictOf, subjectOf, type TimelineSources, type Subject } from '../../timeline/conflict.ts';
 import type { Timeline } from '../../timeline/step.ts';
 import type { Finding } from '../../../properties/finding.ts';

@@ -6,12 +6,12 @@
  * such a line says how many did. Texts say "other random choices" for "reseeded", because readers of a report
  * need not know the word.
  */
+import { bisectRight } from 'd3-array';
 import { counted, exact, instant } from '../../words/figures.ts';
 import { cut, oneLine } from '../../words/visible-text.ts';
 import { html, type Html } from './html.ts';
 import { tableHtml } from './parts-html.ts';
 import { eventOfStep, fragmentOf } from '../lanes/moment.ts';
-import { upperBound } from '../lanes/span-index.ts';
 import type { Reseeded, RunPage, WhatIf, WithoutFault } from '../run-page.ts';
 
 const faultsShown = 3;
@@ -124,7 +124,7 @@ function instantsOf(page: RunPage, { instants, runs }: Reseeded): readonly Insta
     const { seq } = one;
     const step = page.steps.find((timeline) => timeline.seq === seq)?.number ?? 0;
     // Far from the violation a page has not every event: the cursor goes to the last one before it.
-    const before = Math.max(0, upperBound(seqs, seq) - 1);
+    const before = Math.max(0, bisectRight(seqs, seq) - 1);
     const moment = { event: step > 0 ? eventOfStep(page, step) : before, step, selected: null };
     return { ...one, step, inevitable: i > lastHeld, href: `#${fragmentOf(page, moment)}` };
   });

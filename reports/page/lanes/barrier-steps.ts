@@ -2,7 +2,7 @@
  * How a generation of a barrier filled: after each that came or left how many were there, and how many it
  * took just then.
  */
-import { countWhile } from '../../../properties/run/run-record.ts';
+import { countWhile } from '../../../core/text/count-while.ts';
 import { arrivedBy } from '../../../properties/run/barrier-history.ts';
 import type { BarrierLane } from '../run-page.ts';
 

@@ -3,8 +3,8 @@
  * labelled. What has a time but no column (the end of a lease, a fault) lies between the columns before and
  * after it.
  */
+import { bisectLeft, bisectRight } from 'd3-array';
 import type { EventTable, RunPage } from '../run-page.ts';
-import { lowerBound, upperBound } from './span-index.ts';
 
 /**
  * The least distance between columns: marks and labels need it. A slice that needs more room scrolls
@@ -52,7 +52,7 @@ export function shownSlice(
   all: boolean,
 ): ShownSlice {
   if (all || slice.length <= shownMax) return { shown: slice, earlier: 0, later: 0 };
-  const after = Math.min(slice.length, upperBound(slice, conflict) + afterConflictMax);
+  const after = Math.min(slice.length, bisectRight(slice, conflict) + afterConflictMax);
   const end = Math.max(after, shownMax);
   const begin = end - shownMax;
   const reported = new Set(stepEvents);
@@ -93,8 +93,8 @@ export function columnsOf(events: EventTable, shown: readonly number[], width: n
  */
 export function xOfTime(columns: CausalColumns, us: number, host = -1): number {
   const { atUs, hosts, pitch, left, width } = columns;
-  const low = lowerBound(atUs, us);
-  const high = upperBound(atUs, us);
+  const low = bisectLeft(atUs, us);
+  const high = bisectRight(atUs, us);
   if (low < high) {
     for (let i = low; i < high; i += 1) if (hosts[i] === host) return left + i * pitch;
     return left + low * pitch;
@@ -107,7 +107,7 @@ export function xOfTime(columns: CausalColumns, us: number, host = -1): number {
 
 /** The column of an event; -1 where it has none. */
 export function columnOf(columns: CausalColumns, event: number): number {
-  const i = lowerBound(columns.events, event);
+  const i = bisectLeft(columns.events, event);
   return columns.events[i] === event ? i : -1;
 }
 

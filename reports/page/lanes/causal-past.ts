@@ -1,6 +1,6 @@
 /** Happened-before over the events of the page: what an event came of, and what came of it. */
+import { bisectLeft } from 'd3-array';
 import type { Lanes } from '../run-page.ts';
-import { lowerBound } from './span-index.ts';
 
 /**
  * All that happened before an event, and itself: 1 by place. Causes come earlier in the table, so that one
@@ -73,7 +73,7 @@ export class EventIndex {
   nearest(host: number, us: number, withinUs: number): number {
     const times = this.#times[host];
     if (times === undefined || times.length === 0) return -1;
-    const i = lowerBound(times, us);
+    const i = bisectLeft(times, us);
     const before = i > 0 ? us - times[i - 1]! : Infinity;
     const after = i < times.length ? times[i]! - us : Infinity;
     if (Math.min(before, after) > withinUs) return -1;
@@ -109,6 +109,6 @@ export class EventIndex {
   count(host: number, fromUs: number, toUs: number): number {
     const times = this.#times[host];
     if (times === undefined) return 0;
-    return Math.max(0, lowerBound(times, toUs + 1) - lowerBound(times, fromUs));
+    return Math.max(0, bisectLeft(times, toUs + 1) - bisectLeft(times, fromUs));
   }
 }

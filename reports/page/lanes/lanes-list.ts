@@ -2,6 +2,7 @@
  * The lanes in words, for who does not see them: each lane with what is on it at the cursor, and what the
  * cursor's event received and sent.
  */
+import { bisectRight } from 'd3-array';
 import { arrivedBy } from '../../../properties/run/barrier-history.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { instant } from '../../words/figures.ts';
@@ -13,7 +14,6 @@ import { cutMarks, formatCut } from './cut-links.ts';
 import type { Lane, LaneLayout } from './lane-layout.ts';
 import { markLine } from './mark-details.ts';
 import { parts } from './node-order.ts';
-import { upperBound } from './span-index.ts';
 
 /** Messages and operations that one line names; texts are cut as in marks. */
 const namedMax = 4;
@@ -151,7 +151,7 @@ function cutFrom({ about }: RunPage, fault: FaultSpan, host: number): readonly s
 function operationsAt({ timeline: { operations } }: RunPage, host: number, us: number): string[] {
   const { asked, words, outcome, fromUs, toUs } = operations;
   const found: string[] = [];
-  for (let i = upperBound(fromUs, us) - 1; i >= 0 && found.length < namedMax; i -= 1) {
+  for (let i = bisectRight(fromUs, us) - 1; i >= 0 && found.length < namedMax; i -= 1) {
     const goesOn = operations.host[i] === host && (toUs[i]! < 0 || toUs[i]! >= us);
     if (goesOn) found.push(`${words[asked[i]!]!} (${outcome[i]!})`);
   }

@@ -2,8 +2,8 @@
  * How many messages were sent in a stretch of time, of all there were: of the table one by one, outside of it
  * by the bins that the run was summed up in.
  */
+import { bisectLeft } from 'd3-array';
 import type { Lanes } from '../run-page.ts';
-import { lowerBound } from './span-index.ts';
 
 export class MessageDensity {
   readonly #sent: Float64Array;
@@ -24,7 +24,7 @@ export class MessageDensity {
    * there.
    */
   count(fromUs: number, toUs: number): number {
-    const table = lowerBound(this.#sent, toUs) - lowerBound(this.#sent, fromUs);
+    const table = bisectLeft(this.#sent, toUs) - bisectLeft(this.#sent, fromUs);
     return table + this.#summed(toUs) - this.#summed(fromUs);
   }
 

@@ -2,7 +2,7 @@
  * A moment of a run as the fragment of an address: `#t=15.255012&sel=e:14`. What is written is read as the
  * same moment again.
  */
-import { upperBound } from './span-index.ts';
+import { bisectRight } from 'd3-array';
 import type { RunPage } from '../run-page.ts';
 import { selectionOf, selectionText } from './selection.ts';
 
@@ -27,7 +27,7 @@ export function eventOfStep({ stepEvents, steps, timeline }: RunPage, step: numb
   const event = stepEvents[step - 1] ?? -1;
   if (event >= 0) return event;
   const seq = steps[step - 1]?.seq ?? 0;
-  return Math.max(0, upperBound(timeline.events.seq, seq) - 1);
+  return Math.max(0, bisectRight(timeline.events.seq, seq) - 1);
 }
 
 /**
@@ -73,7 +73,7 @@ export function momentOf(page: RunPage, fragment: string): Moment | null {
  */
 function eventAt({ timeline }: RunPage, us: number, seq: string | null, host: string | null): number {
   const { events } = timeline;
-  const last = Math.max(0, upperBound(events.atUs, us) - 1);
+  const last = Math.max(0, bisectRight(events.atUs, us) - 1);
   if (seq === null) return last;
   let found = last;
   for (let i = last; i >= 0 && events.atUs[i] === events.atUs[last]; i -= 1) {

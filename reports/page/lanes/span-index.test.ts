@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { lowerBound, SpanIndex, upperBound } from './span-index.ts';
+import { SpanIndex } from './span-index.ts';
 
 /** Spans from no length to the whole run, like pauses among messages. */
 const spans = fc.array(
@@ -72,10 +72,4 @@ describe('spans in a window', () => {
     index.visit(5, 6, (place) => found.push(place));
     expect(found).toEqual([2]);
   });
-});
-
-test('bounds are the positions before and after equal values', () => {
-  const column = [1, 2, 2, 5];
-  expect([0, 2, 3, 6].map((value) => lowerBound(column, value))).toEqual([0, 1, 3, 4]);
-  expect([0, 2, 3, 6].map((value) => upperBound(column, value))).toEqual([0, 3, 3, 4]);
 });

@@ -4,6 +4,7 @@
  * those that touch a window begin within it or at most the class's length before it. One pause of an hour so
  * costs nothing among messages of milliseconds.
  */
+import { bisectLeft, bisectRight } from 'd3-array';
 
 /** One class: places of spans by their beginning. */
 interface LengthClass {
@@ -56,7 +57,7 @@ export class SpanIndex {
    */
   visit(fromUs: number, toUs: number, see: (place: number) => void): void {
     for (const { longest, places, from } of this.#classes) {
-      for (let i = lowerBound(from, fromUs - longest); i < places.length && from[i]! <= toUs; i += 1) {
+      for (let i = bisectLeft(from, fromUs - longest); i < places.length && from[i]! <= toUs; i += 1) {
         const place = places[i]!;
         if (Math.max(from[i]!, this.#to[place]!) >= fromUs) see(place);
       }
@@ -71,13 +72,13 @@ export class SpanIndex {
   thin(fromUs: number, toUs: number, stepUs: number, see: (place: number) => void): void {
     for (const { longest, places, from } of this.#classes) {
       const jumps = longest < stepUs;
-      let i = lowerBound(from, fromUs - longest);
+      let i = bisectLeft(from, fromUs - longest);
       while (i < places.length && from[i]! <= toUs) {
         const place = places[i]!;
         const touches = Math.max(from[i]!, this.#to[place]!) >= fromUs;
         if (touches) see(place);
         // A span that ends before the window is not drawn, so it stands for no other.
-        i = jumps && touches ? Math.max(i + 1, lowerBound(from, from[i]! + stepUs)) : i + 1;
+        i = jumps && touches ? Math.max(i + 1, bisectLeft(from, from[i]! + stepUs)) : i + 1;
       }
     }
   }
@@ -86,31 +87,7 @@ export class SpanIndex {
   atMost(fromUs: number, toUs: number): number {
     let sum = 0;
     for (const { longest, from } of this.#classes)
-      sum += upperBound(from, toUs) - lowerBound(from, fromUs - longest);
+      sum += bisectRight(from, toUs) - bisectLeft(from, fromUs - longest);
     return sum;
   }
-}
-
-/** The first place of a rising column whose value is not below this one. */
-export function lowerBound(column: ArrayLike<number>, value: number): number {
-  let low = 0;
-  let high = column.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (column[middle]! < value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-/** The first place of a rising column whose value is above this one. */
-export function upperBound(column: ArrayLike<number>, value: number): number {
-  let low = 0;
-  let high = column.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (column[middle]! <= value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

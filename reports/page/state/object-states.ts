@@ -1,5 +1,5 @@
 /** Locks, barriers and keys as they stood at an instant, with what they were at an earlier one. */
-import { countWhile } from '../../../properties/run/run-record.ts';
+import { countWhile } from '../../../core/text/count-while.ts';
 import { arrivedBy } from '../../../properties/run/barrier-history.ts';
 import type { BarrierState, HeldToken, KeyState, KeyValue, LockState } from './page-state.ts';
 import type { BarrierLane, KeyLane, LockLane, RunPage } from '../run-page.ts';

@@ -4,7 +4,7 @@
  * press takes a few milliseconds on the longest run.
  */
 import { group } from 'd3-array';
-import { countWhile } from '../../../properties/run/run-record.ts';
+import { countWhile } from '../../../core/text/count-while.ts';
 import { LogStates, termAt, type ServerLog } from '../../../properties/run/log-states.ts';
 import { barrierStates, keyStates, lockStates } from './object-states.ts';
 import type { LogCell, LogColumn, NodeRole, NodeState, PageState } from './page-state.ts';

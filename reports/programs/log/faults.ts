@@ -1,7 +1,8 @@
 /** The faults of a run in plain words, with their amounts. */
 import type { Observation, ObservationOf } from '../../../core/observe.ts';
+import { countWhile } from '../../../core/text/count-while.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { countWhile, type RecordedFault, type RunRecord } from '../../../properties/run/run-record.ts';
+import type { RecordedFault, RunRecord } from '../../../properties/run/run-record.ts';
 import { exact, instant, preciseDuration } from '../../words/figures.ts';
 import { formatObservation, oneLine } from '../../words/observation-words.ts';
 import { aimedWords } from './aimed-faults.ts';

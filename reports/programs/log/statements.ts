@@ -1,8 +1,9 @@
 /** Statements that did not run at one moment: when each began, and what it missed from then on. */
 import type { PauseWords } from '../../../core/observe-requests.ts';
+import { countWhile } from '../../../core/text/count-while.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { Request } from '../../../properties/programs/requests/requests.ts';
-import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { instant } from '../../words/figures.ts';
 import { changesData, sharesData } from '../data.ts';
 import { askerName } from './processes.ts';

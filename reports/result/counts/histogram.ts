@@ -6,6 +6,7 @@
  * Edges are integers out of a table (R40 of ISO 3 in four digits: 40 a decade): logarithms differ between
  * versions of Node in the last digit.
  */
+import { countWhile } from '../../../core/text/count-while.ts';
 
 /** Counts by bin, plain data. `bins` holds those that are not 0, by their number in decimal. */
 export interface Histogram {
@@ -39,14 +40,7 @@ export const binCount = edgesUs.length + 1;
 
 /** The bin of a length of time in microseconds, at least 0. */
 export function binOf(us: number): number {
-  let low = 0;
-  let high = edgesUs.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (us < edgesUs[middle]!) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  return countWhile(edgesUs.length, (i) => edgesUs[i]! <= us);
 }
 
 export const emptyHistogram: Histogram = { count: 0, maxUs: 0, bins: {} };

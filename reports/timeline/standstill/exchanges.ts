@@ -1,7 +1,8 @@
 /**
  * Messages between servers during a part of a run: what was sent, whether it arrived, and what was answered.
  */
-import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';
+import { countWhile } from '../../../core/text/count-while.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { deliveryOf } from '../../words/event-text.ts';
 import { exact, instant } from '../../words/figures.ts';

@@ -1,5 +1,6 @@
 /** The steps of a run that changed the state of a process, without the values that change all the time. */
-import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';
+import { countWhile } from '../../../core/text/count-while.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { RecordedState } from '../../../properties/run/states.ts';
 import { differencesOf, type StateChange } from './differences.ts';
 import { withoutRestless } from './restless.ts';

@@ -2,9 +2,10 @@
  * Chooses the steps of a timeline if the processes of a user's protocol have `describe()`. The faulty step is
  * often long before the violation, and on another host, so all changes of all servers compete.
  */
+import { countWhile } from '../../../core/text/count-while.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { hostSpans } from '../../../properties/run/host-states.ts';
-import { countWhile, type RunRecord } from '../../../properties/run/run-record.ts';
+import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { observationText } from '../../words/step-words.ts';
 import type { TimelineSources } from '../conflict.ts';
 import type { Candidate } from '../rules.ts';

@@ -16,9 +16,10 @@
  * For programs, all faults also end at the instant in every second run. Their faults have fixed times, so
  * other random numbers alone would never avoid them.
  */
+import { countWhile } from '../../../core/text/count-while.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Property } from '../../../properties/property.ts';
-import { countWhile, type StepColumns } from '../../../properties/run/run-record.ts';
+import type { StepColumns } from '../../../properties/run/run-record.ts';
 import type { Reseeded, WhatIf, WithoutFault } from '../../../reports/page/run-page.ts';
 import type { Timeline } from '../../../reports/timeline/step.ts';
 import { instant } from '../../../reports/words/figures.ts';

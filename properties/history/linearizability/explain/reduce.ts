@@ -6,7 +6,7 @@
  * that do not affect the search. Dropping a write that is not optional would invent violations, because its
  * value would seem to come from nowhere.
  */
-import { countWhile } from '../../../count-while.ts';
+import { countWhile } from '../../../../core/text/count-while.ts';
 import type { Operation } from '../../history.ts';
 import { hasReachesToProve, refuseContradiction } from '../bad-model.ts';
 import { readWithWrongElement } from '../search/element-proof.ts';

@@ -5,7 +5,7 @@
  * A window begins with a write that replaces the whole state. In any valid order of the history, the
  * operations from that write on are a valid order by themselves. The window only demands less of them.
  */
-import { countWhile } from '../../../count-while.ts';
+import { countWhile } from '../../../../core/text/count-while.ts';
 import type { Operation } from '../../history.ts';
 import type { AnyModel } from '../model.ts';
 import { kv } from '../models/kv.ts';

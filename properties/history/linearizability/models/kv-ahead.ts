@@ -4,8 +4,8 @@
  * get already tells now: the string must be a prefix of its answer, unless a put comes in between. And
  * strings that are no prefix of any answer are indistinguishable.
  */
+import { countWhile } from '../../../../core/text/count-while.ts';
 import { groupBy, madeAt } from '../../../map-entries.ts';
-import { countWhile } from '../../../count-while.ts';
 import type { Operation } from '../../history.ts';
 
 /** The response of a later get, and the responses of all gets. */

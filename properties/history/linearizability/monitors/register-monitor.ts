@@ -7,7 +7,7 @@
  * before B's last invocation. If B need not also precede A, then A has the smaller sum of these two times. So
  * if there is any valid order, sorting the chains by that sum gives one.
  */
-import { countWhile } from '../../../count-while.ts';
+import { countWhile } from '../../../../core/text/count-while.ts';
 import type { Operation } from '../../history.ts';
 import type { AnyModel } from '../model.ts';
 import { RegisterValues, type Value } from './register-values.ts';

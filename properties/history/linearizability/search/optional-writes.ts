@@ -1,6 +1,6 @@
 /** Chooses the operations of unknown result that a depth-first search tries next. */
+import { countWhile } from '../../../../core/text/count-while.ts';
 import { addAt, groupBy } from '../../../map-entries.ts';
-import { countWhile } from '../../../count-while.ts';
 import type { Operation } from '../../history.ts';
 import type { Hindsight } from './hindsight.ts';
 import type { AnyModel } from '../model.ts';

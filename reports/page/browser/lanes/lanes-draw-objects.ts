@@ -2,12 +2,12 @@
  * Lanes of objects and faults: a lock with what its clients believe, a barrier's generations, the values of a
  * key, the faults in force.
  */
+import { bisectLeft } from 'd3-array';
 import { instant } from '../../../words/figures.ts';
 import { barrierSteps } from '../../lanes/barrier-steps.ts';
 import { faultRowsMax, faultRowY, type Lane } from '../../lanes/lane-layout.ts';
 import type { BarrierLane, LockLane } from '../../run-page.ts';
 import { oneLine } from '../../../words/visible-text.ts';
-import { lowerBound } from '../../lanes/span-index.ts';
 import { tokenColours } from './lanes-draw-hosts.ts';
 import type { Pen } from './lanes-pen.ts';
 import type { Scene } from './lanes-scene.ts';
@@ -86,7 +86,7 @@ function drawQueue(
   const next = Math.min(scale.x(held.toUs), scale.width);
   let busy = held.labelEnd + 6;
   // A label after the visible end of the band has no room.
-  for (let i = lowerBound(queued, held.fromUs); i < queue.length && queue[i]!.atUs < held.toUs; i += 1) {
+  for (let i = bisectLeft(queued, held.fromUs); i < queue.length && queue[i]!.atUs < held.toUs; i += 1) {
     if (busy >= next) return;
     const { atUs, waiting } = queue[i]!;
     const before = queue[i - 1]?.waiting ?? [];

@@ -2,7 +2,7 @@
  * Prepares a history of barriers, so that the model can check each tree by itself. An arrival becomes two
  * operations. The end of a session becomes one operation for each tree that it affects.
  */
-import { countWhile } from '../../../../count-while.ts';
+import { countWhile } from '../../../../../core/text/count-while.ts';
 import { addAt, countAt, madeAt } from '../../../../map-entries.ts';
 import type { Operation, Waited } from '../../../history.ts';
 import type { BarrierTerms } from './barrier-tree.ts';

@@ -12,7 +12,7 @@
  * still inside. (Compare the patterns of Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability
  * proofs", 2013.)
  */
-import { countWhile } from '../../../../count-while.ts';
+import { countWhile } from '../../../../../core/text/count-while.ts';
 import { countAt } from '../../../../map-entries.ts';
 import type { Operation } from '../../../history.ts';
 import { isSameValue, nameOfValue } from '../json-value.ts';

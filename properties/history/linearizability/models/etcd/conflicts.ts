@@ -2,7 +2,7 @@
  * Finds two responses that contradict each other, whatever else has happened. Most bugs show as such a pair,
  * which needs no search, and is the shortest proof that there is.
  */
-import { countWhile } from '../../../../count-while.ts';
+import { countWhile } from '../../../../../core/text/count-while.ts';
 import { addAt } from '../../../../map-entries.ts';
 import { describeCall, describeKey } from './describe.ts';
 import {

@@ -4,7 +4,7 @@
  * the key alone. The search uses such facts to reject a wrong guess at once, and to treat guesses as equal if
  * no response can tell them apart.
  */
-import { countWhile } from '../../../../count-while.ts';
+import { countWhile } from '../../../../../core/text/count-while.ts';
 import { addAt, countAt, madeAt } from '../../../../map-entries.ts';
 import { hasRevision, putsOf, revisionRead, shownKeysOf } from './requests.ts';
 import type { EtcdOperation, EtcdRequest, EtcdValue, EtcdShownKey } from './requests.ts';

@@ -4,7 +4,7 @@
  * noticed only after several more guesses, whose combinations the search would then have to try. The estimate
  * decides only what is tried first, so it cannot change a verdict.
  */
-import { countWhile } from '../../../../count-while.ts';
+import { countWhile } from '../../../../../core/text/count-while.ts';
 import { madeAt } from '../../../../map-entries.ts';
 import { intervalOf } from './read-range.ts';
 import { hasRevision, revisionRead, stepsOf } from './requests.ts';

@@ -2,7 +2,7 @@
  * Cuts a history of etcd that has no valid order down to the operations that prove it, and says what is
  * wrong.
  */
-import { countWhile } from '../../../../count-while.ts';
+import { countWhile } from '../../../../../core/text/count-while.ts';
 import { describeCall } from './describe.ts';
 import type { Budget } from './guesser.ts';
 import { byReturn, refutedTail, upTo, type Refutation } from './relaxations.ts';

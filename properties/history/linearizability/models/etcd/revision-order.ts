@@ -1,5 +1,5 @@
 /** Where a history of etcd starts, and whether it has enough writes for its revisions. */
-import { countWhile } from '../../../../count-while.ts';
+import { countWhile } from '../../../../../core/text/count-while.ts';
 import { createsRevision, hasRevision, revisionBefore } from './requests.ts';
 import type { EtcdOperation } from './requests.ts';
 

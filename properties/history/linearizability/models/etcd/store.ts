@@ -2,7 +2,7 @@
  * The known part of etcd's store at one revision. A store at revision 1 is empty, so everything about it is
  * known. If a history starts later, a key is unknown until an operation writes it or a response shows it.
  */
-import { countWhile } from '../../../../count-while.ts';
+import { countWhile } from '../../../../../core/text/count-while.ts';
 import type { EtcdValue } from './requests.ts';
 
 /** A key that exists. A field is `undefined` if it is unknown. */

@@ -2,8 +2,8 @@
  * All changes in their order, for change streams. A restart builds it again from the journal, so a position
  * means the same change in every boot.
  */
+import { countWhile } from '../../../../../core/text/count-while.ts';
 import type { Doc } from '../values/value.ts';
-import { countWhile } from './sorted-list.ts';
 
 export interface Change {
   /** Its cluster time, followed by 32 bits that count the changes of that time from 1. */

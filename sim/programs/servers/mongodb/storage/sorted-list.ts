@@ -1,4 +1,5 @@
 /** A sorted list in short blocks, so that an insert moves only a few items. */
+import { countWhile } from '../../../../../core/text/count-while.ts';
 
 const BLOCK_MAX = 256;
 
@@ -51,15 +52,4 @@ export class SortedList<T> {
     const items = this.#blocks[block]!;
     return [block, countWhile(items.length, (i) => isBefore(items[i]!))];
   }
-}
-
-/** A binary search for the first number below `length` for which `holds` is false. */
-export function countWhile(length: number, holds: (i: number) => boolean): number {
-  let [low, high] = [0, length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (holds(middle)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

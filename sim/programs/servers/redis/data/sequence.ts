@@ -1,4 +1,5 @@
 /** A list in blocks. A change moves the items of one block, however long the list is. */
+import { countWhile } from '../../../../../core/text/count-while.ts';
 
 const BLOCK_MAX = 512;
 
@@ -127,9 +128,10 @@ export class Sequence<T> implements Iterable<T> {
   firstPast(isPast: (item: T) => boolean): number {
     const blocks = this.#blocks;
     if (this.#length === 0) return 0;
-    const block = firstPast(blocks, (items) => isPast(items.at(-1)!));
+    const block = countWhile(blocks.length, (i) => !isPast(blocks[i]!.at(-1)!));
     if (block === blocks.length) return this.#length;
-    return this.#before(block) + firstPast(blocks[block]!, isPast);
+    const items = blocks[block]!;
+    return this.#before(block) + countWhile(items.length, (i) => !isPast(items[i]!));
   }
 
   *[Symbol.iterator](): IterableIterator<T> {
@@ -168,14 +170,4 @@ export class Sequence<T> implements Iterable<T> {
     for (; start > index; start -= blocks[block]!.length) block -= 1;
     return [block, index - start];
   }
-}
-
-function firstPast<T>(sorted: readonly T[], isPast: (item: T) => boolean): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (isPast(sorted[middle]!)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }
