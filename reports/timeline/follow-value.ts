@@ -2,6 +2,7 @@
  * The steps of a timeline for a property that gave no evidence: what it heard before it failed, and the
  * messages that carried the value which those observations share, such as all messages about one transaction.
  */
+import { escapeRegExp } from '../../core/text/plain-text.ts';
 import type { Finding } from '../../properties/finding.ts';
 import { groupBy } from '../../properties/map-entries.ts';
 import { hostName } from '../../properties/run/hosts.ts';
@@ -66,5 +67,5 @@ function deliveriesOf(record: RunRecord, shared: SharedField, untilStep: number)
 /** Messages are shown as JSON. A text counts in any field, but a number is too common for that. */
 function mentionOf({ name, value }: SharedField): RegExp {
   const json = `${typeof value === 'string' ? '' : `${JSON.stringify(name)}:`}${JSON.stringify(value)}`;
-  return new RegExp(`${json.replace(/[^\w]/g, '\\$&')}(?![\\d.])`);
+  return new RegExp(`${escapeRegExp(json)}(?![\\d.])`);
 }

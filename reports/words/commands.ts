@@ -1,4 +1,5 @@
 /** The commands that reports tell people to type, quoted for a shell. */
+import { escapeRegExp } from '../../core/text/plain-text.ts';
 
 /** A word as a POSIX shell reads it back unchanged. */
 export function shellWord(word: string): string {
@@ -21,7 +22,7 @@ export function commandOfTest(test: ScenarioTest | null): string {
   if (test === null) return 'npm test';
   const command = test.runner === 'jest' ? 'npx jest' : 'npx vitest run';
   if (test.name === '') return `${command} ${shellWord(test.file)}`;
-  const pattern = test.name.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  const pattern = escapeRegExp(test.name);
   // Double quotes where they do: a shell leaves such a text as it is between them.
   const quoted = /["$`\\!]/.test(pattern) ? shellWord(pattern) : `"${pattern}"`;
   return `${command} ${shellWord(test.file)} -t ${quoted}`;

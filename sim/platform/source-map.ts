@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { encodedMap, FlattenMap, type EncodedSourceMap } from '@jridgewell/trace-mapping';
+import { withoutBom } from '../../core/text/plain-text.ts';
 import { withLf } from './line-ends.ts';
 
 /** Its sources are absolute paths, and it has their texts. */
@@ -33,7 +34,7 @@ export function readSourceText(file: string): string | null {
   }
 }
 
-const plain = (text: string): string => withLf(text).replace(/^\uFEFF/, '');
+const plain = (text: string): string => withoutBom(withLf(text));
 
 /** Null: the map is missing or damaged, or none of its sources can be read. */
 export function sourceMapAt(url: string, file: string): SourceMap | null {

@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, symlinkSync } from 'node:fs';
 import { posix } from 'node:path';
+import { withoutBom } from '../../../core/text/plain-text.ts';
 import { withLf } from '../../../sim/platform/line-ends.ts';
 import { isIn, realPath } from '../../../sim/platform/real-paths.ts';
 import { readSourceText } from '../../../sim/platform/source-map.ts';
@@ -57,7 +58,7 @@ export function changesSince(ref: string, folder: string, own: readonly string[]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([file, blob]): ChangedFile => {
       if (!CODE.test(file) && !SQL.test(file)) return { file, before: '', after: '' };
-      const before = blob && withLf(must(top, ['cat-file', '-p', blob]).toString()).replace(/^\uFEFF/, '');
+      const before = blob && withoutBom(withLf(must(top, ['cat-file', '-p', blob]).toString()));
       return { file, before, after: readSourceText(file) };
     });
   const sources = others('--cached').filter((name) => CODE.test(name) || SQL.test(name));

@@ -3,6 +3,7 @@ import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import { bisectRight, greatest } from 'd3-array';
+import { withoutBom } from '../../../core/text/plain-text.ts';
 import { isOwnCode, MARK, markWith, type Marking } from '../../../sim/programs/index.ts';
 import { isIn, slashed } from '../../../sim/platform/real-paths.ts';
 import { unrecorded } from '../../../sim/platform/real-reads.ts';
@@ -94,7 +95,7 @@ export class Marker implements Watch, Marking, Loads {
   }
 
   textOf(file: string, given: string): string {
-    const source = given.replace(/^\uFEFF/, '');
+    const source = withoutBom(given);
     this.#loaded.add(withoutQuery(file));
     const origins = this.#originsOf(file, source, this.byServices);
     if (origins.length === 0) return given;

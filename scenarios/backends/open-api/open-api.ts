@@ -1,5 +1,6 @@
 /** A workload that calls the routes of an OpenAPI document. */
 import { inspect } from 'node:util';
+import { escapeRegExp } from '../../../core/text/plain-text.ts';
 import { zeroCounts } from '../../../reports/result/counts/counters.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import type { Workload } from '../../engine/author/scenario.ts';
@@ -128,7 +129,7 @@ function warningsOf(document: ApiDocument): readonly string[] {
 }
 
 function routesLike(pattern: string, routes: readonly Route[], { place }: ApiDocument): readonly Route[] {
-  const parts = pattern.split('*').map((part) => part.replace(/[^\w ]/g, '\\$&'));
+  const parts = pattern.split('*').map(escapeRegExp);
   const expression = new RegExp(`^${parts.join('.*')}$`);
   const found = routes.filter(({ name }) => expression.test(name));
   if (found.length > 0) return found;

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { group } from 'd3-array';
 import istanbul, { type CoverageMap } from 'istanbul-lib-coverage';
 import v8ToIstanbul from 'v8-to-istanbul';
+import { withoutBom } from '../../../core/text/plain-text.ts';
 import { catchBlocksOf, type CatchBlock } from './catch-blocks.ts';
 import { sumOf, type Counts, type ScriptCounts } from './counts.ts';
 import { inSource } from './in-source.ts';
@@ -72,7 +73,7 @@ function compiledOf(scripts: readonly ScriptCounts[]): Compiled[] {
       if (onDisk === null) return [];
       // A compiler that the program has registered gives another text. Only with a map is that of use.
       const textFor = ({ script: { source } }: ScriptCounts): string =>
-        mapUrlIn(source) === undefined ? onDisk : source.replace(/^\uFEFF/, '');
+        mapUrlIn(source) === undefined ? onDisk : withoutBom(source);
       return Array.from(group(ofFile, textFor), ([text, own]) => {
         const url = mapUrlIn(text);
         const map = url === undefined ? null : sourceMapAt(url, file);

@@ -1,5 +1,6 @@
 /** The names and the fixed addresses by which the containers of a Compose project find each other. */
 import { isIP } from 'node:net';
+import { escapeRegExp } from '../../../core/text/plain-text.ts';
 import { groupBy } from '../../../properties/map-entries.ts';
 import type { Container } from '../project/compose.ts';
 import type { HostNames } from './contract.ts';
@@ -54,7 +55,7 @@ function fullHostname({ hostname, domainname }: Container): string[] {
 
 /** Compose also calls a container `PROJECT-SERVICE-1`. */
 function numberedNames({ name }: Container, copy: number, { mentioned, project }: Naming) {
-  const pattern = new RegExp(`(?:[\\w.-]+[-_])?${escaped(name)}[-_]${copy}(?![\\w-])`, 'g');
+  const pattern = new RegExp(`(?:[\\w.-]+[-_])?${escapeRegExp(name)}[-_]${copy}(?![\\w-])`, 'g');
   return { usual: `${project}-${name}-${copy}`, mentioned: mentioned.match(pattern) ?? [] };
 }
 
@@ -67,9 +68,9 @@ function inNetworks({ networks }: Container, names: readonly string[], project?:
 
 /** Returns the names `NAME.PROJECT_NETWORK` that the services mention, whatever they call the project. */
 function mentionedInNetworks({ networks }: Container, names: readonly string[], naming: Naming): string[] {
-  const anyName = names.map(escaped).join('|');
+  const anyName = names.map(escapeRegExp).join('|');
   return networks.flatMap(({ key, name }) => {
-    const pattern = new RegExp(`(?<![\\w.-])(?:${anyName})\\.[\\w-]+_${escaped(key)}(?![\\w-])`, 'gi');
+    const pattern = new RegExp(`(?<![\\w.-])(?:${anyName})\\.[\\w-]+_${escapeRegExp(key)}(?![\\w-])`, 'gi');
     return name === undefined ? (naming.mentioned.match(pattern) ?? []) : [];
   });
 }
@@ -92,8 +93,4 @@ function localNamesOf(container: Container, all: readonly Container[]): string[]
       ([name, pairs]) => pairs.every(([, target]) => isOwn(target)) && !all.some((one) => hasName(one, name)),
     )
     .map(([name]) => name);
-}
-
-function escaped(text: string): string {
-  return text.replace(/[^\w-]/g, '\\$&');
 }

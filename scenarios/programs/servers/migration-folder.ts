@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { byCodeUnit } from '../../../core/text/by-code-unit.ts';
 import { jsonIn } from '../../../core/text/plain-data.ts';
+import { withoutBom } from '../../../core/text/plain-text.ts';
 import { readSource } from '../../../sim/platform/line-ends.ts';
 import type { Schema } from '../../../sim/programs/servers/postgres/schema/load.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
@@ -15,7 +16,7 @@ const journal = z.object({ entries: z.array(z.object({ tag: z.string() })) });
 const PART = /^--\s*(?:(?:migrate:|\+\w+ )(up|down)\b|(up|down)(?: migration\b|\s*$))/i;
 
 export function readSchemaFile(file: string): Schema {
-  return { text: readSource(file).replace(/^\uFEFF/, ''), file: shownPath(file) };
+  return { text: withoutBom(readSource(file)), file: shownPath(file) };
 }
 
 /** Relative paths with `/`, without packages and hidden files. */

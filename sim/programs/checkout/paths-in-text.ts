@@ -1,6 +1,7 @@
 /**
  * Finds real paths in the texts that programs get: `--config=C:\shop\prices.json`, a URL of a file, or JSON.
  */
+import { escapeRegExp } from '../../../core/text/plain-text.ts';
 import type { Mount } from './mounts.ts';
 
 /** A path does not begin in the middle of a word or of another path, and the name of its folder ends here. */
@@ -27,13 +28,9 @@ export function makeShownIn(mounts: readonly Mount[]): (text: string) => string 
 
 /** The pattern's only group is the rest of a path of Windows, whose backslashes must go, too. */
 function patternOf(folder: string): string {
-  const names = folder.split('/').map((name) => `(?:${literal(name)}|${literal(encodeURI(name))})`);
+  const names = folder.split('/').map((name) => `(?:${escapeRegExp(name)}|${escapeRegExp(encodeURI(name))})`);
   if (/^\/[^/]/.test(folder)) return `${names.join('/')}${AFTER}()`;
   const [, letter] = /^(\w):/.exec(folder) ?? [];
   if (letter !== undefined) names[0] = `/?[${letter}${letter.toLowerCase()}]:`;
   return `${names.join(WINDOWS_SLASH)}${AFTER}(${WINDOWS_REST})`;
-}
-
-function literal(text: string): string {
-  return text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
 }

@@ -5,6 +5,7 @@
  */
 import { extname, isAbsolute, sep } from 'node:path';
 import { Script } from 'node:vm';
+import { withoutBom } from '../../../core/text/plain-text.ts';
 import { heartbeat, ownWork } from '../../heartbeat.ts';
 import { readSource } from '../../platform/line-ends.ts';
 import { packageOf } from '../checkout/packages.ts';
@@ -101,7 +102,7 @@ export function codeFrom(file: string, text: string, isWrapped = false): Code {
 /** The text of a JSON file. It is parsed for each program, because programs may change the result. */
 export function jsonOf(file: string): string {
   let text = texts.get(file);
-  if (text === undefined) texts.set(file, (text = readSource(file).replace(/^\uFEFF/, '')));
+  if (text === undefined) texts.set(file, (text = withoutBom(readSource(file))));
   return text;
 }
 
@@ -157,7 +158,7 @@ function asCommonJs(file: string): Transformed {
 }
 
 function withoutPreamble(source: string): string {
-  return source.replace(/^\uFEFF/, '').replace(/^#!/, '//');
+  return withoutBom(source).replace(/^#!/, '//');
 }
 
 function compiledBy(file: string, source: string, compileText: (text: string) => Code): Code {

@@ -1,4 +1,5 @@
 /** Learns which columns and keys each field of a request ends up in, so that their names need not match. */
+import { escapeRegExp } from '../../../../core/text/plain-text.ts';
 import { nameOfTable } from '../../../../core/text/shapes.ts';
 import type { Step } from '../../../../properties/backends/atomic/steps.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
@@ -33,7 +34,7 @@ function placesIn(
   given: string,
 ): readonly Place[] {
   const value = given.toLowerCase();
-  const pattern = new RegExp(`(?<![a-z\\d])${value.replace(/[^\w ]/g, '\\$&')}(?![a-z\\d])`, 'i');
+  const pattern = new RegExp(`(?<![a-z\\d])${escapeRegExp(value)}(?![a-z\\d])`, 'i');
   const isSent = to === 'database' && [text, ...values].some((sent) => pattern.test(sent));
   if (!isSent) return [];
   if (keys.length > 0)

@@ -1,5 +1,6 @@
 /** Tells which edits of accounts a finding in a load needs. */
 import { least } from 'd3-array';
+import { escapeRegExp } from '../../../../core/text/plain-text.ts';
 import type { Finding } from '../../../../properties/finding.ts';
 import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
@@ -24,6 +25,6 @@ export function editsFor(
 
 /** A finding may have a value in place of `{id}`. `POST /boats/7/trips` does not name `POST /boats`. */
 function patternOf(route: string): RegExp {
-  const parts = route.split(/\{[^}]*\}/).map((part) => part.replace(/[^\w\s]/g, '\\$&'));
+  const parts = route.split(/\{[^}]*\}/).map(escapeRegExp);
   return new RegExp(`${parts.join('[^/\\s]+')}(?![\\w/-])`);
 }

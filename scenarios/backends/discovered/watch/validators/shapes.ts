@@ -1,6 +1,7 @@
 /** Builds and merges *shapes*, the simplified JSON Schemas to which all validators' schemas are converted. */
 import { types } from 'node:util';
 import type { Json } from '../../../../../core/observe-requests.ts';
+import { escapeRegExp } from '../../../../../core/text/plain-text.ts';
 import type { Format, Shape } from '../observed.ts';
 
 /** A schema may contain itself. */
@@ -106,7 +107,7 @@ export function matching(pattern: unknown): Shape {
 
 export function containing(text: unknown, before = '', after = ''): Shape {
   if (typeof text !== 'string') return {};
-  return matching(before + text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') + after);
+  return matching(before + escapeRegExp(text) + after);
 }
 
 /** By what validators and JSON Schema call them, in lower case and without `is`. */
