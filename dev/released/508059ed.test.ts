@@ -53,9 +53,9 @@ test('the repro of a lost folder passes, and says why', async () => {
   expect(code).toBe(0);
 });
 
-test('the known lost folder is gone, and one warning names the folders', async () => {
+test('the known lost folder is kept although it is not seen, and one warning names the folders', async () => {
   const { code, out } = await stormglass('run folders --seeds 2 --workers 1');
-  expect(out).toMatch(new RegExp(`Gone: .* lost-folder: .* ${whyGone}`));
+  expect(out).toMatch(new RegExp(`Not seen in this run.* lost-folder: .* ${whyGone}`));
   expect(out.match(/relies on its file system: [^.]*/g)).toEqual([
     'relies on its file system: it syncs new files, but not the folders /app and /app/data',
   ]);

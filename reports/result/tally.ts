@@ -351,7 +351,7 @@ export interface UnseenFinding {
   readonly message: string;
   /** As it was when the finding was accepted; empty: none. */
   readonly place: string;
-  /** `gone`: its repro passes now. `still-fails`: it does not. `not-seen`: its repro could not be run. */
+  /** `gone`: its repro passes with all timings. `still-fails`: it does not. `not-seen`: that is not known. */
   readonly state: 'gone' | 'still-fails' | 'not-seen';
 }
 

@@ -38,9 +38,10 @@ const secondPlaceWords = new Map([
 ]);
 
 const unseenWords: { readonly [S in UnseenFinding['state']]: string } = {
-  gone: 'Gone: the repro passes now. `npx stormglass accept` removes these from the known findings.',
-  'still-fails': 'Not seen in this run, but the repro still fails:',
-  'not-seen': 'Not seen in this run:',
+  gone: 'Gone: the repro passes now, also with other timings. `npx stormglass accept` removes these from the known findings.',
+  'still-fails': 'Not seen in this run, but the repro still fails, perhaps with another timing:',
+  'not-seen':
+    'Not seen in this run. If you have fixed one of these, delete its entry from the known findings:',
 };
 
 /** With an empty line at its end. */
@@ -99,7 +100,7 @@ export function formatUnseen({ unseen = [] }: CampaignTally, style: Style): stri
     const lines = own.map(
       ({ place, check, message }) => `${mark} ${oneLine(`${place || check}: ${message}`, lineMax - 2)}`,
     );
-    const mayBeNoFix = state === 'gone' && own.some(({ check }) => check === LOST_FOLDER);
+    const mayBeNoFix = state === 'not-seen' && own.some(({ check }) => check === LOST_FOLDER);
     const why = mayBeNoFix ? wholeParagraph('  ', KEEPS_NEW_NAMES) : [];
     return lines.length === 0 ? [] : [heading, ...lines, ...why, ''];
   });

@@ -12,7 +12,6 @@ import { formatPlace, placesOf } from '../../../reports/result/places.ts';
 import { shownRun, type CampaignTally } from '../../../reports/result/tally.ts';
 import { counted } from '../../../reports/words/figures.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
-import type { Known } from '../../engine/findings/former-entries.ts';
 import { FINGERPRINT_FORMAT, KnownFile, type KnownFinding } from '../../engine/findings/known-file.ts';
 import {
   knownFile,
@@ -51,13 +50,11 @@ export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
   );
   const accepted = known.flatMap(({ covers }) => covers);
   const findings = wanted.filter((one) => !isAmong(one, accepted));
-  const isGone = ({ entry, repro }: Known): boolean =>
-    repro === undefined
-      ? campaign?.unseen?.some(
-          ({ fingerprint, state }) => state === 'gone' && fingerprint === entry.fingerprints[0],
-        ) === true
-      : repro.state === 'gone';
-  const gone = known.filter(isGone).map(({ entry }) => entry);
+  const isGone = (entry: KnownFinding): boolean =>
+    campaign?.unseen?.some(
+      ({ fingerprint, state }) => state === 'gone' && fingerprint === entry.fingerprints[0],
+    ) === true;
+  const gone = known.map(({ entry }) => entry).filter(isGone);
   const upgraded = new Map(
     known.flatMap(({ entry, upgrade }) => (upgrade === undefined ? [] : [[entry, upgrade] as const])),
   );

@@ -11,7 +11,7 @@ import type { KnownFinding } from '../../engine/findings/known-file.ts';
 import { knownFile, releaseOf } from '../../engine/project/known-names.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 
-const replayedStates = { fails: 'still-fails', gone: 'gone', lost: 'not-seen' } as const;
+const replayedStates = { fails: 'still-fails', lost: 'not-seen' } as const;
 
 /** @throws InputError BAD_KNOWN_FINDINGS */
 export async function readKnown(): Promise<readonly KnownFinding[]> {
@@ -82,7 +82,8 @@ export async function applyKnown(
     unseen.push(
       unseenOf(
         one,
-        replayed ?? (isTried ? await stateOfRepro(one, ref, watchdogMs, acquireWorker) : 'not-seen'),
+        replayed ??
+          (isTried ? await stateOfRepro(one, { ref, watchdogMs, acquire: acquireWorker, stop }) : 'not-seen'),
       ),
     );
   }

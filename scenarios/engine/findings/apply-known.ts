@@ -1,28 +1,18 @@
-/** Sets the known findings of a campaign aside, and says what has become of those that no run has shown. */
+/** Sets the known findings of a campaign aside. */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, posix } from 'node:path';
 import { kindOfViolation } from '../../../properties/finding.ts';
-import { callsByFunction } from '../../../reports/result/counts/call-counts.ts';
 import { isAmong, newFindingsOf } from '../../../reports/result/findings.ts';
-import type { Repro } from '../../../reports/result/repro.ts';
 import {
   type CampaignTally,
   type ListedViolation,
   type UnseenFinding,
 } from '../../../reports/result/tally.ts';
 import { defined } from '../../../sim/defined.ts';
-import { replayRun } from '../campaign/replay-run.ts';
-import type { AcquireWorker } from '../campaign/worker-thread.ts';
-import { InputError } from '../input/input-error.ts';
-import type { ScenarioRef } from '../project/scenario-ref.ts';
-import { openRepro } from '../replay/open-repro.ts';
-import type { SeedResult } from '../run/run-contract.ts';
-import { isSameViolation, soughtOf } from '../run/same-violation.ts';
 import type { KnownFinding } from './known-file.ts';
 import { knownReproPath } from '../project/known-names.ts';
 import { remove, writeWhole } from '../input/whole-file.ts';
 import { wideEntriesOf } from './wide-entries.ts';
-import { whyIdle } from '../../../reports/result/idle-runs.ts';
 
 /** @returns the known findings that no run has shown */
 export function setKnownAside<
@@ -70,42 +60,4 @@ function removeRepros(all: readonly ListedViolation[], isKnown: (one: ListedViol
 export function unseenOf(known: KnownFinding, state: UnseenFinding['state']): UnseenFinding {
   const { check, message, place, fingerprints } = known;
   return { fingerprint: fingerprints[0], check, message, place, state };
-}
-
-/** Runs the repro of a known finding. Only a run that passes to its end says that the finding is gone. */
-export async function stateOfRepro(
-  known: KnownFinding,
-  ref: ScenarioRef,
-  watchdogMs: number,
-  acquire: AcquireWorker,
-): Promise<UnseenFinding['state']> {
-  try {
-    const repro = openRepro(knownReproPath(known));
-    // The repro says what it ignores.
-    const { result } = await replayRun(
-      { ref: { ...ref, ignore: [] }, seed: repro.seed, repro, watchdogMs },
-      acquire,
-    );
-    return stateAfter(result, repro);
-  } catch (error) {
-    // The repro is missing, or no longer fits its scenario.
-    if (error instanceof InputError) return 'not-seen';
-    throw error;
-  }
-}
-
-/** @param result of its replay */
-export function stateAfter(result: SeedResult, { violation }: Repro): UnseenFinding['state'] {
-  const { property, rule, raftRule } = violation;
-  const sought = { property, rule, raftRule, frame: undefined };
-  if (result.findings.some((finding) => isSameViolation(soughtOf(finding), sought))) return 'still-fails';
-  const wasChecked = result.undecided.length === 0 && !result.switchedOff.includes(property);
-  const wasReached = result.wentPast === undefined || hasSucceeded(result, violation);
-  return result.findings.length === 0 && wasChecked && wasReached ? 'gone' : 'not-seen';
-}
-
-/** Another mistake may end all calls before they reach the known one, or all calls of its function. */
-function hasSucceeded({ counts, counters }: SeedResult, { topic }: Repro['violation']): boolean {
-  const own = callsByFunction(counters).find(({ name }) => name === topic);
-  return whyIdle(counts) === null && (own === undefined || own.ok > 0);
 }

@@ -19,7 +19,6 @@ import { likenessOf } from '../run/same-violation.ts';
 import { formerCoverOf } from '../sources/former-identity.ts';
 import { asConsequences, identityOf, idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
-import { stateAfter } from './apply-known.ts';
 import type { KnownFinding } from './known-file.ts';
 import { knownReproPath, releaseOf } from '../project/known-names.ts';
 
@@ -30,7 +29,7 @@ export interface Known {
   /** Only for such an entry, if its repro still fails: the fingerprints that `accept` gives it. */
   readonly upgrade?: readonly string[];
   /** Only for such an entry: what its repro has shown. `lost`: it matches as in 0.5.0. */
-  readonly repro?: { readonly state: 'fails' | 'gone' } | { readonly state: 'lost'; readonly why: string };
+  readonly repro?: { readonly state: 'fails' } | { readonly state: 'lost'; readonly why: string };
 }
 
 interface Replaying {
@@ -109,10 +108,8 @@ async function byRepro(
       scenarios.find(isNamed) ??
       (await describeSources([sourceOf(refOf(repro, null))], acquire, watchdogMs)).find(isNamed);
     if (scenario === undefined) return lost('names a scenario that is gone');
-    const replayed = await replayRun(
-      { ref: { ...scenario.ref, ignore: [] }, seed: repro.seed, repro, watchdogMs },
-      acquire,
-    );
+    const ref = { ...scenario.ref, ignore: [] };
+    const replayed = await replayRun({ ref, seed: repro.seed, repro, watchdogMs }, acquire);
     const { property, rule, subject } = repro.violation;
     const former = formerCoverOf(entry.fingerprints);
     const isAlike = (one: Finding): boolean => likenessOf(one) === likenessOf(repro.violation);
@@ -126,9 +123,8 @@ async function byRepro(
       .filter((one) => one.property === property && (rule === undefined || one.rule === rule))
       .flatMap((one) => [identityIn(replayed, one, scenario)].filter((identity) => isOwn(one, identity)));
     if (again !== undefined) return { entry, covers: again.fingerprints, repro: { state: 'fails' } };
-    return stateAfter(replayed.result, repro) === 'gone'
-      ? { entry, covers: [], repro: { state: 'gone' } }
-      : lost('does not reach its finding');
+    // It comes from an earlier epoch, so a replay that passes proves no fix.
+    return lost('does not reach its finding');
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return lost(`cannot run (${error.message.replace(/\.$/, '')})`);
