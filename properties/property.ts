@@ -97,8 +97,6 @@ export interface ReplicaTimings {
   readonly hasOwnClients?: boolean;
   /** How long the sessions of its clients live. */
   readonly sessionTtlUs?: number;
-  /** The run repeats one of a release up to 0.9.0, whose leaders passed over no waiter. */
-  readonly isOfOldRepro?: boolean;
   readonly limits?: ShrunkLimits;
 }
 

@@ -29,8 +29,6 @@ export class Dispatcher {
   readonly #known = new Map<number, Peer>();
   /** The replica to ask next. */
   #target: Peer;
-  /** Only for repros up to 0.8.0: each attempt of a read draws its replica, until one says NOT_MEMBER. */
-  redrawsReaders: boolean;
   #nonce: number;
   /** Nonces of this boot are greater than this one. */
   readonly #firstNonce: number;
@@ -41,7 +39,6 @@ export class Dispatcher {
     this.#random = random;
     this.#calls = calls;
     this.#outputs = outputs;
-    this.redrawsReaders = config.redrawsReaders;
     // The first boot avoids the product: V8 would store 0 as a floating-point number, and all nonces after
     // it.
     const nonce = boot === 1 ? 0 : (boot - 1) * attemptsPerBoot;
@@ -114,7 +111,7 @@ export class Dispatcher {
    */
   #reader(call: PendingCall): Peer {
     if (call.unable !== null) return this.#nextAble(call) ?? this.#target;
-    if (call.peer === null || this.redrawsReaders) return this.#anyPeer();
+    if (call.peer === null) return this.#anyPeer();
     return this.#peerAt(this.#peers.indexOf(call.peer) + 1);
   }
 

@@ -48,8 +48,6 @@ export interface ClientConfig {
    * `ClientOutputs.connect` names, and calls `connected` for each. Default: it keeps to `servers`.
    */
   readonly following?: Following | null;
-  /** For repros of releases up to 0.8.0: each attempt of a read draws its replica. @internal */
-  readonly redrawsReaders?: boolean;
   /** Replaced to plant mistakes. @internal */
   readonly rules?: ClientRules;
   /** Seeds shrink them. @internal */
@@ -69,7 +67,6 @@ export function withDefaults({
   retryMinUs = 20_000,
   retryMaxUs = 50_000,
   following = null,
-  redrawsReaders = false,
   rules = clientRules,
   sizes = usualSizes,
   ...who
@@ -100,7 +97,6 @@ export function withDefaults({
     retryMinUs,
     retryMaxUs,
     following,
-    redrawsReaders,
     rules,
     sizes,
     // After a leading spread, V8 would give each such object a shape of its own, and read all of them slowly.

@@ -81,8 +81,6 @@ export interface ReplicaOptions {
   readonly quotaBytes?: number;
   /** The quota without `quotaBytes`. It changes as other replicas of the process grow. @internal */
   readonly defaultQuota?: () => number;
-  /** For repros of releases up to 0.8.0: recovery does not sync the names that it finds. @internal */
-  readonly trustsFoundNames?: boolean;
   /** Seeds shrink them. A machine from `machine` ignores them. @internal */
   readonly sizes?: Sizes;
   /** Replaced to plant mistakes. @internal */

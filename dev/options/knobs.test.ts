@@ -23,7 +23,6 @@ const exempt = {
     'following',
     'rhoPpm',
   ],
-  'Only repros of earlier releases need it.': ['redrawsReaders', 'trustsFoundNames'],
   'It changes only what properties can observe.': ['emitsKeyChanges'],
 };
 

@@ -164,8 +164,6 @@ export const limitsExact: Property = {
     const held = new HeldThings(context);
     const oneWait = new OneWaitLimit(context);
     const leases = new LeaseLengths();
-    // Releases up to 0.9.0 went by the count in a response, and their repros must end at the same event.
-    const goesByGrants = context.timings?.isOfOldRepro !== true;
     const ranges = rangesOf(context, known, leases);
     const all: readonly Limit[] = [...Object.values(limits), ...ranges, oneWait, inForce];
     const byCode = new Map(all.flatMap((limit) => limit.codes.map((code) => [code as unknown, limit])));
@@ -230,7 +228,7 @@ export const limitsExact: Property = {
         lockGranted: order.first((o, e) => {
           if (o.queuedAt > 0) lockQueue.add(o.lock, -1, o, e);
           oneWait.left(o, e);
-          if (goesByGrants) leases.granted(o);
+          leases.granted(o);
           locksHeld.add('', 1, o, e);
           held.set('TOO_MANY_LOCKS', o, true);
           lockReentries.set(o.lock, 1, o, e);

@@ -27,8 +27,7 @@ import { serversGetReady } from './readiness.ts';
 import { inOrder } from './rule.ts';
 import { stallReason } from './stall-reason.ts';
 import { waitersStandInQueues } from './waits-end.ts';
-import type { Property, Watch, WatchContext } from '../property.ts';
-import { reportedAtEndOfOldRepros } from '../raft/reported-at-end.ts';
+import type { Handlers, Property, Watch, WatchContext } from '../property.ts';
 
 /** Checks that operations end once faults are healed. */
 export const progress: Property = {
@@ -86,13 +85,11 @@ function watchProgress(context: WatchContext, clientBoundUs: number): Watch {
   const operations = operationsEnd({ context, group, checked, fail }, clientBoundUs);
   const ready = serversGetReady({ context, group, checked, fail }, clientBoundUs);
   const members = watchEachMember(context, group, clientBoundUs);
-  const duringFaults: Watch =
+  const report = (violation: Violation): void => context.fail(violation);
+  const duringFaults: Handlers =
     context.timings === undefined
-      ? { on: {} }
-      : reportedAtEndOfOldRepros(context, (report) => ({
-          ...changesEnd(context, report),
-          ...waitersStandInQueues(context, report),
-        }));
+      ? {}
+      : { ...changesEnd(context, report), ...waitersStandInQueues(context, report) };
 
   const look = (_o: unknown, { at }: Pick<Envelope, 'at'>): void => {
     ready.look(at);
@@ -114,7 +111,7 @@ function watchProgress(context: WatchContext, clientBoundUs: number): Watch {
       commits.on,
       operations.on,
       members.on,
-      duringFaults.on,
+      duringFaults,
     ]),
     waits(at) {
       look(null, { at });
@@ -124,7 +121,6 @@ function watchProgress(context: WatchContext, clientBoundUs: number): Watch {
       endPhase(null, e);
       if (!hasFailed) operations.end(e.at);
       if (!hasFailed) ready.end();
-      duringFaults.end?.(e);
       // The run gets here after a stall only if the user ignores it. Its effects on the members are no news.
       if (!hasFailed) members.end?.(e);
     },

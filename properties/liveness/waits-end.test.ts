@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { defaultTimings } from '../raft/timings.ts';
 import { answered, atBarrier, atLock, coreRun, entry, rulesBroken } from './core-run.test-support.ts';
 import { waitsEnd } from './waits-end.ts';
 
@@ -55,12 +54,4 @@ test('a request that is told to wait must stand in a queue', () => {
   const { rule, message } = coreRun(waitsEnd, [queued, entry(3, { kind: 'waitStranded' })]).only();
   expect(rule).toBe('in-no-queue');
   expect(message).toContain('told request 1 of c0 to wait for lock l, but that request stands in no queue');
-});
-
-test('the repro of an earlier release goes on to the violation that it was made for', () => {
-  const steps = [arrival, entry(3, timedOut), 5];
-  const reportedAt = (isOfOldRepro: boolean) =>
-    coreRun(waitsEnd, steps, { ...defaultTimings, isOfOldRepro }).findings[0]?.at;
-  expect(reportedAt(false)).toBeLessThan(1_000_000);
-  expect(reportedAt(true)).toBeGreaterThan(5_000_000);
 });

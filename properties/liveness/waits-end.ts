@@ -9,7 +9,6 @@ import { evidence, side, type About, type Evidence, type Violation } from '../fi
 import type { Handlers, Property, WatchContext } from '../property.ts';
 import { LogOrder } from '../log-order.ts';
 import { SessionClients } from '../sessions/session-clients.ts';
-import { reportedAtEndOfOldRepros } from '../raft/reported-at-end.ts';
 import { awaitedBy, WaitBook, type Wait } from './wait-book.ts';
 
 /** The transition that has ended the reason for a wait. */
@@ -42,7 +41,7 @@ export const waitsEnd: Property = {
   family: 'locks',
   assumes: ['damage<=f'],
   needs: 'global-order',
-  watch: (context) => reportedAtEndOfOldRepros(context, (fail) => followWaits(context, fail)),
+  watch: (context) => ({ on: followWaits(context, (violation) => context.fail(violation)) }),
 };
 
 /** `progress` also has this rule, because a user's scenario may list no other checker of liveness. */

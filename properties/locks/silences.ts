@@ -63,8 +63,7 @@ export class Silences implements Watch {
 
   private constructor(context: WatchContext) {
     this.#context = context;
-    // In the repro of a release that passed over no waiter, silence neither excuses nor demands anything.
-    this.on = context.timings?.isOfOldRepro === true ? {} : { ...this.#ofLeaders(), ...this.#ofWaits() };
+    this.on = { ...this.#ofLeaders(), ...this.#ofWaits() };
   }
 
   /** Shared by all properties of a run. */

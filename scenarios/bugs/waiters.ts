@@ -1,6 +1,5 @@
 /** Mistakes in passing over the waiters for a lock whose clients are silent. */
 import { silenceRules } from '../../core/replica/silent-waiters.ts';
-import { formerSilenceRules } from '../replica/replica-configuration.ts';
 import type { PlantedBug } from './bug.ts';
 
 /** If a machine with four candidates of an election fails, the survivor leads after four leases. */
@@ -10,7 +9,7 @@ export const deadCandidatesLead: PlantedBug = {
   source: 'Stormglass up to 0.9.0',
   breaks: ['dead-waiter-passed-over'],
   scenarios: ['waiters-die', 'lease-failover', 'deadlines-after-restarts'],
-  parts: { options: { silenceRules: formerSilenceRules } },
+  parts: { options: { silenceRules: { ...silenceRules, passesOver: () => false } } },
 };
 
 /** The living waiters have sent their requests to the leader before. */

@@ -18,7 +18,7 @@ import { reportedAtEnd } from '../../properties/raft/reported-at-end.ts';
 import { votersWait } from '../../properties/raft/voters-wait.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 
-/** A stored repro of the scenario must still reach the violation that it was made for. */
+/** If clients come to harm by the broken rule, that finding says more. */
 function reportingAtEnd(property: Property): Property {
   return {
     ...property,
@@ -27,8 +27,7 @@ function reportingAtEnd(property: Property): Property {
 }
 
 export function impliedCheckers(scenario: Scenario): readonly Property[] {
-  const { properties, faults, spec } = scenario;
-  const { goals } = scenario;
+  const { properties, faults, spec, goals } = scenario;
   const heals = spec?.healMs !== undefined;
   const transfers = goals.some(({ name }) => name === 'leadership-transferred');
   const damages = faults.some((fault) => fault.damages === true);

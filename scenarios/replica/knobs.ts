@@ -26,7 +26,7 @@ import {
 
 /** These say what a scenario is about, and its load and properties depend on them. */
 type Setting = 'resource' | 'founders' | 'clientsFollow' | 'removedEnd' | 'rhoPpm';
-type Name = Exclude<keyof ReplicaConfiguration, Setting | 'sizes' | 'formerCore' | 'formerWaits'>;
+type Name = Exclude<keyof ReplicaConfiguration, Setting | 'sizes'>;
 
 interface Knob<Value> {
   /** The default of the core. */

@@ -56,17 +56,13 @@ export class LockTasks implements LockClient {
   readonly #client: Client;
   readonly #done: Done;
   readonly #rhoPpm: number;
-  readonly #queuesOnce: boolean;
   readonly #ask: Ask;
   readonly #change: ((holder: HeldLock) => void) | undefined;
   readonly #turns: Turn[] = [];
   /** By lock and name: the holders that the group may still know, because no release has succeeded. */
   readonly #unreleased = new Set<string>();
 
-  /**
-   * @param change plants a bug in each holder
-   * @param queuesOnce as in `HolderOptions`
-   */
+  /** @param change plants a bug in each holder */
   constructor(
     ports: Ports,
     client: Client,
@@ -74,7 +70,6 @@ export class LockTasks implements LockClient {
     ask: Ask,
     rhoPpm: number,
     change?: (holder: HeldLock) => void,
-    queuesOnce = false,
   ) {
     this.#ports = ports;
     this.#client = client;
@@ -82,7 +77,6 @@ export class LockTasks implements LockClient {
     this.#rhoPpm = rhoPpm;
     this.#ask = ask;
     this.#change = change;
-    this.#queuesOnce = queuesOnce;
   }
 
   submit(nowUs: number, op: ClientOperation, giveUpAtUs?: number): number {
@@ -108,7 +102,6 @@ export class LockTasks implements LockClient {
       holder,
       waitUs,
       rhoPpm: this.#rhoPpm,
-      queuesOnce: this.#queuesOnce,
       sizes: this.#client.sizes,
     };
     const held = new HeldLock(this, ttlUs === undefined ? options : { ...options, ttlUs }, {

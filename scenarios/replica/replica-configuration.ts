@@ -6,12 +6,10 @@
  * run of seconds has many snapshots. With few pending proposals, a burst reaches the limit.
  */
 import type { ClientConfig, ReadsAt } from '../../core/client/client.ts';
-import { clientRules, type ClientRules } from '../../core/client/rules.ts';
 import { limits, sessionTtl, timings } from '../../core/errors.ts';
 import type { Ports, Random } from '../../core/ports.ts';
 import type { ReplicaOptions } from '../../core/replica/options.ts';
 import { defaultRhoPpm } from '../../core/replica/replica.ts';
-import { silenceRules, type SilenceRules } from '../../core/replica/silent-waiters.ts';
 import { logLimit } from '../../core/replica/snapshot-interval.ts';
 import { usualSizes, type Sizes } from '../../core/sizes.ts';
 import { defaultSliceBytes } from '../../core/slices.ts';
@@ -82,10 +80,6 @@ export interface ReplicaConfiguration {
   readonly firstServerLeads?: boolean;
   /** The sizes that the seed has shrunk. @internal */
   readonly sizes?: Partial<DrawnSizes>;
-  /** Reads are retried, and logs recovered, as up to release 0.8.0. Replaying such a repro sets it. */
-  readonly formerCore?: boolean;
-  /** Calls and waits are treated as up to release 0.9.0. Replaying such a repro sets it. */
-  readonly formerWaits?: boolean;
 }
 
 /** Values or ranges that replace the drawn defaults. */
@@ -237,12 +231,9 @@ export function configurationFor(
   return { ...configuration, sizes: sizesForOwnMachine(sizes) };
 }
 
-/** The candidates of the releases up to 0.9.0 asked each voter once. */
-const formerSizes: Sizes = { ...usualSizes, votersAskedOnce: Infinity };
-
 export function sizesOf(configuration: ReplicaConfiguration): Sizes {
-  const { sizes, snapshotEveryEntries, uncompactedEntries, formerWaits } = configuration;
-  if (sizes === undefined) return formerWaits === true ? formerSizes : usualSizes;
+  const { sizes, snapshotEveryEntries, uncompactedEntries } = configuration;
+  if (sizes === undefined) return usualSizes;
   return {
     ...usualSizes,
     ...sizes,
@@ -250,9 +241,6 @@ export function sizesOf(configuration: ReplicaConfiguration): Sizes {
     leastLogEntries: uncompactedEntries,
   };
 }
-
-/** The leader of the releases up to 0.9.0. */
-export const formerSilenceRules: SilenceRules = { ...silenceRules, passesOver: () => false };
 
 /** The options of a replica, including those of a planted bug. */
 export function optionsOf(
@@ -279,12 +267,10 @@ export function optionsOf(
   };
   return {
     ...present(configuration, ['watchHistory', 'quotaBytes', 'announcesMembers']),
-    ...((sizes !== undefined || configuration.formerWaits === true) && { sizes: sizesOf(configuration) }),
+    ...(sizes !== undefined && { sizes: sizesOf(configuration) }),
     ...(defaultQuotaBytes !== undefined && { defaultQuota: () => defaultQuotaBytes }),
     ...more,
     ...(Object.keys(ownTimings).length > 0 && { timings: ownTimings }),
-    ...(configuration.formerCore === true && { trustsFoundNames: true }),
-    ...(configuration.formerWaits === true && { silenceRules: formerSilenceRules }),
     ...(leaseReads !== undefined && { leaseReads }),
     ...(rhoPpm !== undefined && { rhoPpm }),
     ...(sliceBytes !== undefined && { snapshotSliceBytes: sliceBytes }),
@@ -336,7 +322,6 @@ export function timingsOf(configuration: ReplicaConfiguration, options: ReplicaO
     smallSnapshotBytes: (all.snapshotSliceBytes ?? defaultSliceBytes) / 2,
     rhoPpm: rhoOf(configuration, options),
     sessionTtlUs: configuration.sessionTtlUs ?? sessionTtl.defaultUs,
-    ...(configuration.formerWaits === true && { isOfOldRepro: true }),
     ...(configuration.sizes !== undefined && { limits: configuration.sizes }),
   };
 }
@@ -346,26 +331,15 @@ export function rhoOf(configuration: ReplicaConfiguration, options: ReplicaOptio
   return configuration.rhoPpm ?? options.rhoPpm ?? defaultRhoPpm;
 }
 
-/** The client of the releases up to 0.9.0. */
-export const formerClientRules: ClientRules = {
-  replyShowsLeader: () => true,
-  waitsLeaveRoom: () => false,
-  queueStopsTime: () => false,
-  hearsOfDropAfterReconnect: () => false,
-};
-
 export function clientOptionsOf(configuration: ReplicaConfiguration): Partial<ClientConfig> {
-  const { readsAt = 'leader', sessionTtlUs = sessionTtl.defaultUs, formerCore = false } = configuration;
+  const { readsAt = 'leader', sessionTtlUs = sessionTtl.defaultUs } = configuration;
   const times = ['attemptTimeoutUs', 'giveUpUs', 'resubscribeUs', 'retryMinUs', 'retryMaxUs'] as const;
-  const rules = configuration.formerWaits === true ? formerClientRules : clientRules;
   const ofGroup = sizesOf(configuration);
   const excess = configuration.sizes?.excessWindow ?? 0;
   const sizes = excess === 0 ? ofGroup : { ...ofGroup, sessionWindow: ofGroup.sessionWindow + excess };
   return {
     readsAt,
     sessionTtlUs,
-    redrawsReaders: formerCore,
-    rules,
     sizes,
     ...present(configuration, times),
   };

@@ -199,7 +199,6 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
       ask,
       rhoOf(configuration, parts.options),
       parts.holder,
-      configuration.formerWaits,
     );
     this.#cancelled = new CancelledWaits(this.client, ask);
   }
@@ -297,14 +296,6 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
   }
 }
 
-/** Releases up to 0.9.0 made no such observation, and their repros must keep their hashes. */
-function withoutStrandedWaits(ports: Ports): Ports {
-  const emit: Ports['emit'] = (observation, group) => {
-    if (observation.kind !== 'waitStranded') ports.emit(observation, group);
-  };
-  return { ...ports, emit };
-}
-
 /** A delete goes through the log like any write, but needs no room for a key. */
 const probes = ['delete', 'get'].map((f) => ({ f, key: 'progress-probe' }));
 
@@ -344,10 +335,7 @@ export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): Rep
     },
     knobs: replicaKnobs(draws, parts.options),
     process(host, configuration) {
-      const ports =
-        configuration.formerWaits === true
-          ? withoutStrandedWaits(host)
-          : withDamagedChunks(host, configuration.sizes?.damagedChunks);
+      const ports = withDamagedChunks(host, configuration.sizes?.damagedChunks);
       const options = optionsAt(ports, configurationFor(configuration, parts), parts.options);
       return configuration.removedEnd === true
         ? endWhenRemoved(ports, (own) => make(own, options))

@@ -1,7 +1,6 @@
 /** Marks what a run must treat differently in the plan of an earlier release. */
 import { namesTypeScript } from '../../../properties/data/former-lines.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
-import { plantedPrefix } from '../project/scenario-ref.ts';
 import { likenessOf } from '../run/same-violation.ts';
 
 export function hasFormerLines({ version }: Repro): boolean {
@@ -35,21 +34,4 @@ function withMarkedLines(repro: Repro): Repro['plan'] {
   for (const work of plan.clients.flatMap(({ afterwards }) => afterwards?.baseline?.background ?? []))
     if (work.kind === 'timer' && namesTypeScript(work.place)) work['hasFormerLine'] = true;
   return plan;
-}
-
-/**
- * Up to 0.8.0, the built-in core retried reads at random replicas, and made one fsync less in some
- * recoveries. Up to 0.9.0, its clients queued their calls in another way, and no waiter was passed over. All
- * of that shifts later events, so a repro needs it to show its violation. But it can itself violate
- * `progress`, and a repro of that must show that it is mended.
- */
-export function markedConfigurationOf({ version, configuration, scenario, violation }: Repro): unknown {
-  const isOfCore =
-    typeof configuration === 'object' &&
-    configuration !== null &&
-    'entriesKeptBehindSnapshot' in configuration;
-  if (!isOfCore || !/^0\.[0-9]\./.test(version)) return configuration;
-  const mayBeMended = violation.property === 'progress' && !scenario.name.startsWith(plantedPrefix);
-  if (mayBeMended) return configuration;
-  return { ...configuration, formerWaits: true, ...(/^0\.[0-8]\./.test(version) && { formerCore: true }) };
 }

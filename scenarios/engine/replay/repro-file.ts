@@ -14,7 +14,7 @@ import { maskForStoring, restored } from '../secrets/stored.ts';
 import { digestsOfSecrets, warnOfChangedSecrets, warnOfMissingSecret } from './repro-secrets.ts';
 import type { Pinned } from './repro-fit.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
-import { markedConfigurationOf, markedPlanOf } from './former-plan.ts';
+import { markedPlanOf } from './former-plan.ts';
 
 type Digests = Pick<Repro, 'digest' | 'parts' | 'environment'>;
 
@@ -93,7 +93,7 @@ export function refOf(repro: Repro, override: string | null): ScenarioRef {
 
 /** The parts of a repro that a replay uses. */
 export function pinnedOf(repro: Repro): Pinned {
-  const marked = { plan: markedPlanOf(repro), configuration: markedConfigurationOf(repro) };
+  const marked = { plan: markedPlanOf(repro), configuration: repro.configuration };
   warnOfChangedSecrets(repro);
   const stored = restored(marked, repro.masks, warnOfMissingSecret);
   const plan = { ...stored.plan, configuration: stored.configuration };
