@@ -17,11 +17,16 @@ test.each([
   ['repros/mistake.json', 'card-exclusion', '449989cdc1cf'],
   ['repros/limit.json', 'card-limits', 'cc9461884cea'],
   ['repros/explored.json', 'usual-order', '403f1fa9793a'],
-  ['repros/planted.json', 'committed-durable', 'de610ad16a7a'],
 ])('%s replays the same run, and violates %s', async (repro, property, hash) => {
   const { code, out } = await stormglass(`replay ${repro} ${onlyReplay}`);
   expect(out).toContain(`hash ${hash} as recorded.`);
   expect(out).toContain(`✗ ${property}`);
+  expect(code).toBe(1);
+});
+
+test("the repro of a planted bug gives another run on today's core, and breaks its rule with another timing", async () => {
+  const { code, out } = await stormglass('replay repros/planted.json --other-seeds 60');
+  expect(out).toMatch(/Stormglass changed since the repro was made.* still violates? committed-durable/);
   expect(code).toBe(1);
 });
 
