@@ -64,7 +64,6 @@ export type {
   LeaderView,
   Reply,
 } from './machine/contract.ts';
-export type { Deadlines } from './machine/deadlines.ts';
 export type { Guard, LockOperation } from './machine/locks/operations.ts';
 export type { ChangesQuery, Query } from './machine/queries.ts';
 export type { EphemeralWrite } from './machine/registers/ephemeral-keys.ts';

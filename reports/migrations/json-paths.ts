@@ -1,4 +1,4 @@
-/** Changes parts of a JSON value. A part that has another shape stays as it is, so that its schema names it. */
+/** Changes parts of a JSON value. A part of another shape stays as it is, so that the schema names it. */
 
 export type Fields = { readonly [name: string]: unknown };
 
@@ -8,7 +8,7 @@ export function isFields(value: unknown): value is Fields {
 
 /**
  * A copy in which `change` has replaced each object at this path.
- * @param path names of fields. It passes through lists: `['scenarios', 'counts']` means those of each scenario
+ * @param path names of fields. It passes through lists, as `['scenarios', 'counts']` does
  */
 export function changedAt(
   value: unknown,

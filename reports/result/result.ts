@@ -315,9 +315,7 @@ const scenario = z.strictObject({
   slowest: z
     .array(z.strictObject({ seed, events: count, elapsedMs: z.number().nonnegative() }))
     .max(maxSlowest),
-  /**
-   * How often each fault class fired, how often it touched anything, and how often each coverage goal was reached.
-   */
+  /** How often each fault class fired, how often it touched anything, and how often each goal was reached. */
   faults: byName,
   touched: byName,
   goalHits: byName,

@@ -120,7 +120,7 @@ test('the first runs of the sweep have all pairs, and later ones combine them', 
       servers: 2,
       clients: 1,
       atlas: [],
-      faultPhaseUs: faultPhaseUs,
+      faultPhaseUs,
       random: streamOf(turn + 1, 'test'),
     };
     const run = sweep.draw(

@@ -34,7 +34,7 @@ function withFaults(faults: NonNullable<ScenarioSpec['faults']>) {
 const own = (draw: NonNullable<Fault['draw']>): Fault => ({ ...crash, id: 'own', draw });
 
 /** Spares the first server, and gives each server three seconds to recover before the next one goes down. */
-const careful = own(({ random, servers, faultPhaseUs: faultPhaseUs }) => {
+const careful = own(({ random, servers, faultPhaseUs }) => {
   const drafts: EpisodeDraft[] = [];
   for (let atUs = 2_000_000; atUs < faultPhaseUs;) {
     const durationUs = random.between(100_000, 2_000_000);
@@ -112,7 +112,7 @@ test('the fault that brings the third version needs the one that brings the seco
 test('a healing comes no sooner after the start of a fault than in the runs of the scenario', () => {
   const { plan, model } = withFaults([every(1_000_000, 1, () => ({ durationUs: 5_000_000 }))]);
   const healedAt = (faultPhaseUs: number, allUs: number) =>
-    withPhases(plan, { faultPhaseUs: faultPhaseUs, quorumUs: 0, allUs });
+    withPhases(plan, { faultPhaseUs, quorumUs: 0, allUs });
   const changed = [healedAt(6_000_000, 1), healedAt(5_999_999, 1), healedAt(2_000_000, 0)];
   expect(changed.map((to) => model.allows(plan, to))).toEqual([true, false, true]);
   expect(model.leastFaultPhaseUs(plan)).toBe(6_000_000);

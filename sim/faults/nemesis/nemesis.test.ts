@@ -60,7 +60,7 @@ class Counting implements FaultControl {
 function draw(nemesis: Nemesis, seed = 7, faultPhaseUs = 60_000_000): Episode[] {
   const random = streamOf(seed, 'test/faults');
   return nemesis
-    .drawEpisodes({ servers, clients, faultPhaseUs: faultPhaseUs, random, atlas: [1, 3] })
+    .drawEpisodes({ servers, clients, faultPhaseUs, random, atlas: [1, 3] })
     .map((draft, i) => ({ id: i + 1, ...draft }));
 }
 
