@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ByteReader, ByteWriter, crc32c, crc32cOfWords } from './bytes.ts';
 import { anyText } from './text/any-text.test-support.ts';
@@ -21,8 +21,8 @@ describe('crc32c', () => {
     expect(crc32c(new Uint8Array(0))).toBe(0);
   });
 
-  test('equals the definition for any range, at once or in parts', () => {
-    fc.assert(
+  test('equals the definition for any range, at once or in parts', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 70 }), fc.nat(70), fc.nat(70), (bytes, a, b) => {
         const start = Math.min(a, bytes.length);
         const middle = Math.min(Math.max(start, b), bytes.length);
@@ -32,8 +32,8 @@ describe('crc32c', () => {
     );
   });
 
-  test('is the same for words as for their bytes', () => {
-    fc.assert(
+  test('is the same for words as for their bytes', async () => {
+    await fc.assert(
       fc.property(fc.int32Array({ maxLength: 20 }), fc.nat(20), (words, start) => {
         const bytes = new Uint8Array(words.length * 4);
         words.forEach((word, i) => new DataView(bytes.buffer).setInt32(i * 4, word, true));
@@ -44,8 +44,8 @@ describe('crc32c', () => {
 });
 
 describe('ByteWriter and ByteReader', () => {
-  test('read back what was written', () => {
-    fc.assert(
+  test('read back what was written', async () => {
+    await fc.assert(
       fc.property(
         fc.nat(255),
         fc.integer({ min: 0, max: 0xffffffff }),
@@ -94,9 +94,9 @@ describe('ByteWriter and ByteReader', () => {
     expect(new ByteReader(writer.finish()).text()).toBe('\ufeffkey');
   });
 
-  test('short texts are read correctly after any other text', () => {
+  test('short texts are read correctly after any other text', async () => {
     const texts = fc.array(fc.string({ unit: fc.constantFrom('a', 'b', '\0', '\x01', 'ä'), maxLength: 9 }));
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (written) => {
         const writer = new ByteWriter();
         for (const text of written) writer.text(text);

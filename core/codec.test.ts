@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { crc32c } from './bytes.ts';
 import { replicaCodec } from './codec.ts';
@@ -110,8 +110,8 @@ const message = fc.oneof(
   },
 );
 
-test('every message is decoded as it was encoded, with the same digest', () => {
-  fc.assert(
+test('every message is decoded as it was encoded, with the same digest', async () => {
+  await fc.assert(
     fc.property(message, (m) => {
       const back = replicaCodec.decode(replicaCodec.encode(m));
       expect(back).toEqual(m);
@@ -122,8 +122,8 @@ test('every message is decoded as it was encoded, with the same digest', () => {
   );
 });
 
-test('messages that differ in a field have different digests', () => {
-  fc.assert(
+test('messages that differ in a field have different digests', async () => {
+  await fc.assert(
     fc.property(message, message, (a, b) => {
       fc.pre(JSON.stringify(a) !== JSON.stringify(b));
       expect(replicaCodec.digest(a)).not.toBe(replicaCodec.digest(b));
@@ -139,8 +139,8 @@ test('messages that differ in a field have different digests', () => {
   expect(new Set(digests.map(replicaCodec.digest)).size).toBe(4);
 });
 
-test('a truncated or changed frame decodes to null', () => {
-  fc.assert(
+test('a truncated or changed frame decodes to null', async () => {
+  await fc.assert(
     fc.property(message, fc.nat(), fc.integer({ min: 1, max: 255 }), (m, at, change) => {
       const frame = replicaCodec.encode(m);
       const changed = frame.slice();

@@ -16,16 +16,9 @@ export function addAt<K, V>(lists: Map<K, V[]>, key: K, one: V): void {
   else list.push(one);
 }
 
-/** Does the same as `Map.groupBy`, which Node 20 does not have. */
-export function groupBy<K, V>(all: Iterable<V>, keyOf: (one: V) => K): Map<K, V[]> {
-  const lists = new Map<K, V[]>();
-  for (const one of all) addAt(lists, keyOf(one), one);
-  return lists;
-}
-
 /** Keeps the first item with each key, in their order. */
 export function firstOfEach<V>(all: Iterable<V>, keyOf: (one: V) => unknown): V[] {
-  return [...groupBy(all, keyOf).values()].map(([first]) => first!);
+  return [...Map.groupBy(all, keyOf).values()].map(([first]) => first!);
 }
 
 export function countAt<K>(counts: Map<K, number>, key: K): void {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { HostClock } from './clocks.ts';
 
@@ -6,8 +6,8 @@ const drift = fc.integer({ min: -200_000, max: 200_000 });
 const instant = fc.integer({ min: 0, max: 4_000_000_000 });
 
 describe('the monotonic clock', () => {
-  test('reaches a deadline at the first microsecond at which it shows that time', () => {
-    fc.assert(
+  test('reaches a deadline at the first microsecond at which it shows that time', async () => {
+    await fc.assert(
       fc.property(drift, instant, instant, (ppm, origin, ahead) => {
         const clock = new HostClock(ppm, 0, origin);
         const at = clock.worldTimeOf(origin + ahead);
@@ -17,8 +17,8 @@ describe('the monotonic clock', () => {
     );
   });
 
-  test('never goes back and never jumps, however its rate changes', () => {
-    fc.assert(
+  test('never goes back and never jumps, however its rate changes', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(drift, fc.integer({ min: 0, max: 100_000 })), { maxLength: 30 }),
         (changes) => {

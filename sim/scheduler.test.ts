@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Scheduler } from './scheduler.ts';
 
@@ -10,8 +10,8 @@ function drained(queue: Scheduler): number[] {
 }
 
 describe('the event queue', () => {
-  test('returns entries by time, and equal times in the order of scheduling', () => {
-    fc.assert(
+  test('returns entries by time, and equal times in the order of scheduling', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(20), fc.boolean()), { maxLength: 200 }), (steps) => {
         const queue = new Scheduler();
         let waiting: { at: number; n: number }[] = [];
@@ -46,9 +46,9 @@ describe('the event queue', () => {
     expect(drained(queue)).toEqual([2, 1, 3]);
   });
 
-  test('keeps its order with any number of near and far entries', () => {
+  test('keeps its order with any number of near and far entries', async () => {
     const entry = fc.record({ at: fc.nat(300), last: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(entry, { minLength: 100, maxLength: 400 }), (entries) => {
         const queue = new Scheduler();
         entries.forEach(({ at, last }, n) => {

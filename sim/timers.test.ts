@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { HostClock } from './clocks.ts';
 import { Scheduler } from './scheduler.ts';
@@ -45,9 +45,9 @@ describe('timers', () => {
     expect(fired(queue, timers, 10_000)).toEqual([[0, 5_999]]);
   });
 
-  test('fire as soon as the clock reaches their deadline, even if its rate changes meanwhile', () => {
+  test('fire as soon as the clock reaches their deadline, even if its rate changes meanwhile', async () => {
     const ppm = fc.integer({ min: -100_000, max: 100_000 });
-    fc.assert(
+    await fc.assert(
       fc.property(ppm, ppm, fc.integer({ min: 1, max: 1_000_000 }), (before, after, deadline) => {
         const { queue, clock, timers } = setUp(before);
         timers.set(0, deadline, 0);

@@ -16,8 +16,8 @@ spec:
       description: The stage of all jobs.
       default: test
     image:
-      description: An image with Node 20.19 or newer.
-      default: node:22
+      description: An image with Node 26.10 or newer.
+      default: node:26
     install:
       description: The command that installs the packages of the project.
       default: npm ci

@@ -18,7 +18,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: '20.19.0'
+          node-version: '26.15.1'
           cache: npm
       # This also builds.
       - run: npm ci --no-audit --no-fund
@@ -32,10 +32,8 @@ jobs:
         # Exact versions, so that a new release of Node does not fail an old commit. Only the tests depend on the
         # version, so one job runs all parts and the others run only those.
         include:
-          - { node: '20.19.0', parts: '' }
-          - { node: '22.24.0', parts: tests }
-          - { node: '24.24.0', parts: tests }
-          - { node: '26.15.1', parts: tests }
+          - { node: '26.15.1', parts: '' }
+          - { node: '26.10.0', parts: tests }
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -60,7 +58,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: '24.24.0'
+          node-version: '26.15.1'
           cache: npm
       # This also builds.
       - run: npm ci --no-audit --no-fund

@@ -15,7 +15,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: '20.19.0'
+          node-version: '26.15.1'
           cache: npm
       - uses: actions/setup-go@v6
         with: { go-version: '1.26', cache: false }

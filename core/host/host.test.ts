@@ -307,7 +307,7 @@ function emit(id: number, bytes: Uint8Array): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const parts: Buffer[] = [];
     const socket = connect(Number(group.peers[id]!.split(':')[1]), '127.0.0.1', () => socket.write(bytes));
-    socket.on('data', (chunk) => parts.push(chunk));
+    socket.on('data', (chunk: Buffer) => parts.push(chunk));
     socket.on('error', reject);
     socket.on('close', () => resolve(Buffer.concat(parts)));
   });

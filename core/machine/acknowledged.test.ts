@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   acknowledge,
@@ -13,8 +13,8 @@ import type { Acknowledged } from './acknowledged.ts';
 const numbers = fc.uniqueArray(fc.integer({ min: 1, max: 30 }));
 const setOf = (members: readonly number[]): Acknowledged => members.reduce(acknowledge, noneAcknowledged);
 
-test('holds exactly the acknowledged numbers, in whatever order they came', () => {
-  fc.assert(
+test('holds exactly the acknowledged numbers, in whatever order they came', async () => {
+  await fc.assert(
     fc.property(numbers, numbers, (a, b) => {
       const { floor, ranges } = unite(setOf(a), setOf(b));
       const members = new Set([...a, ...b]);
@@ -28,8 +28,8 @@ test('holds exactly the acknowledged numbers, in whatever order they came', () =
   );
 });
 
-test('equal sets have the same form, whatever order they were built in', () => {
-  fc.assert(
+test('equal sets have the same form, whatever order they were built in', async () => {
+  await fc.assert(
     fc.property(numbers, numbers, (a, b) => {
       const together = unite(setOf(a), setOf(b));
       expect(rangesAreOrdered(together.floor, together.ranges)).toBe(true);

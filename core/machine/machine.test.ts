@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { anyText } from '../text/any-text.test-support.ts';
 import { createMachine } from './machine.ts';
@@ -53,9 +53,9 @@ describe('exactly once', () => {
     expect(valueOf(machine, 5, request(3, get, 0))).toEqual({ value: 8, version: 3 });
   });
 
-  test('applies each request once, in any order and however often it is copied', () => {
+  test('applies each request once, in any order and however often it is copied', async () => {
     const sends = fc.array(fc.integer({ min: 1, max: 12 }), { maxLength: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(sends, (numbers) => {
         const machine = opened();
         const executed = new Map<number, number>();
@@ -295,8 +295,8 @@ describe('commands', () => {
     }),
   );
 
-  test('survive encoding and decoding', () => {
-    fc.assert(
+  test('survive encoding and decoding', async () => {
+    await fc.assert(
       fc.property(command, (c) => {
         expect(decodeCommand(encodeCommand(c))).toEqual(c);
       }),
@@ -363,8 +363,8 @@ describe('a snapshot', () => {
       op: { f, key, value, version: value },
     }) as unknown as RequestCommand;
 
-  test('holds the whole state: a restored machine has the same digest and bytes, and goes on alike', () => {
-    fc.assert(
+  test('holds the whole state: a restored machine has the same digest and bytes, and goes on alike', async () => {
+    await fc.assert(
       fc.property(script, script, (before, after) => {
         const machine = createMachine();
         for (let i = 1; i <= 3; i += 1) machine.apply(i, open, noDeadlines);

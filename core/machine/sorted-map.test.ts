@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ByteWriter } from '../bytes.ts';
 import { atOnce } from '../slices.ts';
@@ -29,34 +29,37 @@ function bytesOf(entries: readonly { key: string; value: { n: number } }[]) {
   return writer.finish();
 }
 
-test.each([4, 16])('holds what a Map holds, and saves its state of that moment (pages of %i)', (pageKeys) => {
-  const agrees = fc.property(fc.array(step, { maxLength: 200, size: 'max' }), (steps) => {
-    const [map, model] = [new SortedMap(codec, pageKeys), new Map<string, { n: number }>()];
-    const from = (first: string) =>
-      [...model.keys()]
-        .filter((one) => one >= first)
-        .sort(byCodeUnit)
-        .map((key) => ({ key, value: model.get(key)! }));
-    const remove = (one: string) => [map, model].forEach((either) => either.delete(one));
-    const saves = steps.flatMap(([action, key], n) => {
-      if (action === 'set') [map, model].forEach((either) => either.set(key, { n }));
-      if (action === 'delete') remove(key);
-      if (action === 'delete-from') remove(from(key)[0]?.key ?? key);
-      const entries = [...map.from(key)].map((entry) => ({ key: entry.key, value: entry.value }));
-      expect(JSON.stringify([map.get(key), map.size, ...entries])).toBe(
-        JSON.stringify([model.get(key), model.size, ...from(key)]),
-      );
-      if (action !== 'save') return [];
-      const writer = new ByteWriter();
-      return [{ writer, saving: map.save(writer), expected: bytesOf(from('')) }];
+test.each([4, 16])(
+  'holds what a Map holds, and saves its state of that moment (pages of %i)',
+  async (pageKeys) => {
+    const agrees = fc.property(fc.array(step, { maxLength: 200, size: 'max' }), (steps) => {
+      const [map, model] = [new SortedMap(codec, pageKeys), new Map<string, { n: number }>()];
+      const from = (first: string) =>
+        [...model.keys()]
+          .filter((one) => one >= first)
+          .sort(byCodeUnit)
+          .map((key) => ({ key, value: model.get(key)! }));
+      const remove = (one: string) => [map, model].forEach((either) => either.delete(one));
+      const saves = steps.flatMap(([action, key], n) => {
+        if (action === 'set') [map, model].forEach((either) => either.set(key, { n }));
+        if (action === 'delete') remove(key);
+        if (action === 'delete-from') remove(from(key)[0]?.key ?? key);
+        const entries = [...map.from(key)].map((entry) => ({ key: entry.key, value: entry.value }));
+        expect(JSON.stringify([map.get(key), map.size, ...entries])).toBe(
+          JSON.stringify([model.get(key), model.size, ...from(key)]),
+        );
+        if (action !== 'save') return [];
+        const writer = new ByteWriter();
+        return [{ writer, saving: map.save(writer), expected: bytesOf(from('')) }];
+      });
+      for (const { writer, saving, expected } of saves) {
+        atOnce(saving);
+        expect(writer.finish().join()).toBe(expected.join());
+      }
     });
-    for (const { writer, saving, expected } of saves) {
-      atOnce(saving);
-      expect(writer.finish().join()).toBe(expected.join());
-    }
-  });
-  fc.assert(agrees, { seed: 1, numRuns: 60 });
-});
+    await fc.assert(agrees, { seed: 1, numRuns: 60 });
+  },
+);
 
 test('a map keeps objects only for the small values of its last page', () => {
   const map = new SortedMap(codec, 16);

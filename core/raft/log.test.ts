@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { crc32c } from '../bytes.ts';
 import type { Entry } from './entry.ts';
@@ -30,7 +30,7 @@ const step = fc.tuple(
   fc.nat(50),
 );
 
-test('a packed log holds what a plain one holds, and its lazy slices never change', () => {
+test('a packed log holds what a plain one holds, and its lazy slices never change', async () => {
   const agrees = fc.property(fc.array(step, { maxLength: 25, size: 'max' }), (steps) => {
     const [plain, packed] = [new RaftLog(0, 0, []), new RaftLog(0, 0, [], { blockEntries: 3, decode })];
     const slices = steps.map(([action, n], term) => {
@@ -50,7 +50,7 @@ test('a packed log holds what a plain one holds, and its lazy slices never chang
     for (const { lazy, expected } of slices)
       expect([lazy.length, shown(lazy)]).toEqual([expected.length, shown(expected)]);
   });
-  fc.assert(agrees, { seed: 1, numRuns: 50 });
+  await fc.assert(agrees, { seed: 1, numRuns: 50 });
 });
 
 test.each(['recovered', 'appended'])('older %s entries are decoded only when they are read', (how) => {

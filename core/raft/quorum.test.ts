@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isVoter, majorityOf, quorumIndexOf, voteResult, votersOf } from './quorum.ts';
 import type { Configuration } from './quorum.ts';
@@ -22,16 +22,16 @@ function slowQuorumIndex({ incoming, outgoing }: Configuration, values: readonly
 }
 
 describe('quorum algebra', () => {
-  test('the quorum index is the greatest that a majority of each half has reached', () => {
-    fc.assert(
+  test('the quorum index is the greatest that a majority of each half has reached', async () => {
+    await fc.assert(
       fc.property(configuration, match, (c, values) => {
         expect(quorumIndexOf(c, values)).toBe(slowQuorumIndex(c, values));
       }),
     );
   });
 
-  test('any two quorums of a configuration share a voter', () => {
-    fc.assert(
+  test('any two quorums of a configuration share a voter', async () => {
+    await fc.assert(
       fc.property(configuration, fc.array(fc.boolean(), { minLength: 7, maxLength: 7 }), (c, side) => {
         const other = side.map((yes) => !yes);
         expect(voteResult(c, side) === 'won' && voteResult(c, other) === 'won').toBe(false);
@@ -39,9 +39,9 @@ describe('quorum algebra', () => {
     );
   });
 
-  test('a vote is lost as soon as the missing answers cannot win it', () => {
+  test('a vote is lost as soon as the missing answers cannot win it', async () => {
     const answers = fc.array(fc.constantFrom(true, false, undefined), { minLength: 7, maxLength: 7 });
-    fc.assert(
+    await fc.assert(
       fc.property(configuration, answers, (c, votes) => {
         const best = votes.map((vote) => vote ?? true);
         expect(voteResult(c, votes) === 'lost').toBe(voteResult(c, best) !== 'won');

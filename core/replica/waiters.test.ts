@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Waiters } from './waiters.ts';
 
@@ -41,9 +41,9 @@ test('after a truncation waiters at later indexes remain', () => {
   ]);
 });
 
-test('waiters are returned by index, the lowest first', () => {
+test('waiters are returned by index, the lowest first', async () => {
   const step = fc.oneof(fc.record({ add: fc.integer({ min: 1, max: 9 }) }), fc.constant({ add: 0 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step), (steps) => {
       const waiters = new Waiters();
       const table = new Map<number, number>();

@@ -1,6 +1,9 @@
 /** Prepares texts that come from users and their files. */
 
-/** The source of a regular expression that matches this text. Node 20 and 22 lack `RegExp.escape`. */
+/**
+ * The source of a regular expression that matches this text. People read some of these, and `RegExp.escape`
+ * would write a first letter or a hyphen as a code.
+ */
 export function escapeRegExp(text: string): string {
   return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }

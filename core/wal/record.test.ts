@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { crc32c } from '../bytes.ts';
 import type { EntryKind } from '../observe.ts';
@@ -34,8 +34,8 @@ const header = fc.oneof(
 const identity = fc.record({ group: fc.oneof(fc.nat(9), word), replica: fc.oneof(fc.nat(9), word) });
 
 /** Several headers, one behind the other: what they have in common is summed once. */
-test('a record header is decoded as it was encoded, with the CRC32C of the record', () => {
-  fc.assert(
+test('a record header is decoded as it was encoded, with the CRC32C of the record', async () => {
+  await fc.assert(
     fc.property(identity, fc.array(header, { minLength: 1, maxLength: 6 }), (whose, wanted) => {
       const bytes = new Uint8Array(wanted.length * headerBytes);
       const view = new DataView(bytes.buffer);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { crc32c } from '../bytes.ts';
 import { CoreError } from '../errors.ts';
@@ -500,7 +500,7 @@ function statesWithin(model: KeptLog, { term, votedFor, truncateFrom, entries }:
   return states;
 }
 
-test('the log agrees with a model through any sequence of writes, crashes and compactions', () => {
+test('the log agrees with a model through any sequence of writes, crashes and compactions', async () => {
   const action = fc.oneof(
     {
       weight: 6,
@@ -525,7 +525,7 @@ test('the log agrees with a model through any sequence of writes, crashes and co
       }),
     },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 25 }), (actions) => {
       let disk = new MemoryDisk();
       let { wal } = openReady(disk);

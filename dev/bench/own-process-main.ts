@@ -12,7 +12,7 @@ const [file, input] = process.argv.slice(2) as [string, string];
 const stop = new AbortController();
 const onProgress = (text: string): void =>
   void process.send!({ type: 'progress', text } satisfies ProcessMessage);
-const end = (message: ProcessMessage): void => void process.send!(message, () => process.disconnect());
+const end = (message: ProcessMessage): void => void process.send!(message, () => process.disconnect?.());
 process.on('message', () => stop.abort());
 // The benchmark has the result, or it has ended.
 process.on('disconnect', () => process.exit());

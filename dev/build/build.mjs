@@ -156,7 +156,7 @@ const bundle = (files, options) =>
     packages: 'external',
     platform: 'node',
     format: 'esm',
-    target: 'node20.19',
+    target: 'node26.10',
     // The package has no maps, so its files must not link to them. `source-place.ts` finds them by name.
     sourcemap: 'external',
     sourcesContent: false,
@@ -181,7 +181,7 @@ if (process.env.JEST_WORKER_ID !== undefined) {
 module.exports = load('./${name}.js');
 `;
 
-/** The types of an entry. For `module: node16` TypeScript refuses a line that Node 20.19 can execute. */
+/** The types of an entry. For `module: node16` TypeScript refuses a line that Node can execute. */
 const typesOfEntry = (name, hasDefault) =>
   [`export * from './${name}.js';`, ...(hasDefault ? [`export { default } from './${name}.js';`] : [])]
     .map((line) => `// @ts-ignore\n${line}\n`)
@@ -262,7 +262,7 @@ removeOld(
 );
 ignoreDevFiles({ ...made[0].metafile.outputs, ...made[1].metafile.outputs }, [...shared, ...single, notes]);
 cpSync(join(root, goOverlay), join(root, 'dist', goOverlay), { recursive: true });
-// Older versions of Node cannot `require` an ES module.
+// Jest and bundlers may not be able to `require` an ES module.
 await bundle([notes], { format: 'cjs', outExtension: { '.js': '.cjs' }, sourcemap: false });
 const ofCommandLine = await buildCommandLine(root, bundle, plugins);
 writeLicences(root, [...made.map(({ metafile }) => metafile), ...ofCommandLine]);

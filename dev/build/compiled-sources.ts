@@ -63,7 +63,7 @@ async function compile(): Promise<void> {
     packages: 'external',
     platform: 'node',
     format: 'esm',
-    target: 'node20.19',
+    target: 'node26.10',
     sourcemap: true,
     sourcesContent: false,
     logLevel: 'warning',

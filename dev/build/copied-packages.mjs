@@ -41,7 +41,7 @@ export function buildCopies(root) {
       bundle: true,
       platform: 'node',
       format: 'cjs',
-      target: 'node20.19',
+      target: 'node26.10',
       banner: { js: licenceNotice },
       metafile: true,
       logLevel: 'warning',

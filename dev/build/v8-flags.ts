@@ -3,11 +3,8 @@
 /** Node has four threads for garbage collection and compilation. They cost time if all cores are busy. */
 export const fewThreads = '--v8-pool-size=1';
 
-/** Later versions have no such flag, but a cheaper compiler for code that is only warm. */
-const optimizeLater = process.versions.node.startsWith('20.') ? ['--interrupt-budget=600000'] : [];
-
 /** A short test ends before the optimizer has paid for its work. */
-export const optimizeLess = [...optimizeLater, '--no-turbo-inlining'];
+export const optimizeLess = ['--no-turbo-inlining'];
 
 /** `scenarios/engine/campaign/engine.ts` explains most of these. */
 const forManyWorlds = [
@@ -21,4 +18,4 @@ const forManyWorlds = [
 ];
 
 export const forShortTests = [...forManyWorlds, ...optimizeLess];
-export const forSweeps = [...forManyWorlds, ...optimizeLater];
+export const forSweeps = forManyWorlds;

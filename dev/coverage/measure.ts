@@ -39,7 +39,7 @@ async function buildCopy(core: readonly Instrumented[]): Promise<void> {
     packages: 'external',
     platform: 'node',
     format: 'esm',
-    target: 'node20.19',
+    target: 'node26.10',
     plugins: [instrumented],
     logLevel: 'error',
   });

@@ -14,12 +14,12 @@ test('a clone can be installed on any day: what a package asks for by a tag is p
   const { packages } = read('package-lock.json') as {
     packages: Record<string, { dependencies?: Record<string, string> }>;
   };
-  const { overrides } = read('package.json') as { overrides: Record<string, string> };
+  const { overrides = {} } = read('package.json') as { overrides?: Record<string, string> };
   const tagged = Object.values(packages)
     .flatMap(({ dependencies = {} }) => Object.entries(dependencies))
     .filter(([, asked]) => /^[a-z]+$/i.test(asked))
     .map(([name]) => name);
-  for (const name of tagged) expect(overrides[name], name).toMatch(/^\d+\.\d+\.\d+$/);
+  expect(tagged.filter((name) => !/^\d+\.\d+\.\d+$/.test(overrides[name] ?? ''))).toEqual([]);
 });
 
 test.each(['jiti', 'seedrandom', 'typescript'])(

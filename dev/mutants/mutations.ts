@@ -23,6 +23,7 @@ export function mutatedFiles(): readonly string[] {
 
 const options: InstrumenterOptions = {
   plugins: null,
+  legacyDecorators: false,
   // These make empty objects, empty strings and the like, which the type checker nearly always refuses.
   excludedMutations: ['ArrayDeclaration', 'ObjectLiteral', 'OptionalChaining', 'StringLiteral'],
   ignorers: [
@@ -105,7 +106,7 @@ export async function bundleWith(mutants: readonly Mutant[]): Promise<Bundle> {
     packages: 'external',
     platform: 'node',
     format: 'cjs',
-    target: 'node20.19',
+    target: 'node26.10',
     banner: { js: "'use strict';" },
     // CommonJS has no URL of a module. The name is in pieces, because our own build replaces it in any text.
     define: { [['import', 'meta', 'url'].join('.')]: JSON.stringify(pathToFileURL(resolve(entry)).href) },

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { IdTable } from './id-table.ts';
 
@@ -9,8 +9,8 @@ const id = fc.oneof(
 );
 const action = fc.record({ id, kind: fc.constantFrom('set', 'set', 'delete', 'has', 'get') });
 
-test('holds what a Map holds, after any insertions and deletions', () => {
-  fc.assert(
+test('holds what a Map holds, after any insertions and deletions', async () => {
+  await fc.assert(
     fc.property(fc.array(action, { maxLength: 400 }), (actions) => {
       const table = new IdTable<{ readonly n: number }>();
       const map = new Map<number, { readonly n: number }>();

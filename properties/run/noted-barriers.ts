@@ -1,7 +1,7 @@
 /** The barriers of a recorded run of programs, as their participants noted them. */
 import type { BarrierNote } from '../../core/observe-notes.ts';
 import { actorName } from '../../core/text/protocol-words.ts';
-import { firstOfEach, groupBy } from '../map-entries.ts';
+import { firstOfEach } from '../map-entries.ts';
 import type { BarrierHistory } from './barrier-history.ts';
 import { hostName } from './hosts.ts';
 import { protocolNoteIn } from './protocol-notes.ts';
@@ -17,14 +17,14 @@ export function notedBarriers(record: RunRecord): BarrierHistory[] {
     const participant = actorName(note.participant, hostName(steps.host[step]!, record));
     return [{ ...note, participant, atUs: steps.at[step]! }];
   });
-  return [...groupBy(all, (note) => note.barrier)].map(([name, notes]) => {
+  return [...Map.groupBy(all, (note) => note.barrier)].map(([name, notes]) => {
     const participants = [...new Set(notes.map((note) => note.participant))];
     const arrivals = notes.filter((note) => 'parties' in note);
     return {
       name,
       group: 0,
       parent: '',
-      generations: [...groupBy(notes, (note) => note.generation).values()].map((own) =>
+      generations: [...Map.groupBy(notes, (note) => note.generation).values()].map((own) =>
         generationOf(own, untilUs),
       ),
       needed: arrivals

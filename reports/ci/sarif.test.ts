@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module';
-import Ajv from 'ajv';
+import ajvDraft4 from 'ajv-draft-04';
+import ajvFormats from 'ajv-formats';
 import { expect, test } from 'vitest';
 import { campaignWith } from '../result/findings.test-support.ts';
 import type { CampaignTally } from '../result/tally.ts';
@@ -8,8 +9,9 @@ import { formatSarif, type Checkout } from './sarif.ts';
 const schema = createRequire(import.meta.url)(
   '@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json',
 ) as object;
-const ajv = new Ajv({ schemaId: 'auto', format: 'full' });
-ajv.addMetaSchema(createRequire(import.meta.url)('ajv/lib/refs/json-schema-draft-04.json') as object);
+// One pattern of the schema is not valid with the flag `u`.
+const ajv = new ajvDraft4.default({ strict: false, unicodeRegExp: false });
+ajvFormats.default(ajv);
 const validate = ajv.compile(schema);
 
 const checkout: Checkout = {

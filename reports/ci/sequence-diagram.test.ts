@@ -1,5 +1,5 @@
 /** Sequence diagrams, read by Mermaid's own parser. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { anyText } from '../../core/text/any-text.test-support.ts';
 import { mermaid } from './mermaid.test-support.ts';

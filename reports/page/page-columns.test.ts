@@ -1,5 +1,5 @@
 /** A page's data come back as they were, whatever texts and numbers are in them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { anyText } from '../../core/text/any-text.test-support.ts';
@@ -143,7 +143,7 @@ test('any page with any texts survives encoding', async () => {
   );
 });
 
-test('columns of any numbers survive encoding, even if they contradict each other', () => {
+test('columns of any numbers survive encoding, even if they contradict each other', async () => {
   const page = pageWith(Array.from({ length: 20 }, (_, i) => `k${i}`));
   const numbers = fc.oneof(
     fc.integer({ min: -2, max: 300 }),
@@ -155,7 +155,7 @@ test('columns of any numbers survive encoding, even if they contradict each othe
     previous: fc.array(fc.integer({ min: -1, max: 60 }), { minLength: 60, maxLength: 60 }),
     sent: fc.array(fc.integer({ min: -1, max: 60 }), { minLength: 40, maxLength: 40 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(columns, ({ atUs, previous, sent }) => {
       const events = { ...page.timeline.events, atUs, previous };
       const messages = { ...page.timeline.messages, sent };

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { addHashes, emptyHash } from './campaign-hash.ts';
 
 const hash = fc.bigInt({ min: 0n, max: 2n ** 48n - 1n }).map((n) => n.toString(16).padStart(12, '0'));
 
-test('hashes add up modulo 2^48, in any order and grouping', () => {
-  fc.assert(
+test('hashes add up modulo 2^48, in any order and grouping', async () => {
+  await fc.assert(
     fc.property(fc.array(hash), (hashes) => {
       const sum = hashes.reduce((total, h) => (total + BigInt(`0x${h}`)) % 2n ** 48n, 0n);
       const expected = sum.toString(16).padStart(12, '0');

@@ -1,5 +1,5 @@
 /** Shards added up: what is told of them is what one run would have told. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { campaign, lengths, lostEntry, outcome } from './campaign.test-support.ts';
 import { fromRunDocument, toRunDocument } from './json.ts';
@@ -78,8 +78,8 @@ const anyOutcomes = fc
   );
 
 describe('shards', () => {
-  test('add up to the document of one run, whatever the results and the order of files', () => {
-    fc.assert(
+  test('add up to the document of one run, whatever the results and the order of files', async () => {
+    await fc.assert(
       fc.property(anyOutcomes, fc.integer({ min: 1, max: 6 }), fc.boolean(), (outcomes, n, reversed) => {
         const of = Math.min(n, outcomes.length);
         const results = shards(outcomes, of);

@@ -4,7 +4,6 @@
  */
 import { escapeRegExp } from '../../core/text/plain-text.ts';
 import type { Finding } from '../../properties/finding.ts';
-import { groupBy } from '../../properties/map-entries.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import { formatObservation } from '../words/observation-words.ts';
@@ -49,7 +48,10 @@ function deliveriesOf(record: RunRecord, shared: SharedField, untilStep: number)
     const text = from === undefined ? '' : messageText(record, step);
     return from !== undefined && mention.test(text) ? { step, from, text } : [];
   });
-  const alike = groupBy(deliveries, ({ step, from, text }) => `${from} ${record.steps.host[step]} ${text}`);
+  const alike = Map.groupBy(
+    deliveries,
+    ({ step, from, text }) => `${from} ${record.steps.host[step]} ${text}`,
+  );
   return [...alike.values()].flatMap(([first, ...again]) => {
     if (first === undefined) return [];
     const { step, from, text } = first;

@@ -4,13 +4,16 @@
  */
 import * as fc from 'fast-check';
 
-const onlyIn4: Partial<Pick<typeof fc, 'stream' | 'check'>> = fc;
+const onlyIn4 = fc as {
+  stream?(values: object): unknown;
+  check?(property: object, trial: object): Checked;
+};
 
 export type Shrinks<T> = ReturnType<fc.Arbitrary<T>['shrink']>;
 
-/** Version 4 needs a stream of its own. Version 5 uses the methods that generators have from Node 22 on. */
+/** Version 4 needs a stream of its own. Version 5 uses the methods of generators. */
 export function asShrinks<T>(values: Generator<fc.Value<T>>): Shrinks<T> {
-  return onlyIn4.stream?.(values) ?? (values as unknown as Shrinks<T>);
+  return (onlyIn4.stream?.(values) ?? values) as Shrinks<T>;
 }
 
 interface Checked {
@@ -23,14 +26,14 @@ export function checkNow(
   property: object,
   trial: { readonly seed: number; readonly numRuns: number },
 ): Checked {
-  const law = property as fc.IProperty<unknown>;
+  const law = property as fc.Property<unknown>;
   if (onlyIn4.check !== undefined) return onlyIn4.check(law, trial);
   // `assert` returns a promise, but it has ended by then unless a plugin waits. So this one is the only
   // plugin.
   let checked: Checked | undefined;
   const plugins = [() => ({ onAllRunsComplete: (details: Checked) => void (checked = details) })];
   const parameters = { ...trial, plugins, noDefaultPlugins: true, noGlobalPlugins: true };
-  fc.assert(law, parameters);
+  void fc.assert(law, parameters);
   if (checked !== undefined) return checked;
   throw new Error(`fast-check ${fc.__version} did not run a property at once. Use fast-check 4 or 5.0.`);
 }

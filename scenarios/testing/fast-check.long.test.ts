@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { transformSync } from 'esbuild';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { installPackage, runNode } from '../cli/tests/installed-package.test-support.ts';
 import { holds, planArbitrary } from './fast-check.ts';
@@ -12,15 +12,15 @@ import { catalogued } from '../bugs/catch.ts';
 const crashDuringFsync = catalogued('crash-during-fsync');
 
 describe('plans as arbitrary values', () => {
-  test('a scenario that holds, holds for the plans that fast-check draws', () => {
-    fc.assert(
+  test('a scenario that holds, holds for the plans that fast-check draws', async () => {
+    await fc.assert(
       fc.property(planArbitrary(crashDuringFsync), (run) => holds(crashDuringFsync, run)),
       { numRuns: 3 },
     );
   });
 });
 
-/** `.ci/install` runs the same program with fast-check 5, which needs Node 22. */
+/** `.ci/install` runs the same program with fast-check 4. */
 test('a program that uses the whole entry runs in a project', () => {
   const folder = mkdtempSync(join(tmpdir(), 'stormglass-fast-check-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { property } from '../../properties/fold.ts';
 import { crashes } from '../../sim/faults/nemesis/crashes.ts';
@@ -11,8 +11,16 @@ import { catalogued } from '../bugs/catch.ts';
 
 const crashDuringFsync = catalogued('crash-during-fsync');
 
+/** What fast-check knows after its runs, also if the property has failed. */
+async function detailsOf<Ts>(law: fc.Property<Ts>, trial: { seed: number; numRuns?: number }) {
+  let details: fc.RunDetails<Ts> | undefined;
+  const plugins = [() => ({ onAllRunsComplete: (all: fc.RunDetails<Ts>) => void (details = all) })];
+  await fc.assert(law, { ...trial, plugins }).catch(() => {});
+  return details!;
+}
+
 describe('plans as arbitrary values', () => {
-  test('a run in which nobody is answered does not count', () => {
+  test('a run in which nobody is answered does not count', async () => {
     const silent = scenario({
       name: 'test/silent',
       nodes: 1,
@@ -26,16 +34,16 @@ describe('plans as arbitrary values', () => {
       workload: { draw: () => ({ mode: 'closed', operations: [{ waitUs: 5_000, op: { f: 'read' } }] }) },
       properties: [],
     });
-    const [run] = fc.sample(planArbitrary(silent), 1);
+    const [run] = await fc.sample(planArbitrary(silent), { numRuns: 1 });
     expect(() => holds(silent, run!)).toThrow(fc.PreconditionFailure);
   });
 
-  test('the same seed of fast-check draws the same plans', () => {
-    const draw = (): unknown => fc.sample(planArbitrary(crashDuringFsync), { seed: 7, numRuns: 3 });
-    expect(draw()).toEqual(draw());
+  test('the same seed of fast-check draws the same plans', async () => {
+    const draw = (): Promise<unknown> => fc.sample(planArbitrary(crashDuringFsync), { seed: 7, numRuns: 3 });
+    expect(await draw()).toEqual(await draw());
   });
 
-  test('a failing plan is shrunk to a small one that still fails, and told in a line', () => {
+  test('a failing plan is shrunk to a small one that still fails, and told in a line', async () => {
     const elections = scenario({
       name: 'test/elections',
       nodes: 3,
@@ -47,9 +55,9 @@ describe('plans as arbitrary values', () => {
       properties: raftSafety,
     });
     const planted = plant(elections, voteNotPersisted);
-    const details = fc.check(
+    const details = await detailsOf(
       fc.property(planArbitrary(planted), (run) => holds(planted, run)),
-      { seed: 1, numRuns: 20, endOnFailure: false },
+      { seed: 1, numRuns: 20 },
     );
     expect(details.failed).toBe(true);
     const [run] = details.counterexample!;
@@ -62,7 +70,7 @@ describe('plans as arbitrary values', () => {
     expect(fc.stringify(run)).toMatch(/^test\/elections, seed \d+: \d servers, .* of virtual time$/);
   });
 
-  test('a failing plan keeps the hosts that its scenario declares, and the property that it violates', () => {
+  test('a failing plan keeps the hosts that its scenario declares, and the property that it violates', async () => {
     const pair = scenario({
       name: 'test/pair',
       nodes: [2, 4],
@@ -82,9 +90,9 @@ describe('plans as arbitrary values', () => {
         }),
       ],
     });
-    const details = fc.check(
+    const details = await detailsOf(
       fc.property(planArbitrary(pair), (run) => holds(pair, run)),
-      { seed: 1, endOnFailure: false },
+      { seed: 1 },
     );
     const [run] = details.counterexample!;
     expect(sizeOf(run.plan)).toMatchObject({ servers: 2, episodes: 1 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { builtInMerges } from '../../core/machine/siblings/strategies.ts';
 import { counterexample, triedMerges } from './merge-laws.ts';

@@ -46,14 +46,14 @@ describe('a property with a misspelt handler', () => {
     await expect(expectHolds(waiting, { seeds: 2 })).resolves.toBeUndefined();
   });
 
-  test('fails in fast-check, and a correct one does not', () => {
-    const check = (one: Scenario): void =>
+  test('fails in fast-check, and a correct one does not', async () => {
+    const check = (one: Scenario): Promise<void> =>
       fc.assert(
         fc.property(planArbitrary(one), (run) => holds(one, run)),
         { numRuns: 5 },
       );
-    expect(() => check(emitting(leads, hearing('leader')))).toThrow('Property failed');
-    check(emitting(leads, hearing('leads')));
+    await expect(check(emitting(leads, hearing('leader')))).rejects.toThrow('Property failed');
+    await check(emitting(leads, hearing('leads')));
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Disk } from '../../core/ports.ts';
 import { Bench, counting } from './disk.test-support.ts';
@@ -319,14 +319,14 @@ describe('time', () => {
   });
 });
 
-test('a disk is deterministic: the same stream and actions give the same content', () => {
+test('a disk is deterministic: the same stream and actions give the same content', async () => {
   const action = fc.record({
     append: fc.nat(700),
     fsync: fc.boolean(),
     complete: fc.boolean(),
     crash: fc.nat(9),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(1_000), fc.array(action, { maxLength: 20 }), (seed, actions) => {
       const run = (): string => {
         const bench = new Bench(seed);

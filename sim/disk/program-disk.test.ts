@@ -1,5 +1,5 @@
 /** Tests the disk operations that only ordinary programs use, not the log. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Bench, counting } from './disk.test-support.ts';
 import { sectorBytes } from './overwrites.ts';
@@ -63,13 +63,13 @@ describe('overwriting', () => {
     expect(() => bench.port.write(file, 14, counting(1), 1)).toThrow(RangeError);
   });
 
-  test('never loses data of the newest completed fsync, in any order of completion', () => {
+  test('never loses data of the newest completed fsync, in any order of completion', async () => {
     const step = fc.oneof(
       fc.record({ at: fc.nat(3), fill: fc.integer({ min: 1, max: 9 }) }),
       fc.constant('start' as const),
       fc.record({ end: fc.nat(3) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 30 }), fc.nat(1_000), (steps, seed) => {
         const bench = new Bench(seed);
         const file = bench.durableFile('a', sectors(0, 0, 0, 0));

@@ -5,17 +5,11 @@
 import process from 'node:process';
 import { CannotRun } from '../cannot-run.ts';
 import { compareVersions, isInRange, runningVersion } from './node-version.ts';
-import type { VersionRange } from './node-version.ts';
 
-const supported: readonly VersionRange[] = [
-  ['20.19', '20.20.2'],
-  ['22.13', '22.24.0'],
-  ['24.11', '24.24.0'],
-  ['26.10', '26.15.1'],
-];
+const supported = ['26.10', '26.15.1'] as const;
 
 export function isSupported(): boolean {
-  return supported.some((range) => isInRange(runningVersion, range));
+  return isInRange(runningVersion, supported);
 }
 
 /** @throws CannotRun for Bun and Deno, which say that they are Node, and for a Node that is too old */
@@ -24,16 +18,15 @@ export function checkRuntime(): void {
   const reason = "programs run on Node's own library";
   if (bun !== undefined) throw unsupportedNode(reason, `Bun ${bun}`);
   if (deno !== undefined) throw unsupportedNode(reason, `Deno ${deno}`);
-  if (compareVersions(runningVersion, supported[0]![0]) < 0) throw unsupportedNode('it is too old');
+  if (compareVersions(runningVersion, supported[0]) < 0) throw unsupportedNode('it is too old');
 }
 
 /** @param reason a sentence without its full stop */
 export function unsupportedNode(reason: string, runtime = `Node ${runningVersion}`): CannotRun {
-  const ranges = supported.map(([from, to]) => `${from} to ${to}`);
   return new CannotRun(
     'UNSUPPORTED_NODE',
     `${runtime} is not supported: ${reason}.`,
-    `Use an official build of Node ${ranges.slice(0, -1).join(', ')}, or ${ranges.at(-1)}.`,
+    `Use an official build of Node ${supported.join(' to ')}.`,
     reason,
   );
 }

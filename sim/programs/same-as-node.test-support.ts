@@ -5,9 +5,6 @@ import { waitMs } from '../../dev/build/time-limits.ts';
 import { projectWith, runHosts } from './harness.test-support.ts';
 import type { Files } from './harness.test-support.ts';
 
-/** Where versions of Node differ, programs do what Node 20 does. So only that one can check them there. */
-export const isOnNode20 = process.versions.node.startsWith('20.');
-
 /**
  * Runs a program in both places, and expects the same lines.
  * @param program the text of `file`, or files among which that one is. It prints with `console.log`, connects

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Stream, streamOf } from './random.ts';
 
@@ -56,8 +56,8 @@ describe('streams', () => {
     for (const count of tenths) expect(Math.abs(count - 1_000)).toBeLessThan(150);
   });
 
-  test('draw within their bounds, the largest included', () => {
-    fc.assert(
+  test('draw within their bounds, the largest included', async () => {
+    await fc.assert(
       fc.property(fc.maxSafeNat(), fc.integer({ min: 1, max: 2 ** 31 }), (seed, bound) => {
         const value = streamOf(seed, 'x').below(bound);
         expect(Number.isInteger(value) && value >= 0 && value < bound).toBe(true);

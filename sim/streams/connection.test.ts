@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { episode, faultOf } from '../chatter.test-support.ts';
 import { PIECE_MAX, WINDOW } from './outgoing.ts';
@@ -181,8 +181,8 @@ const qualities = fc.record({
     ),
 });
 
-test('under all network faults data arrives in order and complete, or both ends are told', () => {
-  fc.assert(
+test('under all network faults data arrives in order and complete, or both ends are told', async () => {
+  await fc.assert(
     fc.property(scripts, scripts, qualities, (client, server, quality) => {
       const { ends, segments, timersLeft, openLeft } = talk([client, server], {
         ...quality,

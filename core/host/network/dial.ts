@@ -149,7 +149,7 @@ export class Dial {
       }
       return !this.#hasEnded;
     };
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       this.#events.heard();
       const problem = reader.push(chunk, take);
       if (problem !== null) this.fail(this.#isAccepted ? `sent ${problem}` : 'does not speak this protocol');

@@ -167,7 +167,7 @@ export class Incoming {
       this.#take(frame);
       return !this.#isOver;
     };
-    this.#socket.on('data', (chunk) => {
+    this.#socket.on('data', (chunk: Buffer) => {
       if (this.#isOver) return;
       this.#ticksSince.bytes = 0;
       const before = this.#reader.heldBytes;
@@ -207,7 +207,9 @@ export class Incoming {
     const socket = this.#socket;
     socket.end(encodeRefusal({ code: refusal.code, text: printable(refusal.text) }));
     let unread = 0;
-    socket.on('data', (chunk) => (unread += chunk.length) > handshakeBytesMax && this.close()).resume();
+    socket
+      .on('data', (chunk: Buffer) => (unread += chunk.length) > handshakeBytesMax && this.close())
+      .resume();
   }
 }
 

@@ -15,7 +15,9 @@ async function linkToSilence(level: number): Promise<{ readonly events: string[]
   const server = createServer((socket) => {
     const reader = new FrameReader();
     socket.on('error', () => {});
-    socket.on('data', (chunk) => reader.push(chunk, (frame) => !isPing(frame) || events.push('ping') > 0));
+    socket.on('data', (chunk: Buffer) =>
+      reader.push(chunk, (frame) => !isPing(frame) || events.push('ping') > 0),
+    );
     socket.write(encodeHandshake({ kind: 'accepted', id: 0, instance: 'a', boot: 1, report }));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');

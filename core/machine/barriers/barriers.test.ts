@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Bench } from '../bench.test-support.ts';
 import type { Operation } from '../operations.ts';
@@ -440,8 +440,8 @@ describe('two replicas', () => {
     }
   }
 
-  test("agree on state, bytes and observations; a generation ends once, and a child's after its parent's", () => {
-    fc.assert(
+  test("agree on state, bytes and observations; a generation ends once, and a child's after its parent's", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 1, max: 5 }), op, fc.boolean()), { maxLength: 80 }),
         (steps) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Bench } from '../bench.test-support.ts';
 import type { Operation } from '../operations.ts';
@@ -368,8 +368,8 @@ describe('a lease', () => {
     expect(leaseFor(trips, session)).toBeLessThan(0.6 * grown);
   });
 
-  test('lasts from 2 s to 60 s, and no longer than its session', () => {
-    fc.assert(
+  test('lasts from 2 s to 60 s, and no longer than its session', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.nat(200_000_000), { minLength: 1 }),
         fc.integer({ min: 10 * second, max: 600 * second }),
@@ -419,8 +419,8 @@ describe('two replicas', () => {
     { weight: 1, arbitrary: fc.record({ session: fc.integer({ min: 1, max: 4 }), ends: fc.constant(true) }) },
   );
 
-  test('agree on state, bytes and observations, though one restores snapshots again and again; a lock has one owner', () => {
-    fc.assert(
+  test('agree on state, bytes and observations, though one restores snapshots again and again; a lock has one owner', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(step, fc.boolean()), { maxLength: 60 }), (steps) => {
         const steady = new Bench();
         const restarted = new Bench();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { limits } from '../../errors.ts';
 import { Bench } from '../bench.test-support.ts';
@@ -236,8 +236,8 @@ describe('compared with causal histories as explicit sets', () => {
     restart: fc.boolean(),
   });
 
-  test('a sibling stays until a write that knows it; restoring a snapshot changes nothing', () => {
-    fc.assert(
+  test('a sibling stays until a write that knows it; restoring a snapshot changes nothing', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
         const writer = new Writer();
         const contexts: { context: Context; known: ReadonlySet<number> }[] = [];

@@ -1,5 +1,4 @@
 /** Finds work that the timers of two replicas have both done. */
-import { groupBy } from '../../map-entries.ts';
 import { common, isAmong, shownArea } from './areas.ts';
 import type { IsExcepted } from './items.ts';
 import { Runs, type Run } from './noise.ts';
@@ -28,7 +27,7 @@ export function doubledByTicks(
         ? action === 'added' && isAmong(area, read) && !queues.includes(area)
         : kind !== 'key',
     );
-    return groupBy(items, (item) => view.lineOf(item));
+    return Map.groupBy(items, (item) => view.lineOf(item));
   };
   const [twice = new Map(), once] = [both, single].map((outcome) => runs.add(outcome)).map(linesOf);
   const rows = [...twice].flatMap(([line, items]): Row[] => {
@@ -50,7 +49,9 @@ export function doubledByTicks(
 export function isOfTicks({ differing, orders }: Race, together: Outcome): boolean {
   const areas = differing.map(({ area }) => area);
   const hasTwins = (steps: readonly Step[], keyOf: (step: Step) => string): boolean =>
-    [...groupBy(steps, keyOf).values()].some((alike) => new Set(alike.map(({ sender }) => sender)).size > 1);
+    [...Map.groupBy(steps, keyOf).values()].some(
+      (alike) => new Set(alike.map(({ sender }) => sender)).size > 1,
+    );
   return [together, ...orders].some(({ steps }) => {
     const ticks = steps.filter(({ owner, root }) => typeof owner !== 'number' && root.kind === 'timer');
     const finds = ticks.filter(({ isLookup, hasResult }) => isLookup && hasResult);

@@ -1,5 +1,4 @@
 /** Names the differences that a comparison has left out, so that the user can check them. */
-import { groupBy } from '../../map-entries.ts';
 import { shownArea } from './areas.ts';
 import { exemptionsOf, type Comparison } from './compare.ts';
 import { isShortLived } from './items.ts';
@@ -23,7 +22,7 @@ export function leftOutOf(
 ): readonly LeftOut[] {
   const { runs, together, orders } = comparison;
   const exempt = exemptionsOf(comparison, reference, notMade).flatMap(({ why, covers }) => {
-    const areas = groupBy([...together.items, ...reference.items].filter(covers), ({ area }) => area);
+    const areas = Map.groupBy([...together.items, ...reference.items].filter(covers), ({ area }) => area);
     return [...areas.keys()].flatMap((area) => {
       const [own, other] = [together, reference].map((run) =>
         runs.viewOf(run).canonical(run.items.filter((item) => item.area === area && covers(item))),

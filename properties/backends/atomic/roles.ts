@@ -6,7 +6,6 @@
  * A *step* is one request, statement or command that a program sends. An *area* is a table, a collection, a
  * group of keys or an outside service.
  */
-import { groupBy } from '../../map-entries.ts';
 import { common, isAmong } from './areas.ts';
 import type { Owner, Side } from './outcome.ts';
 import {
@@ -213,7 +212,7 @@ function unusedCountsIn(requests: readonly Seen[], jobs: readonly Step[]): reado
   });
   // A small result may appear later by chance, so that counts as a use only in at least half of the runs of a
   // step.
-  const read = [...groupBy(uses, ({ step }) => step.name).values()]
+  const read = [...Map.groupBy(uses, ({ step }) => step.name).values()]
     .filter(
       (alike) =>
         alike.some(({ isRead }) => isRead) || 2 * alike.filter(({ goesOn }) => goesOn).length >= alike.length,

@@ -1,6 +1,5 @@
 /** Lists what differs between runs, as the rows of a table with one column for each run. */
 import { dataOfKey } from '../../../core/text/shapes.ts';
-import { groupBy } from '../../map-entries.ts';
 import { isAmong, isExternalService, shownArea } from './areas.ts';
 import { type Comparison, countsIn, readAmong } from './compare.ts';
 import { type Item, leavesOf, valuesIn } from './items.ts';
@@ -101,7 +100,7 @@ export function dataRows(columns: readonly Column[]): readonly Row[] {
     isOwn(item, view.titleOf(item)) ? `${item.name} <id>` : view.titleOf(item);
   const titled = columns.map(({ view, items }) => ({
     view,
-    groups: groupBy(
+    groups: Map.groupBy(
       items.filter((item) => view.tells(item)),
       (item) => `${item.area}\0${titleOf(item, view)}`,
     ),
@@ -195,7 +194,7 @@ function rowsOfTitle(title: string, columns: readonly Column[]): readonly Row[] 
 
 function actionsOf(items: readonly Item[], isOne: boolean): string {
   const counted = [
-    ...groupBy(items, ({ kind, action }) => (kind === 'request' || kind === 'mail' ? 'sent' : action)),
+    ...Map.groupBy(items, ({ kind, action }) => (kind === 'request' || kind === 'mail' ? 'sent' : action)),
   ];
   if (counted.length === 0) return NOT_THERE;
   return counted.map(([action, some]) => (isOne ? action : `${some.length} ${action}`)).join(', ');

@@ -3,7 +3,6 @@
  * A field `bytes` may be mere statistics, although requests read `balance` in the same hash.
  */
 import { nameOfKey } from '../../../core/text/shapes.ts';
-import { groupBy } from '../../map-entries.ts';
 import { common, isAmong } from './areas.ts';
 import { accessesTo, accessOfStatement, ALL_FIELDS, columnOf } from './field-access.ts';
 import type { Item } from './items.ts';
@@ -90,7 +89,7 @@ function fieldsReadIndirectly(step: Step): readonly string[] {
 
 /** The fields that only some of a route's requests write, among those that write the area. */
 function varyingFieldsIn(requests: readonly Seen[], area: string): readonly string[] {
-  return [...groupBy(requests, ({ kind }) => kind).values()].flatMap((alike) => {
+  return [...Map.groupBy(requests, ({ kind }) => kind).values()].flatMap((alike) => {
     const written = alike
       .map(({ steps }) => steps.flatMap((step) => fieldsWrittenBy(step, area)))
       .filter(({ length }) => length > 0);
@@ -123,7 +122,7 @@ function usedResultsIn(requests: readonly Seen[], area: string): readonly string
         }),
     ),
   );
-  return [...groupBy(uses, ({ place }) => place).values()]
+  return [...Map.groupBy(uses, ({ place }) => place).values()]
     .filter(
       (alike) =>
         new Set(alike.map(({ next }) => next)).size > 1 ||

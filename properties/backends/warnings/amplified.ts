@@ -1,6 +1,5 @@
 /** One call causes ten times the requests that its function causes in a baseline run. */
 import { side } from '../../finding.ts';
-import { groupBy } from '../../map-entries.ts';
 import type { LoggedCall, CallLog, Request } from './call-log.ts';
 import { evidenceOf } from './call-log.ts';
 import type { WarningMatch } from '../health/warning-rules.ts';
@@ -18,7 +17,7 @@ const AFTER_FAILURE_US = 250_000;
 const AFTER_ANSWER_US = 10_000;
 
 export function learnRequests(baseline: readonly LoggedCall[]): RequestHabits {
-  return [...groupBy(baseline, ({ name }) => name)].flatMap(([name, calls]) => {
+  return [...Map.groupBy(baseline, ({ name }) => name)].flatMap(([name, calls]) => {
     const most = Math.max(...calls.map(({ requests }) => requests.length));
     return calls.length < CALLS_LEAST || most === 0 ? [] : [{ name, most }];
   });
@@ -74,7 +73,7 @@ function foundOf(log: CallLog, call: LoggedCall, most: number): WarningMatch {
   const serviceName = (host: number): string => log.serviceOf(host).name;
   const stepOf = ({ taken, facts, server }: Request): string =>
     `${serviceName(taken.from)} → ${serviceName(server)}: ${facts.shape}`;
-  const steps = [...groupBy(call.requests, stepOf)].sort(([, a], [, b]) => b.length - a.length);
+  const steps = [...Map.groupBy(call.requests, stepOf)].sort(([, a], [, b]) => b.length - a.length);
   const [, commonest] = steps[0]!;
   const { length } = call.requests;
   return {

@@ -1,6 +1,6 @@
 /** A call wrote a part of what its function always writes, and nothing finished or undid that. */
 import { side } from '../../finding.ts';
-import { firstOfEach, groupBy } from '../../map-entries.ts';
+import { firstOfEach } from '../../map-entries.ts';
 import { seconds } from '../../words.ts';
 import type { LoggedCall, CallLog, Write } from './call-log.ts';
 import { evidenceOf, wentWell } from './call-log.ts';
@@ -43,7 +43,7 @@ const LABELS_MAX = 2;
 const LATE_US = 30_000_000;
 
 export function learnParts(log: CallLog, baseline: readonly LoggedCall[]): PartHabits {
-  const functions = [...groupBy(baseline, ({ name }) => name)].flatMap(([name, all]) => {
+  const functions = [...Map.groupBy(baseline, ({ name }) => name)].flatMap(([name, all]) => {
     // A call that is refused writes nothing, and so no half.
     const calls = all.filter((call) => changesOf(call).size > 0);
     const parts = partsOf(log, calls);
@@ -58,7 +58,7 @@ export function learnParts(log: CallLog, baseline: readonly LoggedCall[]): PartH
 
 /** The steps that all calls make. A few may lack one, if its missing writes were credited to other causes. */
 function stepsOfAll(log: CallLog, calls: readonly LoggedCall[]): readonly string[] {
-  const steps = groupBy(
+  const steps = Map.groupBy(
     calls.flatMap((call) => [...changesOf(call)]),
     ([step]) => step,
   );
@@ -84,7 +84,7 @@ function partsOf(log: CallLog, all: readonly LoggedCall[]): readonly Part[] {
   const samples = calls.map(changesOf);
   const commitsOf = (step: string): readonly Write['commit'][] => samples.map((one) => one.get(step)!.commit);
   const groups = [
-    ...groupBy(always, (step) =>
+    ...Map.groupBy(always, (step) =>
       commitsOf(step)
         .map(({ taken }) => taken.request)
         .join(),
@@ -170,7 +170,7 @@ function halvesIn(log: CallLog, habits: PartHabits, nowUs: number): readonly (()
     if (halves.length === 0) return [];
     const strays = straysIn(log, habits);
     const { chosen = [], forced = [] } = Object.fromEntries(
-      groupBy(halves, (one) => (isChoice(log, one) ? 'chosen' : 'forced')),
+      Map.groupBy(halves, (one) => (isChoice(log, one) ? 'chosen' : 'forced')),
     );
     const isYoung = (half: Half): boolean => isLate(half) && nowUs - half.call.began.at < LATE_US;
     // Such a call shows that the baseline run was too short to see every branch.
@@ -226,7 +226,8 @@ function straysIn(log: CallLog, { functions }: PartHabits): Set<Write> {
   for (const call of log.calls) {
     const parts = functions.find(({ name }) => name === call.name)?.parts;
     // A call that a fault sends again may do all its work again.
-    const ofCopies = call.copies > 1 ? [...groupBy(call.writes, ({ request }) => request.copy).values()] : [];
+    const ofCopies =
+      call.copies > 1 ? [...Map.groupBy(call.writes, ({ request }) => request.copy).values()] : [];
     for (const writes of [call.writes, ...ofCopies])
       for (const one of inPlaceOf(writes, parts ?? [])) inPlace.add(one);
   }

@@ -1,6 +1,5 @@
 /** A second row, or the same request to an outside service twice. */
 import { side } from '../../finding.ts';
-import { groupBy } from '../../map-entries.ts';
 import { seconds } from '../../words.ts';
 import type { LoggedCall, CallLog, Write } from './call-log.ts';
 import { adds, evidenceOf, wentWell } from './call-log.ts';
@@ -30,7 +29,7 @@ export const AGAIN_US = 70_000_000;
 export function learnOnce(log: CallLog, baseline: readonly LoggedCall[]): OnceHabits {
   const perCall = [] as string[];
   const perValues = [] as string[];
-  for (const [step, writes] of groupBy(log.additions, (one) => one.step)) {
+  for (const [step, writes] of Map.groupBy(log.additions, (one) => one.step)) {
     const ofCalls = baseline
       .map((call) => call.writes.filter((one) => one.step === step && adds(one)))
       .filter((own) => own.length > 0);
@@ -54,7 +53,7 @@ export function learnOnce(log: CallLog, baseline: readonly LoggedCall[]): OnceHa
  */
 function isMeantToRepeat(ofCalls: readonly (readonly Write[])[]): boolean {
   const repeats = ofCalls.flatMap((own) =>
-    [...groupBy(own, ({ text }) => timeless(text)).values()].filter((same) => same.length > 1),
+    [...Map.groupBy(own, ({ text }) => timeless(text)).values()].filter((same) => same.length > 1),
   );
   const hasOneSender = (same: readonly Write[]): boolean => new Set(same.map(senderOf)).size === 1;
   return (
@@ -70,7 +69,7 @@ export function findTwice(
 ): readonly WarningMatch[] {
   const counted = log.additions.filter((one) => one.isSure && one.commit.at <= beforeUs);
   const { removals } = log;
-  return [...groupBy(counted, ({ step }) => step)].flatMap(([step, writes]) => {
+  return [...Map.groupBy(counted, ({ step }) => step)].flatMap(([step, writes]) => {
     const inCall = perCall.includes(step)
       ? pairsIn(
           writes.filter(({ calls }) => calls.length === 1),
@@ -113,7 +112,7 @@ function hasEqual(writes: readonly Write[], keyOf: (write: Write) => string): bo
 }
 
 function pairsIn(writes: readonly Write[], keyOf: (write: Write) => string): readonly Pair[] {
-  return [...groupBy(writes, keyOf).values()].flatMap((same) =>
+  return [...Map.groupBy(writes, keyOf).values()].flatMap((same) =>
     same.slice(1).map((one, i): Pair => [same[i]!, one]),
   );
 }

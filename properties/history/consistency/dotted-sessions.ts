@@ -5,7 +5,6 @@
  * dot. Each guarantee says which dots a clock must count. All four are decided exactly, separately, and key
  * by key, because the clock of a key says nothing about other keys.
  */
-import { groupBy } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
 import type { Guarantee } from './guarantee-orders.ts';
 import { sessionName } from './session-order.ts';
@@ -54,7 +53,10 @@ export function dottedOf(operation: Operation): Dotted | null {
 /** The first answer, in order of completion, that violates the guarantee; `null`: none. */
 export function firstUncounted(guarantee: Guarantee, reported: readonly Dotted[]): Uncounted | null {
   const found: { uncounted: Uncounted; at: number }[] = [];
-  for (const all of groupBy(reported, ({ operation }) => (operation.op as { key?: unknown }).key).values()) {
+  for (const all of Map.groupBy(
+    reported,
+    ({ operation }) => (operation.op as { key?: unknown }).key,
+  ).values()) {
     all.sort((a, b) => a.operation.completedAt - b.operation.completedAt || a.operation.id - b.operation.id);
     const one =
       guarantee === 'readYourWrites' || guarantee === 'monotonicReads'
@@ -91,7 +93,7 @@ function missing(demand: Demand, { clock }: Dotted): Dotted | null {
 /** By operation: the requirements of its session when it was invoked. @param all in order of completion */
 function demands(all: readonly Dotted[], kind: 'writes' | 'reads'): ReadonlyMap<Dotted, Demand> {
   const result = new Map<Dotted, Demand>();
-  for (const completed of groupBy(all, ({ operation }) => sessionName(operation)).values()) {
+  for (const completed of Map.groupBy(all, ({ operation }) => sessionName(operation)).values()) {
     const running: Demand = new Map();
     let done = 0;
     for (const one of completed.toSorted((a, b) => a.operation.invokedAt - b.operation.invokedAt)) {
@@ -131,7 +133,7 @@ function overSessions(
 ): { uncounted: Uncounted; at: number } | null {
   const demanded = demands(all, guarantee === 'monotonicWrites' ? 'writes' : 'reads');
   // By actor: its writes in order of their counters. A clock counts a prefix of them.
-  const writes = groupBy(
+  const writes = Map.groupBy(
     all.filter(({ dot }) => dot !== null),
     ({ dot }) => dot!.actor,
   );

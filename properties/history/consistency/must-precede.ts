@@ -8,7 +8,6 @@
  * cycle proves that no such order exists. Without a cycle, a search must decide.
  */
 import { countWhile } from '../../../core/text/count-while.ts';
-import { groupBy } from '../../map-entries.ts';
 import type { ProgramOrder } from './program-order.ts';
 import { placesBelow } from './session-order.ts';
 
@@ -188,7 +187,7 @@ export function mustPrecede(
 
 function writesByLane(writes: readonly number[], items: ProgramOrder['items']): readonly LaneWrites[] {
   const atOf = (position: number): number => items[position]!.at;
-  return [...groupBy(writes, (position) => items[position]!.lane)].map(([lane, own]) => {
+  return [...Map.groupBy(writes, (position) => items[position]!.lane)].map(([lane, own]) => {
     own.sort((a, b) => atOf(a) - atOf(b));
     return { lane, items: own, ats: own.map(atOf) };
   });

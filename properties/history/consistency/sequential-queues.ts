@@ -3,7 +3,6 @@
  * It finds the two usual faults, a value that is delivered too often and a value that is lost. If it finds
  * neither, nothing is proved.
  */
-import { groupBy } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
 import type { Component } from '../linearizability/search/components.ts';
 import { counted, forPeople } from '../linearizability/explain/for-people.ts';
@@ -24,8 +23,8 @@ export function refuteQueues(model: AnyModel, components: readonly Component[]):
     const enqueues = operations.filter((o) => isNamed(o, 'enqueue'));
     const dequeues = operations.filter((o) => !isNamed(o, 'enqueue') && o.value !== null);
     const known = dequeues.filter(({ value }) => value !== undefined);
-    const put = groupBy(enqueues, (o) => nameOfValue(elementOf(o)));
-    const taken = groupBy(known, ({ value }) => nameOfValue(value));
+    const put = Map.groupBy(enqueues, (o) => nameOfValue(elementOf(o)));
+    const taken = Map.groupBy(known, ({ value }) => nameOfValue(value));
     const violation =
       deliveredTooOften(put, taken) ??
       (isFifo ? lost(enqueues, put, taken, dequeues.length - known.length) : null);
@@ -56,7 +55,7 @@ function lost(
   unknown: number,
 ): Violated | null {
   const skipped: (readonly [Operation, Operation])[] = [];
-  for (const ofProcess of groupBy(enqueues, ({ process }) => process).values()) {
+  for (const ofProcess of Map.groupBy(enqueues, ({ process }) => process).values()) {
     let last: Operation | undefined;
     for (const enqueue of ofProcess) {
       const name = nameOfValue(elementOf(enqueue));

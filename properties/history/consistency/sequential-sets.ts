@@ -5,7 +5,6 @@
  * sequentially consistent if and only if each read contains all smaller ones, and this order keeps the order
  * of each process.
  */
-import { groupBy } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
 import type { Component } from '../linearizability/search/components.ts';
 import { eventsOf } from '../linearizability/search/events.ts';
@@ -66,7 +65,7 @@ function sequentialSet(operations: readonly Operation[]): Holds | Violated | nul
     ...[...adds.values()].filter(({ operation, stage }) => operation.outcome === 'ok' || stage < Infinity),
     ...reads.map((operation) => ({ operation, stage: 2 * elementsOf(operation).length + 1 })),
   ];
-  for (const ofProcess of groupBy(staged, ({ operation }) => operation.process).values()) {
+  for (const ofProcess of Map.groupBy(staged, ({ operation }) => operation.process).values()) {
     const violation = againstProcessOrder(ofProcess);
     if (violation !== null) return violation;
   }

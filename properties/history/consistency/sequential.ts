@@ -6,7 +6,7 @@
  * problem is NP-complete even if the write of every read is known (Gibbons and Korach 1997), hence the
  * budget.
  */
-import { addAt, groupBy } from '../../map-entries.ts';
+import { addAt } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
 import { firstState } from '../linearizability/bad-model.ts';
 import { componentsOf, type Component } from '../linearizability/search/components.ts';
@@ -169,7 +169,7 @@ function search(
 function isTooLargeToSearch(all: readonly Placed[], maxStates: number): boolean {
   const completed = all.map(({ operation }) => operation).filter(({ outcome }) => outcome === 'ok');
   if (completed.length > maxStates) return true;
-  const together = groupBy(completed, ({ process, invokedAt }) => `${process} ${invokedAt}`);
+  const together = Map.groupBy(completed, ({ process, invokedAt }) => `${process} ${invokedAt}`);
   return [...together.values()].some(({ length }) => length * length > maxStates * pairsPerState);
 }
 

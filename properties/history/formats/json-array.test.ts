@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseHistory } from './parse-history.ts';
 
@@ -12,10 +12,10 @@ const eventsOf = (values: readonly unknown[]): object[] => [
 ];
 const hard = fc.string({ unit: fc.constantFrom('"', '\\', '{', '}', '[', ']', ',', '\n', 'é') });
 
-test('an array means what its lines mean, however it is indented and cut into chunks', () => {
+test('an array means what its lines mean, however it is indented and cut into chunks', async () => {
   const values = fc.array(fc.oneof(hard, fc.array(hard), fc.dictionary(hard, hard)), { minLength: 1 });
   const anyFormat = fc.constantFrom({}, { format: 'json-lines' as const });
-  fc.assert(
+  await fc.assert(
     fc.property(
       values,
       fc.nat(2),

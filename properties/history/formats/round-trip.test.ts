@@ -23,8 +23,8 @@ function bare(operation: Operation): Operation {
 }
 
 describe.each(kindsOfHistory)('a history of kind %s', (kind) => {
-  test('survives JSON Lines with every field, ids and times included', () => {
-    fc.assert(
+  test('survives JSON Lines with every field, ids and times included', async () => {
+    await fc.assert(
       fc.property(anyHistory(kind), (operations) => {
         const parsed = parseHistory(writeHistory(operations, 'json-lines', { model: kind }));
         expect(parsed.operations).toEqual(operations);
@@ -34,8 +34,8 @@ describe.each(kindsOfHistory)('a history of kind %s', (kind) => {
     );
   });
 
-  test('survives Jepsen EDN, in whatever chunks it is read', () => {
-    fc.assert(
+  test('survives Jepsen EDN, in whatever chunks it is read', async () => {
+    await fc.assert(
       fc.property(anyHistory(kind), fc.integer({ min: 1, max: 200 }), (operations, size) => {
         const text = writeHistory(operations, 'jepsen-edn', { model: kind });
         const parsed = parseHistory(inParts(text, size));
@@ -47,8 +47,8 @@ describe.each(kindsOfHistory)('a history of kind %s', (kind) => {
   });
 });
 
-test("a key–value history survives Porcupine's text, except for operations without effect, times and pending processes", () => {
-  fc.assert(
+test("a key–value history survives Porcupine's text, except for operations without effect, times and pending processes", async () => {
+  await fc.assert(
     fc.property(anyHistory('kv'), fc.integer({ min: 1, max: 200 }), (operations, size) => {
       const happened = operations.filter(
         (o) => o.outcome === 'ok' || (o.outcome === 'info' && (o.op as { f: string }).f !== 'get'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isSamePlain } from './same-plain.ts';
 
@@ -13,8 +13,8 @@ function asText(value: unknown): string {
   );
 }
 
-test('agrees with a comparison of JSON texts', () => {
-  fc.assert(
+test('agrees with a comparison of JSON texts', async () => {
+  await fc.assert(
     fc.property(plain, plain, (a, b) => {
       expect(isSamePlain(a, b)).toBe(asText(a) === asText(b));
       expect(isSamePlain(a, structuredClone(a))).toBe(true);

@@ -2,7 +2,7 @@
 import { lengthOfTime } from '../../../core/text/length-of-time.ts';
 import type { Violation } from '../../finding.ts';
 import { listed } from '../../listed.ts';
-import { firstOfEach, groupBy } from '../../map-entries.ts';
+import { firstOfEach } from '../../map-entries.ts';
 import type { Group } from './group.ts';
 import type { Leadership } from './leadership.ts';
 import { cited, spanWords, times, type NameOf } from './loop-words.ts';
@@ -33,7 +33,7 @@ export function endlessElections(elections: Elections, nameOf: NameOf): Violatio
   const lasted = `After the faults, there were ${rounds.length} rounds of voting ${inTerms} in ${spanWords(nowUs - fromUs, timeoutUs)}`;
   const hasLeaders = leaderships.length > 1;
   const outcome = hasLeaders ? deposalWords(leaderships, requests, nameOf) : 'no leader comes of them';
-  const byMember = [...groupBy(passages, ({ from }) => from)].sort(([a], [b]) => a - b);
+  const byMember = [...Map.groupBy(passages, ({ from }) => from)].sort(([a], [b]) => a - b);
   return {
     rule: hasLeaders ? 'leaders-deposed' : 'no-leader',
     headline,
@@ -52,7 +52,7 @@ function deposalWords(
     ({ term, sinceUs }) =>
       requests.find((one) => one.sentUs > sinceUs && one.message.term > term)?.from ?? [],
   );
-  const deposals = [...groupBy(rivals, (host) => host)]
+  const deposals = [...Map.groupBy(rivals, (host) => host)]
     .sort(([, a], [, b]) => b.length - a.length)
     .map(([host, { length }]) => `${nameOf(host)} (${times(length)})`);
   const longestUs = Math.max(...leaderships.map(({ sinceUs, lastSentUs }) => lastSentUs - sinceUs));
@@ -61,7 +61,7 @@ function deposalWords(
 
 /** Empty if the member took no part. */
 function votingWords(name: string, sent: readonly Passage[]): readonly string[] {
-  const kinds = groupBy(sent, ({ message }) => {
+  const kinds = Map.groupBy(sent, ({ message }) => {
     if (message.type !== 'RequestVote' && message.type !== 'VoteReply') return null;
     const vote = message.isPreVote ? 'a pre-vote' : 'a vote';
     if (message.type === 'RequestVote') return `asked for ${vote}`;

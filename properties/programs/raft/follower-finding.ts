@@ -1,7 +1,6 @@
 /** The finding for a follower that does not catch up: what it lacks, for how long, and the loop it is in. */
 import type { RaftMessage } from '../../../core/observe-messages.ts';
 import type { Violation } from '../../finding.ts';
-import { groupBy } from '../../map-entries.ts';
 import type { Group } from './group.ts';
 import type { Lack } from './lack.ts';
 import type { Leadership } from './leadership.ts';
@@ -89,7 +88,7 @@ type Kind = readonly [words: string, all: readonly Passage[]];
  * @param lateUs a kind that no longer comes after this time has only led into the loop
  */
 function repeatedKinds(passages: readonly Passage[], lateUs: number, nameOf: NameOf): readonly Kind[] {
-  const all = groupBy(passages, ({ from, message }) => `${nameOf(from)} ${kindWords(message)}`);
+  const all = Map.groupBy(passages, ({ from, message }) => `${nameOf(from)} ${kindWords(message)}`);
   const isRequest = ([, [first]]: Kind): number => Number(first !== undefined && isOfLeader(first.message));
   return [...all]
     .filter(([, one]) => one.length > 1 && one.some(({ sentUs }) => sentUs >= lateUs))

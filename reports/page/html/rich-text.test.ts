@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { escaped } from './html.ts';
 import { picturePage } from './picture-page.test-support.ts';
@@ -49,14 +49,14 @@ test('numbers that are not tokens stay unchanged', () => {
     );
 });
 
-test('any text reads the same without its marks, and cannot contain an element', () => {
+test('any text reads the same without its marks, and cannot contain an element', async () => {
   const texts = fc.oneof(
     fc.string({ unit: 'grapheme' }),
     fc
       .array(fc.constantFrom('token 41', '"', '<img onerror=x>', ' = ', 'k', '\\', '&amp;', '\u202e', "'"))
       .map((parts) => parts.join('')),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => {
       const made = rich(text, colours).text;
       const bare = made.replace(/<\/?(?:code|span)(?: class="token[ \w-]*")?>/g, '');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { picturePage } from './picture-page.test-support.ts';
 import type { RunPage } from '../run-page.ts';
@@ -43,8 +43,8 @@ const runs = fc
     };
   });
 
-test('a step links exactly to the steps of its causal past without another step between', () => {
-  fc.assert(
+test('a step links exactly to the steps of its causal past without another step between', async () => {
+  await fc.assert(
     fc.property(runs, (page) => {
       const { events, messages } = page.timeline;
       const pastOf = (event: number): Set<number> => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { columnOf, columnsOf, gapLabel, shownMax, shownSlice, timeAt, xOfTime } from './causal-columns.ts';
 import { lanesPage } from './lanes-page.test-support.ts';
@@ -29,9 +29,9 @@ describe('columns of the causal slice', () => {
     expect(columns.width).toBeGreaterThan(199 * 24);
   });
 
-  test('a time between two columns is between them, and can be found from its position', () => {
+  test('a time between two columns is between them, and can be found from its position', async () => {
     const times = fc.uniqueArray(fc.nat(1_000_000), { minLength: 2, maxLength: 40 });
-    fc.assert(
+    await fc.assert(
       fc.property(times, fc.double({ min: 0, max: 1, noNaN: true }), (some, share) => {
         const columns = columnsAt([...some].sort((a, b) => a - b));
         const first = columns.atUs[0]!;
@@ -70,8 +70,8 @@ describe('a long slice', () => {
     expect([earlier, later]).toEqual([340, 0]);
   });
 
-  test('keeps every step of the timeline, however early', () => {
-    fc.assert(
+  test('keeps every step of the timeline, however early', async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.nat(299), { minLength: 1, maxLength: 12 }), (some) => {
         const timeline = [...some].sort((a, b) => a - b);
         const { shown, earlier, later } = shownSlice(range(300), timeline, timeline.at(-1)!, false);

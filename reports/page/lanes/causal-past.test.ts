@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EventIndex, frontierOf, pastOf } from './causal-past.ts';
 import { lanesPage } from './lanes-page.test-support.ts';
@@ -18,8 +18,8 @@ const runs = fc
   });
 
 describe('the causal past of an event', () => {
-  test('matches a walk over both kinds of causes, and has no gaps on any host', () => {
-    fc.assert(
+  test('matches a walk over both kinds of causes, and has no gaps on any host', async () => {
+    await fc.assert(
       fc.property(runs, fc.nat(39), ({ timeline }, pick) => {
         const { events, messages } = timeline;
         const event = pick % events.seq.length;
@@ -39,8 +39,8 @@ describe('the causal past of an event', () => {
     );
   });
 
-  test('uses causes and effects that agree with each other', () => {
-    fc.assert(
+  test('uses causes and effects that agree with each other', async () => {
+    await fc.assert(
       fc.property(runs, ({ timeline }) => {
         const index = new EventIndex(timeline, 3);
         timeline.events.seq.forEach((_, event) => {

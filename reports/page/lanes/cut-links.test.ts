@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { cutMarks, formatCut } from './cut-links.ts';
 
@@ -41,10 +41,10 @@ describe('cut links', () => {
     expect(format(ring)).toEqual(['n0 cut off from n2, n3', 'n1 cut off from n3, n4', 'n2 cut off from n4']);
   });
 
-  test('are each shown at one end; those between clients are not shown', () => {
+  test('are each shown at one end; those between clients are not shown', async () => {
     const link = fc.tuple(fc.nat(7), fc.nat(7)).filter(([a, b]) => a !== b);
     const links = fc.uniqueArray(link, { selector: String });
-    fc.assert(
+    await fc.assert(
       fc.property(links, (cut) => {
         const marks = cutMarks({ cut }, 5);
         const stand = marks.flatMap(({ host, notHeardBy, notHearing }) => [

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { chooseLanes, nodesMax } from './lane-choice.ts';
 import { faultRowsMax, faultRowY, laneAt, laneOfHost, layOut, wallOf } from './lane-layout.ts';
@@ -63,14 +63,14 @@ test('a server that the run did not start has no lane', () => {
 });
 
 describe('lanes', () => {
-  test('do not overlap, and fit the height, whatever the run', () => {
+  test('do not overlap, and fit the height, whatever the run', async () => {
     const run = fc.record({
       servers: fc.integer({ min: 1, max: 14 }),
       clients: fc.nat(12),
       locks: fc.nat(4),
       cuts: fc.array(fc.nat(13), { maxLength: 3 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(run, ({ servers, clients, locks, cuts }) => {
         const nodes = Array.from({ length: servers }, (_, host) => host);
         const { layout } = laid({

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fragmentOf, momentOf, openingMoment } from './moment.ts';
 import { picturePage } from '../html/picture-page.test-support.ts';
@@ -48,7 +48,7 @@ test('a time between events shows the last event before it', () => {
   expect(momentOf(picture, 't=999')).toMatchObject({ event: 8, step: 10 });
 });
 
-test('the fragment of any cursor leads back to it, even with several events or hosts at the same time', () => {
+test('the fragment of any cursor leads back to it, even with several events or hosts at the same time', async () => {
   const times = fc
     .array(fc.integer({ min: 0, max: 3 }), { minLength: 1, maxLength: 12 })
     .map((gaps) => gaps.map((_, i) => 12_345_678 + gaps.slice(0, i).reduce((a, b) => a + b, 0)));
@@ -59,7 +59,7 @@ test('the fragment of any cursor leads back to it, even with several events or h
       event: fc.integer({ min: 0, max: all.length - 1 }),
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ all, steps, event }) => {
       const page = pageOf(all, steps);
       const moment = { event, step: steps.indexOf(event) + 1, selected: `e:${event}` };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { nodeOrder, parts } from './node-order.ts';
 
@@ -12,9 +12,9 @@ function orders(list: readonly number[]): number[][] {
 }
 
 describe('the order of nodes', () => {
-  test('makes a partition one straight line, whichever nodes it separates', () => {
+  test('makes a partition one straight line, whichever nodes it separates', async () => {
     const sides = fc.array(fc.nat(1), { minLength: 3, maxLength: 9 });
-    fc.assert(
+    await fc.assert(
       fc.property(sides, (side) => {
         const nodes = side.map((_, host) => host);
         const both = [0, 1].map((one) => nodes.filter((host) => side[host] === one));
@@ -25,12 +25,12 @@ describe('the order of nodes', () => {
     );
   });
 
-  test('gives several partitions the least possible weight of lines', () => {
+  test('gives several partitions the least possible weight of lines', async () => {
     const partition = fc.record({
       sides: fc.array(fc.uniqueArray(fc.nat(4), { maxLength: 4 }), { minLength: 2, maxLength: 3 }),
       weight: fc.nat(9),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(partition, { maxLength: 4 }), (partitions) => {
         const nodes = [0, 1, 2, 3, 4];
         const cost = (order: readonly number[]) =>

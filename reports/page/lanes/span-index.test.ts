@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SpanIndex } from './span-index.ts';
 
@@ -19,8 +19,8 @@ function indexOf(list: readonly { from: number; length: number }[]) {
 }
 
 describe('spans in a window', () => {
-  test('match a walk over all spans, each found once', () => {
-    fc.assert(
+  test('match a walk over all spans, each found once', async () => {
+    await fc.assert(
       fc.property(spans, windows, (list, [begin, length]) => {
         const { from, to, index } = indexOf(list);
         const end = begin + length;
@@ -33,8 +33,8 @@ describe('spans in a window', () => {
     );
   });
 
-  test('when thinned, include all that are longer than a step, and one in each part that has any', () => {
-    fc.assert(
+  test('when thinned, include all that are longer than a step, and one in each part that has any', async () => {
+    await fc.assert(
       fc.property(spans, windows, fc.integer({ min: 1, max: 500 }), (list, [begin, length], step) => {
         const { from, to, index } = indexOf(list);
         const end = begin + length;

@@ -1,5 +1,5 @@
 /** Histograms in fixed bins: they add up in any order, and say how long the middle and the slowest took. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { lengths } from '../campaign.test-support.ts';
 import {
@@ -38,8 +38,8 @@ describe('bins', () => {
     expect([edgesUs[0], edgesUs.at(-1), binCount]).toEqual([100, 10_000_000_000, 322]);
   });
 
-  test('hold the values between their edges', () => {
-    fc.assert(
+  test('hold the values between their edges', async () => {
+    await fc.assert(
       fc.property(anyUs, (us) => {
         const bin = binOf(us);
         expect(us).toBeGreaterThanOrEqual(bin === 0 ? 0 : edgesUs[bin - 1]!);
@@ -51,8 +51,8 @@ describe('bins', () => {
 });
 
 describe('histograms', () => {
-  test('add up to the histogram of all values, however they are split and ordered', () => {
-    fc.assert(
+  test('add up to the histogram of all values, however they are split and ordered', async () => {
+    await fc.assert(
       fc.property(anyLengths, anyLengths, anyLengths, (a, b, c) => {
         const [x, y, z] = [lengths(a), lengths(b), lengths(c)];
         const whole = lengths([...a, ...b, ...c]);
@@ -70,8 +70,8 @@ describe('histograms', () => {
     expect([a, b]).toEqual(before);
   });
 
-  test('give quantiles within their error of the exact ones, up to the longest', () => {
-    fc.assert(
+  test('give quantiles within their error of the exact ones, up to the longest', async () => {
+    await fc.assert(
       fc.property(measurable, fc.constantFrom(0.5, 0.95, 0.99, 1), (us, part) => {
         const sorted = [...us].sort((a, b) => a - b);
         const exactly = sorted[Math.ceil(part * us.length) - 1]!;

@@ -3,7 +3,6 @@
  * values, or a program loads them only when two requests meet. In doubt, a file counts as named.
  */
 import { posix } from 'node:path';
-import { groupBy } from '../../../properties/map-entries.ts';
 
 const TYPE_IMPORT = /\b(?:im|ex)port type\b[^;]*?\bfrom\s*['"][^'"]*['"]/g;
 /** A name after `from`, `import` or `require`; any relative path; or the name of a file. */
@@ -19,7 +18,7 @@ export function namedBy(
   sources: readonly string[],
   textOf: (file: string) => string | null,
 ): ReadonlySet<string> {
-  const byName = groupBy(sources, (file) => posix.basename(moduleOf(file)));
+  const byName = Map.groupBy(sources, (file) => posix.basename(moduleOf(file)));
   const below = (folder: string): readonly string[] =>
     sources.filter((source) => source.includes(`${folder}/`));
   function namedIn(file: string, specifier: string): readonly string[] {

@@ -2,7 +2,6 @@
 import { basename, dirname } from 'node:path';
 import { nameOfTable } from '../../../core/text/shapes.ts';
 import { leavesOf, valuesIn } from '../../../properties/backends/atomic/items.ts';
-import { groupBy } from '../../../properties/map-entries.ts';
 import type { SchemaLine } from '../../../sim/store.ts';
 import type { ChangedFile } from './git.ts';
 
@@ -29,7 +28,7 @@ export function compareSchemas(
   const differing = [...removed, ...missingIn(before, after)];
   if (differing.some((line) => line.place === '' && (line.kind === 'setting' || removed.includes(line))))
     return { why: 'it changes a function, a type, a setting or a key, which any operation may use' };
-  const byTable = groupBy(
+  const byTable = Map.groupBy(
     differing.filter(({ place }) => place !== ''),
     tableOf,
   );
@@ -72,7 +71,7 @@ function withoutChance(line: SchemaLine, written: string): SchemaLine {
 /** The lines of `others` that `lines` lacks, or has less often. */
 function missingIn(lines: readonly SchemaLine[], others: readonly SchemaLine[]): readonly SchemaLine[] {
   const keyOf = ({ place, kind, text }: SchemaLine): string => `${place} ${kind} ${text}`;
-  const left = groupBy(lines, keyOf);
+  const left = Map.groupBy(lines, keyOf);
   return others.filter((line) => left.get(keyOf(line))?.pop() === undefined);
 }
 

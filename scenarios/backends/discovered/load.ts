@@ -1,6 +1,5 @@
 /** Generates the clients' calls for `discovered()`. Each tests one route, after the requests it needs. */
 import { least } from 'd3-array';
-import { groupBy } from '../../../properties/map-entries.ts';
 import type { CallContext, CallFields } from '../../programs/services/clients/calls.ts';
 import { isAside, type ChainCall, type ChainStep } from '../../programs/services/clients/linked-calls.ts';
 import { withNeeded } from '../../programs/services/clients/references.ts';
@@ -19,7 +18,7 @@ export function drawsOf(
   nowMs: number,
 ): Record<string, (context: CallContext) => CallFields> {
   const own = [...calls.entries()].filter(([, { op }]) => !isAside(op));
-  const draws = [...groupBy(own, ([, { op }]) => op.f)].flatMap(([route, all]) => {
+  const draws = [...Map.groupBy(own, ([, { op }]) => op.f)].flatMap(([route, all]) => {
     const chains = all
       .map(([place]) => withNeeded([place], (one) => calls[one]?.op))
       .filter((places) => places.every((place) => calls[place]?.repeats !== 'never'));

@@ -1,5 +1,5 @@
 /** A cleaned recording has no secret, and its replay sends the live ones. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { streamOf } from '../../../sim/random/random.ts';
 import type { Message } from '../../programs/services/journeys/fields.ts';
@@ -209,7 +209,7 @@ function replayed(
 describe('a secret of any form, in any place and encoding', () => {
   const settings = { numRuns: Number(process.env['PROPERTY_RUNS'] ?? 25), seed: 1 };
 
-  test.each(Object.keys(inRequests('')))('comes from a variable, in a request: %s', (place) => {
+  test.each(Object.keys(inRequests('')))('comes from a variable, in a request: %s', async (place) => {
     const form = inRequests('')[place]![2] === 'token' ? token : anyForm;
     const property = fc.property(secretName, form, form, layers, (name, secret, supplied, names) => {
       const [write, read] = inRequests(name)[place]!;
@@ -218,24 +218,34 @@ describe('a secret of any form, in any place and encoding', () => {
       const variables = new Map([...file.variables.keys()].map((one) => [`\${${one}}`, supplied]));
       expect(read(replayed(file.read, variables, () => ({}))[0]!)).toBe(supplied);
     });
-    fc.assert(property, settings);
+    await fc.assert(property, settings);
   });
 
-  test.each(Object.keys(inResponses('')))('comes from the live response, which has it in: %s', (place) => {
-    const uses = fc.constantFrom(...Object.keys(inRequests('')));
-    const property = fc.property(secretName, token, token, layers, uses, (name, secret, live, names, use) => {
-      const give = inResponses(name)[place]!;
-      const [write, read] = inRequests(name)[use]!;
-      const file = stored(
-        [exchange('POST /login', {}, give(secret)), exchange('PUT /use', write(secret), {})],
-        secret,
-        names,
+  test.each(Object.keys(inResponses('')))(
+    'comes from the live response, which has it in: %s',
+    async (place) => {
+      const uses = fc.constantFrom(...Object.keys(inRequests('')));
+      const property = fc.property(
+        secretName,
+        token,
+        token,
+        layers,
+        uses,
+        (name, secret, live, names, use) => {
+          const give = inResponses(name)[place]!;
+          const [write, read] = inRequests(name)[use]!;
+          const file = stored(
+            [exchange('POST /login', {}, give(secret)), exchange('PUT /use', write(secret), {})],
+            secret,
+            names,
+          );
+          const sent = replayed(file.read, new Map(), (target) => (target === '/login' ? give(live) : {}));
+          expect([file.variables.size, read(sent[1]!)]).toEqual([0, live]);
+        },
       );
-      const sent = replayed(file.read, new Map(), (target) => (target === '/login' ? give(live) : {}));
-      expect([file.variables.size, read(sent[1]!)]).toEqual([0, live]);
-    });
-    fc.assert(property, settings);
-  });
+      await fc.assert(property, settings);
+    },
+  );
 });
 
 describe('a value that a write sets and a response repeats', () => {

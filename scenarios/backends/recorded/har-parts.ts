@@ -89,12 +89,10 @@ export function responseOf(parts: z.infer<typeof responseParts>, folder?: string
 }
 
 function headersOf(given: readonly Pair[]): readonly Header[] {
-  return (
-    given
-      // Firefox and Playwright join several cookies with line breaks.
-      .flatMap(({ name, value }) => value.split('\n').map((one): Header => [name.toLowerCase(), one.trim()]))
-      .filter(([name]) => /^[\w!#$%&'*+.^`|~-]+$/.test(name) && !ownHeader.test(name))
-  );
+  return given
+    // Firefox and Playwright join several cookies with line breaks.
+    .flatMap(({ name, value }) => value.split('\n').map((one): Header => [name.toLowerCase(), one.trim()]))
+    .filter(([name]) => /^[\w!#$%&'*+.^`|~-]+$/.test(name) && !ownHeader.test(name));
 }
 
 function valuesOf(headers: readonly Header[], wanted: string): readonly string[] {

@@ -3,7 +3,6 @@ import { basename, dirname } from 'node:path';
 import { formatTitles } from '../../../properties/history/formats/history-event.ts';
 import type { LinearizablePrefix } from '../../../properties/history/linearizability/explain/explain.ts';
 import { forPeople } from '../../../properties/history/linearizability/explain/for-people.ts';
-import { groupBy } from '../../../properties/map-entries.ts';
 import type { HistoryVerdict } from '../../../reports/result/history-verdict.ts';
 import { columns, counted, exact, hanging } from '../../../reports/words/figures.ts';
 import type { Style } from '../../../reports/words/style.ts';
@@ -105,7 +104,7 @@ const faultKindsMax = 6;
 
 /** `2 × start-partition, 2 × stop-partition`; `null` if the history mentions none. */
 function faultWords({ faults }: CheckedHistory): string | null {
-  const kinds = [...groupBy(faults, ({ name }) => name)].map(
+  const kinds = [...Map.groupBy(faults, ({ name }) => name)].map(
     ([name, all]) => `${exact(all.length)} × ${forPeople(name)}`,
   );
   const more =
@@ -201,7 +200,7 @@ export function formatTable(outcomes: readonly FileOutcome[], style: Style): str
     return `  ${style[mood](sign)} ${name}  ${verdict.padEnd(16)}  ${size}, ${wall(checkMs)}`;
   });
   const warned = outcomes.flatMap((one) => ('problem' in one || one.warning === null ? [] : [one]));
-  const warnings = [...groupBy(warned, (one) => one.warning)].flatMap(([warning, histories]) => [
+  const warnings = [...Map.groupBy(warned, (one) => one.warning)].flatMap(([warning, histories]) => [
     '',
     ...hanging('  warning  ', `${histories.map(({ file }) => nameOf(file)).join(', ')}: ${warning}`),
   ]);

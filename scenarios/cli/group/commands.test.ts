@@ -89,12 +89,14 @@ test('status tells a healthy, a degraded and an unavailable group apart', async 
   const status = (...words: string[]) => stormglass('status', '--timeout', `${waitMs}ms`, ...words);
   await expect.poll(async () => (await status()).code).toBe(0);
   await group.stop(all[2]!);
-  await expect.poll(status).toMatchObject({
-    code: 4,
-    out: expect.stringMatching(
-      /^degraded: replica [01] leads [^]*^2 +\S+ +unreachable [^]*^replica 2 is unreachable/m,
-    ),
-  });
+  await expect
+    .poll(() => status())
+    .toMatchObject({
+      code: 4,
+      out: expect.stringMatching(
+        /^degraded: replica [01] leads [^]*^2 +\S+ +unreachable [^]*^replica 2 is unreachable/m,
+      ),
+    });
   await group.stop(all[1]!);
   const { code, out } = await status('--json');
   expect([code, JSON.parse(out)]).toMatchObject([1, { schema: 1, health: 'unavailable', quorum: false }]);

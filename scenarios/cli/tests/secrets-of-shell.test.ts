@@ -7,7 +7,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync, inflateRawSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { installPackage, program } from './installed-package.test-support.ts';
 
@@ -125,7 +125,7 @@ const secret = (alphabet: string): fc.Arbitrary<string> =>
 const mixed = 'abcdefghijkmnopqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ0123456789';
 const secrets = fc.tuple(secret(`${mixed}+/=`), secret(`${mixed}@:&"$`), secret(mixed), secret(`${mixed}-_`));
 
-test('a secret in a URL, a header, a body, a log line, a file and an error is in no output and no file', () => {
+test('a secret in a URL, a header, a body, a log line, a file and an error is in no output and no file', async () => {
   const isKeptOut = fc.property(secrets, ([key, password, argument, literal]) => {
     const shop = new Project(shopFiles(literal));
     const env = {
@@ -153,7 +153,7 @@ test('a secret in a URL, a header, a body, a log line, a file and an error is in
     expect(shop.stormglass('run --scenario broken.mjs --debug', env)).toContain('cannot reach ${STORE_URL}');
     shop.expectNone([key, password, argument, literal]);
   });
-  fc.assert(isKeptOut, { seed: 1, numRuns: 2, endOnFailure: true });
+  await fc.assert(isKeptOut, { seed: 1, numRuns: 2, endOnFailure: true });
 });
 
 test('a replay says which secret is missing or has another value, and unrelated variables change nothing', () => {

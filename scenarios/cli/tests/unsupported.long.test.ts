@@ -81,7 +81,7 @@ test('a Node whose library misses a patch is refused before the first seed', () 
   );
   expect([code, hasRepro]).toEqual([2, false]);
   expect(said).toMatch(
-    /UNSUPPORTED_NODE Node [\d.]+ is not supported: the patch ".+" does not match its module node:\S+ try: Use an official build of Node 20\.19 to/,
+    /UNSUPPORTED_NODE Node [\d.]+ is not supported: the patch ".+" does not match its module node:\S+ try: Use an official build of Node 26\.10 to/,
   );
 });
 

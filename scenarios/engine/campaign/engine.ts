@@ -1,7 +1,6 @@
 /** V8 settings for a process that runs many worlds. */
 import { setFlagsFromString } from 'node:v8';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
-import { runningVersion } from '../../../sim/platform/node-version.ts';
 
 /** Tells workers that the process is ours. */
 const IS_TUNED = 'stormglass: the engine is tuned';
@@ -58,7 +57,5 @@ export function tuneForPrograms(files: number): void {
  * costs more than it saves. Small programs would get slower with this.
  */
 export function optimizeLater(): void {
-  setFlagsFromString(
-    runningVersion.startsWith('20.') ? '--interrupt-budget=700000' : '--invocation-count-for-turbofan=30000',
-  );
+  setFlagsFromString('--invocation-count-for-turbofan=30000');
 }

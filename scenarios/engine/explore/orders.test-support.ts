@@ -1,5 +1,5 @@
 /** Compares the orders that `explore()` reaches with those of a brute-force search, on small protocols. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import type { Ports, Process } from '../../../core/ports.ts';
 import { property } from '../../../properties/index.ts';
@@ -71,14 +71,19 @@ export async function expectAllOrders(protocol: Protocol): Promise<number> {
 }
 
 /** Always the same protocols of three hosts, with 4 to `eventsMax` events. */
-export function generatedProtocols(count: number, eventsMax: number, hasTimers: boolean): Protocol[] {
+export async function generatedProtocols(
+  count: number,
+  eventsMax: number,
+  hasTimers: boolean,
+): Promise<Protocol[]> {
   const draw = fc.record({
     cause: fc.nat(),
     host: fc.nat(2),
     hops: fc.integer({ min: hasTimers ? 0 : 1, max: 2 }),
   });
   const draws = fc.array(draw, { minLength: 4, maxLength: eventsMax });
-  return fc.sample(draws, { seed: 1, numRuns: count, unbiased: true }).map((drawn) => {
+  const samples = await fc.sample(draws, { seed: 1, numRuns: count, unbiased: true });
+  return samples.map((drawn) => {
     const events: PlannedEvent[] = [];
     for (const one of drawn) {
       const cause = (one.cause % (events.length + 1)) - 1;

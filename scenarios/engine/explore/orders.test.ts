@@ -12,6 +12,6 @@ test('all 54 orders are reached if two candidates ask, and each receiver answers
 test.each([false, true])(
   'all orders of generated protocols are reached; with timers: %s',
   async (hasTimers) => {
-    for (const protocol of generatedProtocols(10, 5, hasTimers)) await expectAllOrders(protocol);
+    for (const protocol of await generatedProtocols(10, 5, hasTimers)) await expectAllOrders(protocol);
   },
 );

@@ -37,7 +37,7 @@ export function measureMemory(): { heap: number; heapMax: number; total: number 
   const v8 = process.getBuiltinModule('node:v8');
   const { used_heap_size: heap, heap_size_limit: limit, external_memory: beside } = v8.getHeapStatistics();
   // V8's limit includes the space for new objects, in which nothing can stay. It does not tell that size.
-  const youngMax = (Number.parseInt(process.versions.node, 10) < 23 ? 48 : 192) * megabyte;
+  const youngMax = 192 * megabyte;
   return { heap, heapMax: Math.max(limit - youngMax, limit / 3), total: heap + beside };
 }
 

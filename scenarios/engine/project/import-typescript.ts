@@ -1,4 +1,4 @@
-/** Imports a user's TypeScript file, which Node 20 cannot do by itself. */
+/** Imports a user's TypeScript file. Node itself refuses enums and decorators, and ignores tsconfig.json. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
@@ -44,8 +44,6 @@ function aliasFileFor(folder: string): string | false {
 function ownModules(): { alias?: { [name: string]: string }; virtualModules?: { [name: string]: unknown } } {
   if (import.meta.url.endsWith('.ts')) return {};
   const alias = publicEntries(new URL('../../../../', import.meta.url));
-  // Before Node 22.12, `require` cannot load an ES module.
-  if (!('require_module' in process.features)) return { alias };
   const require = createRequire(import.meta.url);
   const virtualModules = {};
   for (const [name, path] of Object.entries(alias)) {

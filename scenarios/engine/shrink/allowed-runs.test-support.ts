@@ -2,7 +2,7 @@
  * Shrinks random failing plans, and checks each run that the search makes against the options of its fault.
  * The system fails as soon as a few faults have struck, so the search may move them as far as it dares.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { property } from '../../../properties/fold.ts';
 import type { Nemesis } from '../../../sim/faults/faults.ts';
 import { builtInFaults } from '../../../sim/faults/nemesis/built-in.ts';
@@ -228,14 +228,14 @@ function atOnce({ plan, strikes }: Made): number {
 }
 
 /** @returns how many runs were checked, and each limit that one of them broke, with its case */
-export function shrinkRandomPlans(
+export async function shrinkRandomPlans(
   name: string,
   count: number,
   round: number,
-): { runs: number; broken: string[] } {
+): Promise<{ runs: number; broken: string[] }> {
   const broken = new Map<string, string>();
   let runs = 0;
-  for (const drawn of fc.sample(cases, {
+  for (const drawn of await fc.sample(cases, {
     seed: 100 * round + faultFunctions.indexOf(name),
     numRuns: count,
   })) {

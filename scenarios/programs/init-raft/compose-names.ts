@@ -1,7 +1,6 @@
 /** The names and the fixed addresses by which the containers of a Compose project find each other. */
 import { isIP } from 'node:net';
 import { escapeRegExp } from '../../../core/text/plain-text.ts';
-import { groupBy } from '../../../properties/map-entries.ts';
 import type { Container } from '../project/compose.ts';
 import type { HostNames } from './contract.ts';
 
@@ -84,7 +83,7 @@ function localNamesOf(container: Container, all: readonly Container[]): string[]
   const hasName = ({ aliases }: Container, name: string): boolean => aliases.includes(name);
   const isOwn = (target: string): boolean =>
     target === container.name || container.networks.some(({ addresses }) => addresses.includes(target));
-  const byName = groupBy(
+  const byName = Map.groupBy(
     all.flatMap(({ localNames }) => localNames),
     ([name]) => name,
   );

@@ -4,7 +4,6 @@
  * So `init raft` watches what the programs send in short simulations, the *trial runs*.
  */
 import { greatest } from 'd3-array';
-import { groupBy } from '../../../properties/map-entries.ts';
 import type { RoleTry, SeenRaft, SeenRequest } from './contract.ts';
 
 /**
@@ -46,7 +45,7 @@ export async function replicasAmong(
 function peersIn(requests: readonly SeenRequest[]): ReadonlySet<number> {
   const active = new Set(requests.filter(({ isUnprompted }) => isUnprompted).map(({ from }) => from));
   const ofActive = requests.filter(({ from }) => active.has(from));
-  const groups = [...groupBy(ofActive, ({ kind }) => kind).values()].map((ofKind) => {
+  const groups = [...Map.groupBy(ofActive, ({ kind }) => kind).values()].map((ofKind) => {
     const senders = new Set(ofKind.map(({ from }) => from));
     const receivers = ofKind.map(({ to }) => to);
     if (senders.size < 2) return new Set<number>();

@@ -8,7 +8,6 @@
  */
 import { posix } from 'node:path';
 import { greatest } from 'd3-array';
-import { groupBy } from '../../../properties/map-entries.ts';
 import { definitions } from '../../../sim/programs/servers/index.ts';
 import type { RaftReplica } from '../own-raft/options.ts';
 import { literally } from '../project/env-quoting.ts';
@@ -107,7 +106,7 @@ async function sort(tried: Tried, attempt: Attempt): Promise<{ sorted: Tried; ar
  */
 function likelyReplicas({ cluster: { replicas }, start }: Tried): readonly Start[] {
   const largestBy = (keyOf: (one: Start) => string): readonly Start[] =>
-    greatest(groupBy(replicas, keyOf).values(), ({ length }) => length) ?? [];
+    greatest(Map.groupBy(replicas, keyOf).values(), ({ length }) => length) ?? [];
   const groups = [largestBy(({ run }) => run), largestBy(({ run }) => posix.basename(run))];
   const parent = replicas.find((_, at) => (start.hosts[at]?.processes.length ?? 0) > 2);
   return groups.find(({ length }) => length > 1) ?? (parent === undefined ? replicas : [parent]);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { folderWith, runHosts } from '../harness.test-support.ts';
-import { expectSameAsNode, isOnNode20, outputsOf } from '../same-as-node.test-support.ts';
+import { expectSameAsNode, outputsOf } from '../same-as-node.test-support.ts';
 
 test('ticks, promises, immediates and timers', () =>
   expectSameAsNode(`
@@ -15,11 +15,10 @@ test('ticks, promises, immediates and timers', () =>
     console.log('first');`));
 
 test('at the top of a module, promises run before ticks, as on Node 20', async () => {
-  const { node, simulated } = await outputsOf(`
+  const { simulated } = await outputsOf(`
     process.nextTick(() => console.log('tick'));
     Promise.resolve().then(() => console.log('promise'));`);
   expect(simulated).toEqual(['promise', 'tick']);
-  if (isOnNode20) expect(simulated).toEqual(node);
 });
 
 /** The output of a program, and its error, for each seed from 1 on. */

@@ -16,7 +16,7 @@ const instead: { readonly [name: string]: string } = {
   'worker_threads.moveMessagePortToContext': 'Send messages through a MessagePort.',
 };
 
-const ON_OLDER_NODE = 'The running Node has removed it: run Stormglass on Node 22.';
+const REMOVED = 'The Node that runs Stormglass has removed it, so it cannot be simulated.';
 
 /** Every function has these properties. */
 const ofFunctions = ['length', 'name', 'prototype', 'arguments', 'caller'];
@@ -35,7 +35,7 @@ export function admit<T extends object>(module: string, exports: T, seen: SeenNo
     Object.defineProperty(exports, name, { value, writable: true, enumerable: true, configurable: true });
   }
   for (const [name, value] of removedFrom(module, exports, seen))
-    Object.assign(exports, { [name]: value ?? refusal(`node:${module}.${name}`, () => {}, ON_OLDER_NODE) });
+    Object.assign(exports, { [name]: value ?? refusal(`node:${module}.${name}`, () => {}, REMOVED) });
   return exports;
 }
 

@@ -1,5 +1,5 @@
 /** Drives a server and a program that stays connected to it, for the tests of stores. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import type { Host, RunOptions } from '../harness.test-support.ts';
 import { projectWith, runHosts } from '../harness.test-support.ts';
@@ -127,7 +127,12 @@ export function checkStore({ ask, store }: Driver, writes: fc.Arbitrary<string>,
       for (const { state } of saved.slice(1)) state.release();
     }
   });
-  fc.assert(property, { numRuns: Number(process.env['STORE_RUNS'] ?? numRuns), endOnFailure: true });
+  // A world cannot wait for a promise. The runs of a synchronous property have ended when `assert` returns.
+  let details: fc.RunDetails<unknown> | undefined;
+  const plugins = [() => ({ onAllRunsComplete: (all: fc.RunDetails<unknown>) => void (details = all) })];
+  const trial = { numRuns: Number(process.env['STORE_RUNS'] ?? numRuns), endOnFailure: true, plugins };
+  fc.assert(property, trial).catch(() => {});
+  expect(details?.errorInstance, fc.stringify(details?.counterexample)).toBeNull();
   expect(listed).toBeGreaterThan(numRuns);
 }
 

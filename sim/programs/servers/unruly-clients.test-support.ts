@@ -2,7 +2,7 @@
  * Sends a built-in server valid conversations that are cut short, split or out of turn, while it starts, runs
  * and recovers from a crash. Each server has its conversations in `NAME/conversations.test-support.ts`.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { folderWith, runHosts, type Host } from '../harness.test-support.ts';
 import { crash } from '../../faults/nemesis/crashes.ts';
@@ -148,7 +148,7 @@ async function problemWith(subject: Subject, unruly: readonly Visit[], seed: num
 export async function expectToSurvive(name: string, seed: number, numRuns: number): Promise<void> {
   const module = (await import(`./${name}/conversations.test-support.ts`)) as { subject(): Subject };
   const subject = module.subject();
-  let visits = fc.sample(visitsTo(subject), { seed, numRuns, unbiased: true });
+  let visits = await fc.sample(visitsTo(subject), { seed, numRuns, unbiased: true });
   const problem = await problemWith(subject, visits, seed);
   while (problem !== null && visits.length > 1) {
     const first = visits.slice(0, visits.length >> 1);

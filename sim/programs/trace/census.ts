@@ -109,7 +109,7 @@ export class Census {
 
   /** The program is about to add a listener. */
   listener(guest: Guest, emitter: EventEmitter | EventTarget, event: string): void {
-    const count = (): number => getEventListeners(emitter, event).length;
+    const count = (): number => getEventListeners(emitter as EventEmitter, event).length;
     const events = this.#events.get(emitter) ?? new Set();
     if (events.has(event) || count() < LISTENERS_LEAST) return;
     const origin = currentOrigin(guest);

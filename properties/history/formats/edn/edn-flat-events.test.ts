@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readEdn } from './edn-events.ts';
 import { FlatEvents } from './edn-flat-events.ts';
@@ -47,12 +47,12 @@ const events = fc
   .chain(([some, more]) => fc.shuffledSubarray([...some, ...more], { minLength: some.length + more.length }))
   .map((entries) => `{${entries.join(', ')}}`);
 
-test('a usual event is what the general reader makes of it', () => {
+test('a usual event is what the general reader makes of it', async () => {
   // With so little nesting allowed, no event takes the quick way.
   const limits = { ...historyLimits, nesting: 4 };
   const flat = new FlatEvents();
   let usual = 0;
-  for (const text of fc.sample(events, { numRuns: 5_000, seed: 1 })) {
+  for (const text of await fc.sample(events, { numRuns: 5_000, seed: 1 })) {
     const event = flat.read(text, 0, { line: 1, column: 1 });
     if (event === null) continue;
     usual += 1;

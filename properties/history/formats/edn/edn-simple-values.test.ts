@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EdnForms } from './edn-forms.ts';
 import { simpleValue } from './edn-simple-values.ts';
@@ -27,9 +27,9 @@ const pieces = [
   '\\',
 ];
 
-test('a simple value is what the general parser reads', () => {
+test('a simple value is what the general parser reads', async () => {
   let simple = 0;
-  for (const words of fc.sample(fc.array(fc.constantFrom(...pieces), { maxLength: 7 }), {
+  for (const words of await fc.sample(fc.array(fc.constantFrom(...pieces), { maxLength: 7 }), {
     numRuns: 30_000,
     seed: 1,
   })) {

@@ -2,7 +2,6 @@
  * The beginning of a valid order, with the state after each operation. `linearize` alone is not enough: with
  * `foresee`, a queue leaves the order of concurrent enqueues open. So each order is replayed.
  */
-import { groupBy } from '../../../map-entries.ts';
 import type { Operation } from '../../history.ts';
 import { comparableJson } from '../models/json-value.ts';
 import { linearize } from '../search/linearize.ts';
@@ -86,7 +85,7 @@ function guidedBy(order: readonly Operation[], { foresee: _, ...model }: AnyMode
   const { hindsight } = model;
   if (hindsight === undefined) return model;
   const answered = [...order.entries()].filter(([, o]) => o.outcome === 'ok');
-  const shown = groupBy(answered, ([, o]) => comparableJson(hindsight.shows(o.op, o.value)));
+  const shown = Map.groupBy(answered, ([, o]) => comparableJson(hindsight.shows(o.op, o.value)));
   return {
     ...model,
     rank(op) {

@@ -5,7 +5,7 @@
  * strings that are no prefix of any answer are indistinguishable.
  */
 import { countWhile } from '../../../../core/text/count-while.ts';
-import { groupBy, madeAt } from '../../../map-entries.ts';
+import { madeAt } from '../../../map-entries.ts';
 import type { Operation } from '../../history.ts';
 
 /** The response of a later get, and the responses of all gets. */
@@ -107,7 +107,7 @@ function sightings(anywhere: ReadonlySet<string>, writes: readonly KvOp[]): (op:
   const seen = new Set<KvOp>();
   // Each text is read once, whatever the number of writes: a write is looked up by its first characters.
   const length = writes.reduce((least, { value = '' }) => Math.min(least, value.length || least), Infinity);
-  const byStart = groupBy(writes, ({ value = '' }) => value.slice(0, length));
+  const byStart = Map.groupBy(writes, ({ value = '' }) => value.slice(0, length));
   const firstCodes = new Set(writes.map(({ value = '' }) => value.charCodeAt(0)));
   const sorted = writes.length === 0 ? [] : [...anywhere].sort((a, b) => (a < b ? -1 : 1));
   for (const text of sorted.filter((one, i) => !(sorted[i + 1]?.startsWith(one) ?? false))) {

@@ -3,7 +3,7 @@
  * the search does not ask its `step` any longer. So what it says has to be what `step` does, whatever state
  * there is and whatever was asked and answered.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { AnyModel } from '../model.ts';
 import { identityOf } from '../model.ts';
@@ -77,9 +77,9 @@ function compare(model: AnyModel, state: unknown, [op, answered]: RequestWithAns
 }
 
 describe('reaches agrees with step in every reachable state:', () => {
-  test.each(reporting.map((model) => [model.name, model] as const))('%s', (name, model) => {
+  test.each(reporting.map((model) => [model.name, model] as const))('%s', async (name, model) => {
     const said: Said = { from: 0, elsewhere: 0, to: 0, blind: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(kinds[name]!, { minLength: 1, maxLength: 12 }), (asked) => {
         const states = [model.init()];
         for (const [op, answered] of asked) {

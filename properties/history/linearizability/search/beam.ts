@@ -3,7 +3,6 @@
  * operations that took effect. Configurations of one situation differ in which operations of unknown result
  * they have used.
  */
-import { groupBy } from '../../../map-entries.ts';
 import { fields, stateField, usedField } from './configuration.ts';
 import type { Multisets } from './multisets.ts';
 import type { RecordTable } from './record-table.ts';
@@ -53,7 +52,7 @@ export function mergedBySituation(
 }
 
 function situationsOf(candidates: readonly number[], all: RecordTable, stride: number): number[][] {
-  const situations = groupBy(candidates, (c) => {
+  const situations = Map.groupBy(candidates, (c) => {
     const start = c * stride;
     const masks = all.data.subarray(start + fields, start + stride);
     return `${all.data[start + stateField]} ${masks.join(' ')}`;

@@ -1,6 +1,6 @@
 /** Chooses the operations of unknown result that a depth-first search tries next. */
 import { countWhile } from '../../../../core/text/count-while.ts';
-import { addAt, groupBy } from '../../../map-entries.ts';
+import { addAt } from '../../../map-entries.ts';
 import type { Operation } from '../../history.ts';
 import type { Hindsight } from './hindsight.ts';
 import type { AnyModel } from '../model.ts';
@@ -28,7 +28,7 @@ export class OptionalWrites {
     this.#operations = operations;
     this.#placement = placement;
     this.#groups = [
-      ...groupBy(positions, (p) => distinctJson([hindsight.alike(p), operations[p]!.value])).values(),
+      ...Map.groupBy(positions, (p) => distinctJson([hindsight.alike(p), operations[p]!.value])).values(),
     ];
     this.#leadingTo = byNextState(model, operations, this.#groups);
   }

@@ -1,6 +1,6 @@
 /** For `show --emit script`: builds the data at the top of the script, such as its requests and reads. */
 import type { Json } from '../../../../core/observe-requests.ts';
-import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { counted } from '../../../../reports/words/figures.ts';
 import type { Case } from '../plan/trial.ts';
 import type { Hosts } from '../world/hosts.ts';
@@ -81,7 +81,7 @@ export function raceOf(facts: Facts): ScriptRace {
 
 /** The walk has more accounts than the script needs. So those that are left get new numbers. */
 function withAccounts(race: ScriptRace, variables: readonly Variable[]): ScriptRace {
-  const asked = [...groupBy(variables, ({ account }) => account)].flatMap(([account, own]) =>
+  const asked = [...Map.groupBy(variables, ({ account }) => account)].flatMap(([account, own]) =>
     account === undefined ? [] : [{ about: account.about, names: own.map(({ name }) => name) }],
   );
   if (asked.length === 0) return race;

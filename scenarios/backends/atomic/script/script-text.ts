@@ -1,5 +1,4 @@
 /** For `show --emit script`: joins the data of a race and the code that it needs into one standalone file. */
-import { groupBy } from '../../../../properties/map-entries.ts';
 import { literal } from '../../../engine/replay/vitest-text.ts';
 import type { ScriptRace } from './race-data.ts';
 import { readPart } from './read-part.ts';
@@ -41,7 +40,7 @@ function importsOf(parts: readonly string[]): string {
   const all = parts
     .flatMap((text) => [...text.matchAll(IMPORT)])
     .filter(([, , , from]) => from?.startsWith('node:'));
-  const lines = [...groupBy(all, ([, , , from]) => from)].map(([from, imports]) => {
+  const lines = [...Map.groupBy(all, ([, , , from]) => from)].map(([from, imports]) => {
     const names = [...new Set(imports.flatMap(([, named]) => named?.split(', ') ?? []))].sort();
     return `import ${imports[0]?.[2] ?? `{ ${names.join(', ')} }`} from '${from}';\n`;
   });

@@ -1,7 +1,7 @@
 /** For `show --emit script`: puts placeholders into a recorded request, for ids, names and secrets. */
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import { isTime } from '../../../../properties/backends/atomic/tokens.ts';
-import { groupBy, madeAt } from '../../../../properties/map-entries.ts';
+import { madeAt } from '../../../../properties/map-entries.ts';
 import { keyPrefix } from '../../../engine/secrets/signs.ts';
 import type { AccountValue, AccountValues } from './account-values.ts';
 import type { Exchange } from './exchanges.ts';
@@ -96,7 +96,7 @@ export class Templates {
       const inner = words.filter((word) => words.length > 1 && (word.kind === 'field' || isKnown(word)));
       return inner.length > 0 ? inner : [whole];
     });
-    return [...groupBy(all, keyOf)].map(([key, places], i): Slot => {
+    return [...Map.groupBy(all, keyOf)].map(([key, places], i): Slot => {
       const [first] = places as [FoundValue];
       const choices = this.#choicesOf(first, all, path);
       const isNew = choices.every((one) => one === CONSTANT) && (isNumber(first) || !this.#chosen.has(key));

@@ -1,6 +1,5 @@
 /** Finds the constants that a program itself puts into its queries, as in `kind = 'welcome'`. */
 import type { Step } from '../../../../properties/backends/atomic/steps.ts';
-import { groupBy } from '../../../../properties/map-entries.ts';
 import { looksRandom } from '../../../engine/secrets/signs.ts';
 import { USER, type Fields } from '../requests/fields.ts';
 import { claimsOf } from '../requests/users.ts';
@@ -45,7 +44,7 @@ export function constantsOf(route: string, requests: readonly Sent[]): readonly 
       };
     });
   });
-  const constants = [...groupBy(reads, ({ name }) => name).values()].flatMap((runs) =>
+  const constants = [...Map.groupBy(reads, ({ name }) => name).values()].flatMap((runs) =>
     (runs[0]?.values ?? []).filter((value) => runs.every(({ values }) => values.includes(value))),
   );
   return [...new Set(constants)];

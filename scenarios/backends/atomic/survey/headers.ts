@@ -3,7 +3,7 @@ import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import { responseIn } from '../../../../properties/backends/atomic/outcome.ts';
 import type { Background } from '../../../../properties/backends/atomic/roles.ts';
 import { mayNameUser } from '../../../../properties/programs/requests/name-hints.ts';
-import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { timeless } from '../../../../properties/backends/warnings/writes.ts';
 import type { HeaderRoles } from '../plan/trial.ts';
 import { customHeadersOf, fieldsOf, formatHttpRequest, USER, withFields } from '../requests/fields.ts';
@@ -30,7 +30,7 @@ export function* learnHeaders(
     customHeadersOf(logged.request).map(([name, value]) => ({ name, value, logged })),
   );
   const roles = { users: [] as string[], ids: [] as string[] };
-  for (const [name, own] of groupBy(uses, (use) => use.name)) {
+  for (const [name, own] of Map.groupBy(uses, (use) => use.name)) {
     const role = isIdempotencyHeader(name) ? 'ids' : roleByValues(own, all);
     if (role === 'users' || role === 'ids') roles[role].push(name);
     else if (role === 'varies' && (mayNameUser(name) || (yield* matters(harness, background, own))))

@@ -2,7 +2,6 @@
  * Decides when the set-up sequence of `atomicCalls()` (the *walk*) is long enough. A plan cannot know how
  * many requests a call makes, so the survey stops early, and later simulations stop at the same call.
  */
-import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
 import type { PlannedCall } from '../plan/trial.ts';
 
@@ -19,7 +18,7 @@ const CALLS_LEAST = 3;
 export function isLongEnough(calls: readonly PlannedCall[], made: number, requests: number): boolean {
   if (requests < Math.max(REQUESTS_LEAST, REQUESTS_PER_CALL * calls.length)) return false;
   const nameOf = ({ op }: PlannedCall): string => functionOf(op);
-  const byFunction = groupBy(calls.slice(0, made), nameOf);
+  const byFunction = Map.groupBy(calls.slice(0, made), nameOf);
   const counts = [...new Set(calls.map((call) => byFunction.get(nameOf(call))?.length ?? 0))];
   return counts.length === 1 && counts.every((count) => count >= CALLS_LEAST);
 }

@@ -4,7 +4,6 @@ import { common } from '../../../../properties/backends/atomic/areas.ts';
 import type { Outcome } from '../../../../properties/backends/atomic/outcome.ts';
 import type { Background } from '../../../../properties/backends/atomic/roles.ts';
 import type { Step } from '../../../../properties/backends/atomic/steps.ts';
-import { groupBy } from '../../../../properties/map-entries.ts';
 
 /** Long enough for work that follows a response at once, such as a mail. */
 export const QUIET_US = 250_000;
@@ -21,7 +20,7 @@ const withSpare = (us: number): number => Math.ceil(us * 1.25) + QUIET_US;
  */
 export function pollPeriodUs(idle: readonly Step[], written: readonly string[]): number {
   const polls = idle.filter(({ reads, blocks }) => !blocks && common(reads, written).length > 0);
-  const periods = [...groupBy(polls, ({ name }) => name).values()]
+  const periods = [...Map.groupBy(polls, ({ name }) => name).values()]
     .filter(({ length }) => length > 2)
     .map((steps) => longestGapUs(steps))
     .filter((us) => us <= PERIOD_US_MAX);

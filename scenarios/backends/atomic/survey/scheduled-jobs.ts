@@ -10,7 +10,7 @@ import {
   namesOfSteps,
   withAll,
 } from '../../../../properties/backends/atomic/steps.ts';
-import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { cronAmong, nextRunMs } from '../../../../sim/programs/wire/cron.ts';
 import type { Slots } from '../plan/trial.ts';
 import type { ScheduledJob } from '../requests/operations.ts';
@@ -83,7 +83,7 @@ export function* findScheduledJobs(
 
 /** The steps of each job: those of one host between two changes of its queue. */
 function runsIn(steps: readonly Step[], isQueue: (area: string) => boolean): readonly (readonly Step[])[] {
-  return [...groupBy(steps, ({ sender }) => sender).values()].flatMap((own) => {
+  return [...Map.groupBy(steps, ({ sender }) => sender).values()].flatMap((own) => {
     const runs: Step[][] = [];
     for (const step of own)
       if (step.commits.some(isQueue)) runs.push([]);

@@ -1,7 +1,6 @@
 /** Records the requests of the survey's set-up sequence, and saves the data before those worth resending. */
 import { isRoute, shownCall } from '../../../../core/text/call-names.ts';
 import { leavesOf } from '../../../../properties/backends/atomic/items.ts';
-import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
 import { beginWork } from '../../changed/work.ts';
 import { stepNameOf } from '../../recorded/operations.ts';
@@ -89,7 +88,7 @@ export class WalkLog implements Visitor {
     const longer = new Set(
       this.all.filter(({ position }) => position.request > 0).map(({ request }) => request.call),
     );
-    const routes = groupBy(this.all, ({ request }) => request.route);
+    const routes = Map.groupBy(this.all, ({ request }) => request.route);
     const isShared = (route: string): boolean =>
       new Set(
         (routes.get(route) ?? []).map(({ request }) => request.call).filter((call) => !longer.has(call)),
@@ -98,7 +97,7 @@ export class WalkLog implements Visitor {
       const request = { ...logged.request, ...(headerRoles && { headerRoles }) };
       return { ...logged, request, fields: fieldsOf(request) };
     });
-    return groupBy(marked, ({ request: { route, call } }) =>
+    return Map.groupBy(marked, ({ request: { route, call } }) =>
       isShared(route) && !longer.has(call) ? `${route} (${call})` : route,
     );
   }

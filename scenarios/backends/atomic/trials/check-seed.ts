@@ -4,7 +4,6 @@ import { keyOfMistake } from '../../../../properties/backends/atomic/findings.ts
 import { CHECKED_SECTION } from '../../../../properties/data/checked.ts';
 import type { Finding, Warning } from '../../../../properties/finding.ts';
 import { oldestMessageOf } from '../../../../properties/former-messages.ts';
-import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
 import { addCounters, type Counts } from '../../../../reports/result/counts/counters.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
@@ -136,7 +135,7 @@ export class SeedChecker {
       subjects.map((subject) => [subject, searched?.progress.get(subject) ?? progressOf(subject)]),
     );
     // The two passes of a pair may share a world.
-    for (const own of groupBy([...progress], ([{ name }]) => name).values())
+    for (const own of Map.groupBy([...progress], ([{ name }]) => name).values())
       for (const [subject] of own.slice(0, 1))
         this.#confirmAll(
           subject,

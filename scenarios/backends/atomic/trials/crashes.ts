@@ -10,7 +10,7 @@ import {
   type CrashCheck,
   type Death,
 } from '../../../../properties/backends/health/no-crashes.ts';
-import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { processAlive } from '../../../../properties/process-alive.ts';
 import { serviceAt } from '../../../../properties/programs/services/service-at.ts';
 import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts';
@@ -67,7 +67,7 @@ export class CrashChecker {
   /** @returns one run for each distinct crash that a fresh world shows, with its violation or warning */
   confirmAll(): readonly OwnRun[] {
     const { leftOut } = this.#checker;
-    return [...groupBy(this.#suspects, ({ crash }) => this.#keyOf(crash)).values()].flatMap((alike) => {
+    return [...Map.groupBy(this.#suspects, ({ crash }) => this.#keyOf(crash)).values()].flatMap((alike) => {
       const sorted = alike.toSorted((a, b) => this.#worstFirst(a.crash, b.crash));
       const distinct = firstOfEach(sorted, ({ crash }) => keyOfTrial(crash.trial));
       for (const { plan, crash } of distinct.slice(0, leftOut.most('suspects'))) {

@@ -1,7 +1,6 @@
 /** Runs a seed's race tests in one simulation: it sets up once, and restores only the data for each trial. */
 import type { Outcome } from '../../../../properties/backends/atomic/outcome.ts';
 import { namesOfSteps } from '../../../../properties/backends/atomic/steps.ts';
-import { groupBy } from '../../../../properties/map-entries.ts';
 import { showProgress } from '../../../engine/run/phases.ts';
 import type { TracedCall } from '../requests/needed-calls.ts';
 import { kindOf, trialKinds } from '../kinds/index.ts';
@@ -109,7 +108,7 @@ function turnsOf(all: Searched['progress']): readonly Turn[] {
   const ageOf = ({ cases: [first] }: Turn): number => first?.ageMs ?? -1;
   return [...all]
     .flatMap(([subject, progress]) => {
-      const groups = [...groupBy(subject.cases, ({ ageMs }) => ageMs).values()];
+      const groups = [...Map.groupBy(subject.cases, ({ ageMs }) => ageMs).values()];
       return (groups.length > 0 ? groups : [[]]).map((cases) => ({ subject, progress, cases }));
     })
     .sort((a, b) => ageOf(a) - ageOf(b));

@@ -1,6 +1,5 @@
 /** Drops the set-up calls that a race test does not seem to need, so that confirming it takes less time. */
 import { causedSteps, type Outcome } from '../../../../properties/backends/atomic/outcome.ts';
-import { groupBy } from '../../../../properties/map-entries.ts';
 import { neededCalls, type TracedCall } from '../requests/needed-calls.ts';
 import { referencesIn } from '../../../programs/services/clients/references.ts';
 import type { Case, PlannedCall } from '../plan/trial.ts';
@@ -12,7 +11,7 @@ export function tracedCalls(
   walked: readonly Walked[],
   gate: Gate,
 ): readonly TracedCall[] {
-  const byCall = groupBy(walked, ({ position }) => position.call);
+  const byCall = Map.groupBy(walked, ({ position }) => position.call);
   return walk.map(({ op }, call) => {
     const requests = byCall.get(call) ?? [];
     const sent = JSON.stringify(requests.map(({ http }) => http ?? op));

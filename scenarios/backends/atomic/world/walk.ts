@@ -5,7 +5,6 @@
 import { shuffler } from 'd3-array';
 import type { Json } from '../../../../core/observe-requests.ts';
 import type { Step } from '../../../../properties/backends/atomic/steps.ts';
-import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
 import { streamOf } from '../../../../sim/random/random.ts';
 import { showProgress } from '../../../engine/run/phases.ts';
@@ -62,7 +61,7 @@ const SETTLE_US_MAX = 1_500_000;
  */
 export function planWalk(workload: Workload, plan: ScenarioPlan, pass: number): readonly PlannedCall[] {
   const byFunction = (operations: readonly PlannedOperation[]): Map<string, PlannedOperation[]> =>
-    groupBy(operations, ({ op }) => functionOf(op));
+    Map.groupBy(operations, ({ op }) => functionOf(op));
   const drawn = plan.clients.flatMap(({ operations }) => [...byFunction(operations).keys()]);
   const listed = workload.functions ?? [...new Set(drawn)];
   const random = streamOf(plan.world.seed, 'plan/walk');

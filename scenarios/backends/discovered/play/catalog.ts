@@ -3,7 +3,6 @@ import type { Json } from '../../../../core/observe-requests.ts';
 import type { DataChange } from '../../../../properties/backends/atomic/outcome.ts';
 import type { Column as StoredColumn, Table as StoredTable } from '../../../../sim/store.ts';
 import type { SeenModel, Shape } from '../watch/observed.ts';
-import { groupBy } from '../../../../properties/map-entries.ts';
 import { singular } from '../../../programs/services/clients/response-values.ts';
 import { cellsOfRow, newCells, plainName, tableOf } from './cells.ts';
 
@@ -142,12 +141,12 @@ interface Index {
 }
 
 function indexOf(columns: readonly Column[]): Index {
-  const byTable = groupBy(columns, ({ name }) => tableOf(name));
+  const byTable = Map.groupBy(columns, ({ name }) => tableOf(name));
   return {
     byTable,
-    byName: groupBy(columns, ({ name }) => plainName(bare(name))),
-    tablesByName: groupBy([...byTable.keys()], plainName),
-    tablesByThing: groupBy([...byTable.keys()], singular),
+    byName: Map.groupBy(columns, ({ name }) => plainName(bare(name))),
+    tablesByName: Map.groupBy([...byTable.keys()], plainName),
+    tablesByThing: Map.groupBy([...byTable.keys()], singular),
     keys: columns.filter(({ isKey }) => isKey === true),
   };
 }

@@ -3,7 +3,6 @@
  * place that refused writes have read. It is the token if the write then gets further than with a made-up
  * value.
  */
-import { groupBy } from '../../../../properties/map-entries.ts';
 import type { Script } from '../../atomic/world/harness.ts';
 import { isOpaque } from '../play/cells.ts';
 import { isSafe, keyOf, type Book, type CsrfToken, type Known } from '../play/recipe.ts';
@@ -68,7 +67,7 @@ function commonRefusals(climbs: readonly Climb[]): readonly Guard[] {
   const refused = writes.flatMap((climb): Guard[] =>
     climb.best === null || climb.best.sent.isSuccess ? [] : [{ climb, refusal: climb.best }],
   );
-  return [...groupBy(refused, ({ refusal }) => kindOf(refusal)).values()]
+  return [...Map.groupBy(refused, ({ refusal }) => kindOf(refusal)).values()]
     .filter((same) => same.length >= Math.min(2, refused.length))
     .sort((a, b) => b.length - a.length)
     .slice(0, GUARDS_MAX)

@@ -1,6 +1,6 @@
 /** Finds logins by their effect: a login gives something that turns a refusal into a success. */
 import { least } from 'd3-array';
-import { firstOfEach, groupBy } from '../../../../properties/map-entries.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
 import type { Script } from '../../atomic/world/harness.ts';
 import { isDistinct, isOpaque, tableOf } from '../play/cells.ts';
 import {
@@ -43,7 +43,7 @@ export function guardsAmong(all: readonly Guard[]): readonly Guard[] {
     )
     .sort((a, b) => rank(a) - rank(b));
   const kinds = [
-    ...groupBy(guards, ({ refusal }) => `${refusal.sent.status} ${refusal.complaint.join()}`).values(),
+    ...Map.groupBy(guards, ({ refusal }) => `${refusal.sent.status} ${refusal.complaint.join()}`).values(),
   ]
     .sort((a, b) => b.length - a.length)
     .flatMap((same) => same.slice(0, 1));

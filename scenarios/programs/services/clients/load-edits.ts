@@ -2,7 +2,6 @@
 import { least } from 'd3-array';
 import { escapeRegExp } from '../../../../core/text/plain-text.ts';
 import type { Finding } from '../../../../properties/finding.ts';
-import { groupBy } from '../../../../properties/map-entries.ts';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import { editsIn } from './linked-calls.ts';
@@ -15,7 +14,7 @@ export function editsFor(
   const ops = clients.flatMap(({ operations }) => operations.map(({ op }) => op));
   const chains = ops.filter((op) => '$chain' in Object(op));
   const text = [message, topic, variant].join('\n');
-  const needed = [...groupBy(chains, functionOf)].flatMap(([route, own]) => {
+  const needed = [...Map.groupBy(chains, functionOf)].flatMap(([route, own]) => {
     if (!patternOf(route).test(text)) return [];
     const edits = own.map((op) => editsIn([op]));
     return least(edits, ({ length }) => length) ?? [];

@@ -1,6 +1,6 @@
 /** Scenarios with services, as users write them, and the errors for mistakes. */
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { atEnd, calls, inMacrotask, linearizable, pauses, services, stub } from '../../../index.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';

@@ -7,46 +7,28 @@ export const childProcessPatches: readonly Patch[] = [
   [
     'internal/child_process',
     'options of spawn',
-    since('24.19', '26.10'),
+    always,
     /(this\._handle\.spawn\()\s*options\.file,[^)]*\)/,
     '$1options)',
   ],
   // Programs do not see this newer class.
-  [
-    'internal/child_process',
-    'no BoundSocket',
-    since('24.22', '26.10'),
-    /handle instanceof net\.BoundSocket/,
-    'false',
-  ],
+  ['internal/child_process', 'no BoundSocket', always, /handle instanceof net\.BoundSocket/, 'false'],
   // Newer versions read the real environment, and pass on the real permissions.
   [
     'child_process',
     'own environment',
-    since('24.23', '26.11.1'),
+    since('26.11.1'),
     /!options\.env && !permission\.isEnabled\(\)/,
     'false',
   ],
-  [
-    'child_process',
-    'no permissions',
-    since('22.18', '24.11', '26.10'),
-    /(?<!!)permission\.isEnabled\(\)/g,
-    'false',
-  ],
+  ['child_process', 'no permissions', always, /(?<!!)permission\.isEnabled\(\)/g, 'false'],
   // Newer versions warn of arguments for a shell.
-  [
-    'child_process',
-    'no warning of a shell',
-    since('24.11', '26.10'),
-    /(let emittedDEP0190Already =) false/,
-    '$1 true',
-  ],
+  ['child_process', 'no warning of a shell', always, /(let emittedDEP0190Already =) false/, '$1 true'],
   // Newer versions keep the time limit until the child's streams are closed.
   [
     'child_process',
     'time limit until exit',
-    since('24.22', '26.10'),
+    always,
     /child\.once\('close'(?=, \(\) => \{\s*if \(timeoutId\))/,
     "child.once('exit'",
   ],

@@ -1,64 +1,13 @@
 /** Undoes what other versions of Node do differently in their modules for HTTP/2: see `apply.ts`. */
 import type { Patch } from './patch.ts';
-import { since } from './patch.ts';
+import { always, since } from './patch.ts';
 
 export const http2Patches: readonly Patch[] = [
-  // The first versions of Node 20.19 end a closed session before its last frames are sent.
-  [
-    'internal/http2/core',
-    'end of a graceful close',
-    [
-      ['20.19', '20.19.2'],
-      ['22.12', '22.15'],
-    ],
-    /handle\.consume\(socket\._handle\);(?!\s*handle\.ongraceful)/,
-    '$& handle.ongracefulclosecomplete = this[kMaybeDestroy].bind(this, null);',
-  ],
-  [
-    'internal/http2/core',
-    'start of a graceful close',
-    [
-      ['20.19', '20.19.2'],
-      ['22.12', '22.15'],
-    ],
-    /this\.goaway\(\);(?=\s*this\[kMaybeDestroy\]\(\))/,
-    '$& this[kHandle]?.setGracefulClose();',
-  ],
-  [
-    'internal/http2/core',
-    'pending data',
-    [
-      ['20.19', '20.19.2'],
-      ['22.12', '22.15'],
-    ],
-    /(state\.pendingStreams\.size > 0)(\) \{\s*return;)/,
-    '$1 || this[kHandle]?.hasPendingData()$2',
-  ],
-  [
-    'internal/http2/core',
-    'close with the socket',
-    [
-      ['20.19', '20.19.2'],
-      ['22.12', '22.15'],
-    ],
-    /(stream\.close\(NGHTTP2_CANCEL\)\);\s*session\.close\(\);\s*)session\[kMaybeDestroy\]\(err\);/,
-    '$1closeSession(session, NGHTTP2_NO_ERROR, err);',
-  ],
-  [
-    'internal/http2/compat',
-    'write to a closed stream',
-    [
-      ['20.19', '20.19.2'],
-      ['22.12', '22.15'],
-    ],
-    /if \(state\.closed \|\| this\.stream\.destroyed(?=\)\s*return)/,
-    '$& || this.stream.closed',
-  ],
   // Newer versions report a request on a closed session later, on its stream.
   [
     'internal/http2/core',
     'request on a closed session',
-    since('24.18', '26.10'),
+    always,
     /requestError = (new ERR_HTTP2_\w+\(\))/g,
     'throw $1',
     2,
@@ -67,7 +16,7 @@ export const http2Patches: readonly Patch[] = [
   [
     'internal/http2/core',
     'sessions outlive their server',
-    since('24.11', '26.10'),
+    always,
     /(?<=\s)closeAllSessions\(this\);/g,
     '',
     2,
@@ -76,7 +25,7 @@ export const http2Patches: readonly Patch[] = [
   [
     'internal/http2/core',
     'write before trailers',
-    since('24.20', '26.10'),
+    always,
     /if \(state\.flags & STREAM_FLAGS_HAS_TRAILERS\)(?= \{[^}]*writePending = 1)/,
     'if (false)',
   ],
@@ -85,7 +34,7 @@ export const http2Patches: readonly Patch[] = [
   [
     'internal/http2/core',
     'window opens on arrival',
-    since('22.24', '24.24', '26.15'),
+    since('26.15'),
     /(?<=handle\.onread = )onHttp2StreamRead/,
     'onStreamRead',
   ],
@@ -93,7 +42,7 @@ export const http2Patches: readonly Patch[] = [
   [
     'internal/http2/core',
     'request of a destroyed socket',
-    since('22.24', '24.24', '26.15'),
+    since('26.15'),
     /(?<=process\.nextTick\()emitStream, session,/,
     "emit, session, 'stream',",
   ],
@@ -101,7 +50,7 @@ export const http2Patches: readonly Patch[] = [
   [
     'internal/http2/core',
     'no deferred reset',
-    since('22.24', '24.24', '26.15'),
+    since('26.15'),
     /state\.flags \|= STREAM_FLAGS_RST_DEFERRED;/,
     '',
   ],
@@ -109,7 +58,7 @@ export const http2Patches: readonly Patch[] = [
   [
     'internal/http2/core',
     'no reads after close',
-    since('22.24', '24.24', '26.15'),
+    since('26.15'),
     /(state\.pendingStreams\.forEach\(.*\);)[^{]*\bif \(err === null && session\.closed(?= && state\.streams)/,
     'state.streams.forEach((stream) => stream.close(NGHTTP2_CANCEL)); $1 if (false',
   ],

@@ -9,22 +9,11 @@ export const networkPatches: readonly Patch[] = [
   // All programs share these classes, which have the property already.
   ['dgram', 'owner of a handle', always, /ObjectDefineProperty\(UDP\.prototype, 'owner',/, 'void ('],
   ['net', 'owner of a handle', always, /ObjectDefineProperty\(TCP\.prototype, 'owner',/, 'void ('],
-  // The first versions of Node 20.19 begin the time limit of a connection anew with each part of a request.
-  [
-    '_http_server',
-    'time limit of a request',
-    [
-      ['20.19', '20.20.0'],
-      ['22.12', '22.17'],
-    ],
-    /(function onParserExecuteCommon\([^)]*\) \{\s*)resetSocketTimeout\([^)]*\);/,
-    '$1',
-  ],
   // Newer versions warn of delays that are no numbers, or negative.
   [
     'internal/timers',
     'no warning of delays',
-    since('24.11', '26.10'),
+    always,
     /let (warnedNegativeNumber|warnedNotNumber) = false;/g,
     'let $1 = true;',
     2,
@@ -33,7 +22,7 @@ export const networkPatches: readonly Patch[] = [
   [
     '_http_agent',
     'end of an unused connection',
-    since('22.23.1', '24.18', '26.10'),
+    always,
     /if \(nread === 0\) return;(?=\s*debug\('READ on FREE)/,
     'if (nread <= 0) return onStreamRead.call(this);',
   ],
@@ -42,7 +31,7 @@ export const networkPatches: readonly Patch[] = [
   [
     '_http_agent',
     'first time limit of a socket',
-    since('22.21', '24.11', '26.10'),
+    always,
     /req\.timeout \|\| this\.options\.timeout \|\| undefined/,
     'undefined',
   ],
@@ -50,7 +39,7 @@ export const networkPatches: readonly Patch[] = [
   [
     'internal/stream_base_commons',
     'write to a destroyed socket',
-    since('22.12', '24.11', '26.10'),
+    always,
     /if \(status < 0\)(?= \{\s*const error = new ErrnoException\(status, 'write')/,
     'if (status < 0 && !stream.destroyed)',
   ],
@@ -58,7 +47,7 @@ export const networkPatches: readonly Patch[] = [
   [
     'internal/stream_base_commons',
     'request of a write',
-    since('24.22', '26.10'),
+    always,
     /\bhandle\.(write\w+)\(null, ([^)]*)\)/g,
     "handle.writeWithRequest('$1', $2)",
     7,
@@ -75,7 +64,7 @@ export const networkPatches: readonly Patch[] = [
   [
     '_http_client',
     'destroy a complete request',
-    since('24.22', '26.10'),
+    always,
     /this\.writableFinished && this\.res\?\.complete(?=\) \{\s*return this;)/,
     'false',
   ],
@@ -83,16 +72,10 @@ export const networkPatches: readonly Patch[] = [
   [
     '_http_outgoing',
     'a chunk for each write',
-    since('24.22', '26.10'),
+    always,
     /msg\.cork\(\);\s*process\.nextTick\(connectionCorkNT, msg\);/,
     'msg.socket.cork(); process.nextTick((socket) => socket.uncork(), msg.socket);',
   ],
   // Newer versions name the target of a tunnel as its host.
-  [
-    '_http_client',
-    'host of CONNECT',
-    since('26.10'),
-    /(?<=const hostHeader = )method === 'CONNECT'/,
-    'false',
-  ],
+  ['_http_client', 'host of CONNECT', always, /(?<=const hostHeader = )method === 'CONNECT'/, 'false'],
 ];

@@ -15,12 +15,9 @@ export type Patch = readonly [
   times?: number,
 ];
 
-/**
- * Each of these versions and the later ones of its major version. The last range stays open for later major
- * versions.
- */
-export function since(...firsts: string[]): VersionRange[] {
-  return firsts.map((first, i) => (i === firsts.length - 1 ? [first] : [first, first.split('.')[0]!]));
+/** This version of Node, and all later ones. */
+export function since(first: string): VersionRange[] {
+  return [[first]];
 }
 
-export const always = since('20.19', '22.12', '24.11', '26.10');
+export const always = since('26.10');

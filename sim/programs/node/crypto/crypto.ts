@@ -142,7 +142,6 @@ export function makeCrypto(guest: Guest): object {
     );
   const wait = (): Promise<void> => new Promise((resolve) => work(SIGN_US, resolve));
   const seeded = { generateKeyPairSync, sign, randomBytes, publicEncrypt: publicEncrypt.bind(null, fill) };
-  const { argon2Sync } = real as { readonly argon2Sync?: () => unknown };
   const subtle = makeSubtle(seeded as unknown as Seeded, wait);
   return {
     ...real,
@@ -165,7 +164,7 @@ export function makeCrypto(guest: Guest): object {
     createSign,
     Sign: classLike(real.Sign, createSign),
     diffieHellman: either(SIGN_US, real.diffieHellman),
-    ...(argon2Sync && { argon2: later(KEYS_US, argon2Sync) }),
+    argon2: later(KEYS_US, real.argon2Sync),
     ...('randomUUIDv7' in real && {
       randomUUIDv7: () => node('randomUUIDv7')({ disableEntropyCache: true }),
     }),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runProgram } from '../../harness.test-support.ts';
-import { expectSameAsNode, isOnNode20, outputsOf } from '../../same-as-node.test-support.ts';
+import { expectSameAsNode, outputsOf } from '../../same-as-node.test-support.ts';
 
 test('whole files, synchronously', () =>
   expectSameAsNode(`
@@ -258,7 +258,7 @@ test('the operating system', () =>
 /** Newer versions of Node have other words for the errors of a copy. */
 async function expectSameErrors(text: string): Promise<void> {
   const { node, simulated } = await outputsOf(text);
-  const compared = (line: string): string => (isOnNode20 ? line : line.replace(/^(ERR_FS_\w+) .*/, '$1'));
+  const compared = (line: string): string => line.replace(/^(ERR_FS_\w+) .*/, '$1');
   expect(node).not.toEqual([]);
   expect(simulated.map(compared)).toEqual(node.map(compared));
 }

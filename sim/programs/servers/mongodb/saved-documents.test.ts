@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { attachServer, serverProgram } from '../index.ts';
 import type { Driver } from '../store.test-support.ts';
@@ -118,9 +118,10 @@ test('a command that has given way is an obstacle', async () => {
 });
 
 test('saving and listing keep the hash of a run', async () => {
+  const codes = await fc.sample(writes, { seed: 1, numRuns: 15 });
   const hashOf = (saves: boolean) =>
     withMongo(({ ask, store }) => {
-      for (const code of fc.sample(writes, { seed: 1, numRuns: 15 })) {
+      for (const code of codes) {
         const state = saves ? store.save() : null;
         ask(code);
         state?.changes();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bothServers, missing } from './testing/both-servers.test-support.ts';
 import { anyCommand } from './testing/any-command.test-support.ts';

@@ -4,7 +4,6 @@
  * elements of a smaller read were added before those that only a larger read shows. The state is then a count
  * of the adds in that order.
  */
-import { groupBy } from '../../../../map-entries.ts';
 import type { Operation } from '../../../history.ts';
 import { shownValue, comparableJson } from '../json-value.ts';
 
@@ -169,7 +168,7 @@ function groupsOf(
   added: ReadonlyMap<string, unknown>,
   readSizes: ReadonlyMap<string, number>,
 ): readonly Group[] {
-  const bySize = groupBy(added, ([text]) => readSizes.get(text) ?? Infinity);
+  const bySize = Map.groupBy(added, ([text]) => readSizes.get(text) ?? Infinity);
   let before = 0;
   return [...bySize]
     .sort(([a], [b]) => a - b)

@@ -2,7 +2,6 @@
  * Names the element that makes a response of a set, a queue or a stack wrong. It says only what holds in
  * every order.
  */
-import { groupBy } from '../../../../map-entries.ts';
 import type { Operation } from '../../../history.ts';
 import type { WrongElement } from '../../history-rules.ts';
 import { shownValue, comparableJson } from '../json-value.ts';
@@ -23,7 +22,7 @@ function before(failed: Operation, operations: readonly Operation[], f: string):
 }
 
 function byElement(operations: readonly Operation[]): ReadonlyMap<string, readonly Operation[]> {
-  return groupBy(operations, (o) => comparableJson(elementOf(o)));
+  return Map.groupBy(operations, (o) => comparableJson(elementOf(o)));
 }
 
 export function alsoLost(elements: readonly unknown[]): string {
@@ -74,7 +73,7 @@ function lostOfSet(
 function extraOfSet(operations: readonly Operation[], failed: Operation): WrongElement | null {
   const adds = byElement(before(failed, operations, 'add'));
   const removes = byElement(before(failed, operations, 'remove').filter((o) => precedes(o, failed)));
-  for (const [text, copies] of groupBy(heldAfter(failed), comparableJson)) {
+  for (const [text, copies] of Map.groupBy(heldAfter(failed), comparableJson)) {
     const name = shownValue(copies[0]);
     const added = adds.get(text);
     if (added === undefined)
@@ -107,7 +106,7 @@ export function lostOf(
     const sources = byElement(puts).get(comparableJson(failed.value)) ?? [];
     if (!isEmpty && (container !== 'queue' || sources.length === 0)) return null;
     const due = puts.filter((o) => (isEmpty ? [failed] : sources).every((later) => precedes(o, later)));
-    const taken = groupBy(takes, (o) => comparableJson(o.value));
+    const taken = Map.groupBy(takes, (o) => comparableJson(o.value));
     const left = [...byElement(due)].flatMap(([text, copies]) => copies.slice(taken.get(text)?.length ?? 0));
     const unknown = takes.filter((o) => o.outcome !== 'ok');
     if (left.length <= unknown.length) return null;

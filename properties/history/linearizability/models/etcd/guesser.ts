@@ -1,7 +1,6 @@
 /**
  * Chooses the optional operations that a search should try next: those that may or may not have taken effect.
  */
-import { groupBy } from '../../../../map-entries.ts';
 import type { OnProgress } from '../../search/progress.ts';
 import { apply } from './apply.ts';
 import type { Foresight } from './foresight.ts';
@@ -72,7 +71,7 @@ export class Guesser {
     this.#lookahead = new Lookahead(operations, this.#claimed);
     this.#leasesOfOptionalPuts = new Set(optional.flatMap(({ op }) => putsOf(op)).map(({ lease }) => lease));
     const all = optional.map((operation, i) => ({ operation, bit: 1n << BigInt(i) }));
-    this.#groups = [...groupBy(all, ({ operation }) => foresight.likenessOf(operation)).values()].map(
+    this.#groups = [...Map.groupBy(all, ({ operation }) => foresight.likenessOf(operation)).values()].map(
       (members) => {
         const { operation } = members[0]!;
         return {

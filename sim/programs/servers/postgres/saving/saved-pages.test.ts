@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Driver } from '../../store.test-support.ts';
 import { checkStore, drive } from '../../store.test-support.ts';
@@ -210,10 +210,11 @@ test('what cannot be saved is named; an open transaction is not listed', async (
 });
 
 test('saving and listing keep the hash of a run', async () => {
+  const codes = await fc.sample(writes, { seed: 1, numRuns: 8 });
   const hashOf = (saves: boolean) =>
     withPostgres(({ ask, store }) => {
       const first = saves ? store.save() : null;
-      for (const code of fc.sample(writes, { seed: 1, numRuns: 8 })) {
+      for (const code of codes) {
         ask(code);
         first?.changes();
         if (saves) store.save();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Buckets } from './buckets.ts';
 import { Sequence } from './sequence.ts';
@@ -10,8 +10,8 @@ const change = fc.tuple(
   fc.nat(900),
 );
 
-test('a sequence has the same items as an array after the same changes', () => {
-  fc.assert(
+test('a sequence has the same items as an array after the same changes', async () => {
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 25 }), (changes) => {
       const model = Array.from({ length: 1_500 }, (_, i) => i);
       const sequence = Sequence.of(model);
@@ -40,8 +40,8 @@ test('a sequence has the same items as an array after the same changes', () => {
   );
 });
 
-test('a scan returns all names that are there all the time, while others come and go', () => {
-  fc.assert(
+test('a scan returns all names that are there all the time, while others come and go', async () => {
+  await fc.assert(
     fc.property(
       fc.nat(300),
       fc.array(fc.integer({ min: -400, max: 400 }), { maxLength: 12 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { storeOf } from '../../../../server-data.ts';
 import { attachServer, serverProgram } from '../../index.ts';
@@ -144,9 +144,10 @@ test('an open transaction and a replica are refused; a replica follows the resto
 });
 
 test('saving and listing keep the hash of a run', async () => {
+  const codes = await fc.sample(writes, { seed: 1, numRuns: 50 });
   const hashOf = (saves: boolean) =>
     withRedis(({ ask, store }) => {
-      for (const code of fc.sample(writes, { seed: 1, numRuns: 50 })) {
+      for (const code of codes) {
         const state = saves ? store.save() : null;
         ask(code);
         state?.changes();

@@ -1,5 +1,5 @@
 /** After any commands, a replica has the data of its master. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { anyCommand } from '../testing/any-command.test-support.ts';
 import { families } from '../testing/families.test-support.ts';

@@ -1,5 +1,5 @@
 /** Random commands with few keys and values, so that they affect each other. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /**
  * The placeholders of templates. Other words are sent unchanged. `a|b`: one of them, `a?`: optional, `a+`:
