@@ -1,3 +1,4 @@
+// Node 22
 import { readFileSync } from 'node:fs';
 import https from 'node:https';
 import axios from 'axios';

@@ -12,7 +12,7 @@ const job = (name, ms) => async () => {
   done.push(name);
   return name;
 };
-queue.on('idle', () => console.log('idle', queue.size, queue.pending));
+queue.addEventListener('idle', () => console.log('idle', queue.size, queue.pending));
 void queue.add(job('long', 90));
 void queue.add(job('short', 30));
 void queue.add(job('last', 10));

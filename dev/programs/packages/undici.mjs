@@ -1,3 +1,4 @@
+// Node 22
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { Agent, Pool, errors, fetch, request, stream } from 'undici';

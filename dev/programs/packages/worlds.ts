@@ -32,7 +32,7 @@ const otherHosts: { readonly [program: string]: Services } = {
   redlock: { redis: { ...redis(), replicas: 3 } },
 };
 
-/** All programs. Those of the folder `newer` name the version of Node that they need in their first line. */
+/** All programs. One that needs more than Node 20 names that version in its first line. */
 export const allNames: readonly string[] = ['', 'newer/'].flatMap((part) =>
   readdirSync(resolve(folder, part))
     .filter((file) => file.endsWith('.mjs'))

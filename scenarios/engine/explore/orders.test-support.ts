@@ -82,7 +82,11 @@ export async function generatedProtocols(
     hops: fc.integer({ min: hasTimers ? 0 : 1, max: 2 }),
   });
   const draws = fc.array(draw, { minLength: 4, maxLength: eventsMax });
-  const samples = await fc.sample(draws, { seed: 1, numRuns: count, unbiased: true });
+  const samples = await fc.sample<{ cause: number; host: number; hops: number }[]>(draws, {
+    seed: 1,
+    numRuns: count,
+    plugins: [fc.unbiased()],
+  });
   return samples.map((drawn) => {
     const events: PlannedEvent[] = [];
     for (const one of drawn) {

@@ -131,7 +131,7 @@ export function checkStore({ ask, store }: Driver, writes: fc.Arbitrary<string>,
   let details: fc.RunDetails<unknown> | undefined;
   const plugins = [() => ({ onAllRunsComplete: (all: fc.RunDetails<unknown>) => void (details = all) })];
   const trial = { numRuns: Number(process.env['STORE_RUNS'] ?? numRuns), endOnFailure: true, plugins };
-  fc.assert(property, trial).catch(() => {});
+  fc.assert<unknown>(property, trial).catch(() => {});
   expect(details?.errorInstance, fc.stringify(details?.counterexample)).toBeNull();
   expect(listed).toBeGreaterThan(numRuns);
 }

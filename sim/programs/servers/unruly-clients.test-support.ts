@@ -148,7 +148,7 @@ async function problemWith(subject: Subject, unruly: readonly Visit[], seed: num
 export async function expectToSurvive(name: string, seed: number, numRuns: number): Promise<void> {
   const module = (await import(`./${name}/conversations.test-support.ts`)) as { subject(): Subject };
   const subject = module.subject();
-  let visits = await fc.sample(visitsTo(subject), { seed, numRuns, unbiased: true });
+  let visits = await fc.sample<Visit>(visitsTo(subject), { seed, numRuns, plugins: [fc.unbiased()] });
   const problem = await problemWith(subject, visits, seed);
   while (problem !== null && visits.length > 1) {
     const first = visits.slice(0, visits.length >> 1);
