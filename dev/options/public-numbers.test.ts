@@ -28,7 +28,7 @@ const noOptions = [
   /^(\w+Error|BadOperation|Watchers|LogBook|RunRecorder|evidence|hosts|reduce)\./,
   /^(howFar\.2\.linearizable|runSeed\.2\.dump|verifySeed\.4)/,
   // Parts of the simulator and of the core, which get their numbers from a plan or from a replica.
-  /^(World|Stream|streamOf|drawDelay|drawExponential|runBareLoop|hostName)\./,
+  /^World\./,
   /^(RaftNode|GroupHost|Deadlines|createMachine|isVoter|majorityOf|quorumIndexOf|voteResult|votersOf)\./,
   // A fault or a property calls these during a run, in place of a member of its context.
   /^(faultPhaseUsOf|degradeLink|checkedCount|countCheckedOperations)\./,

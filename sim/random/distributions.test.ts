@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { delayTable, drawDelay, drawExponential, thresholdOf } from './distributions.ts';
+import { delayTable, drawExponential, drawFrom, thresholdOf } from './distributions.ts';
 import { streamOf } from './random.ts';
 
 describe('delays', () => {
@@ -11,7 +11,7 @@ describe('delays', () => {
     let late = 0;
     const draws = 50_000;
     for (let i = 0; i < draws; i += 1) {
-      const delay = drawDelay(spec, stream);
+      const delay = drawFrom(delayTable(spec), stream);
       expect(Number.isInteger(delay)).toBe(true);
       least = Math.min(least, delay);
       most = Math.max(most, delay);
@@ -28,8 +28,8 @@ describe('delays', () => {
   test('take the same number of random draws with and without a tail', () => {
     const never = streamOf(1, 'x');
     const always = streamOf(1, 'x');
-    drawDelay({ minUs: 1, maxUs: 1, tailPpm: 0, tailMaxUs: 0 }, never);
-    drawDelay({ minUs: 0, maxUs: 9, tailPpm: 1_000_000, tailMaxUs: 9 }, always);
+    drawFrom(delayTable({ minUs: 1, maxUs: 1, tailPpm: 0, tailMaxUs: 0 }), never);
+    drawFrom(delayTable({ minUs: 0, maxUs: 9, tailPpm: 1_000_000, tailMaxUs: 9 }), always);
     expect(never.u32()).toBe(always.u32());
   });
 

@@ -73,11 +73,6 @@ export function delayOf(table: DelayTable, body: number, tail: number): number {
   return delay;
 }
 
-/** A duration from a spec that is used once. For repeated draws, keep its `delayTable`. Two draws. */
-export function drawDelay(spec: DelaySpec, stream: Words): number {
-  return drawFrom(delayTable(spec), stream);
-}
-
 /**
  * The natural logarithm of x ≥ 1. It uses only additions, multiplications and divisions, whose results IEEE
  * 754 defines exactly.

@@ -31,7 +31,7 @@ export async function atFixedPath<T>(
   }
 }
 
-/** Copies a package with its dependencies. A link would be cheaper, but Wine cannot make one. */
+/** Copies a package with its dependencies. A link would be cheaper, but Windows may not allow one. */
 function copyPackage(name: string, project: string): void {
   const path = join('node_modules', name);
   if (!existsSync(path) || existsSync(join(project, path))) return;

@@ -21,7 +21,7 @@ const harmless: { readonly [binding: string]: readonly string[] } = {
   ],
   encoding_binding: ['encodeUtf8String'],
   http2: ['nghttp2ErrorString'],
-  ipc_serdes: ['deserialize', 'serialize'],
+  ipc_serdes: ['deserialize'],
   messaging: ['DOMException', 'QuotaExceededError', 'structuredClone'],
   stream_wrap: ['ShutdownWrap', 'WriteWrap'],
   task_queue: ['enqueueMicrotask'],

@@ -23,6 +23,7 @@ import { makeJsStream } from '../node/tls/js-stream.ts';
 import { makeSecureContext } from '../node/tls/secure-context.ts';
 import { makeTlsWrap } from '../node/tls/tls.ts';
 import type { Guest, Library } from '../program/guest.ts';
+import { makeIpcCodec } from './ipc-codec.ts';
 
 type Find = (name: string) => Binding;
 
@@ -42,6 +43,7 @@ export function bindingsOf(guest: Guest, library: Library, real: Find): Simulate
     tcp_wrap: () => makeTcp(around),
     pipe_wrap: () => makePipe(around, real('pipe_wrap'), () => filesOf().sockets),
     process_wrap: () => makeProcessWrap(around, (fd) => filesOf().share(fd)),
+    ipc_serdes: () => makeIpcCodec(real('ipc_serdes')),
     spawn_sync: () => makeSpawnSync(around, (fd) => filesOf().share(fd)),
     js_stream: () => makeJsStream(around),
     tls_wrap: () => makeTlsWrap(around),

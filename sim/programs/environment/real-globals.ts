@@ -105,7 +105,7 @@ export function interceptRealGlobals(): void {
   watchSharedObjects(shared);
 }
 
-/** Messages to threads go through `structuredClone`. `v8.serialize` and `child.send` use `writeValue`. */
+/** Messages to threads go through `structuredClone`. `v8.serialize` uses `writeValue`. */
 function hideProxiesOfWatchers(): void {
   const adaptFirst = (holder: object, name: string, change: (value: unknown) => unknown): void =>
     adaptArguments(holder as Holder, name, (args) =>

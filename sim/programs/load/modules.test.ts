@@ -1,6 +1,6 @@
 /** Modules are resolved, evaluated and linked as on Node. */
-import { test } from 'vitest';
-import { expectSameAsNode } from '../same-as-node.test-support.ts';
+import { expect, test } from 'vitest';
+import { expectSameAsNode, outputsOf } from '../same-as-node.test-support.ts';
 
 test('a package of tables belongs to one program, also where others use only its functions', () =>
   expectSameAsNode(
@@ -34,8 +34,8 @@ test('CommonJS imports ES modules and CommonJS later', () =>
     'program.cjs',
   ));
 
-test('in a package of ES modules, a file without an extension may be CommonJS', () =>
-  expectSameAsNode(
+test('in a package of ES modules, a file without an extension may be CommonJS, as on Node 20', async () => {
+  const { simulated } = await outputsOf(
     {
       'program.cjs': `
       console.log(require('./tool/common'));
@@ -45,7 +45,9 @@ test('in a package of ES modules, a file without an extension may be CommonJS', 
       'tool/module': `export const name = 'the name';`,
     },
     'program.cjs',
-  ));
+  );
+  expect(simulated).toEqual(['/', 'the name']);
+});
 
 test('ES modules import CommonJS: default, named and namespace imports', () =>
   expectSameAsNode({

@@ -27,7 +27,7 @@ test.each([
 ])('a run says whether no call works in the baseline run: %s', async (_, port, more, expected) => {
   const process = services({ api: 'api.mjs' }, { from: folderWith(files), client: 'client.mjs' });
   const workload = calls({ visit: { port } }, { thinkMs: 500 });
-  const world = scenario({ name: 'shop', clients: 1, durationMs: 1_000, process, workload, ...more });
+  const world = scenario({ name: 'shop', clients: 1, durationMs: 10_000, process, workload, ...more });
   expect(hasNoWorkingCall(await inMacrotask(() => runSeed(world, 1)))).toBe(expected);
 });
 

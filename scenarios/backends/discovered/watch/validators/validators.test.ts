@@ -76,7 +76,7 @@ describe('validators', () => {
     [
       'Ajv',
       `import Ajv from 'ajv';
-      const check = (body) => new Ajv().validate({
+      const check = (body) => new Ajv({ strict: false, formats: { email: /@/ } }).validate({
         required: ['mail'],
         definitions: { line: { properties: { count: { type: 'integer', exclusiveMinimum: 0 } } } },
         properties: {

@@ -378,14 +378,14 @@ const cases = {
     const own = transaction();
     const fresh = await db.createCollection('fresh', own);
     const results = [
-      await outcome(fresh.createIndex({ a: 1 }, own)),
-      await outcome(fresh.createIndex({ b: 1 }, own)),
+      await outcome(fresh.createIndex({ a: 1 }, {}, own)),
+      await outcome(fresh.createIndex({ b: 1 }, {}, own)),
     ];
     await own.session.commitTransaction();
     return [
       ...results,
       (await fresh.indexes()).length,
-      await outcome(things.createIndex({ a: 1 }, transaction())),
+      await outcome(things.createIndex({ a: 1 }, {}, transaction())),
     ];
   },
   async writeSkew() {
