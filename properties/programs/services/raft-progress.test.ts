@@ -9,6 +9,7 @@ function afterFaults() {
   const failed: string[] = [];
   const context = {
     servers: [0, 1],
+    startCount: () => ({ count: 0 }),
     fail: ({ rule }: Violation) => failed.push(rule),
   } as unknown as WatchContext;
   const watch = raftProgress({ electionMs: 200, startMs: 0, durationMs: 10_000 }).watch(context);
