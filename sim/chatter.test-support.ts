@@ -5,8 +5,7 @@
 import type { Codec, Envelope, Observation, Ports, Process } from '../core/ports.ts';
 import type { Fault } from './faults/faults.ts';
 import type { Episode, WorldPlan } from './plan.ts';
-import { World } from './world.ts';
-import type { WorldSpec } from './world.ts';
+import { World, type WorldSpec } from './exported-world.ts';
 
 export class Chatter implements Process {
   private readonly ports: Ports;

@@ -9,8 +9,7 @@ export type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis, Selectors
 export { lockstep } from './lockstep.ts';
 export type { When, WorldPlan } from './plan.ts';
 export { faultPhaseUsOf } from './plan.ts';
-export { World } from './exported-world.ts';
-export type { WorldSpec } from './world.ts';
+export { World, type WorldSpec } from './exported-world.ts';
 
 /* The signatures of this entry and of the others need these types. */
 export type { Deviation, Schedule } from './explore/schedule.ts';
@@ -33,4 +32,5 @@ export type { Words } from './random/distributions.ts';
 export type { HandledEvent, Runtime } from './runtime.ts';
 export type { ConnectionFacts } from './streams/connection-faults.ts';
 export type { Trouble } from './streams/lan.ts';
-export type { DeliveredMessage, RecordedEvent, ReseedAt, SentMessage, WorldStats } from './world.ts';
+export type { DeliveredMessage, Observer, RecordedEvent, SentMessage, Transit } from './observer.ts';
+export type { ReseedAt, WorldStats } from './world-spec.ts';

@@ -3,7 +3,8 @@ import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
 import type { Ports, Process } from '../core/ports.ts';
 import { Chatter, crash, episode, faultOf, planOf, ran, worldOf } from './chatter.test-support.ts';
-import type { RecordedEvent } from './world.ts';
+import { sentTo } from './observer.ts';
+import type { RecordedEvent } from './observer.ts';
 
 describe('a seed', () => {
   test('determines the whole run: hash, checkpoints and counts', () => {
@@ -36,11 +37,15 @@ test('a send is reported with its fate and event, and a delivery with its messag
   const sent = new Map<string, { copies: number; seq: number; at: number; arrived: number }>();
   let events = 0;
   const { world } = ran(planOf(), {
-    onSend: ({ from, to, number, copies, seq, at, message }) => {
-      expect(seq).toBe(events + 1);
-      expect(message).toBeDefined();
-      sent.set(`${from}>${to} #${number}`, { copies, seq, at, arrived: 0 });
-    },
+    observers: [
+      {
+        sent: sentTo(({ from, to, number, copies, seq, at, message }) => {
+          expect(seq).toBe(events + 1);
+          expect(message).toBeDefined();
+          sent.set(`${from}>${to} #${number}`, { copies, seq, at, arrived: 0 });
+        }),
+      },
+    ],
     onEvent: (event, delivered) => {
       events = event.seq;
       expect(delivered !== null).toBe(event.kind === 'deliver');

@@ -6,7 +6,7 @@ import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { limits } from '../../core/errors.ts';
 import { LogOrder } from '../../properties/run/log-order.ts';
 import { Leaders } from '../../properties/run/leaders.ts';
-import type { WorldStats } from '../../sim/world.ts';
+import type { WorldStats } from '../../sim/world-spec.ts';
 import { registerGoals } from '../engine/author/goal-named.ts';
 import { barrierGoals } from './barriers.ts';
 import { cancelGoals } from './cancels.ts';

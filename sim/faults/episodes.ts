@@ -22,7 +22,15 @@ import { leavesEnough } from '../readiness.ts';
 import type { Scheduler } from '../scheduler.ts';
 import { Touch } from './touches.ts';
 import { matchesRequest, type AnsweredRequest } from './request-match.ts';
-import { allowedHosts, MATCHED, mayHitRequest, REQUEST, SERVER, waitsForRequest } from './targets.ts';
+import {
+  allowedHosts,
+  kindOfNote,
+  MATCHED,
+  mayHitRequest,
+  REQUEST,
+  SERVER,
+  waitsForRequest,
+} from './targets.ts';
 
 type State = 'waiting' | 'set-off' | 'active' | 'over';
 
@@ -168,16 +176,24 @@ export class Episodes {
   }
 
   /** @param name that of a note */
-  observed(kind: string, host: number, nowUs: number, name?: unknown): void {
+  observed(observation: Observation, host: number, nowUs: number): void {
+    const { kind } = observation;
+    const isNote = kind === 'recorded';
+    this.heard(kind, host, nowUs, isNote ? (observation as { name?: unknown }).name : undefined);
+    const meant = isNote || kind === 'raftSent' ? kindOfNote(observation) : undefined;
+    if (meant !== undefined) this.meant(meant, isNote, host, nowUs);
+  }
+
+  private heard(kind: string, host: number, nowUs: number, name?: unknown): void {
     if (this.ending.size > 0 && host < this.plan.servers) this.endThoseUntil(kind, nowUs);
     const triggers = this.onObservations.get(kind);
     if (triggers !== undefined) this.count(triggers, host, nowUs, name);
   }
 
   /** A note or a message of a program stands for an observation of this kind. */
-  meant(kind: string, isNote: boolean, host: number, nowUs: number): void {
+  private meant(kind: string, isNote: boolean, host: number, nowUs: number): void {
     if (isNote) this.noting.add(`${host} ${kind}`);
-    if (isNote || !this.noting.has(`${host} ${kind}`)) this.observed(kind, host, nowUs);
+    if (isNote || !this.noting.has(`${host} ${kind}`)) this.heard(kind, host, nowUs);
   }
 
   /** Lets a trigger that waits for a request count from now on. */

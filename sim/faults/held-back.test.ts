@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { numbers, planOf, ran } from '../chatter.test-support.ts';
-import type { SentMessage, WorldSpec } from '../world.ts';
+import { sentTo, type SentMessage } from '../observer.ts';
+import type { WorldSpec } from '../exported-world.ts';
 
 function sentIn(changes: Partial<WorldSpec>): SentMessage[] {
   const sent: SentMessage[] = [];
-  ran(planOf(), { ...changes, onSend: (one) => sent.push(one) });
+  ran(planOf(), { ...changes, observers: [{ sent: sentTo((one) => sent.push(one)) }] });
   return sent;
 }
 

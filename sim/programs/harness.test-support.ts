@@ -163,8 +163,13 @@ function runWorld(programs: readonly Program[], options: RunOptions): Run {
     factory: (ports) => new Kernel(ports, programs[ports.node]!),
     codec: machineCodec(protocols),
     faults: [...new Set(options.faults?.map(({ fault }) => fault))],
-    observe: (observation, { node }) => observe(observation, hosts[node]!),
-    ...(options.isTold === true && { isTold: true, onNote: () => {} }),
+    observers: [
+      {
+        observe: (observation, { node }) => observe(observation, hosts[node]!),
+        note: options.isTold === true ? () => {} : undefined,
+      },
+    ],
+    isTold: options.isTold === true,
   });
   options.drive?.(world);
   world.run();

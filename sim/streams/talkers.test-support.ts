@@ -194,12 +194,16 @@ export function talk(scripts: readonly [Script, Script], quality: LinkConditions
     factory: (ports) => (talkers[ports.node] = new Talker(ports, scripts, ends[ports.node]!)),
     codec: plainCodec,
     faults: [crash, mute, pause, ...(quality.faults ?? [])],
-    observe(observation) {
-      if (observation.kind === 'threw') throw world.thrown;
-    },
-    onSend: ({ message }) => {
-      if (isSegment(message)) segments.push(message);
-    },
+    observers: [
+      {
+        observe(observation) {
+          if (observation.kind === 'threw') throw world.thrown;
+        },
+        sent(_to, message) {
+          if (isSegment(message)) segments.push(message);
+        },
+      },
+    ],
   });
   world.run();
   return {

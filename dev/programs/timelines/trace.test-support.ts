@@ -4,7 +4,7 @@
  */
 import { madeAt } from '../../../properties/map-entries.ts';
 import { isSegment, type Segment } from '../../../sim/streams/segment.ts';
-import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../../sim/world.ts';
+import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../../sim/observer.ts';
 
 export interface Moment {
   readonly seq: number;

@@ -1,5 +1,5 @@
 import type { Envelope, KnownObservation, ObservationOf } from '../../../core/observe.ts';
-import type { WorldStats } from '../../../sim/world.ts';
+import type { WorldStats } from '../../../sim/world-spec.ts';
 
 /** Something that a campaign should have seen; `watch` counts it. */
 export interface CoverageGoal {

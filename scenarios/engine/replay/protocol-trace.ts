@@ -5,7 +5,7 @@
 import type { Observation } from '../../../core/observe.ts';
 import type { Codec } from '../../../core/ports.ts';
 import { plainCodec } from '../../../sim/digest.ts';
-import type { SentMessage } from '../../../sim/world.ts';
+import type { SentMessage } from '../../../sim/observer.ts';
 import { TraceLines } from './trace-lines.ts';
 
 /** The event of each of these observations has a line that says the same. */

@@ -1,6 +1,6 @@
 /** The lines of `replay --trace`: each event, and what its process printed, observed and sent. */
 import type { KnownObservation, Observation } from '../../../core/observe.ts';
-import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../../sim/world.ts';
+import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../../sim/observer.ts';
 
 export interface TraceLine extends RecordedEvent {
   /** The line tells what happened during its event. Files of traces only have the events themselves. */

@@ -25,7 +25,7 @@ import type { Timeline } from '../../../reports/timeline/step.ts';
 import { instant } from '../../../reports/words/figures.ts';
 import { defined } from '../../../sim/defined.ts';
 import { planLengthUs, type Decision, type Episode, type Resolution } from '../../../sim/plan.ts';
-import type { ReseedAt } from '../../../sim/world.ts';
+import type { ReseedAt } from '../../../sim/world-spec.ts';
 import { calmFrom, faultsOf, strikeOf } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { SeedResult } from '../run/run-contract.ts';

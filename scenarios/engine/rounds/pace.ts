@@ -5,7 +5,7 @@
 import { max, median } from 'd3-array';
 import type { Fault } from '../../../sim/faults/faults.ts';
 import { typeOfMessage } from '../../../sim/rounds/message-type.ts';
-import type { SentMessage } from '../../../sim/world.ts';
+import type { SentMessage } from '../../../sim/observer.ts';
 import { withWorld } from '../author/plan-parts.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { silently } from '../run/console-lines.ts';

@@ -4,8 +4,11 @@ import type { Process } from '../../../core/ports.ts';
 import { isError } from '../../../core/text/realms.ts';
 import { plainCodec } from '../../../sim/digest.ts';
 import { selectorOf } from '../../../sim/faults/targets.ts';
+import { tapped, tappedAtClients } from '../../../sim/message-tap.ts';
+import { sentTo, type Observer } from '../../../sim/observer.ts';
 import { hostName } from '../../../sim/plan.ts';
-import { World, type WorldSpec } from '../../../sim/world.ts';
+import { World } from '../../../sim/world.ts';
+import type { WorldSpec } from '../../../sim/world-spec.ts';
 import { awayLimits, knownFaults } from '../author/faults.ts';
 import { isOwnProtocol } from '../author/own-protocol.ts';
 import { isHandWritten } from '../author/plan-parts.ts';
@@ -16,6 +19,9 @@ import { leakDetector } from './leak-detector.ts';
 import type { Run } from './system-runtime.ts';
 
 export type Observe = (observation: Observation, envelope: Envelope, kind: string) => void;
+
+/** Gives the checkers an observation that the world has not made, so it is not in the hash. */
+type Show = (observation: Observation, envelope: Envelope) => void;
 
 /** A world, and the clients that work through the plan's operations in it. */
 export interface Simulation {
@@ -32,11 +38,13 @@ export function makeWorld(run: Run, observe: Observe): Simulation {
 
 /** @param revival starts a process again that has thrown, if the run goes on past such a violation */
 export function worldSpecOf(
-  { scenario, plan, options }: Run,
+  run: Run,
   clients: Clients,
   observe: Observe,
   revival: Revival | null,
 ): WorldSpec {
+  const { scenario, plan, options } = run;
+  const show: Show = (observation, envelope) => observe(observation, envelope, observation.kind);
   const { system } = scenario;
   const { recorder } = options;
   const groups = plan.groups ?? [];
@@ -46,23 +54,6 @@ export function worldSpecOf(
     plan.world.episodes.some(({ target }) => selectorOf(target) !== null) ||
     scenario.faults.some(({ restartSelectors = [] }) => restartSelectors.length > 0);
   const selectors = isAimed ? system.selectors?.(groups) : undefined;
-  // A recorder keeps the run for its timeline. A scout watches it for `stormglass explore`.
-  const listener = recorder ?? options.scout;
-  const hasListeners = [selectors, listener, options.onObservation, revival].some(Boolean);
-  const hearsProtocol = scenario.properties.some((property) => property.hearsProtocol === true);
-  const show = (observation: Observation, envelope: Envelope): void =>
-    observe(observation, envelope, observation.kind);
-  // After each step of a user's protocol, the recorder and the invariants get the state of its process.
-  const showsSteps = callingBoth(recorder?.stepped.bind(recorder), options.onStep);
-  const showsStates = !scenario.properties.some((property) => property.readsStates === true)
-    ? undefined
-    : (process: Process, envelope: Envelope): void => {
-        if (envelope.node < plan.world.servers)
-          show(
-            { kind: 'stateShown', state: stateOf(process, hostName(envelope.node, plan.world)) },
-            envelope,
-          );
-      };
   return {
     plan: plan.world,
     factory(ports) {
@@ -80,30 +71,68 @@ export function worldSpecOf(
     runtime: leakDetector,
     scout: options.scout,
     selectors,
-    // A tap turns the messages between hosts into observations, for the properties that check messages.
-    tap: system.tap?.(show),
-    tapFromStart: hearsProtocol ? system.protocolTap?.(show, plan.configuration) : undefined,
     decisions: [...(plan.decisions ?? []), ...(options.decisions ?? [])],
     heldBack: options.heldBack,
     resolutions: options.resolutions,
     reseedAt: options.reseedAt,
-    observe: !hasListeners
-      ? observe
-      : (observation, envelope, kind) => {
-          selectors?.observe(observation, envelope, kind);
-          listener?.observe(observation, envelope);
-          options.onObservation?.(observation, envelope);
-          revival?.observe(observation, envelope);
-          observe(observation, envelope, kind);
-        },
-    onBegin: callingBoth<[seq: number, atUs: number, host: number]>(revival?.look, options.onEntering),
-    onEvent: callingBoth(recorder?.event.bind(recorder), options.onEvent),
-    onSend: callingBoth(recorder?.sent.bind(recorder), options.onSend),
-    onStep: isOwnProtocol(system) ? callingBoth(showsSteps, showsStates) : undefined,
+    observers: [
+      { observe: selectors?.observe.bind(selectors) },
+      { begins: revival?.look },
+      ...listenersOf(run),
+      { observe: revival?.observe.bind(revival) },
+      { observe },
+      ...tapsOf(run, show),
+      { stepped: statesShown(run, show) },
+    ],
     detail: recorder,
     // Programs then keep what only a reader needs, such as the lines that made their requests.
     isTold: recorder !== undefined,
-    onNote: recorder?.observe.bind(recorder),
+  };
+}
+
+/** A recorder keeps the run for its timeline. A scout watches it for `stormglass explore`. */
+function listenersOf({ scenario, options }: Run): Observer[] {
+  const { recorder, scout, onObservation, onEntering, onSend, onStep, onEvent } = options;
+  const hasStates = isOwnProtocol(scenario.system);
+  const keeper = recorder ?? scout;
+  return [
+    {
+      observe: keeper?.observe.bind(keeper),
+      note: recorder?.observe.bind(recorder),
+      sent: sentTo(recorder?.sent.bind(recorder)),
+      stepped: hasStates ? recorder?.stepped.bind(recorder) : undefined,
+      ended: recorder?.event.bind(recorder),
+    },
+    {
+      observe: onObservation,
+      begins: onEntering,
+      sent: sentTo(onSend),
+      stepped: hasStates ? onStep : undefined,
+      ended: onEvent,
+    },
+  ];
+}
+
+/** A tap turns the messages between hosts into observations, for the properties that check messages. */
+function tapsOf({ scenario: { system, properties }, plan }: Run, show: Show): Observer[] {
+  const { servers, phases } = plan.world;
+  const ofHealing = system.tap?.(show);
+  const hearsProtocol = properties.some((property) => property.hearsProtocol === true);
+  const ofProtocol = hearsProtocol ? system.protocolTap?.(show, plan.configuration) : undefined;
+  return [
+    ofHealing?.clientSent === undefined ? {} : tappedAtClients(ofHealing, servers),
+    ofProtocol === undefined ? {} : tapped(ofProtocol),
+    ofHealing === undefined || phases.quorumUs + phases.allUs === 0 ? {} : tapped(ofHealing),
+  ];
+}
+
+/** After each step of a server of a user's protocol, the invariants get the state of its process. */
+function statesShown({ scenario, plan: { world } }: Run, show: Show): Observer['stepped'] {
+  const readsStates = scenario.properties.some((property) => property.readsStates === true);
+  if (!readsStates || !isOwnProtocol(scenario.system)) return undefined;
+  return (process, envelope) => {
+    if (envelope.node < world.servers)
+      show({ kind: 'stateShown', state: stateOf(process, hostName(envelope.node, world)) }, envelope);
   };
 }
 
@@ -117,16 +146,4 @@ function stateOf(process: Process, host: string): unknown {
       'Let describe() return a state after every step.',
     );
   }
-}
-
-/** Joins two listeners. Without any, it returns undefined, so that the world need not make the arguments. */
-function callingBoth<A extends unknown[]>(
-  first: ((...args: A) => void) | undefined,
-  second: ((...args: A) => void) | undefined,
-): ((...args: A) => void) | undefined {
-  if (first === undefined || second === undefined) return first ?? second;
-  return (...args) => {
-    first(...args);
-    second(...args);
-  };
 }

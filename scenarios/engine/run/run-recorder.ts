@@ -13,7 +13,7 @@ import { protocolNoteIn } from '../../../properties/run/protocol-notes.ts';
 import type { ObservedStep, RecordedFault, RunRecord } from '../../../properties/run/run-record.ts';
 import { carriedBy, typeOfMessage } from '../../../sim/rounds/message-type.ts';
 import type { Stacks } from '../../../sim/faults/steering.ts';
-import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../../sim/world.ts';
+import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../../sim/observer.ts';
 import { stateFieldsOf } from './state-fields.ts';
 import { StateRecorder } from './state-recorder.ts';
 
@@ -192,7 +192,7 @@ export class RunRecorder {
     if (this.#frequent > 2 * frequentKept) this.#leaveOut();
   }
 
-  /** Serves as the `onSend` option of a world. */
+  /** Receives each message that is sent. */
   sent(sent: Omit<SentMessage, 'delayUs'> & Partial<SentMessage>): void {
     this.copyTo?.sent(sent);
     const { seq, at, from, to, number, copies, message } = sent;
@@ -225,14 +225,14 @@ export class RunRecorder {
     else if (this.keepsMessages) this.#states.sent(place, message);
   }
 
-  /** Serves as the `onStep` option of a world. @internal */
+  /** Serves as the hook `stepped` of an observer. @internal */
   stepped(process: Process, { seq, at, node, boot }: Envelope): void {
     const fields = stateFieldsOf(process);
     if (fields !== null)
       this.#states.stepped({ step: this.#stepOf(seq, at, node), host: node, boot, fields });
   }
 
-  /** Serves as the `onEvent` option of a world. */
+  /** Serves as the hook `ended` of an observer. */
   event(event: RecordedEvent, delivered: DeliveredMessage | null): void {
     this.copyTo?.event(event, delivered);
     const { seq, at, host, kind, text } = event;

@@ -2,7 +2,7 @@
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import { LOST_FOLDER } from '../../../properties/data/lost-folder.ts';
-import type { SentMessage } from '../../../sim/world.ts';
+import type { SentMessage } from '../../../sim/observer.ts';
 import { traitsOf } from '../author/traits.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';

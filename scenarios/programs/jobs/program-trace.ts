@@ -9,7 +9,7 @@ import { duration } from '../../../reports/words/figures.ts';
 import { formatOperation } from '../../../reports/words/observation-words.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
 import type { TimerRun } from '../../../sim/programs/index.ts';
-import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../../sim/world.ts';
+import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../../sim/observer.ts';
 import { TraceLines, type Detail, type TraceLine } from '../../engine/replay/trace-lines.ts';
 import { TraceMessages, type TracedMessage } from './trace-messages.ts';
 

@@ -3,7 +3,7 @@ import type { Codec } from '../../../core/ports.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
 import { isSegment, type Segment } from '../../../sim/streams/segment.ts';
 import { Splitter } from '../../../sim/programs/wire/splitter.ts';
-import type { SentMessage } from '../../../sim/world.ts';
+import type { SentMessage } from '../../../sim/observer.ts';
 
 export interface TracedMessage {
   /** `2>0 #4 GET /15  [conn 3]` */

@@ -3,6 +3,7 @@
  */
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Ports, Process } from '../../../core/ports.ts';
+import { allOf } from '../../../sim/observer.ts';
 import { realStack } from '../../../sim/programs/index.ts';
 import { World } from '../../../sim/world.ts';
 import { settlesFromUs } from '../../engine/author/settle-plan.ts';
@@ -57,17 +58,18 @@ export function makeProgramWorld(run: Run, observe: Observe): Simulation {
   );
   const triggers = requestTriggers(scenario.system, plan, world);
   const onNote = (observation: Observation, envelope: Envelope): void => {
-    recorder?.observe(observation, envelope);
     triggers?.(observation, envelope);
     hear(observation, envelope);
     if (hearsNotes) observe(observation, envelope, observation.kind);
   };
   // Following requests costs time, so programs do it only if something listens.
   const needsNotes = hearsNotes || [recorder, triggers, afterwards, stages, steered].some(Boolean);
+  const all = allOf([...spec.observers, { note: needsNotes ? onNote : undefined }]);
+  // Programs emit in the middle of their code, and an observer must not be taken for a part of it.
+  const outside = { observe: all.observe && observer(all.observe), note: all.note && observer(all.note) };
   const made: World = new World({
     ...spec,
-    observe: observer(spec.observe),
-    onNote: needsNotes ? observer(onNote) : undefined,
+    observers: [{ ...all, ...outside }],
     ...(steered && {
       probe: steered.probe,
       detail: steered.probe,
