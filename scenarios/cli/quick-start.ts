@@ -1,7 +1,7 @@
 /**
  * Starts the command line from one file with V8's code cache (`dev/build/command-line-bundle.mjs` makes that
- * file). Node needs a millisecond for each ES module, and Node 20 cannot cache their compiled code. So
- * loading would take most of the time of a short command.
+ * file). Node needs a millisecond for each ES module, so loading would take most of the time of a short
+ * command.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -84,7 +84,5 @@ function load(bundleUrl: URL, isCheck: boolean, mayWrite: boolean): CommandLine 
 
 /** On short histories, V8's optimizing compiler would take a third of the CPU time, and finish too late. */
 function optimizeOnlyHotCode(): void {
-  const isOld = process.version.startsWith('v20.');
-  const flag = isOld ? '--interrupt-budget=2000000' : '--invocation-count-for-turbofan=30000';
-  process.getBuiltinModule('node:v8').setFlagsFromString(flag);
+  process.getBuiltinModule('node:v8').setFlagsFromString('--invocation-count-for-turbofan=30000');
 }

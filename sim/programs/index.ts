@@ -27,7 +27,7 @@ export { checkEngine } from './engine/check-engine.ts';
 export { collectGarbage } from './engine/heap.ts';
 export { ZONE_ADVICE } from './node/time/current-zone.ts';
 export { zoneNamed } from './node/time/time-zone.ts';
-export { namedNode, unnamedNode } from './program/seen-node.ts';
+export { namedNode, defaultNode } from './program/seen-node.ts';
 export type { SeenNode } from './program/seen-node.ts';
 
 /* Find and read the code of programs. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { nodeOption } from './node-option.ts';
 
 test.each([
-  [undefined, '20.19.0'],
+  [undefined, '26.10.0'],
   [20, '20.19.0'],
   [22, '22.12.0'],
   ['v22.14', '22.14.0'],

@@ -1,13 +1,13 @@
 /** The option `node` of `services()`. */
 import { inspect } from 'node:util';
 import type { SeenNode } from '../../../sim/programs/index.ts';
-import { namedNode, unnamedNode } from '../../../sim/programs/index.ts';
+import { namedNode, defaultNode } from '../../../sim/programs/index.ts';
 import { compareVersions, runningVersion } from '../../../sim/platform/node-version.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 
 /** @throws ScenarioError if it is no version, or one that the running Node cannot stand for */
 export function nodeOption(given: unknown, running = runningVersion): SeenNode {
-  if (given === undefined) return unnamedNode;
+  if (given === undefined) return defaultNode;
   // The number 22.10 would be 22.1.
   const text = typeof given === 'string' || Number.isInteger(given) ? String(given).replace(/^v/, '') : '';
   const major = parseInt(running, 10);

@@ -51,7 +51,7 @@ export interface ServicesOptions {
   readonly from?: string;
   /**
    * The version of Node that the programs see: `22`, or `'22.14.0'`. From 20 up to that of the running Node.
-   * Default: 20.19.
+   * Default: 26.10.
    */
   readonly node?: number | string;
   /**

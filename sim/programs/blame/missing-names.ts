@@ -6,7 +6,7 @@ import process from 'node:process';
 import { CannotRun } from '../../cannot-run.ts';
 import { runningVersion } from '../../platform/node-version.ts';
 import { isHiddenGlobal } from '../environment/global-object.ts';
-import { isInVersion, verdictsOf } from '../names/verdicts.ts';
+import { verdictsOf } from '../names/verdicts.ts';
 import type { SeenNode } from '../program/seen-node.ts';
 import type { Use } from './undefined-uses.ts';
 
@@ -36,16 +36,9 @@ function whyMissing(holder: string, name: string, seen: SeenNode): [message: str
     return isInThread(holder, name)
       ? [`Stormglass does not know ${used}, so programs do not find it`, LEAVE_OUT]
       : null;
-  const isInSeen = isInVersion(verdict, seen);
-  if (seen.isNamed && !isInSeen) return null;
+  if (verdict.since > seen.major) return null;
   if (verdict.kind === 'absent') return [`${used} cannot be simulated`, LEAVE_OUT];
-  if (!isInSeen)
-    return [
-      `${used} needs Node ${verdict.since}, and programs see Node ${seen.version}`,
-      `Name the version in the scenario: services({ … }, { node: ${verdict.since} }).`,
-    ];
-  const wasRemoved =
-    seen.isNamed && verdict.since < seen.major && seen.major === parseInt(runningVersion, 10);
+  const wasRemoved = verdict.since < seen.major && seen.major === parseInt(runningVersion, 10);
   if (wasRemoved) return null;
   return [
     `${used} is not part of Node ${runningVersion}, which runs Stormglass`,

@@ -48,14 +48,14 @@ test('a program cannot open a real socket', async () => {
      connect(at[1], at[0]).on('error', (error) => console.log(error.code));
      for (const fetched of [fetch, real.fetch, (0, eval)('fetch')])
        await fetched('http://' + at.join(':')).catch((error) => console.log(error.cause.code));
-     // Newer versions of Node have a real one there.
-     console.log(real.process.getBuiltinModule('http').WebSocket);`,
+     for (const { WebSocket } of [real, real.process.getBuiltinModule('http')])
+       new WebSocket('ws://' + at.join(':')).onclose = ({ code }) => console.log(code);`,
     { env: { PORT: String(port) } },
   );
   // Connections of the program would arrive before this one of the test.
   await once(connect(port, '127.0.0.1').resume(), 'close');
   server.close();
-  expect(lines).toEqual([...Array<string>(4).fill('ECONNREFUSED'), 'undefined']);
+  expect(lines).toEqual([...Array<string>(4).fill('ECONNREFUSED'), '1006', '1006']);
   expect(connections).toBe(1);
 });
 

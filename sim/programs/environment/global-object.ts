@@ -7,7 +7,7 @@
 import { isVisible, verdictOf } from '../names/verdicts.ts';
 import { currentGuest } from '../program/current.ts';
 import type { SeenNode } from '../program/seen-node.ts';
-import { seenBy, unnamedNode } from '../program/seen-node.ts';
+import { oldestNode, seenBy } from '../program/seen-node.ts';
 
 type Holder = Record<string, unknown>;
 
@@ -49,9 +49,8 @@ export function makeGlobalObject(own: Readonly<Holder>, seen: SeenNode): object 
  * a test runner. Call it before each run.
  */
 export function hideGlobals(): void {
-  const oldest = { ...unnamedNode, isNamed: true };
   for (const name of Object.getOwnPropertyNames(globalThis))
-    if (!forwarded.has(name) && !isSeen(name, oldest)) forward(name);
+    if (!forwarded.has(name) && !isSeen(name, oldestNode)) forward(name);
 }
 
 /**

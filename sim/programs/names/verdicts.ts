@@ -49,16 +49,8 @@ export function verdictOf(holder: string, name: string): Verdict | undefined {
   return verdicts.get(name) ?? verdicts.get(name.replace(/_.*/, '_*')) ?? verdicts.get('*');
 }
 
-/**
- * Whether that version of Node has the name. A scenario that names no version also has the pure additions of
- * the running Node.
- */
-export function isInVersion({ kind, since }: Verdict, { major, isNamed }: SeenNode): boolean {
-  return since <= major || (!isNamed && kind === 'pure');
-}
-
 export function isVisible(verdict: Verdict | undefined, seen: SeenNode): boolean {
-  return verdict !== undefined && verdict.kind !== 'absent' && isInVersion(verdict, seen);
+  return verdict !== undefined && verdict.kind !== 'absent' && verdict.since <= seen.major;
 }
 
 /** All modules that somebody has checked. */

@@ -37,7 +37,7 @@ export interface Program {
   readonly process?: OsProcess | undefined;
   /** Its `threadId`, if it is a worker thread. */
   readonly thread?: number;
-  /** The version of Node that it sees. Default: `unnamedNode`. */
+  /** The version of Node that it sees. Default: `defaultNode`. */
   readonly node?: SeenNode | undefined;
   /** The time after which an ended program is started again on the same machine; null: never. */
   readonly restartMs: number | null;

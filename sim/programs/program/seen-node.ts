@@ -8,8 +8,6 @@ export interface SeenNode {
   /** `22.12.0` */
   readonly version: string;
   readonly major: number;
-  /** Whether the scenario names it. */
-  readonly isNamed: boolean;
 }
 
 /** A release with long-term support, as `process` describes it. */
@@ -63,18 +61,21 @@ const releases: readonly Release[] = [
   },
 ];
 
-export const unnamedNode: SeenNode = { version: '20.19.0', major: 20, isNamed: false };
+/** The oldest Node that runs Stormglass, so that every machine can stand for it. */
+export const defaultNode: SeenNode = namedNode('26');
+
+export const oldestNode: SeenNode = namedNode('20');
 
 /** @param named `22`, `22.14` or `22.14.0`, from 20 on */
 export function namedNode(named: string): SeenNode {
   const [major = 0, minor, patch = 0] = named.split('.').map(Number);
   const { node } = releaseOf(major);
   const isUsual = node.startsWith(`${named}.`);
-  return { version: isUsual ? node : `${major}.${minor ?? 0}.${patch}`, major, isNamed: true };
+  return { version: isUsual ? node : `${major}.${minor ?? 0}.${patch}`, major };
 }
 
 export function seenBy({ program }: Guest): SeenNode {
-  return program.node ?? unnamedNode;
+  return program.node ?? defaultNode;
 }
 
 /** The fields of `process` that describe Node. */

@@ -136,31 +136,22 @@ test('the crash of a built-in server is a failure of Stormglass', async () => {
 });
 
 test.each([
-  [`new WebSocket('ws://app')`, 'WebSocket needs Node 22'],
-  [`class Own extends WebSocket {}`, 'WebSocket needs Node 22'],
-  [`const { globSync } = require('node:fs'); globSync('*')`, 'node:fs.globSync needs Node 22'],
-  [`const fs = require('fs'); for (const _ of fs.globSync('*'));`, 'node:fs.globSync needs Node 22'],
-  [`require('util').promisify(require('zlib').zstdCompress)`, 'node:zlib.zstdCompress needs Node 22'],
-  [`navigator.language`, 'navigator needs Node 22'],
-  [`Temporal.Now.instant()`, 'Temporal needs Node 26'],
-  [`const crypto = require('crypto'); crypto.randomUUIDv7()`, 'node:crypto.randomUUIDv7 needs Node 24'],
-  [`const nodeUtil = require('util'); (0, nodeUtil.debounce)()`, 'node:util.debounce needs Node 24'],
-])('%s in a scenario that names no version is refused by name', async (use, message) => {
-  expect(await outcomeOf(use)).toContain(
-    `UNSUPPORTED app (app.cjs:1): ${message}, and programs see Node 20.19.0. Name the version`,
-  );
-  expect(await outcomeOf(serving(use))).toContain(message);
-  // The program would fail so on that Node.
+  `class Own extends WebSocket {}`,
+  `require('node:fs').globSync('nothing*')`,
+  `require('util').promisify(require('zlib').zstdCompress)`,
+  `navigator.language`,
+  `Temporal.Now.instant()`,
+  `require('crypto').randomUUIDv7()`,
+])('%s works by default, and fails as on Node 20 in a scenario that names that version', async (use) => {
+  expect(await outcomeOf(`${use}; ${serving('')}`)).toBe('held');
   expect(await outcomeOf(use, { options: { node: 20 } })).toBe('process-alive');
 });
 
 test('a name that is left out is refused by name, and a mistake that looks alike stays a violation', async () => {
   expect(await outcomeOf(`process.setuid(1)`)).toContain('node:process.setuid cannot be simulated');
   expect(
-    await outcomeOf(
-      `try { new WebSocket('ws://app') } catch (e) { console.error(e.message); process.exit(1); }`,
-    ),
-  ).toContain('WebSocket needs Node 22');
+    await outcomeOf(`try { process.setuid(1) } catch (e) { console.error(e.message); process.exit(1); }`),
+  ).toContain('node:process.setuid cannot be simulated');
   for (const mistake of [
     `const options = {}; options.glob()`,
     `require('fs').nothing()`,

@@ -55,7 +55,7 @@ test('stubs answer synchronous calls', async () => {
     console.log(spawnSync('slow', { timeout: 50 }).error.code, Date.now() - before >= 50);
     console.log(spawnSync('slow', { maxBuffer: 10 }).error.code);`;
   expect(await linesOf(text, commands())).toEqual([
-    'NOW v20.19.0',
+    'NOW v26.10.0',
     '2 no ENOENT',
     'ETIMEDOUT true',
     'ENOBUFS',
