@@ -84,9 +84,6 @@ export interface About {
   readonly [name: string]: string | number | undefined;
 }
 
-/** A part of today's message, and the text that an earlier release had in its place. @internal */
-export type Rewording = readonly [now: string, before: string];
-
 /**
  * A line of a history shows the `wrong` response, is part of its `proof`, is the `legend` that explains the
  * marks of those lines, or gives `context`. Above them may be the table of the wrong response, with a line
@@ -120,11 +117,6 @@ export interface Violation {
   readonly headline?: string;
   /** The message without an opening that all findings of the property share, for lists. @internal */
   readonly shortMessage?: string;
-  /**
-   * How earlier releases worded the message, the newest first, so that users' `--ignore` texts still match.
-   * `reworded()` sets this field. @internal
-   */
-  readonly rewordings?: readonly Rewording[];
   readonly expected?: Side;
   readonly observed?: Side;
   readonly about?: About;

@@ -3,7 +3,7 @@ import type { CustomObservation, Envelope, Observation } from '../core/observe.t
 import { RunCounters } from './counters.ts';
 import { MAY_CHECK_NOTHING_SECTION } from './data/checked.ts';
 import { kindOfWarning, referenceTo, violationOf } from './finding.ts';
-import { textsIn } from './former-messages.ts';
+import { textsIn } from './ignored-texts.ts';
 import type { Evidence, Finding, Warning, Violation } from './finding.ts';
 import { countingCalls } from './heard-handlers.ts';
 import { madeAt } from './map-entries.ts';

@@ -20,8 +20,3 @@ export function processName(host: string, subprocess: string | undefined): strin
 export function bySubprocess(subprocess: string | undefined, action: string): string {
   return subprocess === undefined ? action : `(${subprocess}) ${action}`;
 }
-
-/** The text as releases up to 0.7 wrote it, which named only hosts. */
-export function withoutSubprocesses(text: string): string {
-  return text.replaceAll(/ \((pid \d+|thread \d+|pid \d+, thread \d+)\)/g, '');
-}

@@ -3,10 +3,9 @@ import type { MessageDoubt } from '../../core/observe-messages.ts';
 import type { NoteName, NoteNamed } from '../../core/observe-notes.ts';
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { protocolWords } from '../../core/text/protocol-words.ts';
-import { bySubprocess, withoutSubprocesses, type OfSubprocess } from '../../core/text/subprocess.ts';
+import { bySubprocess, type OfSubprocess } from '../../core/text/subprocess.ts';
 import { processOf } from '../data/process-of.ts';
 import type { Evidence, WarningAdvice, Violation } from '../finding.ts';
-import { reworded } from '../former-messages.ts';
 import type { Handler, WatchContext } from '../property.ts';
 import { hostNamer } from '../words.ts';
 
@@ -80,23 +79,14 @@ export interface Doubt {
   readonly advice?: Partial<WarningAdvice>;
 }
 
-/**
- * Reports a violation, or a warning if there is a doubt.
- * @param former the message of earlier releases
- */
-export function report(
-  context: WatchContext,
-  found: Violation,
-  doubt: Doubt | null,
-  former = found.message,
-): void {
+/** Reports a violation, or a warning if there is a doubt. */
+export function report(context: WatchContext, violation: Violation, doubt: Doubt | null): void {
   if (undecided.has(context)) return;
-  const violation = { ...found, ...reworded(found.message, former, withoutSubprocesses(former)) };
   if (doubt === null) return context.fail(violation);
-  const { rule, about = {}, evidence = [], rewordings } = violation;
+  const { rule, about = {}, evidence = [] } = violation;
   const message = `Not proved: ${violation.message} But ${doubt.reason}.`;
   context.suspect(
-    { rule, about, evidence, message, ...(rewordings && { rewordings }) },
+    { rule, about, evidence, message },
     {
       subject: doubt.line,
       toRule: doubt.line,

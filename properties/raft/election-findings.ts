@@ -1,6 +1,5 @@
 /** Words the two findings of `election-safety.ts`. */
 import { side, type Evidence, type Violation } from '../finding.ts';
-import { reworded } from '../former-messages.ts';
 import type { WatchContext } from '../property.ts';
 import { hostNamer } from '../words.ts';
 import type { Election } from './elections.ts';
@@ -23,7 +22,7 @@ export function twoLeaders(context: WatchContext, earlier: Election, later: Elec
     isMessage(election.evidence) ? 'sent a message as leader' : 'was elected leader';
   return {
     rule: 'two-leaders',
-    ...reworded(evidence.some(isMessage) ? acted : elected, elected),
+    message: evidence.some(isMessage) ? acted : elected,
     about: { term },
     expected: side(
       `term ${term}: ${first}`,

@@ -5,7 +5,6 @@
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { evidence, side } from '../finding.ts';
 import { checkedCount } from '../checked-count.ts';
-import { reworded } from '../former-messages.ts';
 import type { Property } from '../property.ts';
 import { hostNamer, seconds } from '../words.ts';
 import { ChangeBook, entryEvidence, formatChange, lookingAtListeners, type Entry } from './change-book.ts';
@@ -122,10 +121,7 @@ export const watchGapless: Property = {
       const silent = `A watch of ${client} had not reported "${formatChange(due)}" after ${seconds(at - due.at)}`;
       context.fail({
         rule: 'stalled',
-        ...reworded(
-          `${silent}, although ${client} could reach a healthy majority.`,
-          `${silent}, although all faults were over.`,
-        ),
+        message: `${silent}, although ${client} could reach a healthy majority.`,
         about: { entry: due.o.index },
         expected: side(formatChange(due), 'This came next in the log.', due.o.index),
         observed: side('nothing', 'The watch stayed silent.'),

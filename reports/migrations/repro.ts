@@ -1,6 +1,6 @@
 /** Opens the repro files of schema 1, which the releases up to 0.10.0 wrote. */
 import type { RunHosts } from '../../properties/run/hosts.ts';
-import { changedAt, isFields, renamedAt } from './json-paths.ts';
+import { changedAt, isFields, renamedAt, type Fields } from './json-paths.ts';
 import { renamedSections } from './migration.ts';
 import { hasOnlySentences, timelinesWithFacts, type Timelines } from './sentences.ts';
 
@@ -14,7 +14,16 @@ export function reshapeRepro(data: unknown): unknown {
   if (!isFields(data) || data['schema'] !== 1) return data;
   let repro: unknown = { ...data, schema: 2 };
   repro = renamedAt(repro, ['explained'], { story: 'timeline' });
-  return changedAt(repro, ['plan'], (plan) => reshapePlan(plan) as typeof plan);
+  return changedAt(repro, ['plan'], (plan) => withSeeks(reshapePlan(plan) as Fields, data['violation']));
+}
+
+/**
+ * A plan names the findings that its run has ignored by parts of their messages, and those may have other
+ * words today. So the run also goes past each finding of another property than that of its violation.
+ */
+function withSeeks(plan: Fields, violation: unknown): Fields {
+  if (plan['ignore'] === undefined || !isFields(violation)) return plan;
+  return { seeks: { property: violation['property'], past: [] }, ...plan };
 }
 
 export function completeRepro<Repro extends StoredRepro>(repro: Repro): Repro {

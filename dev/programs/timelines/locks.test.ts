@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { textsIn } from '../../../properties/former-messages.ts';
 import { timelineSentence } from '../../../reports/timeline/step.ts';
 import {
   atMostHolders,
@@ -86,17 +85,12 @@ const hold = `lock.acquired('orders', { ttlMs: Infinity }); await sleep(500); lo
 test.each([
   ['pid', "fork('./box.mjs')"],
   ['thread', "new Worker('./box.mjs')"],
-])(
-  'two holders on one host are told apart by their %s, and the former message matches',
-  async (kind, start) => {
-    const { finding, steps } = await onOneHost(start, hold);
-    const [second, first] = finding.message.match(new RegExp(String.raw`box \(${kind} \d+\)`, 'g'))!;
-    expect(first).not.toBe(second);
-    expect(steps).toEqual([`${first} acquired lock orders`, `${second} acquired lock orders`]);
-    const former = ['Lock orders was granted to box, while box held it.'];
-    expect(textsIn(finding, former)).toEqual(former);
-  },
-);
+])('two holders on one host are told apart by their %s', async (kind, start) => {
+  const { finding, steps } = await onOneHost(start, hold);
+  const [second, first] = finding.message.match(new RegExp(String.raw`box \(${kind} \d+\)`, 'g'))!;
+  expect(first).not.toBe(second);
+  expect(steps).toEqual([`${first} acquired lock orders`, `${second} acquired lock orders`]);
+});
 
 test('the requests of two processes of a host have their names, and are not folded together', async () => {
   const { finding, steps } = await onOneHost(

@@ -97,7 +97,7 @@ describe('checking a history', () => {
       message:
         'Process 4’s “get k7” returned 1, though it began after process 3’s “put k7 = 2” had returned ok. That write had overwritten the value of process 1’s “put k7 = 1”.',
       reason:
-        'get k7 → 1 (version 3); possible was 2 (version 9); 1 was overwritten by put k7 = 2 (#3), which ended earlier',
+        'Process 4’s “get k7” returned 1, though it began after process 3’s “put k7 = 2” had returned ok',
       prefix: { operations: [{ id: 1 }, { id: 3 }], state: '2 (version 9)' },
       details: [
         '  1–2  process 1  put k7 = 1 → version 3',

@@ -56,14 +56,14 @@ export function reportExcess(context: WatchContext, excess: Excess): void {
   if (doubt !== null) return report(context, found, doubt);
   const grants = rivals.map((one) => one.grant);
   const lacksLease = grants.some(({ ttlUs }) => ttlUs === null);
-  const former = withHint(
+  const hinted = withHint(
     found,
     lacksLease && 'If this lock can expire, add ttlMs and askedAt to its notes.',
   );
   const statesKind = [grant, ...grants].some((one) => one.permits !== undefined || one.shared === true);
   const kindHint =
     'A noted lock is exclusive, unless its notes have permits (a semaphore) or shared (a reader).';
-  report(context, withHint(former, !statesKind && kindHint), null, former.message);
+  report(context, withHint(hinted, !statesKind && kindHint), null);
 }
 
 function tooManyHolders({ grant, rivals }: Excess, nameOf: NameOf): Violation {

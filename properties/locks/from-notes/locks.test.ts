@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { oldestMessageOf } from '../../former-messages.ts';
 import { NotedRun } from '../../from-notes/noted-run.test-support.ts';
 
 type Host = 'a' | 'b' | 'c';
@@ -418,9 +417,6 @@ describe('permits and readers', () => {
     expect(messagesOf(exclusive)).toEqual([
       expect.stringMatching(/is exclusive, unless .* permits .* shared/),
     ]);
-    expect(oldestMessageOf(exclusive.watchers.findings[0]!)).toBe(
-      'Lock door was granted to b, while a held it.',
-    );
   });
 });
 

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { textsIn } from '../../former-messages.ts';
 import {
   arrives,
   asks,
@@ -431,8 +430,6 @@ describe('a script', () => {
       place: 'lock.js:44',
       card: { witness: 'pause', harm: 'releasing DEL orders' },
     });
-    // Users of 0.8.0 ignore it by its former message.
-    expect(textsIn(finding!, ['overlap: At 2.500 s'])).toHaveLength(1);
   });
 
   test('takes a renewal that arrives after the work for that step', () => {

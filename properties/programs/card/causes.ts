@@ -11,7 +11,6 @@
  */
 import type { CardCause, Witness } from '../../data/card.ts';
 import type { Violation } from '../../finding.ts';
-import { reworded } from '../../former-messages.ts';
 import { seconds } from '../../words.ts';
 import type { Blocker } from './blockers.ts';
 import type { Hold } from './calls.ts';
@@ -85,10 +84,9 @@ export function withCause(violation: Violation, circumstances: Circumstances): V
     ...(harm === undefined ? [] : [harmSentence(harm, run, step !== undefined)]),
   ];
   const traced = blocker === undefined ? [] : [blockerSentence(blocker, run)];
-  const untraced = [...opening, violation.message].join(' ');
   return {
     ...violation,
-    ...reworded([...opening, ...traced, violation.message].join(' '), untraced, violation.message),
+    message: [...opening, ...traced, violation.message].join(' '),
     place: violation.place ?? line ?? (step?.line || adapter),
     topic: culprit ?? step?.ends.join(', ') ?? '',
     variant: witness,

@@ -1,10 +1,8 @@
 /** The properties over notes all pick notes by name, and count what they have checked. */
 import { nearest } from '../../../core/text/nearest.ts';
 import { missingNote } from '../../../core/text/note-words.ts';
-import { withoutSubprocesses } from '../../../core/text/subprocess.ts';
 import { CHECKED_SECTION } from '../../data/checked.ts';
 import type { Violation } from '../../finding.ts';
-import { reworded } from '../../former-messages.ts';
 import { addAt } from '../../map-entries.ts';
 import type { Handler, Property, Watch, WatchContext } from '../../property.ts';
 import { badProperty } from '../../property.ts';
@@ -83,9 +81,7 @@ export class NoteRun {
   }
 
   fail(violation: Violation): void {
-    if (this.#isInDoubt) return;
-    const { message } = violation;
-    this.context.fail({ ...violation, ...reworded(message, withoutSubprocesses(message)) });
+    if (!this.#isInDoubt) this.context.fail(violation);
   }
 
   /* Each of these leaves the verdict open if the note lacks the field, and returns null. */

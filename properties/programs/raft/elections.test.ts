@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import type { Observation } from '../../../core/observe.ts';
-import { textsIn } from '../../former-messages.ts';
 import type { Property } from '../../property.ts';
 import { HealedRaft } from './healed-raft.test-support.ts';
 import { namingLoops } from './livelocks.ts';
@@ -133,5 +132,4 @@ test('a checker of clients that notices the stall first names the loop, and keep
   expect(run.repeat(splitVote, ROUND_MS)).toBe('slow');
   expect(run.finding.message).toMatch(/^No write worked\. The elections do not end/);
   expect(run.finding.evidence.map(({ text }) => text)).toContain('refused a its vote in term 10');
-  expect(textsIn(run.finding, ['slow: No write worked.'])).toHaveLength(1);
 });

@@ -4,7 +4,6 @@
  */
 import { checkedCount } from '../../checked-count.ts';
 import type { Violation } from '../../finding.ts';
-import { reworded } from '../../former-messages.ts';
 import type { Property, Watch, WatchContext } from '../../property.ts';
 import { hostNamer } from '../../words.ts';
 import { electionVerdict } from './election-verdict.ts';
@@ -130,12 +129,10 @@ function currentLoop(groups: Groups, context: WatchContext): Violation | undefin
 }
 
 function withLoop(violation: Violation, loop: Violation): Violation {
-  const { message, rewordings = [], details = [], evidence = [] } = violation;
-  const longer = reworded(`${message} ${loop.message}`, message);
+  const { message, details = [], evidence = [] } = violation;
   return {
     ...violation,
-    ...longer,
-    rewordings: [...(longer.rewordings ?? []), ...rewordings],
+    message: `${message} ${loop.message}`,
     details: [...(loop.details ?? []), ...details],
     evidence: [...evidence, ...(loop.evidence ?? [])],
   };

@@ -5,7 +5,6 @@
  */
 import { occasionWords } from '../../../core/text/message-words.ts';
 import type { Evidence, Violation } from '../../finding.ts';
-import { reworded } from '../../former-messages.ts';
 import { listed } from '../../listed.ts';
 import { firstOfEach } from '../../map-entries.ts';
 import { breachesBehind } from './broken-rule.ts';
@@ -52,8 +51,8 @@ function openedWithMistake(
   if (sent?.breach == null) return {};
   const { node, to, number, at, message, breach } = sent;
   const headline = `${nameOf(node)} broke a rule of Raft ${occasionWords(message, nameOf(to))}: ${breach.words}`;
-  const opened = reworded(`${headline}. The consequence: ${violation.message}`, violation.message);
-  return { ...opened, headline, breach: { number, at } };
+  const opened = `${headline}. The consequence: ${violation.message}`;
+  return { message: opened, headline, breach: { number, at } };
 }
 
 /** A second vote is its own mistake, so the violation says it already. */

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { oldestMessageOf } from '../../former-messages.ts';
 import { NotedRun } from '../../from-notes/noted-run.test-support.ts';
 
 /** `3:2` is entry 3 of term 2. A third part is another command. */
@@ -52,7 +51,6 @@ describe('violations', () => {
       expected: { reason: 'a was elected leader of term 1, and a term has one leader.' },
       observed: { reason: 'b sent a message as leader of that term too.' },
     });
-    expect(oldestMessageOf(finding!)).toBe('Two leaders in term 1: a was elected, and then b too.');
   });
 
   test('a second vote after a restart', () => {

@@ -84,9 +84,7 @@ export function modelsDisagree(
   verdicts: readonly { readonly model: string; readonly result: CheckResult }[],
 ): InputError {
   const [why = ''] = verdicts.flatMap(({ model, result }) =>
-    result.verdict === 'violation' && result.headline !== undefined
-      ? [` As ${model}: ${result.headline}.`]
-      : [],
+    result.verdict === 'violation' ? [` As ${model}: ${result.reason}.`] : [],
   );
   return new InputError(
     'WHICH_MODEL',

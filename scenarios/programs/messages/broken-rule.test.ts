@@ -1,6 +1,5 @@
 /** Which rule of Raft a finding names (`properties/raft/from-messages/broken-rule.ts`). */
 import { describe, expect, test } from 'vitest';
-import { textsIn } from '../../../properties/former-messages.ts';
 import { HeardRun } from './heard-run.test-support.ts';
 
 /** `a` leads term 1, and has committed entry 1 with `b`. */
@@ -46,15 +45,13 @@ describe('an entry that is applied, although no message announces its commit', (
   });
 });
 
-test('the message that broke a rule opens the finding, and --ignore still matches the former message', () => {
+test('the message that broke a rule opens the finding', () => {
   const { finding } = committed()
     .elects('b', 'c', 2)
     .appends('c', 'b', 2, { entries: [[2, 'y']] });
   expect(finding.message).toMatch(
     /^b broke a rule of Raft when .*\. The consequence: c became leader of term 2/,
   );
-  const former = `${finding.rule}: c became leader of term 2`;
-  expect(textsIn(finding, [former])).toEqual([former]);
 });
 
 test('two votes in one term', () => {

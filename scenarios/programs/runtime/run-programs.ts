@@ -1,7 +1,7 @@
 /** Runs one seed of programs. That takes several worlds if the plan has trials, or a refusal is in doubt. */
 import assert from 'node:assert';
 import type { Finding } from '../../../properties/finding.ts';
-import { textsIn } from '../../../properties/former-messages.ts';
+import { textsIn } from '../../../properties/ignored-texts.ts';
 import { addCounters } from '../../../reports/result/counts/counters.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { RunOptions, SeedResult } from '../../engine/run/run-contract.ts';

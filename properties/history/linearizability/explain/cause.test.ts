@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { oldestMessageOf } from '../../../former-messages.ts';
 import type { Operation } from '../../history.ts';
 import type { Relation } from '../brute-force.test-support.ts';
 import { isLinearizableByBruteForce } from '../brute-force.test-support.ts';
@@ -97,62 +96,60 @@ function drawPlain(draws: Draws, least = 5): readonly Operation<Op, number | nul
 const write = (value: number): Op => ({ f: 'write', value });
 const read: Op = { f: 'read' };
 
-function reasonOf(...history: readonly Operation<Op, number | null>[]): string {
+function messageOf(...history: readonly Operation<Op, number | null>[]): string {
   const result = checkLinearizable(plain, history);
-  return result.verdict === 'violation' ? result.reason : result.verdict;
+  return result.verdict === 'violation' ? result.message : result.verdict;
 }
 
-describe('the reason of a violation', () => {
+describe('the message of a violation', () => {
   test('names a value that was overwritten, the write that did it, and how long before', () => {
     expect(
-      reasonOf(
+      messageOf(
         at(1, 0, 5, write(3)),
         at(2, 10, 28, write(1)),
         at(7, 10, 30, write(2)),
         at(4, 40, 50, read, 3),
       ),
-    ).toBe('read 3; possible were 1 and 2; 3 was overwritten by write 1 (#2), which ended 12 ms before');
+    ).toBe(
+      'Process 4’s “read” returned 3, though it began 12.0 ms after process 2’s “write 1” had returned ok. That write had overwritten the value of process 1’s “write 3”.',
+    );
   });
 
   test('names an overwrite of unknown result that another answer had shown', () => {
     expect(
-      reasonOf(
+      messageOf(
         at(1, 0, 5, write(1)),
         at(2, 10, null, write(2)),
         at(3, 12, 20, read, 2),
         at(4, 25.5, 40, read, 1),
       ),
     ).toBe(
-      'read 1; possible was 2; 1 was overwritten by write 2 (#2), which read (#3) had shown 5.5 ms before',
+      'Process 4’s “read” returned 1, though it began 5.50 ms after process 3’s “read” had returned 2. So process 2’s “write 2” had already overwritten the value of process 1’s “write 1”.',
     );
   });
 
   test('names a value that no operation wrote', () => {
-    expect(reasonOf(at(1, 0, 5, write(1)), at(2, 10, 20, read, 8))).toBe(
-      'read 8; possible was 1; no operation wrote 8',
+    expect(messageOf(at(1, 0, 5, write(1)), at(2, 10, 20, read, 8))).toBe(
+      'Process 2’s “read” returned 8, though no operation wrote 8.',
     );
   });
 
   test('names a value whose write had failed', () => {
     const failed = { ...at(1, 0, 5, write(1)), outcome: 'fail' as const };
-    expect(reasonOf(failed, at(2, 10, 20, read, 1))).toBe(
-      'read 1; possible was null; only #1 tried to write 1, and it is recorded as failed',
+    expect(messageOf(failed, at(2, 10, 20, read, 1))).toBe(
+      'Process 2’s “read” returned 1, though only process 1’s “write 1” would have written 1, and that is recorded as failed.',
     );
-    expect(checkLinearizable(plain, [failed, at(2, 10, 20, read, 1)])).toMatchObject({
-      message:
-        'Process 2’s “read” returned 1, though only process 1’s “write 1” would have written 1, and that is recorded as failed.',
-    });
   });
 
   test('names a value that was written only later', () => {
-    expect(reasonOf(at(1, 0, 5, read, 4), at(2, 10, 20, write(4)))).toBe(
-      'read 4; possible was null; write 4 (#2) was invoked only later',
+    expect(messageOf(at(1, 0, 5, read, 4), at(2, 10, 20, write(4)))).toBe(
+      'Process 1’s “read” returned 4, though it ended 5.00 ms before process 2’s “write 4” began.',
     );
   });
 
   test('names the initial state if it is read after a write', () => {
-    expect(reasonOf(at(1, 0, 5, write(4)), at(2, 10, 20, read, null))).toBe(
-      'read null; possible was 4; the initial state was overwritten by write 4 (#1), which ended 5 ms before',
+    expect(messageOf(at(1, 0, 5, write(4)), at(2, 10, 20, read, null))).toBe(
+      'Process 2’s “read” returned null, though it began 5.00 ms after process 1’s “write 4” had returned ok.',
     );
   });
 
@@ -160,21 +157,21 @@ describe('the reason of a violation', () => {
     const format = (...ops: readonly [SmallQueueOp, number | null][]): string => {
       const history = ops.map(([op, value], i) => ({ ...at(i, 10 * i, 10 * i + 5, read, value), op }));
       const result = checkLinearizable(smallQueue, history);
-      return result.verdict === 'violation' ? result.reason : result.verdict;
+      return result.verdict === 'violation' ? result.message : result.verdict;
     };
     const enqueue = (value: number): [SmallQueueOp, null] => [{ f: 'enqueue', value }, null];
     const dequeue: SmallQueueOp = { f: 'dequeue' };
     expect(format(enqueue(1), enqueue(2), [dequeue, 1], [dequeue, 1])).toBe(
-      '{"f":"dequeue"} → 1; possible was [2]; 1 was written once, by #0, but {"f":"dequeue"} (#2) took it, too',
+      'Process 3’s “dequeue” returned 1, though process 2’s “dequeue” also returned 1, which only process 0’s “enqueue 1” added.',
     );
     expect(format(enqueue(1), enqueue(2), enqueue(3), [dequeue, 2])).toBe(
-      '{"f":"dequeue"} → 2; possible was [1,2,3]; 2 was written by #1',
+      'Process 3’s “dequeue” returned 2, though at that point the state was [1,2,3].',
     );
   });
 
-  test('only says where the value is from if no single write makes it impossible', () => {
+  test('says which state was possible if no single write makes it impossible', () => {
     expect(
-      reasonOf(
+      messageOf(
         at(1, 0, 20, write(1)),
         at(2, 0, 20, write(2)),
         at(3, 30, 40, read, 2),
@@ -182,43 +179,22 @@ describe('the reason of a violation', () => {
         at(5, 50, 60, read, 2),
         at(6, 70, 80, read, 1),
       ),
-    ).toMatch(/^read [12]; possible (was|were) .*; [12] was written by #[12]$/);
-  });
-
-  test('names up to three writes that may have been the last one', () => {
-    const written = (...ids: readonly number[]) => ids.map((id) => at(id, 10, 20, write(1)));
-    const format = (...ids: readonly number[]): string =>
-      reasonOf(
-        at(90, 0, 5, write(1)),
-        at(91, 6, 8, write(2)),
-        ...written(...ids),
-        at(92, 10, 22, write(2)),
-        ...[at(93, 30, 40, read, 2), at(94, 50, 60, read, 1)],
-      );
-    // The first write of 1 was overwritten before the others were invoked.
-    expect(format(3)).toBe('read 1; possible was 2; 1 was written by #3');
-    expect(format(3, 4)).toBe('read 1; possible was 2; 1 was written by #3 or #4');
-    expect(format(3, 4, 5)).toBe('read 1; possible was 2; 1 was written by #3, #4, or #5');
-    expect(format(3, 4, 5, 6)).toBe('read 1; possible was 2; 1 was written by one of 4 operations');
-  });
-
-  test('describes these writes in the former message: completed ones, and those that never answered', () => {
-    const history = [
-      ...[at(1, 0, null, write(1)), at(2, 0, 5, write(2)), at(3, 1, 5, write(1))],
-      // Only the first one can have written the value of this second read. Then it is used up.
-      ...[at(4, 6, 7, read, 2), at(5, 8, 9, read, 1)],
-      ...[at(6, 8, 20, write(2)), at(7, 10, 11, read, 2), at(8, 12, 13, read, 1)],
-    ];
-    expect(oldestMessageOf(checkLinearizable(plain, history) as NotLinearizable)).toBe(
-      'The history is not linearizable: read 1 by process 8 at 0.013 s fits no order. In every valid order of the others, it found 2. ' +
-        'The value it saw was written by process 1, which tried to at 0.000 s or process 3 at 0.001 s.',
+    ).toBe(
+      'Process 4’s “read” returned 1, though it began 10.0 ms after process 2’s “write 2” had returned ok. At that point the state was 2.',
     );
   });
 
   test('names a value if every write of it was overwritten', () => {
     expect(
-      reasonOf(at(1, 0, 5, write(3)), at(2, 3, 9, write(3)), at(3, 10, 20, write(1)), at(4, 30, 40, read, 3)),
-    ).toBe('read 3; possible was 1; 3 was overwritten by write 1 (#3), which ended 10 ms before');
+      messageOf(
+        at(1, 0, 5, write(3)),
+        at(2, 3, 9, write(3)),
+        at(3, 10, 20, write(1)),
+        at(4, 30, 40, read, 3),
+      ),
+    ).toBe(
+      'Process 4’s “read” returned 3, though it began 10.0 ms after process 3’s “write 1” had returned ok. That write had overwritten the value of process 2’s “write 3”.',
+    );
   });
 
   test('never says that a value of a queue was overwritten', () => {
@@ -228,10 +204,9 @@ describe('the reason of a violation', () => {
       at(3, 20, 25, { f: 'dequeue' } as never, 1),
       at(4, 30, 35, { f: 'dequeue' } as never, 1),
     ];
-    expect(checkLinearizable(queue as AnyModel, taken)).toMatchObject({
-      reason:
-        'dequeue → 1; possible was a queue of 2; 1 was written once, by #1, but dequeue (#3) took it, too',
-    });
+    expect((checkLinearizable(queue as AnyModel, taken) as NotLinearizable).message).toBe(
+      'Process 4’s “dequeue” returned 1, though process 3’s “dequeue” also returned 1, which only process 1’s “enqueue 1” added.',
+    );
   });
 
   test('names every write that can explain a repeated value, in 2,000 wrong histories', () => {

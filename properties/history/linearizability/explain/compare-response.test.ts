@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { textsIn } from '../../../former-messages.ts';
 import { checkLinearizable, type NotLinearizable } from '../check.ts';
 import type { AnyModel } from '../model.ts';
 import { modelNamed } from '../models-by-name.ts';
@@ -36,7 +35,7 @@ const freed: Step = [release('a'), { released: true, count: 0 }];
 describe('the model lock', () => {
   test('a re-entry that is not counted', () => {
     const result = violationOf('lock', [held, held]);
-    expect(result.headline).toBe(
+    expect(result.reason).toBe(
       'Process 1’s “acquire l as a in session 1” returned count 1, but count 2 is right',
     );
     expect(result.details.slice(0, 4)).toEqual([
@@ -45,21 +44,6 @@ describe('the model lock', () => {
       '✗ count  2         1',
       '  ttlUs  any       4000000',
     ]);
-  });
-
-  test('a text that matched the message of release 0.9.0 still matches', () => {
-    const finding = {
-      ...violationOf('lock', [held, held]),
-      property: 'p',
-      at: 0,
-      seq: 0,
-      nodes: [],
-      evidence: [],
-    };
-    const text = 'returned “token 7, held 1×”, though it began';
-    expect(finding.message).not.toContain(text);
-    const { message, rewordings = [], property, at, seq, nodes, evidence } = finding;
-    expect(textsIn({ message, rewordings, property, at, seq, nodes, evidence }, [text])).toEqual([text]);
   });
 
   test.each<[string, Step[]]>([

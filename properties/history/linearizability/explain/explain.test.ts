@@ -99,8 +99,6 @@ test.each(kinds.map(([model, kind]) => [model.name, model, kind] as const))(
         `seed ${seed}`,
       ).toBe(true);
       const others = [...all].filter((state) => !result.possible.includes(state));
-      expect(result.reason.includes(' had taken effect'), `seed ${seed}`).toBe(others.length > 0);
-      for (const state of others.length > 4 ? [] : others) expect(result.reason).toContain(state);
       expect(result.message).not.toContain('that was tried');
       if (others.length > 0) supposed += 1;
     }

@@ -3,16 +3,14 @@
  * prove it.
  */
 import type { DetailRole } from '../../../finding.ts';
-import { reworded } from '../../../former-messages.ts';
 import { faultsAround, type HistoryFault } from '../../history-fault.ts';
 import type { Operation, RecordedOperation } from '../../history.ts';
 import type { ClientOf } from './call-words.ts';
-import { causeOf } from './cause.ts';
+import { causeOf, type Cause } from './cause.ts';
 import type { NotLinearizable } from '../check.ts';
 import { compareResponse, fieldLines, type ResponseComparison } from './compare-response.ts';
 import { wrongElementOf } from '../search/element-proof.ts';
 import { counted, forPeople } from './for-people.ts';
-import { formerWordsOf, originsOf } from './former-words.ts';
 import { headlineOf, type WrongResponse } from './headline.ts';
 import { linearize } from '../search/linearize.ts';
 import { describeOperation, describeState, type AnyModel } from '../model.ts';
@@ -34,9 +32,7 @@ type Explanation = Pick<
   | 'possible'
   | 'prefix'
   | 'reason'
-  | 'headline'
   | 'message'
-  | 'rewordings'
   | 'details'
   | 'detailRoles'
   | 'contradicted'
@@ -51,6 +47,7 @@ const legend = '(✗ cannot be linearized with the • operations; unmarked ones
 const operationsListedMax = 24;
 /** The number of writes before the failure that are listed for context. */
 const surroundingMax = 4;
+const writersListedMax = 3;
 /** The greatest number of listed faults, and of characters of each. */
 const faultsListed = { count: 6, length: 48 };
 /** Budget of the search for an order of the earlier operations, in steps of the model: about a second. */
@@ -85,9 +82,22 @@ export function explain(
   const proof = (element ?? reduced).operations;
   const { isAll } = reduced;
   const order = prefix?.operations;
-  const wrong = { model, key, failed, possible, isAll, supposed, cause, element, order, proof, clientOf };
   const comparison = compareResponse(model, failed, [...reduced.possible, ...reduced.supposed]);
-  const { headline, message, named } = headlineOf({ ...wrong, comparison });
+  const wrong = {
+    model,
+    key,
+    failed,
+    possible,
+    isAll,
+    supposed,
+    cause,
+    element,
+    order,
+    proof,
+    clientOf,
+    comparison,
+  };
+  const { headline, message, named } = headlineOf(wrong);
   const origins = originsOf(cause);
   const selection = select(model, element === null ? operations : [], proof, failed, origins);
   const times = timesFor(
@@ -95,18 +105,23 @@ export function explain(
       [o.invokedUs, o.completedUs].filter((us) => us !== undefined),
     ),
   );
-  const former = formerWordsOf(wrong, times);
   return {
     possible,
     prefix,
-    reason: former.reason,
-    headline,
-    ...reworded(message, headlineOf(wrong).message, former.message),
-    ...detailsOf({ ...wrong, comparison }, selection, named, faults, times),
+    reason: headline,
+    message,
+    ...detailsOf(wrong, selection, named, faults, times),
     ...(comparison !== null && { comparison }),
     ...(named[0] !== undefined && { contradicted: named[0] }),
     ...(element !== null && { wrongElement: { ...element, sentence: forPeople(element.sentence) } }),
   };
+}
+
+/** The possible writers of the value in the response, if they are few enough to list. */
+function originsOf(cause: Cause | null): readonly Operation[] {
+  if (cause === null) return [];
+  if (cause.why !== 'written') return 'writer' in cause ? [cause.writer] : [];
+  return cause.writers.length > writersListedMax ? [] : cause.writers;
 }
 
 /** The operations that are listed, and the earlier ones for which the list has no room. */

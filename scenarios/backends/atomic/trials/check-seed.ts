@@ -3,7 +3,6 @@ import assert from 'node:assert';
 import { keyOfMistake } from '../../../../properties/backends/atomic/findings.ts';
 import { CHECKED_SECTION } from '../../../../properties/data/checked.ts';
 import type { Finding, Warning } from '../../../../properties/finding.ts';
-import { oldestMessageOf } from '../../../../properties/former-messages.ts';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
 import { addCounters, type Counts } from '../../../../reports/result/counts/counters.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
@@ -282,7 +281,7 @@ export class SeedChecker {
   #keep({ plan, result }: OwnRun): void {
     const [first] = result.findings;
     if (first === undefined) return;
-    const subject = first.subject ?? oldestMessageOf(first).replace(/\d+/g, '');
+    const subject = first.subject ?? first.message.replace(/\d+/g, '');
     if (this.#violations.has(subject)) return;
     const finding: Finding = { ...first, subject };
     this.#violations.set(subject, { plan, result: { ...result, findings: [finding] } });

@@ -7,7 +7,7 @@
  * the lost folder. So a user who accepts the lost folder finds other bugs as often as one who mends it.
  */
 import type { Finding, Warning } from '../../../../properties/finding.ts';
-import { textsIn } from '../../../../properties/former-messages.ts';
+import { textsIn } from '../../../../properties/ignored-texts.ts';
 import { lostFolderFinding, type FolderLoss } from '../../../../properties/raft/lost-folder.ts';
 import { addCounters } from '../../../../reports/result/counts/counters.ts';
 import { FOLDERS_SYNCED } from '../../../../reports/words/near-miss-words.ts';

@@ -4,7 +4,7 @@
  * shards change it.
  */
 import type { Finding, Warning } from '../../../../properties/finding.ts';
-import { textsIn } from '../../../../properties/former-messages.ts';
+import { textsIn } from '../../../../properties/ignored-texts.ts';
 import { isLinearizability } from '../../../../properties/history/linearizability/linearizable.ts';
 import { processAlive } from '../../../../properties/process-alive.ts';
 import { electionSafety } from '../../../../properties/raft/election-safety.ts';
