@@ -181,13 +181,6 @@ export interface WorldPlan {
   /** Whether messages are sent as objects or as bytes. Both give the same hash. */
   readonly wire: 'structured' | 'bytes';
   readonly network: NetworkPlan;
-  /**
-   * How the sockets of programs behave, so that a stored plan replays as it ran. In version 1, keep-alive
-   * also probes while data is unacknowledged, `fetch` probes after a second and has no timeouts, a server
-   * on 127.0.0.1 accepts other hosts, and a read never joins two segments. Up to version 2, only two lost
-   * segments in a row are sent again at once, and the next two after another 200 ms. Default: 1.
-   */
-  readonly tcpVersion?: 1 | 2 | 3;
   readonly disk: DiskPlan;
   /** One for each host, servers first. */
   readonly clocks: readonly ClockPlan[];

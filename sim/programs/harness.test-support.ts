@@ -48,8 +48,6 @@ export interface RunOptions {
   /** In virtual time. Default: 20 s. */
   readonly durationMs?: number;
   readonly faults?: readonly PlannedFault[];
-  /** Default: 2. */
-  readonly tcpVersion?: 1 | 2;
   /** A program may fail, or catch a refusal of the simulator. The run then returns that as its `error`. */
   readonly mayFail?: boolean;
   /** Traces requests and data, as for a timeline. */
@@ -184,7 +182,7 @@ function runWorld(programs: readonly Program[], options: RunOptions): Run {
 /** The delays of a data centre. Only planned faults lose messages, and all clocks are right. */
 function planOf(
   hosts: readonly string[],
-  { seed = 1, durationMs = 20_000, faults = [], tcpVersion = 2 }: RunOptions,
+  { seed = 1, durationMs = 20_000, faults = [] }: RunOptions,
 ): WorldPlan {
   const numberOf = (host: string): number => {
     if (!hosts.includes(host))
@@ -204,7 +202,6 @@ function planOf(
       reorderPpm: 0,
       reorderMaxUs: 0,
     },
-    tcpVersion,
     disk: { fsync: { minUs: 100, maxUs: 1_000, tailPpm: 5_000, tailMaxUs: 20_000 }, tears: 'ends' },
     clocks: hosts.map(() => ({ driftPpm: 0, wallOffsetUs: 1_700_000_000_000_000 })),
     episodes: faults.map((planned, i) => ({

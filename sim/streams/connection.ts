@@ -55,9 +55,6 @@ export interface Alarm {
 }
 
 export interface Wire<D extends Data> {
-  /** See `WorldPlan.tcpVersion`. */
-  readonly isFirstVersion: boolean;
-  readonly resendsWholeLoss: boolean;
   nowUs(): number;
   /** How much of a write of this length travels in one segment. */
   firstPartOf(length: number, to: number): number;
@@ -221,9 +218,8 @@ export class Connection<D extends Data = Uint8Array> {
   probe(probing: Probing | null): void {
     this.#userTimeoutUs = probing?.userTimeoutUs ?? 0;
     this.#keepAlive?.stop();
-    const { isFirstVersion, nowUs, later } = this.#wire;
+    const { nowUs, later } = this.#wire;
     const probed = {
-      isFirstVersion,
       later,
       silentUs: () => nowUs() - this.#heardAtUs,
       isSending: () => this.hasUnsent,
@@ -394,7 +390,7 @@ export class Connection<D extends Data = Uint8Array> {
 
   /** Until all that was sent before a loss is acknowledged, each gap is another loss (RFC 6582). */
   #resend(missed: Piece<D>): void {
-    if (this.#wire.resendsWholeLoss) this.#suspectUntil = this.#outgoing.seq;
+    this.#suspectUntil = this.#outgoing.seq;
     this.#send('data', missed);
   }
 

@@ -172,8 +172,6 @@ export class Endpoints<D extends Data = Uint8Array> {
   #makeWire(): Wire<D> {
     const { node, lan, nowUs } = this.#host;
     return {
-      isFirstVersion: lan.isFirstVersion,
-      resendsWholeLoss: lan.resendsWholeLoss,
       nowUs,
       firstPartOf: (length, to) => lan.firstPartOf(length, node, to),
       send: (to: number, segment: Segment<D>): void => {

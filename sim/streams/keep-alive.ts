@@ -20,8 +20,6 @@ export function probingAfter(idleUs: number): Probing {
 
 /** The connection that is kept alive. */
 export interface Probed {
-  /** See `WorldPlan.tcpVersion`. */
-  readonly isFirstVersion: boolean;
   /** How long ago the last segment arrived. */
   silentUs(): number;
   later(us: number, callback: () => void): Alarm;
@@ -75,13 +73,11 @@ export class KeepAlive {
   #waitUs(): number {
     const connection = this.#connection;
     // Retransmission decides when such a connection ends (tcp_keepalive_timer in Linux).
-    if (!connection.isFirstVersion && connection.isSending()) return this.#probing.idleUs;
+    if (connection.isSending()) return this.#probing.idleUs;
     return this.#hasReceived ? this.#restOfIdleUs() : 0;
   }
 
   #restOfIdleUs(): number {
-    const connection = this.#connection;
-    const { idleUs } = this.#probing;
-    return connection.isFirstVersion ? idleUs : Math.max(0, idleUs - connection.silentUs());
+    return Math.max(0, this.#probing.idleUs - this.#connection.silentUs());
   }
 }

@@ -54,10 +54,6 @@ export function addressOf(host: number, moves = 0): string {
 
 export class Lan {
   readonly [BRAND] = 'Lan';
-  /** Whether the plan is of `tcpVersion` 1. */
-  readonly isFirstVersion: boolean;
-  /** Whether it is of version 3. */
-  readonly resendsWholeLoss: boolean;
   readonly ttlS: number;
   readonly #hasFaultAtStart: boolean;
   readonly #nowUs: () => number;
@@ -66,12 +62,10 @@ export class Lan {
   #fixed: ReadonlyMap<number, readonly string[]> = new Map();
   #active: readonly Active[] = [];
 
-  constructor({ tcpVersion = 1, episodes }: Pick<WorldPlan, 'tcpVersion' | 'episodes'>, nowUs: () => number) {
-    this.isFirstVersion = tcpVersion === 1;
-    this.resendsWholeLoss = tcpVersion >= 3;
+  constructor({ episodes }: Pick<WorldPlan, 'episodes'>, nowUs: () => number) {
     // A program may keep an answer for as long as it is valid.
     this.ttlS = episodes.some(({ fault }) => fault === NEW_ADDRESS) ? TTL_WITH_MOVES_S : TTL_S;
-    this.#hasFaultAtStart = tcpVersion > 1 && episodes.some(({ when }) => 'atUs' in when && when.atUs === 0);
+    this.#hasFaultAtStart = episodes.some(({ when }) => 'atUs' in when && when.atUs === 0);
     this.#nowUs = nowUs;
   }
 
@@ -198,7 +192,7 @@ export class Lan {
 }
 
 /** For ports that no world has made. Nothing changes it. */
-const undisturbed = new Lan({ tcpVersion: 2, episodes: [] }, () => 0);
+const undisturbed = new Lan({ episodes: [] }, () => 0);
 
 export function lanOf({ lan }: Ports): Lan {
   return hasBrand(lan, 'Lan') ? (lan as Lan) : undisturbed;

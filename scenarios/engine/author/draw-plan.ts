@@ -104,8 +104,6 @@ export function drawPlan(source: PlanSource, seed: number, streams = 'plan'): Sc
       }),
       wire: bytes && canTravel ? 'bytes' : 'structured',
       network: drawNetwork({ ...wanted.network, ...source.network }, conditions, stream('network')),
-      ...(system.services !== undefined && { tcpVersion: 2 as const }),
-      ...(system.tcpVersion !== undefined && { tcpVersion: system.tcpVersion }),
       disk: {
         fsync: source.fsync ?? wanted.fsync ?? usualFsync,
         ...conditions.disk,

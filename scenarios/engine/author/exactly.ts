@@ -295,7 +295,6 @@ class Exactly {
           wire: 'structured',
           ...(system.hostNames !== undefined && { hostNames: this.#names.slice(0, hosts) }),
           network: { ...calmNetwork(usual.network), delay, ...network },
-          ...(usual.tcpVersion !== undefined && { tcpVersion: usual.tcpVersion }),
           disk: {
             fsync: this.#run.fsync ?? fsync,
             ...traitsOf(system).conditions.disk,

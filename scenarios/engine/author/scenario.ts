@@ -148,8 +148,6 @@ export interface System<C = unknown> extends RuntimeHolder {
    * was durable before the last fsync of their folder. Default: files that were synced and then renamed.
    */
   readonly rotsAtOnce?: string;
-  /** See `WorldPlan.tcpVersion`. @internal */
-  readonly tcpVersion?: 3;
   /**
    * Names that faults may aim at (`leader`, `follower`, `most-behind`), computed from observations. Created
    * anew for each run.

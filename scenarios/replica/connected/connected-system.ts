@@ -88,7 +88,6 @@ export function connected(draws: ReplicaDraws, parts: ReplicaParts = {}): Replic
   const system = agents({ ...draws, clientsFollow: true }, limits.watchHistory, parts);
   return {
     ...system,
-    tcpVersion: 3,
     codec: withSegments(withGreetings(system.codec ?? plainCodec)),
     process: (ports, configuration, groups) =>
       new ProcessWithConnections(

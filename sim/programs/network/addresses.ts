@@ -49,6 +49,6 @@ export function isLocal(name: string): boolean {
 }
 
 /** Whether only its own machine reaches a socket that is bound to this address. */
-export function isLoopback(ports: Ports, address: string): boolean {
-  return isLocal(address) && address !== '0.0.0.0' && address !== '::' && !lanOf(ports).isFirstVersion;
+export function isLoopback(address: string): boolean {
+  return isLocal(address) && address !== '0.0.0.0' && address !== '::';
 }

@@ -59,11 +59,6 @@ describe('a lasting connection', () => {
     expect(await under(connections.connectionSilent)).toEqual({ wrong: ['927 ETIMEDOUT'], mended: ['3 ok'] });
   });
 
-  test('is ended by keep-alive in old plans', async () => {
-    const faults = [onServer(connections.connectionSilent, 1_200, 1)];
-    expect(await linesOf(client, { faults, tcpVersion: 1 })).toEqual(['13 ETIMEDOUT']);
-  });
-
   test('gets stuck, and TCP never gives up', async () => {
     expect(await under(connections.connectionStuck)).toEqual({ wrong: [], mended: ['3 ok'] });
   });
@@ -94,7 +89,6 @@ describe('chunks', () => {
     const { wrong, mended } = await twins(writing([5, 5, 5, 5]), { server, faults });
     expect(wrong.length).toBeLessThan(3);
     expect(mended).toEqual(['5', '5', '5', '5']);
-    expect(await linesOf(writing([5, 5, 5, 5]), { server, faults, tcpVersion: 1 })).toEqual(mended);
   });
 });
 
@@ -178,5 +172,4 @@ test.each(['127.0.0.1', '::1', 'localhost'])('a server on %s refuses other hosts
     wrong: ['0 ECONNREFUSED', '1 ok'],
     mended: ['0 ok', '1 ok'],
   });
-  expect(await linesOf(client, { server, tcpVersion: 1 })).toEqual(['0 ok', '1 ok']);
 });

@@ -133,8 +133,7 @@ export class UDP extends Handle implements ActiveHandle {
     const { guest, code } = this.around;
     if (this.isClosed || !this.#isReceiving) return;
     const { localhost } = guest.machine;
-    if (host !== guest.ports.node && localhost === null && isLoopback(guest.ports, this.#local!.address))
-      return;
+    if (host !== guest.ports.node && localhost === null && isLoopback(this.#local!.address)) return;
     const isLocalPeer = host === guest.ports.node || localhost?.isCaller('udp', host, from) === true;
     const address = isLocalPeer ? '127.0.0.1' : lanOf(guest.ports).addressOf(host);
     const peer = this.#peer;

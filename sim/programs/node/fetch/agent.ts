@@ -15,14 +15,13 @@ type UsedSocket = Socket & { readonly _httpMessage?: ClientRequest & { readonly 
 
 const agents = new WeakMap<object, Agent>();
 
-/** @param isFirstVersion see `WorldPlan.tcpVersion` */
-export function agentOf(http: typeof Http, isFirstVersion: boolean): Agent {
+export function agentOf(http: typeof Http): Agent {
   let agent = agents.get(http);
   if (agent === undefined) {
     const { options } = http.globalAgent as Agent & { readonly options: AgentOptions };
-    agent = isFirstVersion
-      ? new http.Agent(options)
-      : Object.assign(new http.Agent({ ...options, keepAliveMsecs: PROBE_AFTER_MS }), { keepSocketAlive });
+    agent = Object.assign(new http.Agent({ ...options, keepAliveMsecs: PROBE_AFTER_MS }), {
+      keepSocketAlive,
+    });
     agents.set(http, agent);
   }
   return agent;

@@ -5,7 +5,6 @@
 import type * as Http from 'node:http';
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { urlToHttpOptions } from 'node:url';
-import { lanOf } from '../../../streams/lan.ts';
 import type { Guest } from '../../program/guest.ts';
 import { sends } from '../../trace/tracing.ts';
 import { objectUrlsOf } from '../url/object-urls.ts';
@@ -123,8 +122,7 @@ function ask(
     for (const [name, value] of defaults) all[name] ??= value;
     Object.assign(all, lengthOf(method, body));
     const notify = publishRequest(guest, url, method, all);
-    const { isFirstVersion } = lanOf(guest.ports);
-    const agent = agentOf(http, isFirstVersion);
+    const agent = agentOf(http);
     const request = new Client({
       protocol: url.protocol,
       hostname: url.hostname.replace(/^\[|\]$/g, ''),
@@ -135,9 +133,9 @@ function ask(
       headers: all,
       agent,
       _defaultAgent: agent,
-      timeout: isFirstVersion ? undefined : CONNECT_MS,
+      timeout: CONNECT_MS,
     });
-    if (!isFirstVersion) limitTime(request);
+    limitTime(request);
     notify(request);
     const abort = (): void => {
       request.destroy(signal!.reason as Error);

@@ -29,9 +29,8 @@ async function linesOf(paths: readonly string[], options: RunOptions = {}, after
 
 const faults = [{ fault: powerCut, hosts: ['server'], atMs: 400, forMs: 400_000 }];
 
-test('fetch probes a silent server after a minute; in old plans, after a second', async () => {
+test('fetch probes a silent server after a minute', async () => {
   expect((await linesOf(['/part'], { faults })).client).toEqual(['UND_ERR_SOCKET 70']);
-  expect((await linesOf(['/part'], { faults, tcpVersion: 1 })).client).toEqual(['UND_ERR_SOCKET 12']);
 });
 
 test('fetch waits 10 s for a connection, and 300 s for the headers or a part of the body', async () => {

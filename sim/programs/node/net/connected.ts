@@ -4,7 +4,6 @@ import { getSystemErrorName } from 'node:util';
 import type { Connection, ConnectionEvents } from '../../../streams/connection.ts';
 import type { ConnectOptions } from '../../../streams/endpoints.ts';
 import type { Probing } from '../../../streams/keep-alive.ts';
-import { lanOf } from '../../../streams/lan.ts';
 import { unsupported } from '../../errors/errors.ts';
 import type { Parcel, Passed } from '../../network/shared-socket.ts';
 import { brokenCodes as broken, SharedConnection, SharedSocket } from '../../network/shared-socket.ts';
@@ -37,7 +36,7 @@ export abstract class Connected extends Stream implements ActiveHandle {
   /** Set for a pipe, and for a connection that other processes may hold, too. */
   #transfer: Transfer | null = null;
 
-  protected override readonly joinsData = !lanOf(this.around.guest.ports).isFirstVersion;
+  protected override readonly joinsData = true;
 
   /**
    * @param accept makes the handle of a new connection

@@ -78,7 +78,7 @@ export class TCP extends Connected {
       new TCP(this.around).#accepts(connection, family === 'IPv6');
     const { localhost } = guest.machine;
     localhost?.listens('tcp', guest.ports.node, port);
-    return this.listenOn(port, accept, localhost === null && isLoopback(guest.ports, address));
+    return this.listenOn(port, accept, localhost === null && isLoopback(address));
   }
   /** @param isMapped whether the server also listens for IPv6 */
   #accepts({ address: { peer, peerPort, port } }: Connection, isMapped: boolean): this {
