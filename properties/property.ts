@@ -241,11 +241,6 @@ export interface Property {
   readonly checksInPauses?: boolean;
   /** A scenario leaves it out if it has another property with this id. @internal */
   readonly isDefault?: boolean;
-  /**
-   * A scenario gets it without listing it. It checks only plans whose phases name it, so that it does
-   * not prolong the runs that earlier releases have stored. @internal
-   */
-  readonly isImplied?: boolean;
   /** With this property in a scenario, the runs of a campaign go on past their findings. @internal */
   readonly goesOn?: boolean;
   watch(context: WatchContext): Watch;

@@ -19,13 +19,9 @@ const hook = (globalThis as { [key: symbol]: Hook | undefined })[Symbol.for('sto
 export interface Hook {
   record(name: unknown, fields: unknown, caller: (...args: never[]) => void): void;
   sometimes(text: unknown, isReached: boolean, caller: (...args: never[]) => void): void;
-  /** Older releases lack it. */
-  protocol?(name: string, given: readonly unknown[], caller: (...args: never[]) => void): void;
-  /**
-   * How often this host has sent data. Undefined in a plan of 0.9.0 or earlier, whose replicas must look at
-   * their states as seldom as they did then.
-   */
-  sentBySync?(): number | undefined;
+  protocol(name: string, given: readonly unknown[], caller: (...args: never[]) => void): void;
+  /** How often this host has sent data. */
+  sentBySync(): number;
 }
 
 /**
@@ -67,30 +63,30 @@ export interface RaftNoteOptions {
 export const raft = {
   /** This replica has won the election of `term`. */
   leads(term: number, options?: RaftNoteOptions): void {
-    hook?.protocol?.('raft.leads', [term, options], raft.leads);
+    hook?.protocol('raft.leads', [term, options], raft.leads);
   },
   /** It has sent a vote, or has counted its own. A pre-vote is none. */
   voted(term: number, candidate: string | number, options?: RaftNoteOptions): void {
-    hook?.protocol?.('raft.voted', [term, candidate, options], raft.voted);
+    hook?.protocol('raft.voted', [term, candidate, options], raft.voted);
   },
   /** It has put entries into its log. An entry that replaces one of another term cuts off all later ones. */
   appended(entries: NotedEntry | readonly NotedEntry[], options?: RaftNoteOptions): void {
-    hook?.protocol?.('raft.appended', [entries, options], raft.appended);
+    hook?.protocol('raft.appended', [entries, options], raft.appended);
   },
   /** It has removed the entry at `fromIndex`, and all later ones. Compaction needs no note. */
   truncated(fromIndex: number, options?: RaftNoteOptions): void {
-    hook?.protocol?.('raft.truncated', [fromIndex, options], raft.truncated);
+    hook?.protocol('raft.truncated', [fromIndex, options], raft.truncated);
   },
   /** Its log has just these entries: it has read them at its start, or has installed a snapshot. */
   recovered(entries: readonly NotedEntry[], options?: RaftNoteOptions): void {
-    hook?.protocol?.('raft.recovered', [entries, options], raft.recovered);
+    hook?.protocol('raft.recovered', [entries, options], raft.recovered);
   },
   /** It has applied an entry to its state machine. It may skip entries, or apply them again. */
   applied(
     entry: { readonly index: number; readonly term?: number; readonly command: unknown },
     options?: RaftNoteOptions,
   ): void {
-    hook?.protocol?.('raft.applied', [entry, options], raft.applied);
+    hook?.protocol('raft.applied', [entry, options], raft.applied);
   },
 };
 
@@ -137,19 +133,19 @@ export interface WriteNoteOptions {
 export const lock = {
   /** This process holds the lock, or has renewed its lease. */
   acquired(name: string, options?: GrantNoteOptions): void {
-    hook?.protocol?.('lock.acquired', [name, options], lock.acquired);
+    hook?.protocol('lock.acquired', [name, options], lock.acquired);
   },
   /** It is about to give the lock back. So it has held the lock until now. */
   releasing(name: string, options?: HolderNoteOptions): void {
-    hook?.protocol?.('lock.releasing', [name, options], lock.releasing);
+    hook?.protocol('lock.releasing', [name, options], lock.releasing);
   },
   /** It has given the lock back, or has lost it. This note may be late, so `releasing` proves more. */
   released(name: string, options?: HolderNoteOptions): void {
-    hook?.protocol?.('lock.released', [name, options], lock.released);
+    hook?.protocol('lock.released', [name, options], lock.released);
   },
   /** A resource has taken a write with a token of this lock. */
   written(name: string, options: WriteNoteOptions): void {
-    hook?.protocol?.('lock.written', [name, options], lock.written);
+    hook?.protocol('lock.written', [name, options], lock.written);
   },
 };
 
@@ -171,15 +167,15 @@ export interface ArrivalNoteOptions extends BarrierNoteOptions {
 export const barrier = {
   /** This participant has reached the barrier, and is about to tell the others. */
   arriving(name: string, options: ArrivalNoteOptions): void {
-    hook?.protocol?.('barrier.arriving', [name, options], barrier.arriving);
+    hook?.protocol('barrier.arriving', [name, options], barrier.arriving);
   },
   /** It has told them. This note may be late, so `arriving` proves more. */
   arrived(name: string, options: ArrivalNoteOptions): void {
-    hook?.protocol?.('barrier.arrived', [name, options], barrier.arrived);
+    hook?.protocol('barrier.arrived', [name, options], barrier.arrived);
   },
   /** The barrier has let it pass. A timeout is no release. */
   released(name: string, options?: BarrierNoteOptions): void {
-    hook?.protocol?.('barrier.released', [name, options], barrier.released);
+    hook?.protocol('barrier.released', [name, options], barrier.released);
   },
 };
 
@@ -198,7 +194,7 @@ export interface SyncReplica<Call extends { readonly id: string } = { readonly i
 }
 
 /** `state()` may be costly, so the times between looks at an unchanged state grow from `first` to `most`. */
-const LOOK_MS = { first: 200, firstInOldPlans: 1_000, most: 8_000 };
+const LOOK_MS = { first: 200, most: 8_000 };
 const REOPEN_MS = 1_000;
 
 /* eslint-disable no-restricted-syntax, no-restricted-globals -- this runs within a program, on its timers */
@@ -218,9 +214,7 @@ export function syncReplica<Call extends { readonly id: string }>(
   let refusal: unknown;
   let last: string | undefined;
   // The names of these notes, and the longest pause, are those of properties/data/sync-notes.ts.
-  const isOldPlan = hook?.sentBySync?.() === undefined;
-  const firstMs = isOldPlan ? LOOK_MS.firstInOldPlans : LOOK_MS.first;
-  const traffic = (): object | undefined => (isOldPlan ? undefined : { sent: hook?.sentBySync?.() });
+  const traffic = (): object => ({ sent: hook?.sentBySync() });
   let nextLook: ReturnType<typeof setTimeout> | undefined;
   let looks = 0;
   const look = async (): Promise<void> => {
@@ -240,8 +234,8 @@ export function syncReplica<Call extends { readonly id: string }>(
   const keepLooking = async (lastWaitMs = 0): Promise<void> => {
     const before = last;
     await look();
-    const longerMs = isOldPlan ? firstMs + lastWaitMs : Math.max(firstMs, 2 * lastWaitMs);
-    const waitMs = last === before ? Math.min(LOOK_MS.most, longerMs) : firstMs;
+    const longerMs = Math.max(LOOK_MS.first, 2 * lastWaitMs);
+    const waitMs = last === before ? Math.min(LOOK_MS.most, longerMs) : LOOK_MS.first;
     clearTimeout(nextLook);
     nextLook = setTimeout(() => void keepLooking(waitMs), waitMs);
   };
@@ -266,7 +260,7 @@ export function syncReplica<Call extends { readonly id: string }>(
     await replica.edit(call.id, call);
     record('sync.edited', { id: call.id });
     // The next edit may overwrite this one, long before the next look would be due.
-    if (!isOldPlan) void keepLooking();
+    if (hook !== undefined) void keepLooking();
   };
 }
 

@@ -150,8 +150,6 @@ export interface PhasePlan {
    * phase. `allUs` is then only a limit.
    */
   readonly settlesAfterUs?: number;
-  /** The ids of the properties that the last phase waits for without the scenario listing them. @internal */
-  readonly implied?: readonly string[];
   /**
    * Set if the run compares the replicas of a sync engine. At each of these instants, all faults end and the
    * load stops, until the replicas agree. Faults that are due meanwhile do not strike. @internal

@@ -121,8 +121,6 @@ export class Supervisor {
 
 /** What the programs and the load may know of the faults. */
 interface Conditions {
-  /** Whether the plan compares the replicas of a sync engine. Those of 0.9.0 and earlier do not say so. */
-  readonly hasPauses: boolean;
   isPaused(): boolean;
   /** Whether all faults have ended for good. */
   isHealed(): boolean;
@@ -131,7 +129,6 @@ interface Conditions {
 }
 
 const calm: Conditions = {
-  hasPauses: false,
   isPaused: () => false,
   isHealed: () => false,
   isCutOff: () => false,

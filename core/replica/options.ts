@@ -85,7 +85,7 @@ export interface ReplicaOptions {
   readonly sizes?: Sizes;
   /** Replaced to plant mistakes. @internal */
   readonly watchRules?: WatchRules;
-  /** Replaced to plant mistakes, and for repros of releases up to 0.9.0. @internal */
+  /** Replaced to plant mistakes. @internal */
   readonly silenceRules?: SilenceRules;
   /** Whether each change of a key is an observation, `keyChanged`, for properties that need it. */
   readonly emitsKeyChanges?: boolean;

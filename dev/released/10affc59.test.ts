@@ -61,15 +61,6 @@ test.each([
   expect(code).toBe(0);
 });
 
-test.each([
-  ['one-host', 'Lock orders was granted to box, while box held it.'],
-  ['stale-read', 'fits no order. In every valid order of the others, it found 403.'],
-])('--ignore still matches the message that %s had in that release', async (name, message) => {
-  const { code, out } = await stormglass(`run ${name} ${oneSeed} --ignore`, message);
-  expect(out).toContain('All but the ignored findings passed');
-  expect(code).toBe(0);
-});
-
 test('the repro of a Raft with notes replays the same run', async () => {
   const { code, out } = await inRaft(`replay my-raft-1.shrunk.json ${onlyReplay}`);
   expect(out).toContain('hash 3b9e85309f4a as recorded.');

@@ -12,7 +12,6 @@ const onlyReplay = '--other-seeds 0 --no-what-if';
 test.each([
   ['repros/varied.json', 'linearizable-register', '8fb3fd524702'],
   ['repros/script.json', 'card-exclusion', 'f8855bda979c'],
-  ['repros/lost-edit.json', 'converges', 'ef24c7d828cf'],
   ['repros/overlapping-crashes.json', 'majority-holds', '725e86d1c2c2'],
 ])('%s replays the same run, and violates %s', async (repro, property, hash) => {
   const { code, out } = await stormglass(`replay ${repro} ${onlyReplay}`);
@@ -24,12 +23,18 @@ test.each([
 test.each([
   ['e7372f704a6c', 'eac470447b3f'],
   ['4350839890d2', 'f8855bda979c'],
-  ['3392a8dfa0ae', 'b585bab77ec5'],
 ])('the repro of the known finding %s replays the same run, and is known', async (finding, hash) => {
   const { code, out } = await stormglass(`replay stormglass-known/${finding}.json --allow-known ${onlyReplay}`);
   expect(out).toContain(`hash ${hash} as recorded.`);
   expect(out).toContain('Known:');
   expect(code).toBe(0);
+});
+
+test('the repros of a sync engine differ, because replicas look at their states more often, and still fail', async () => {
+  const whole = await stormglass(`replay repros/lost-edit.json ${onlyReplay}`);
+  expect([whole.out, whole.code]).toEqual([expect.stringContaining('it still violates: converges'), 1]);
+  const known = await stormglass(`replay stormglass-known/3392a8dfa0ae.json --allow-known ${onlyReplay}`);
+  expect([known.out, known.code]).toEqual([expect.stringContaining('Known:'), 0]);
 });
 
 test('the result has its three findings and its hash', async () => {

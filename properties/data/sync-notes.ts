@@ -1,6 +1,6 @@
 /**
  * The notes that `syncReplica()` makes (`sim/notes.ts`). `converges()` and its timeline read them. Those of
- * edits and states also have `sent`: how often their host has sent data. In plans of 0.9.0, they lack it.
+ * edits and states also have `sent`: how often their host has sent data.
  */
 export const syncNotes = {
   /** A process has begun to open its replica. */

@@ -7,7 +7,7 @@ import { shownArea } from './areas.ts';
 import { leavesOf, newValuesOf, valuesIn, type Field, type Item } from './items.ts';
 import type { Run } from './noise.ts';
 import type { Outcome } from './outcome.ts';
-import { isOfOldRepro, type Roles } from './roles.ts';
+import type { Roles } from './roles.ts';
 import { isTime, looksGenerated, tokensOf } from './tokens.ts';
 
 export function isLog(area: string, { logs }: Roles): boolean {
@@ -75,7 +75,7 @@ export function onlyTells(
   const others = items.filter(
     ({ area, kind }) => area !== item.area && (kind === 'record' || kind === 'key'),
   );
-  if (isOfOldRepro(roles) || others.length === 0 || item.action === 'removed') return false;
+  if (others.length === 0 || item.action === 'removed') return false;
   if (item.kind === 'record' && item.action === 'added' && !hasWords(item)) return false;
   const wordsIn = (texts: readonly string[]): readonly string[] =>
     texts.flatMap((text) => text.split(/[\s:]+/));

@@ -6,7 +6,7 @@ import { identityOf, numbersItems, numbersOf, risingIn } from './counters.ts';
 import { isShortLived, type Field, type Item } from './items.ts';
 import { longerDurationsOf, type Run, type Runs } from './noise.ts';
 import { causedSteps, hasSucceeded, nameIn, type Outcome, type Side } from './outcome.ts';
-import { isOfOldRepro, type Roles } from './roles.ts';
+import type { Roles } from './roles.ts';
 import { areasIn, isInsert, namesOfSteps, withAll, type Step } from './steps.ts';
 import { isTime } from './tokens.ts';
 import { fieldName, type View } from './view.ts';
@@ -54,12 +54,9 @@ export function differenceOf(comparison: Comparison, reference: Run, notMade: re
     );
   };
   if (readIn(together, own) === readIn(reference, theirs)) return 'unread';
-  const guessed = [
-    ...longerDurationsOf(together, reference, roles),
-    ...raisedVersionsOf(together, reference),
-  ];
+  const guessed = [...longerDurationsOf(together, reference), ...raisedVersionsOf(together, reference)];
   if (readIn(together, own, guessed) !== readIn(reference, theirs, guessed)) return 'read';
-  return isOfOldRepro(roles) ? 'none' : 'bookkeeping';
+  return 'bookkeeping';
 }
 
 /** The writes that middleware has made for requests that count as not made. */

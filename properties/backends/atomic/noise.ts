@@ -4,11 +4,9 @@
  * that looks generated is noise, and only if no other run has it.
  */
 import { sum } from 'd3-array';
-import { wasDuration } from '../../programs/requests/name-hints.ts';
 import { addAt, madeAt } from '../../map-entries.ts';
 import { itemsOf, leavesOf, literalsIn, textsIn, type IsExcepted, type Item } from './items.ts';
 import type { Outcome } from './outcome.ts';
-import { isOfOldRepro, type Roles } from './roles.ts';
 import { looksGenerated, mayBeDrawn, tokensOf, type Token } from './tokens.ts';
 import { fieldName, View, Vocabulary } from './view.ts';
 
@@ -134,7 +132,7 @@ function sessionFieldsOf(runs: readonly Run[]): readonly string[] {
  * The fields that may tell how long a held request took. A slower repeat shows milliseconds, but not whole
  * seconds. A lost update makes a sum smaller, so only larger sums qualify.
  */
-export function longerDurationsOf(held: Run, reference: Run, roles: Roles): readonly string[] {
+export function longerDurationsOf(held: Run, reference: Run): readonly string[] {
   const { hit, hitUntilUs } = held.outcome;
   const heldSeconds =
     hit === null || hitUntilUs === Infinity ? 0 : Math.round((hitUntilUs - hit.answeredUs) / 1e6);
@@ -148,7 +146,7 @@ export function longerDurationsOf(held: Run, reference: Run, roles: Roles): read
       const name = fieldName(item, field);
       const excess = sumOf(held, name) - sumOf(reference, name);
       const fitsHold = item.action === 'added' && item.kind === 'record' && excess <= 2 * heldSeconds;
-      return excess > 0 && (isOfOldRepro(roles) ? wasDuration(field.path) : fitsHold) ? [name] : [];
+      return excess > 0 && fitsHold ? [name] : [];
     }),
   );
 }

@@ -52,14 +52,6 @@ export interface Roles extends Background {
   readonly unknownReaders?: readonly string[];
 }
 
-/**
- * Whether the roles come from a repro of 0.6.0 or earlier, which has no `logs`. Such a repro is compared by
- * the rules of its release.
- */
-export function isOfOldRepro({ logs }: Roles): boolean {
-  return logs === undefined;
-}
-
 /** A request of the baseline run, with its own steps. `isSafe` means that it should only read, like a GET. */
 export interface Seen {
   readonly kind: string;

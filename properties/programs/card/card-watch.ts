@@ -87,12 +87,7 @@ export class CardWatch implements Watch, Waits {
     this.#trial = new RowTrial(run, terms.kind);
     this.cells = new Cells(run, context, (violation, traces) => this.#explained(violation, traces));
     this.troubles = new Troubles(terms, context.programs?.episodes ?? [], this);
-    const listeners = [
-      this.#harms,
-      this.#grants,
-      this.attempts,
-      ...(run.isTimed === true ? [this.blockers] : []),
-    ];
+    const listeners = [this.#harms, this.#grants, this.attempts, this.blockers];
     this.on = {
       ...(terms.kind === 'barrier' && this.#earlyReleases()),
       ...inOrder([
@@ -144,7 +139,7 @@ export class CardWatch implements Watch, Waits {
   }
 
   #look(nowUs: number): void {
-    if (this.#run.isTimed !== true || this.#hasStalled) return;
+    if (this.#hasStalled) return;
     this.#longWaits.look(nowUs);
     this.#report(this.#signals.look(nowUs));
   }
@@ -224,7 +219,7 @@ export class CardWatch implements Watch, Waits {
   }
 
   #grantsOf(call: Call): readonly number[] {
-    return this.#run.isTimed === true ? this.#grants.of(call, this.#calls.size === 1, this) : [];
+    return this.#grants.of(call, this.#calls.size === 1, this);
   }
 
   #callOf(id: number): Call {

@@ -114,7 +114,6 @@ export function play(
   const watchers = new Watchers(
     propertiesOfCard({ ...plainLease, ...terms }, columns, {
       row: { id: 'row', needs },
-      isTimed: true,
       ...run,
     }),
     {

@@ -58,11 +58,6 @@ export interface CardRun {
   readonly lines?: { readonly [step: string]: string } | undefined;
   /** Their names by the same keys, with arguments where two steps share a name and a line. */
   readonly names?: { readonly [step: string]: string } | undefined;
-  /**
-   * Whether the checkers time waits and overlaps, look for what blocks a waiting caller, and note which
-   * servers granted the lock. It is unset in repros of 0.9.0, so that each still ends at its own finding.
-   */
-  readonly isTimed?: boolean | undefined;
   /** The property whose finding a repro is to show. */
   readonly sought?: string | undefined;
 }

@@ -136,7 +136,6 @@ describe('the bound of a wait', () => {
       'Nobody worked in the lock from 0.100 s to 16.100 s, although caller 2 (worker-2) waited. The lease is 2.000 s.',
     ]);
     expect(verdicts(noLease, ...frozen)).toEqual(['progress: limit holder-away']);
-    expect(play({}, frozen, 'fault', { isTimed: false }).findings).toEqual([]);
   });
 
   test('a caller that still reaches its server during a fault may keep its place', () => {

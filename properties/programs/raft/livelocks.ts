@@ -31,7 +31,6 @@ const common = {
   assumes: [],
   needs: 'virtual-time',
   hearsMessages: true,
-  isImplied: true,
   settleMs: SETTLE_MS,
 } as const;
 

@@ -29,7 +29,7 @@ export function mayLogIn(route: string): boolean {
   return /^POST .*(log-?in|sign-?in|session|token|authenticate)/i.test(route);
 }
 
-/** Such a header needs no probe. Repros of 0.6.0 and earlier know their users only by it. */
+/** Such a header needs no probe. */
 export function mayNameUser(header: string): boolean {
   return /token|user|api-?key|session|tenant|account|customer|actor|authorization|cookie/.test(header);
 }
@@ -68,9 +68,4 @@ export function mayOnlyEnd(route: string): boolean {
 export function isNamedAsWebhook(route: string, headers: readonly string[]): boolean {
   const ofProvider = /stripe|hub-signature|shopify|svix|webhook|paddle|slack/;
   return /hook/i.test(route) || headers.some((header) => ofProvider.test(header));
-}
-
-/** Only repros of 0.6.0 and earlier are checked by it. */
-export function wasDuration(field: string): boolean {
-  return /duration|elapsed|latency|took|response_?time/i.test(field);
 }

@@ -138,11 +138,11 @@ export class ConvergesWatch {
     return [...this.#edits.values()].filter(({ isDone }) => isDone);
   }
 
-  /** Whether so little has arrived that a difference proves nothing. Repros of 0.9.0 keep their verdicts. */
+  /** Whether so little has arrived that a difference proves nothing. */
   get #isIsolated(): boolean {
     // A pause may have stopped the load after its first edit. Shrunk runs have no pauses.
     const hasLoad = this.#hasPaused || this.#done.length >= ISOLATED_EDITS_MIN;
-    return !this.#spread.isSynchronised && hasLoad && this.#sent.size > 0;
+    return !this.#spread.isSynchronised && hasLoad;
   }
 
   /** In a run whose faults would go on for longer than `settleMs`, a pause has its own verdict. */

@@ -200,7 +200,8 @@ describe('an edit that goes with its crashed author', () => {
 });
 
 test('a pause allows settleMs, and no more', () => {
-  const run = edited({ settleMs: 10_000 }).shows('a', ['e1']).hears('pauseBegan');
+  const synchronised = edited({ settleMs: 10_000 }).shows('ab', ['e1']);
+  const run = synchronised.edits('a', 'e2').shows('a', ['e1', 'e2']).hears('pauseBegan');
   const looksAfter = (seconds: number) => {
     run.waitsAfter(seconds);
     return run.note('a', 'unchanged').note('b', 'unchanged').watchers.findings[0]?.message;

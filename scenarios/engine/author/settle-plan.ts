@@ -18,10 +18,9 @@ export function settlingPlan(plan: ScenarioPlan, properties: readonly Partial<Pr
   const { phases } = plan.world;
   const settlesAfterUs = plan.atEnd === undefined ? phases.allUs : 0;
   const allUs = times.reduce((sum, us) => sum + us, phases.allUs + OPEN_CALLS_US + AT_END_US);
-  const implied = properties.filter(({ isImplied }) => isImplied === true).flatMap(({ id }) => id ?? []);
   const pauses = properties.some(({ checksInPauses }) => checksInPauses === true) && { pausesUs: [] };
   return withWorld(plan, {
-    phases: { ...phases, allUs, settlesAfterUs, ...pauses, ...(implied.length > 0 && { implied }) },
+    phases: { ...phases, allUs, settlesAfterUs, ...pauses },
   });
 }
 

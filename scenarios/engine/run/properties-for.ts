@@ -27,9 +27,8 @@ export interface ChosenProperties {
   readonly off: readonly string[];
 }
 
-/** The plan of an old repro may not name the function of a property, or a property that came later. */
-function isAskedFor(property: Property, { atEnd = [], world }: ScenarioPlan): boolean {
-  if (property.isImplied === true) return world.phases.implied?.includes(property.id) === true;
+/** A stored plan does not call the function of an `atEnd` property that the scenario has got since. */
+function isAskedFor(property: Property, { atEnd = [] }: ScenarioPlan): boolean {
   return !isAtEnd(property) || atEnd.includes(property.calls);
 }
 

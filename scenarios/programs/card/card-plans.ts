@@ -112,7 +112,7 @@ export class CardPlans {
       workload: loadOf(stated, setting, row, round),
       drawEpisodes: ({ random }) => row.draw(random, round),
     }).plan(seed);
-    const configuration: CardConfiguration = { row: row.id, isTimed: true };
+    const configuration: CardConfiguration = { row: row.id };
     return { ...withoutIdleWorkers(plan, setting.workerHosts), configuration };
   }
 
@@ -130,7 +130,7 @@ export class CardPlans {
       workload: { draw: () => ({ mode: 'closed', operations: [operation] }) },
       drawEpisodes: () => episodesOf(listed, setting),
     }).plan(listed.seed ?? seed);
-    const configuration: CardConfiguration = { row, script, isTimed: true };
+    const configuration: CardConfiguration = { row, script };
     return { ...plan, configuration };
   }
 }

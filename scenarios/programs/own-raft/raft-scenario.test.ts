@@ -37,15 +37,13 @@ function runPair(run: string, sharedLocalhost: boolean, faults: RaftOptions['fau
   return { printed, warnings: Object.keys(result.counters?.['in-vain'] ?? {}) };
 }
 
-test('a scenario with the rules of Raft also looks for livelocks, but not in a plan of an earlier release', () =>
+test('a scenario with the rules of Raft also looks for livelocks', () =>
   inMacrotask(() => {
     const process = services({ a: { run: './udp.mjs', args: ['7001', '7002'] } }, { from });
     const ofRaft = scenario({ name: 'raft', durationMs: 100, process, properties: raftSafety });
-    const plan = ofRaft.plan(1);
-    const { implied, ...phases } = plan.world.phases;
-    expect(implied).toEqual(['followers-catch-up', 'elections-end']);
-    const { switchedOff } = runSeed(ofRaft, 1, { plan: { ...plan, world: { ...plan.world, phases } } });
-    expect(switchedOff).toEqual(implied);
+    expect(ofRaft.properties.map(({ id }) => id)).toEqual(
+      expect.arrayContaining(['followers-catch-up', 'elections-end']),
+    );
   }));
 
 test.each(['./tcp.mjs', './udp.mjs'])(

@@ -1,7 +1,6 @@
 /** The simulation's side of `stormglass/notes` (`sim/notes.ts`): a program's notes become observations. */
 import type { NoteName, ProtocolNote } from '../../../core/observe-notes.ts';
 import type { Hook } from '../../notes.ts';
-import { supervisorOf } from '../../supervisor.ts';
 import type { Guest } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
 import { subprocessOf } from '../program/process-table.ts';
@@ -36,9 +35,8 @@ class Notes implements Hook {
     this.#emit({ name, fields: {}, protocol }, caller);
   }
 
-  sentBySync(): number | undefined {
-    const { ports, sockets } = this.#guest;
-    return supervisorOf(ports)?.fleet.conditions.hasPauses === true ? sockets.sentData : undefined;
+  sentBySync(): number {
+    return this.#guest.sockets.sentData;
   }
 
   #emit(

@@ -6,7 +6,6 @@ import {
   type Race,
   type RaceFacts,
 } from '../../../../properties/backends/atomic/race.ts';
-import { isOfOldRepro } from '../../../../properties/backends/atomic/roles.ts';
 import type { Case, Hold, Request, Trial } from '../plan/trial.ts';
 import type { Hosts } from '../world/hosts.ts';
 import { afterLoss, type Move } from '../world/moves.ts';
@@ -114,7 +113,7 @@ export function plainFacts({
     isIdempotent: false,
     hasJobs: false,
     repeats,
-    allowsErrors: allowsErrors ?? isOfOldRepro(roles),
+    allowsErrors,
   };
 }
 

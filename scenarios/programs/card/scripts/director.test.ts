@@ -14,7 +14,7 @@ test('a script begins only when a worker that failed to load the adapter is up',
   const setting = { unitUs: 2_000_000, ttlUs: 2_000_000 };
   const director = directorOf(
     { scene: { name: 'alone', victim: 'write', rivals: 'write' }, aim: { name: '', fills: false } },
-    { isTimed: true, stated, setting: setting as never, ports: ports as never, crew, done() {}, ask },
+    { stated, setting: setting as never, ports: ports as never, crew, done() {}, ask },
   );
   crew.loads.ended(2, 0, 'Error: not yet');
   director.invoke(0, { f: 'script' }, 0);

@@ -23,7 +23,6 @@ import type { Script } from './script.ts';
 import { leases, type Part, type Playing, type Stage, type Wait } from './stage.ts';
 
 interface Surroundings {
-  readonly isTimed: boolean;
   readonly stated: Stated;
   readonly setting: Setting;
   readonly ports: Ports;
@@ -54,7 +53,6 @@ export function directorOf(script: Script, surroundings: Surroundings): ClientPr
 
 class Director implements Stage {
   readonly script: Script;
-  readonly isTimed: boolean;
   readonly stated: Stated;
   readonly setting: Setting;
   readonly parts: DirectedCall[] = [];
@@ -76,7 +74,6 @@ class Director implements Stage {
 
   constructor(script: Script, surroundings: Surroundings) {
     this.script = script;
-    this.isTimed = surroundings.isTimed;
     this.stated = surroundings.stated;
     this.setting = surroundings.setting;
     this.#around = surroundings;
@@ -128,8 +125,7 @@ class Director implements Stage {
       if (worker === VICTIM) this.#offer({ what: 'works' });
       this.#wake();
     });
-    // This wake-up is an event, so it would change the hash of a repro of 0.9.0, which is not `isTimed`.
-    if (this.isTimed) part.task.onTold = () => this.#wake();
+    part.task.onTold = () => this.#wake();
     return part;
   }
 

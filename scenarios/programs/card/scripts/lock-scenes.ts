@@ -125,7 +125,7 @@ function* awaitSignal(stage: Stage, victim: Part, contest: Contest): Playing {
   const { scene } = stage.script;
   const mayShare = scene.victim === 'read' && scene.rivals === 'read';
   const inside = stage.parts.filter(({ isInside }) => isInside);
-  if (!stage.isTimed || mayShare || inside.length <= stage.setting.permits || !victim.awaitsSignal) return;
+  if (mayShare || inside.length <= stage.setting.permits || !victim.awaitsSignal) return;
   contest.isVictimDeposed = true;
   const caughtUpUs = stage.nowUs - stage.hitUs + SIGNAL.reconnectUs;
   yield { until: () => !victim.awaitsSignal, forUs: caughtUpUs + leases(stage, SIGNAL.leases) };

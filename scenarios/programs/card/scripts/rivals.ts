@@ -100,7 +100,7 @@ export function* fillAfterFault(stage: Stage): Playing<readonly Part[] | null> {
   const { script, setting, hitUs } = stage;
   const { scene, fault, aim } = script;
   const idles = waitsForRivals(fault);
-  const mustExpire = stage.isTimed && aim.fills && setting.ttlUs !== Infinity && SILENCING.includes(fault);
+  const mustExpire = aim.fills && setting.ttlUs !== Infinity && SILENCING.includes(fault);
   if (setting.permits === 1 || !mustExpire)
     return yield* fill(stage, scene.rivals, hitUs + rivalsWithinUs(scene, setting), idles);
   const soon = yield* fill(stage, scene.rivals, hitUs + leases(stage, FREE_AFTER_LEASES), idles);

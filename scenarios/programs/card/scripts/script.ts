@@ -71,7 +71,7 @@ export interface Script {
 }
 
 /** The `configuration` of a card's plan. It names the row, because shrinking may give a plan another seed. */
-export interface CardConfiguration extends Pick<CardRun, 'lines' | 'names' | 'isTimed'> {
+export interface CardConfiguration extends Pick<CardRun, 'lines' | 'names'> {
   readonly row: string;
   readonly script?: Script;
 }

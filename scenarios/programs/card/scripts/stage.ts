@@ -47,8 +47,6 @@ export interface Part {
 
 export interface Stage {
   readonly script: Script;
-  /** False for a repro of 0.9.0, whose scene must not wait for a signal or for a lost permit. */
-  readonly isTimed: boolean;
   readonly stated: Stated;
   readonly setting: Setting;
   readonly nowUs: number;
