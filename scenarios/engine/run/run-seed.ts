@@ -15,7 +15,7 @@ import type { RunOptions, SeedResult } from './run-contract.ts';
 import { runToEnd } from './run-to-end.ts';
 import { withProgressDecided } from './second-runs/ask-again.ts';
 import { withLostFolders } from './second-runs/lost-folders.ts';
-import { hasSecondRuns, withSecondRuns } from './second-runs/second-runs.ts';
+import { hasSecondRuns, withSecondRuns } from './second-runs/near-misses.ts';
 import type { Run } from './system-runtime.ts';
 import { whatLedTo, type LedTo } from './what-led-to.ts';
 

@@ -10,7 +10,7 @@ import { rerun, throwUnlessUnsupported } from '../replay/rerun.ts';
 import { plannedPosition } from '../run/load-driver.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { isSameViolation, soughtOf, type Sought } from '../run/same-violation.ts';
-import { secondRunsOf } from '../run/second-runs/second-runs.ts';
+import { secondRunsOf } from '../run/second-runs/near-misses.ts';
 import { ServerTraffic } from './busiest-server.ts';
 import { Course } from './course.ts';
 

@@ -7,7 +7,7 @@ import { progress } from '../../../../properties/liveness/progress.ts';
 import { raftSafety } from '../../../../properties/built-in.ts';
 import type { ScenarioPlan } from '../../author/scenario.ts';
 import type { SeedResult } from '../run-contract.ts';
-import { optionsOfSecondRun, withViolation } from './second-runs.ts';
+import { optionsOfSecondRun, withViolation } from './near-misses.ts';
 import type { Run } from '../system-runtime.ts';
 
 /** A request at the very instant of a healing could come before it. */

@@ -16,7 +16,7 @@ import { withWorld } from '../../author/plan-parts.ts';
 import type { ScenarioPlan } from '../../author/scenario.ts';
 import type { RunOptions, SeedResult } from '../run-contract.ts';
 import { isSameViolation, soughtOf } from '../same-violation.ts';
-import { checksRaft, optionsOfSecondRun, withViolation } from './second-runs.ts';
+import { checksRaft, optionsOfSecondRun, withViolation } from './near-misses.ts';
 import type { Run } from '../system-runtime.ts';
 import { happenedAtUs, type LedTo } from '../what-led-to.ts';
 

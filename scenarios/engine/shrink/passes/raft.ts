@@ -1,6 +1,6 @@
 /** The passes for violations of Raft that need certain leaders. Almost any change to a plan elects others. */
 import { defined } from '../../../../sim/defined.ts';
-import { hasSecondRuns, isOfLostEntry } from '../../run/second-runs/second-runs.ts';
+import { hasSecondRuns, isOfLostEntry } from '../../run/second-runs/near-misses.ts';
 import type { Effort, Search } from '../search.ts';
 import { withFirstOperations } from '../smaller-plans.ts';
 import { searchWays } from '../way-search.ts';
