@@ -4,6 +4,7 @@ import type { Host } from './host.ts';
 import type { Network } from './network.ts';
 import { textOf } from './steps.ts';
 
+/** One file on the disk of a host. */
 export interface FileView {
   readonly path: string;
   /** The length as readers see it, and how much of it would survive a power cut. */

@@ -71,6 +71,7 @@ test('a long computation is counted, but waiting for the clock is not', async ()
   const fromMs = usedMs();
   let rounds = 0;
   for (; usedMs() < fromMs + 100; rounds += 10_000) pbkdf2Sync('a', 'b', 10_000, 32, 'sha256');
-  expect(await counted(`pbkdf2Sync('a', 'b', ${12 * rounds}, 32, 'sha256');`)).toEqual({ app: 1 });
+  // A core that was shared during the measurement can be twice as quick afterwards.
+  expect(await counted(`pbkdf2Sync('a', 'b', ${30 * rounds}, 32, 'sha256');`)).toEqual({ app: 1 });
   expect(await counted('for (const end = Date.now() + 3_000; Date.now() < end; );')).toBeUndefined();
 });
