@@ -35,6 +35,7 @@ import { FencedResource, isStore, ResourceCalls } from './fenced-resource.ts';
 import { endWhenRemoved, FollowingLinks } from './following.ts';
 import { isTurn, LockTasks } from './lock-tasks.ts';
 import type { Ask, ClientProcess, Done, System, Waits } from '../engine/author/scenario.ts';
+import { traitsOfReplica } from '../engine/author/traits.ts';
 import { CoordinationSelectors } from './coordination-selectors.ts';
 import { replicaKnobs } from './knobs.ts';
 import {
@@ -323,6 +324,7 @@ export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): Rep
   const make = parts.make ?? ((ports: Ports, options: ReplicaOptions) => new Replica(ports, options));
   return {
     name: 'replica',
+    traits: traitsOfReplica,
     serversMax: limits.clusterSize,
     configure: (random) => configure(draws, random),
     timings(configuration) {

@@ -5,6 +5,8 @@ import type { SystemRuntime } from '../run/system-runtime.ts';
 
 export interface Traits {
   readonly conditions: Conditions;
+  /** Whether a user has written its processes against the ports. Then reports show their states. */
+  readonly isOwnProtocol: boolean;
   /** Whether processes use promises. Then an event may never end, and schedules cannot be explored. */
   readonly isAsynchronous: boolean;
   /** Whether a recorded run says which request led to which. */
@@ -30,12 +32,15 @@ export interface Conditions {
 export interface RuntimeHolder {
   /** Absent for synchronous processes. @internal */
   readonly runtime?: SystemRuntime;
+  /** Default: those of its runtime, or else those of a user's protocol. @internal */
+  readonly traits?: Traits;
 }
 
 /** The cost of setting up a world. */
 const WORK_PER_WORLD = 500;
 
-const synchronous: Traits = {
+const ofOwnProtocol: Traits = {
+  isOwnProtocol: true,
   // Protocols must tolerate worse networks and clocks than usual.
   conditions: { ratePpm: 20_000, offsetUs: 500_000_000, driftPpm: 10_000 },
   isAsynchronous: false,
@@ -44,6 +49,8 @@ const synchronous: Traits = {
   workOf: (_hosts, events) => WORK_PER_WORLD + events,
 };
 
+export const traitsOfReplica: Traits = { ...ofOwnProtocol, isOwnProtocol: false };
+
 export function traitsOf(system: RuntimeHolder): Traits {
-  return system.runtime?.traits ?? synchronous;
+  return system.traits ?? system.runtime?.traits ?? ofOwnProtocol;
 }

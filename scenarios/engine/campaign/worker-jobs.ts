@@ -128,14 +128,10 @@ export function runJob(
   // A violation stops its run early, so that its hash cannot be compared. One with a subject had its own run.
   const isWhole =
     result.secondRun !== undefined || result.findings.every(({ subject }) => subject !== undefined);
+  const isOfOtherPlan =
+    result.followUps?.some((one) => one.reason === 'lost-folder' && one.hash === result.hash) === true;
   const verified = verify
-    ? verifySeed(
-        scenario,
-        seed,
-        isWhole && result.hasSyncedFolders !== true ? result.hash : null,
-        beat,
-        result.events,
-      )
+    ? verifySeed(scenario, seed, isWhole && !isOfOtherPlan ? result.hash : null, beat, result.events)
     : null;
   const violated = result.findings.length > 0;
   return {

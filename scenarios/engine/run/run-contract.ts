@@ -125,11 +125,8 @@ export interface SeedResult extends SeedOutcome {
   readonly folderLosses?: readonly FolderLoss[];
   /** The default disk has kept a synced file in a power cut, although its folder was not synced. @internal */
   readonly hasKeptNewNames?: true;
-  /**
-   * The seed's own run has lost a folder. This result, with its hash, is that of the run in which the folders
-   * were synced. @internal
-   */
-  readonly hasSyncedFolders?: true;
+  /** The further runs that it took to decide the seed, in their order. Absent if it took none. */
+  readonly followUps?: readonly FollowUpRun[];
   /** Set if each finding has a run of its own, in the order of `findings`. @internal */
   readonly runs?: readonly OwnRun[];
   /** For each limit of a report card that the run has shown, the run that ends at it. @internal */
@@ -138,6 +135,13 @@ export interface SeedResult extends SeedOutcome {
   readonly wentPast?: readonly string[];
   /** Set for a run that may get a repro, and for a replay. @internal */
   readonly files?: FileDigests;
+}
+
+/** A further run of a seed, which answers a question that the first one has left open. */
+export interface FollowUpRun {
+  readonly reason: 'near-miss' | 'no-request' | 'lost-folder' | 'early-release';
+  readonly hash: string;
+  readonly events: number;
 }
 
 /** A run with one finding. Its plan is the repro of that. */

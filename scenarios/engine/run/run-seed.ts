@@ -7,17 +7,19 @@ import type { Finding } from '../../../properties/finding.ts';
 import { checkNumbers, checkSeed } from '../author/check-numbers.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { Checkers } from './checkers.ts';
-import { silently, withConsole } from './console-lines.ts';
+import { withConsole } from './console-lines.ts';
+import { explainFinding } from './explain-finding.ts';
 import { isolated } from './leak-detector.ts';
 import { makeWorld } from './make-world.ts';
 import { propertiesFor } from './properties-for.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
 import { runToEnd } from './run-to-end.ts';
-import { withProgressDecided } from './second-runs/ask-again.ts';
-import { withLostFolders } from './second-runs/lost-folders.ts';
-import { hasSecondRuns, withSecondRuns } from './second-runs/near-misses.ts';
+import { askingAgain } from './second-runs/ask-again.ts';
+import { following } from './second-runs/follow-up.ts';
+import { syncingLostFolders } from './second-runs/lost-folders.ts';
+import { finishingNearMisses } from './second-runs/near-misses.ts';
 import type { Run } from './system-runtime.ts';
-import { whatLedTo, type LedTo } from './what-led-to.ts';
+import type { LedTo } from './what-led-to.ts';
 
 /** Prints nothing, unless the options have `onPrint`. Users call `runAloud` under this name. */
 export function runSeed(scenario: Scenario, seed: number, options: RunOptions = {}): SeedResult {
@@ -28,9 +30,8 @@ export function runSeed(scenario: Scenario, seed: number, options: RunOptions = 
   const plan = options.plan ?? scenario.plan(seed);
   const run = { scenario, seed, plan, options };
   const { secondRuns = asksOnlyForVerdict(options) } = options;
-  // Most seeds take one `runOnce`. The wrapper repeats a failing run only if a power cut has removed a file
-  // whose folder the program had not synced, to see whether that is the cause.
-  return withLostFolders(run, { isOfSeed: secondRuns, run: secondRuns ? runForVerdict : runOnce, explain });
+  // Most seeds take one `runOnce`.
+  return following(followUps, runOnce, secondRuns)(run);
 }
 
 /** One run from its start to its result. */
@@ -56,15 +57,12 @@ function runAndCheck(run: Run): SeedResult {
     // A campaign asks for timelines later, and only for the violations that it shows.
     const [violation] = result.findings;
     if (violation === undefined || options.withTimeline === false) return result;
-    return { ...result, ...explain(run, violation) };
+    return { ...result, ...explainFinding(run, violation) };
   });
 }
 
-/** A run that passes may be followed by others, such as one with the faults that finish a near miss. */
-function runForVerdict(run: Run): SeedResult {
-  const result = hasSecondRuns(run.scenario) ? withSecondRuns(run, runOnce) : runOnce(run);
-  return withProgressDecided(run, result, runOnce);
-}
+/** Each of these runs the seed again if the first run leaves its question open. */
+const followUps = [finishingNearMisses, askingAgain, syncingLostFolders];
 
 /**
  * Any other option, such as a plan or a recorder, asks for one particular run. Its caller could make no sense
@@ -85,10 +83,5 @@ export function explainSeed(
   finding: Finding,
   options: RunOptions = {},
 ): LedTo {
-  return explain({ scenario, seed, plan: options.plan ?? scenario.plan(seed), options }, finding);
-}
-
-function explain(run: Run, finding: Finding): LedTo {
-  const runtime = run.scenario.system.runtime;
-  return silently(() => runtime?.explain(run, finding) ?? isolated(() => whatLedTo(run, finding)));
+  return explainFinding({ scenario, seed, plan: options.plan ?? scenario.plan(seed), options }, finding);
 }

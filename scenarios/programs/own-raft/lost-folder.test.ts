@@ -68,6 +68,7 @@ test('another bug keeps its own finding in a seed that also loses a folder', asy
 });
 
 test('a warning about the Raft is dropped if it follows from the loss', async () => {
-  const { findings, warnings, hasSyncedFolders } = await run(8, {});
-  expect([findings, warnings, hasSyncedFolders]).toEqual([[], undefined, true]);
+  const { findings, warnings, hash, followUps } = await run(8, {});
+  expect([findings, warnings]).toEqual([[], undefined]);
+  expect(followUps).toContainEqual(expect.objectContaining({ reason: 'lost-folder', hash }));
 });

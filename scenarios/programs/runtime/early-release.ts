@@ -9,6 +9,7 @@ import { barrierNotEarly } from '../../../properties/barriers/barrier-not-early.
 import { planLengthUs } from '../../../sim/plan.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
+import type { FollowUp, Runs } from '../../engine/run/second-runs/follow-up.ts';
 import type { Run } from '../../engine/run/system-runtime.ts';
 import { installationOf } from './around-plan.ts';
 import { repeating } from './timeline.ts';
@@ -16,13 +17,10 @@ import { repeating } from './timeline.ts';
 /** A shrunk plan ends right after the release. This much more time lets the missing notes come. */
 const FOR_NOTES_US = 10_000_000;
 
-/** Call it right after the run that gave `result`. */
-export function endingAtEarlyRelease(
-  run: Run,
-  result: SeedResult,
-  runOnce: (run: Run) => SeedResult,
-): SeedResult {
-  const { scenario, plan, options } = run;
+export const endingAtEarlyRelease: FollowUp = { reason: 'early-release', decide };
+
+function decide({ scenario, plan, options }: Run, runs: Runs): SeedResult {
+  const result = runs.first();
   const warnings = (result.warnings ?? []).map(({ finding }) => finding);
   // A replay that stops at an event gets no final check, and so no warning.
   const { until } = options;
@@ -30,7 +28,7 @@ export function endingAtEarlyRelease(
   if (!installationOf(scenario.system).canNote('barrier.arrived')) return result;
   const again = { ...repeating(options), goesOn: options.goesOn === true, withTimeline: false };
   const atOnce = { ...again, expectsEarlyNotes: true, ...(until !== undefined && { until }) };
-  const short = runOnce({ ...run, options: atOnce });
+  const short = runs.again(plan, { options: atOnce });
   const release = short.findings.find(isOfBarrier);
   if (release === undefined) return result;
   const proves = ({ findings }: SeedResult): boolean =>
@@ -41,11 +39,10 @@ export function endingAtEarlyRelease(
     until !== undefined ||
     Math.min(planLengthUs(plan.world), options.untilUs ?? Infinity) < release.at + FOR_NOTES_US;
   const isProved =
-    proves(result) ||
-    (endsSoon && proves(runOnce({ ...run, plan: longer, options: { ...again, untilUs: Infinity } })));
+    proves(result) || (endsSoon && proves(runs.again(longer, { options: { ...again, untilUs: Infinity } })));
   if (!isProved) return result;
   const told =
-    options.withTimeline !== false ? runOnce({ ...run, options: { ...atOnce, withTimeline: true } }) : short;
+    options.withTimeline !== false ? runs.again(plan, { options: { ...atOnce, withTimeline: true } }) : short;
   // Only the first run has the state at the event that the caller has asked for.
   return until === undefined ? told : { ...result, findings: told.findings };
 }

@@ -6,6 +6,7 @@ import { addCounters } from '../../../reports/result/counts/counters.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { RunOptions, SeedResult } from '../../engine/run/run-contract.ts';
 import { explainSeed, runSeed } from '../../engine/run/run-seed.ts';
+import { following } from '../../engine/run/second-runs/follow-up.ts';
 import type { Run } from '../../engine/run/system-runtime.ts';
 import type { LedTo } from '../../engine/run/what-led-to.ts';
 import { aroundPlan } from './around-plan.ts';
@@ -18,7 +19,7 @@ import { explainPrograms, signsOfLife } from './timeline.ts';
 export function runPrograms(run: Run): SeedResult {
   const { plan } = run;
   const result =
-    plan.trials === undefined ? endingAtEarlyRelease(run, runOnce(run), runOnce) : runTrials(run);
+    plan.trials === undefined ? following([endingAtEarlyRelease], runOnce, false)(run) : runTrials(run);
   if (plan.isUnchecked !== true) checkRefusalsOf(run, result);
   return plan.unserved === undefined ? result : { ...result, unserved: plan.unserved };
 }

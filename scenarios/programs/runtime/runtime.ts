@@ -22,6 +22,7 @@ const traits: Traits = {
     driftPpm: 1,
     disk: { tears: 'ends', writeBackUs: 30_000_000, freesSpace: true },
   },
+  isOwnProtocol: false,
   isAsynchronous: true,
   tracesRequests: true,
   isSlow: true,

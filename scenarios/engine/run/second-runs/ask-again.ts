@@ -7,7 +7,7 @@ import { progress } from '../../../../properties/liveness/progress.ts';
 import { raftSafety } from '../../../../properties/built-in.ts';
 import type { ScenarioPlan } from '../../author/scenario.ts';
 import type { SeedResult } from '../run-contract.ts';
-import { optionsOfSecondRun, withViolation } from './near-misses.ts';
+import { withViolation, type FollowUp, type Runs } from './follow-up.ts';
 import type { Run } from '../system-runtime.ts';
 
 /** A request at the very instant of a healing could come before it. */
@@ -15,27 +15,21 @@ const AFTER_HEALING_US = 1_000;
 
 const isOfProgress = ({ property }: { readonly property: string }): boolean => property === progress.id;
 
+export const askingAgain: FollowUp = { reason: 'no-request', decide };
+
 /** @returns the first result, with the verdict of the second run on `progress` */
-export function withProgressDecided(
-  run: Run,
-  first: SeedResult,
-  runOnce: (run: Run) => SeedResult,
-): SeedResult {
+function decide(run: Run, runs: Runs): SeedResult {
+  const first = runs.first();
   const { system } = run.scenario;
-  if (system.probes === undefined || first.findings.length > 0 || !first.undecided.some(isOfProgress))
-    return first;
+  if (!runs.isOfSeed || system.probes === undefined) return first;
+  if (first.findings.length > 0 || !first.undecided.some(isOfProgress)) return first;
   const plan = withAddedClient(run.plan, system.probes);
-  run.options.onSecondRun?.(plan);
-  const second = runOnce({ ...run, plan, options: optionsOfSecondRun(run.options) });
+  const second = runs.again(plan);
   const [finding] = second.findings;
   // A user's own property or model may not expect the added client, so its finding proves nothing.
   const counts = finding === undefined || [progress, ...raftSafety].some(({ id }) => id === finding.property);
   if (!counts || second.undecided.some(isOfProgress)) return first;
-  const decided = {
-    ...first,
-    elapsedMs: first.elapsedMs + second.elapsedMs,
-    undecided: first.undecided.filter((open) => !isOfProgress(open)),
-  };
+  const decided = { ...first, undecided: first.undecided.filter((open) => !isOfProgress(open)) };
   return finding === undefined ? decided : withViolation(decided, '', plan, second);
 }
 

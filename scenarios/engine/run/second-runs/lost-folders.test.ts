@@ -8,7 +8,9 @@ import { markedPlanOf } from '../../replay/former-plan.ts';
 import { watching } from '../../shrink/try-run.ts';
 import { asConsequences, identityOf, idOf } from '../../sources/identity.ts';
 import { SourceFiles } from '../../sources/source-files.ts';
-import { withLostFolders } from './lost-folders.ts';
+import { following } from './follow-up.ts';
+import { syncingLostFolders } from './lost-folders.ts';
+import type { Run } from '../system-runtime.ts';
 import type { SeedResult } from '../run-contract.ts';
 
 const scenario = { name: 'raft', properties: [electionSafety] } as unknown as Scenario;
@@ -31,17 +33,12 @@ interface Case {
 }
 
 function verdict({ own = twoVotes, synced = [], lost = loss, isOfSeed = true, more }: Case): SeedResult {
-  return withLostFolders(
-    { scenario, seed: 1, plan: { ...plan, ...more }, options: { withTimeline: false } },
-    {
-      isOfSeed,
-      explain: () => expect.unreachable(),
-      run: ({ plan: { world } }) =>
-        (world.disk.syncsNewNames === true
-          ? { hash: 'synced', findings: synced ?? expect.unreachable() }
-          : { hash: 'own', findings: [own], folderLosses: [lost] }) as unknown as SeedResult,
-    },
-  );
+  const runOnce = ({ plan: { world } }: Run) =>
+    (world.disk.syncsNewNames === true
+      ? { hash: 'synced', findings: synced ?? expect.unreachable() }
+      : { hash: 'own', findings: [own], folderLosses: [lost] }) as unknown as SeedResult;
+  const run = { scenario, seed: 1, plan: { ...plan, ...more }, options: { withTimeline: false } };
+  return following([syncingLostFolders], runOnce, isOfSeed)(run);
 }
 
 function identity(found: Finding): ReturnType<typeof identityOf> {
@@ -51,7 +48,8 @@ function identity(found: Finding): ReturnType<typeof identityOf> {
 }
 
 test('a violation that goes away with the fsyncs is a lost folder, in the run of the seed itself', () => {
-  const { findings, hash } = verdict({});
+  const { findings, hash, followUps } = verdict({});
+  expect(followUps).toMatchObject([{ reason: 'lost-folder', hash: 'synced' }]);
   expect([hash, findings.map(({ property }) => property)]).toEqual(['own', ['lost-folder']]);
   expect(findings[0]?.message).toMatch(
     /^An fsync is missing: b synced its new file \/data\/log, but not the folders \/ and \/data, so a power cut removed \/data with the file\..* ext4 /,

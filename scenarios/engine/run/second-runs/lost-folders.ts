@@ -16,19 +16,16 @@ import { withWorld } from '../../author/plan-parts.ts';
 import type { ScenarioPlan } from '../../author/scenario.ts';
 import type { RunOptions, SeedResult } from '../run-contract.ts';
 import { isSameViolation, soughtOf } from '../same-violation.ts';
-import { checksRaft, optionsOfSecondRun, withViolation } from './near-misses.ts';
+import { explainFinding } from '../explain-finding.ts';
+import { withViolation, type FollowUp, type Runs } from './follow-up.ts';
+import { checksRaft } from './near-misses.ts';
 import type { Run } from '../system-runtime.ts';
-import { happenedAtUs, type LedTo } from '../what-led-to.ts';
+import { happenedAtUs } from '../what-led-to.ts';
 
-export interface Runner {
-  /** Whether the caller asks for the verdict of the seed, which may come from another run than its own. */
-  readonly isOfSeed: boolean;
-  run(run: Run): SeedResult;
-  explain(run: Run, finding: Finding): LedTo;
-}
+export const syncingLostFolders: FollowUp = { reason: 'lost-folder', isOverOthers: true, decide };
 
-export function withLostFolders(run: Run, runner: Runner): SeedResult {
-  const first = runner.run(run);
+function decide(run: Run, runner: Runs): SeedResult {
+  const first = runner.first();
   const { plan, result: failed } = first.runs?.[0] ?? { plan: run.plan, result: first };
   // A warning, such as that of a near miss, blames the Raft, too.
   const isAfterLoss = ({ finding }: Warning): boolean => lossBefore(finding, first) !== undefined;
@@ -38,22 +35,19 @@ export function withLostFolders(run: Run, runner: Runner): SeedResult {
   if (suspect === undefined || loss === undefined || !isConcerned(run, first)) return first;
 
   const syncing = withWorld(plan, { disk: { ...plan.world.disk, syncsNewNames: true } });
-  if (runner.isOfSeed) run.options.onSecondRun?.(syncing);
-  const options = runner.isOfSeed ? optionsOfSecondRun(run.options) : sameRunUnheard(run.options);
-  const second = runner.run({ ...run, plan: syncing, options });
-  const elapsedMs = first.elapsedMs + second.elapsedMs;
-  const inPlaceOfFirst = { ...asSecondRun(syncing, second), elapsedMs };
+  const second = runner.again(syncing, runner.isOfSeed ? {} : { options: sameRunUnheard(run.options) });
+  const inPlaceOfFirst = asSecondRun(syncing, second);
   if (runner.isOfSeed && (second.findings.length > 0 || failed.findings.length === 0)) return inPlaceOfFirst;
   if (second.findings.some((one) => isSameViolation(soughtOf(one), soughtOf(suspect)))) return first;
 
   const lost = lostFolderFinding(suspect, loss, hostName(loss.host, plan.world));
   const texts = textsIn(lost, plan.ignore ?? []);
   if (texts.length > 0) return ignored(runner.isOfSeed ? inPlaceOfFirst : withoutFindings(first), texts);
-  const ledTo = run.options.withTimeline !== false ? runner.explain(unheard({ ...run, plan }), lost) : {};
+  const ledTo = run.options.withTimeline !== false ? explainFinding(unheard({ ...run, plan }), lost) : {};
   const renamed = { findings: [lost], ...ledTo };
   const runs = first.runs && [{ plan, result: { ...failed, ...renamed } }];
   const warnings = first.warnings?.filter((one) => !isAfterLoss(one));
-  return { ...first, ...renamed, warnings, elapsedMs, ...(runs && { runs }) };
+  return { ...first, ...renamed, warnings, ...(runs && { runs }) };
 }
 
 function isConcerned({ scenario, plan }: Run, { runs, secondRun }: SeedResult): boolean {
@@ -64,10 +58,9 @@ function isConcerned({ scenario, plan }: Run, { runs, secondRun }: SeedResult): 
 
 /** A replay of the seed then shows this run, also if it has passed, because it was tested to its end. */
 function asSecondRun(plan: ScenarioPlan, second: SeedResult): SeedResult {
-  const marked: SeedResult = { ...second, hasSyncedFolders: true };
-  if (second.secondRun !== undefined) return marked;
-  if (second.findings.length > 0) return withViolation(marked, FOLDERS_SYNCED, plan, second);
-  return { ...marked, secondRun: { nearMiss: FOLDERS_SYNCED, plan, hash: second.hash } };
+  if (second.secondRun !== undefined) return second;
+  if (second.findings.length > 0) return withViolation(second, FOLDERS_SYNCED, plan, second);
+  return { ...second, secondRun: { nearMiss: FOLDERS_SYNCED, plan, hash: second.hash } };
 }
 
 /** The latest loss before the mistake. A rule that was broken before any loss cannot follow from one. */

@@ -1,7 +1,6 @@
 /**
  * Gives a seed of Raft a second run if its first run passes, but comes near a violation. The second run is an
- * ordinary plan that the scenario's checkers watch. It depends on the first run alone, so neither workers nor
- * shards change it.
+ * ordinary plan that the scenario's checkers watch.
  */
 import type { Finding, Warning } from '../../../../properties/finding.ts';
 import { textsIn } from '../../../../properties/ignored-texts.ts';
@@ -21,7 +20,8 @@ import { canFinish } from '../../author/faults.ts';
 import { isHandWritten } from '../../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../../author/scenario.ts';
 import { finishingPlans } from './finishing-plans.ts';
-import type { RunOptions, SeedResult } from '../run-contract.ts';
+import { withViolation, type FollowUp, type Runs } from './follow-up.ts';
+import type { SeedResult } from '../run-contract.ts';
 import type { Run } from '../system-runtime.ts';
 
 /** The rule of the warnings. */
@@ -31,8 +31,6 @@ const RUNS_MAX = 4;
 /** A second run lasts for so many elections like the first one, and long enough for any late note. */
 const ELECTIONS = 16;
 const MORE_US_MIN = 2_000_000;
-
-type RunOnce = (run: Run) => SeedResult;
 
 interface Try {
   readonly miss: NearMiss;
@@ -54,25 +52,25 @@ export function isOfLostEntry(property: string): boolean {
   return property === leaderCompleteness.id || property === stateMachineSafety.id;
 }
 
+export const finishingNearMisses: FollowUp = { reason: 'near-miss', decide };
+
 /** @returns the result of the first run, with the violation of a second run or with warnings */
-export function withSecondRuns(run: Run, runOnce: RunOnce): SeedResult {
+function decide(run: Run, runs: Runs): SeedResult {
   const { scenario, plan } = run;
-  if (plan.trials !== undefined || plan.world.schedule !== undefined) return runOnce(run);
+  const isUsual = plan.trials === undefined && plan.world.schedule === undefined;
+  if (!runs.isOfSeed || !isUsual || !hasSecondRuns(scenario)) return runs.first();
   const watch = new NearMisses();
-  const first = watched(run, watch, runOnce);
+  const first = runs.first(watch.property);
   const misses = first.findings.length > 0 ? [] : watch.list().filter((miss) => concerns(miss, run, first));
   if (misses.length === 0) return first;
 
-  const options = optionsOfSecondRun(run.options);
   const proved = new Set(misses.filter(({ isCertain }) => isCertain));
   let result = counted(first, { 'near-misses': { seen: misses.length } });
   for (const { miss, plan: next } of triesFor(misses, plan, first, watch.firstElectionUs ?? 0)) {
-    run.options.onSecondRun?.(next);
     const again = new NearMisses();
-    const second = unlessRefused(() => watched({ ...run, plan: next, options }, again, runOnce));
+    const second = unlessRefused(() => runs.again(next, { watcher: again.property }));
     result = counted(result, { 'near-misses': { 'second runs': 1 } });
     if (second === null) continue;
-    result = { ...result, elapsedMs: result.elapsedMs + second.elapsedMs };
     if (confirms(second.findings[0], miss, scenario))
       return withViolation(result, miss.message, next, second);
     // It has found what the user ignores, so no warning may say that it found nothing.
@@ -81,22 +79,6 @@ export function withSecondRuns(run: Run, runOnce: RunOnce): SeedResult {
     if (miss.kind.endsWith('without-entry') && again.hasLeaderWithoutEntry) proved.add(miss);
   }
   return withWarnings(result, [...proved].map(warningOf), plan.ignore ?? []);
-}
-
-/** Leaves out those who listen to the first run, because they could not tell a second one from it. */
-export function optionsOfSecondRun(options: RunOptions): RunOptions {
-  const { findIsolation, onProgress, eachSecond, onEntering } = options;
-  const withTimeline = options.withTimeline !== false;
-  return { withTimeline, findIsolation, onProgress, eachSecond, onEntering } as RunOptions;
-}
-
-function watched(run: Run, { property }: NearMisses, runOnce: RunOnce): SeedResult {
-  const { scenario } = run;
-  const result = runOnce({
-    ...run,
-    scenario: { ...scenario, properties: [...scenario.properties, property] },
-  });
-  return { ...result, switchedOff: result.switchedOff.filter((id) => id !== property.id) };
 }
 
 /** Whether the scenario checks the rule that is at risk, and allows the faults that the second run needs. */
@@ -164,26 +146,6 @@ export function secondRunsOf({ counters }: SeedResult): number {
 
 function counted(result: SeedResult, more: Counters): SeedResult {
   return { ...result, counters: addCounters(result.counters, more) };
-}
-
-/** @param nearMiss a sentence about the near miss of the first run; empty if it had none */
-export function withViolation(
-  first: SeedResult,
-  nearMiss: string,
-  plan: ScenarioPlan,
-  second: SeedResult,
-): SeedResult {
-  const { hash, inForce, lastEvents, calls } = second;
-  const { timeline } = second;
-  return {
-    ...first,
-    findings: second.findings.slice(0, 1),
-    inForce,
-    lastEvents,
-    ...(timeline !== undefined && { timeline, calls }),
-    runs: [{ plan, result: second }],
-    secondRun: { nearMiss, plan, hash },
-  };
 }
 
 /** Adds the first warning of each property, unless the user ignores it. */
