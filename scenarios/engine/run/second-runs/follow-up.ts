@@ -17,7 +17,7 @@ export interface FollowUp {
 }
 
 export interface Runs {
-  /** Whether the caller asks for the verdict of the seed, and not for one particular run, as a replay does. */
+  /** Whether the caller asks for the verdict of the seed. A replay asks for one particular run. */
   readonly isOfSeed: boolean;
   /** @param watcher hears the run beside the scenario's properties */
   first(watcher?: Property): SeedResult;
