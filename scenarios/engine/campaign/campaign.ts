@@ -8,7 +8,7 @@ import { skippedSeedsOf } from '../../../reports/result/selection.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
 import { defined } from '../../../sim/defined.ts';
 import { statusTo, type CampaignOptions, type CampaignWatch } from './campaign-options.ts';
-import { FollowUps } from './follow-ups.ts';
+import { ReportRuns } from './report-runs.ts';
 import { failureIn, loadingFactor, orLost, planNeverEnded } from './replies.ts';
 import { TaskQueue } from './task-queue.ts';
 import { TaskRunner, type Arrival } from './task-runner.ts';
@@ -40,7 +40,7 @@ class Campaign {
   readonly #queue: TaskQueue;
   readonly #runner: TaskRunner;
   readonly #totals: Totals;
-  readonly #followUps: FollowUps;
+  readonly #reportRuns: ReportRuns;
   readonly #workers = new Set<RunWorker>();
   /** Results that wait for those of earlier tasks. */
   readonly #arrived = new Map<number, Arrival>();
@@ -66,7 +66,7 @@ class Campaign {
     this.#queue = new TaskQueue(this.#tasks.isOpenEnded && !options.failFast);
     this.#runner = new TaskRunner(options, watch);
     this.#totals = new Totals(options, watch);
-    this.#followUps = new FollowUps(options, watch, this.#totals);
+    this.#reportRuns = new ReportRuns(options, watch, this.#totals);
   }
 
   async run(signal: AbortSignal | undefined): Promise<CampaignTally> {
@@ -126,7 +126,7 @@ class Campaign {
     let worker = this.#newWorker();
     for (;;) {
       let isAlive = true;
-      if (!this.#followUps.isEmpty && !this.#leaving) isAlive = await this.#followUps.makeNext(worker);
+      if (!this.#reportRuns.isEmpty && !this.#leaving) isAlive = await this.#reportRuns.makeNext(worker);
       else if (this.#stopped) return;
       else if (this.#hasTask) isAlive = await this.#runNext(worker);
       else if (!this.#tasks.isOpenEnded || this.#failedBefore !== Infinity) return;
@@ -229,11 +229,11 @@ class Campaign {
     if (this.#givenUp.has(task.scenario)) return;
     const isSurplus = task.ordinal >= this.#tasks.seedsOf(task.scenario);
     const result = isSurplus ? undefined : this.#totals.add(task, arrival);
-    if (result !== undefined) this.#followUps.addFor(task, result);
+    if (result !== undefined) this.#reportRuns.addFor(task, result);
     const tally = this.#totals.of(task.scenario);
     const isLast = !this.#tasks.isOpenEnded && task.ordinal === this.#tasks.seedsOfShard - 1;
     if (!isLast && hasNoWorkingCall(tally)) this.#givenUp.add(task.scenario);
-    if (isLast || this.#givenUp.has(task.scenario)) this.#followUps.endScenario(tally);
+    if (isLast || this.#givenUp.has(task.scenario)) this.#reportRuns.endScenario(tally);
   }
 
   get #end(): number {

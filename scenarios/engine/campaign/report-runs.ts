@@ -21,7 +21,7 @@ interface FollowUp {
   readonly kind?: ViolationKind;
 }
 
-export class FollowUps {
+export class ReportRuns {
   readonly #options: CampaignOptions;
   readonly #watch: CampaignWatch;
   readonly #totals: Totals;
