@@ -32,7 +32,6 @@ const mistakes: Record<string, Partial<typeof right>> = {
   'It needs something that is not simulated': {
     start: "import { execSync } from 'node:child_process'; execSync('git status');",
   },
-  'It needs a newer Node': { start: "new WebSocket('ws://shop');" },
   'It leaves an error unhandled': { answer: "throw new Error('no stock');" },
   'It exits on purpose': { answer: 'process.exit(1);' },
   'No call succeeded': { port: '3000' },

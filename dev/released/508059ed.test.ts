@@ -1,4 +1,5 @@
 /** Files of release 0.10.0 still open. README.md in this folder says what each is. `npm test` builds first. */
+import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { GroupClient, startReplica } from '../../core/host/index.ts';
 import { needGo } from '../../scenarios/programs/go/go.test-support.ts';
@@ -51,6 +52,16 @@ test('the repro of a lost folder passes, and says why', async () => {
   expect(out).toContain('This proves no fix: in the recorded run, a power cut has removed a synced file');
   expect(out).toContain(whyGone);
   expect(code).toBe(0);
+});
+
+test('a lost folder on the strict disk fails again, also if its run has ignored another finding', async () => {
+  const repro = JSON.parse(readFileSync(stormglass.pathOf('stormglass-known/2d46d5ceb005.json'), 'utf8'));
+  repro.plan.world.disk.reordersNames = true;
+  repro.plan.ignore = ['another finding'];
+  writeFileSync(stormglass.pathOf('strict.json'), JSON.stringify(repro));
+  const { code, out } = await stormglass(`replay strict.json ${onlyReplay}`);
+  expect(out).toContain('lost-folder violated again');
+  expect(code).toBe(1);
 });
 
 test('the known lost folder is kept although it is not seen, and one warning names the folders', async () => {

@@ -14,15 +14,16 @@ export function reshapeRepro(data: unknown): unknown {
   if (!isFields(data) || data['schema'] !== 1) return data;
   let repro: unknown = { ...data, schema: 2 };
   repro = renamedAt(repro, ['explained'], { story: 'timeline' });
-  return changedAt(repro, ['plan'], (plan) => withSeeks(reshapePlan(plan) as Fields, data['violation']));
+  return changedAt(repro, ['plan'], (plan) => withSeeks(reshapePlan(plan) as Fields, data));
 }
 
 /**
- * A plan names the findings that its run has ignored by parts of their messages, and those may have other
- * words today. So the run also goes past each finding of another property than that of its violation.
+ * A plan names the findings that its run has ignored by parts of their messages, and up to 0.9 those had
+ * other words. So a run of programs also goes past the findings of other properties than its violation's.
  */
-function withSeeks(plan: Fields, violation: unknown): Fields {
-  if (plan['ignore'] === undefined || !isFields(violation)) return plan;
+function withSeeks(plan: Fields, { version, violation }: Fields): Fields {
+  const hadOtherWords = typeof version === 'string' && /^0\.[0-9]\./.test(version);
+  if (!hadOtherWords || plan['ignore'] === undefined || !isFields(violation)) return plan;
   return { seeks: { property: violation['property'], past: [] }, ...plan };
 }
 

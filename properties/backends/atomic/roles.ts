@@ -42,7 +42,7 @@ export interface Roles extends Background {
    * a table holds real data, so it cannot be `incidental`, and comparisons ignore only these writes.
    */
   readonly middleware?: readonly string[];
-  /** Audit logs, and other areas that only record what happened to other data. */
+  /** Audit logs, and other areas that only record what happened to other data. Absent: their names decide. */
   readonly logs?: readonly string[];
   /** Counters that requests increment without using the result, such as a count of page views. */
   readonly unusedCounts?: readonly string[];

@@ -67,7 +67,7 @@ export class ReportRuns {
   async makeNext(worker: RunWorker): Promise<boolean> {
     const { task, kind } = defined(
       this.#timelines.shift() ?? this.#warnings.shift(),
-      'a follow-up is waiting',
+      'a run is waiting',
     );
     if (kind === undefined) return this.#placeWarnings(worker, task);
     const hasTimeline = await this.#addTimeline(worker, task, kind);

@@ -128,6 +128,7 @@ export function runJob(
   // A violation stops its run early, so that its hash cannot be compared. One with a subject had its own run.
   const isWhole =
     result.secondRun !== undefined || result.findings.every(({ subject }) => subject !== undefined);
+  // After a lost folder, the result may be that of the run with synced folders, which has its own hash.
   const isOfOtherPlan =
     result.followUps?.some((one) => one.reason === 'lost-folder' && one.hash === result.hash) === true;
   const verified = verify

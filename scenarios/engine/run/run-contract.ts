@@ -38,7 +38,7 @@ export interface RunOptions {
    * true, unless another option changes, records or listens to the run, as `plan` and `listener` do.
    */
   readonly secondRuns?: boolean;
-  /** Called before each second run. @internal */
+  /** With `secondRuns`: called before each of them. @internal */
   readonly onSecondRun?: (plan: ScenarioPlan) => void;
   /** Run a seed again after a violation, to make the timeline of what led to it; default true. */
   readonly withTimeline?: boolean;
@@ -125,7 +125,7 @@ export interface SeedResult extends SeedOutcome {
   readonly folderLosses?: readonly FolderLoss[];
   /** The default disk has kept a synced file in a power cut, although its folder was not synced. @internal */
   readonly hasKeptNewNames?: true;
-  /** The further runs that it took to decide the seed, in their order. Absent if it took none. */
+  /** The further runs that have given a result for the seed, in their order. Absent if there were none. */
   readonly followUps?: readonly FollowUpRun[];
   /** Set if each finding has a run of its own, in the order of `findings`. @internal */
   readonly runs?: readonly OwnRun[];

@@ -24,30 +24,30 @@ import { happenedAtUs } from '../what-led-to.ts';
 
 export const syncingLostFolders: FollowUp = { reason: 'lost-folder', isOverOthers: true, decide };
 
-function decide(run: Run, runner: Runs): SeedResult {
-  const first = runner.first();
+function decide(run: Run, runs: Runs): SeedResult {
+  const first = runs.first();
   const { plan, result: failed } = first.runs?.[0] ?? { plan: run.plan, result: first };
   // A warning, such as that of a near miss, blames the Raft, too.
   const isAfterLoss = ({ finding }: Warning): boolean => lossBefore(finding, first) !== undefined;
-  const warning = runner.isOfSeed ? first.warnings?.find(isAfterLoss) : undefined;
+  const warning = runs.isOfSeed ? first.warnings?.find(isAfterLoss) : undefined;
   const suspect = failed.findings[0] ?? warning?.finding;
   const loss = suspect && lossBefore(suspect, failed);
   if (suspect === undefined || loss === undefined || !isConcerned(run, first)) return first;
 
   const syncing = withWorld(plan, { disk: { ...plan.world.disk, syncsNewNames: true } });
-  const second = runner.again(syncing, runner.isOfSeed ? {} : { options: sameRunUnheard(run.options) });
+  const second = runs.again(syncing, runs.isOfSeed ? {} : { options: sameRunUnheard(run.options) });
   const inPlaceOfFirst = asSecondRun(syncing, second);
-  if (runner.isOfSeed && (second.findings.length > 0 || failed.findings.length === 0)) return inPlaceOfFirst;
+  if (runs.isOfSeed && (second.findings.length > 0 || failed.findings.length === 0)) return inPlaceOfFirst;
   if (second.findings.some((one) => isSameViolation(soughtOf(one), soughtOf(suspect)))) return first;
 
   const lost = lostFolderFinding(suspect, loss, hostName(loss.host, plan.world));
   const texts = textsIn(lost, plan.ignore ?? []);
-  if (texts.length > 0) return ignored(runner.isOfSeed ? inPlaceOfFirst : withoutFindings(first), texts);
+  if (texts.length > 0) return ignored(runs.isOfSeed ? inPlaceOfFirst : withoutFindings(first), texts);
   const ledTo = run.options.withTimeline !== false ? explainFinding(unheard({ ...run, plan }), lost) : {};
   const renamed = { findings: [lost], ...ledTo };
-  const runs = first.runs && [{ plan, result: { ...failed, ...renamed } }];
+  const own = first.runs && [{ plan, result: { ...failed, ...renamed } }];
   const warnings = first.warnings?.filter((one) => !isAfterLoss(one));
-  return { ...first, ...renamed, warnings, ...(runs && { runs }) };
+  return { ...first, ...renamed, warnings, ...(own && { runs: own }) };
 }
 
 function isConcerned({ scenario, plan }: Run, { runs, secondRun }: SeedResult): boolean {
