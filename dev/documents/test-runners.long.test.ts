@@ -27,7 +27,7 @@ beforeAll(async () => {
     `import * as fc from 'fast-check';
      import { test } from 'vitest';
      import { isNeverOverdrawn } from './wallet-property.ts';
-     test('wallet', () => fc.assert(isNeverOverdrawn, { seed: 1, endOnFailure: true, includeErrorInReport: true }));`,
+     test('wallet', () => fc.assert(isNeverOverdrawn, { seed: 1, endOnFailure: true, plugins: [fc.defaultReporter({ includeErrorInReport: true })] }));`,
   );
   // It needs the files of another page. services.long.test.ts checks it.
   rmSync(join(project.folder, 'paid-twice.test.ts'));

@@ -3,7 +3,7 @@
  * first.
  */
 import { spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { waitMs } from '../../dev/build/time-limits.ts';
@@ -38,7 +38,7 @@ import { expectHolds } from 'stormglass';
 import holds from './own/holds.mjs';
 import violates from './own/violates.mjs';
 test('fails before', () => expectHolds(violates, { seeds: 5 }));
-test('goes on', () => { console.log('BEGUN'); return expectHolds(holds, { seeds: 1_000_000 }).catch((error) => writeFileSync('ended', error.message)); }, 600_000);
+test('goes on', () => { writeFileSync('worker', String(process.pid)); console.log('BEGUN'); return expectHolds(holds, { seeds: 1_000_000 }); }, 600_000);
 `,
   'inline.test.mjs': `
 import { test } from 'vitest';
@@ -274,10 +274,10 @@ test('after a signal, it reports what was done as interrupted, with the page of 
   });
   const code = await new Promise((resolve) => child.on('exit', (status) => resolve(status)));
   expect(code).toBe(130);
-  // Vitest does not stop its workers. Those that run seeds notice that it has ended.
-  const ended = join(folder, 'ended');
-  await expect.poll(() => existsSync(ended)).toBe(true);
-  expect(readFileSync(ended, 'utf8')).toBe('the test runner has gone');
+  // The worker must not run its million seeds for nobody. An ended one may wait as a zombie.
+  const worker = readFileSync(join(folder, 'worker'), 'utf8');
+  const stateOf = () => spawnSync('ps', ['-o', 'stat=', '-p', worker], { encoding: 'utf8' }).stdout.trim();
+  await expect.poll(stateOf).toMatch(/^(Z|$)/);
   const files = ['junit.xml', 'report.html', 'result.json', 'runs', pageFile, 'summary.md'];
   expect(written('cut')).toEqual(files);
   expect(read('cut', 'report.html')).toContain(written('cut')[4]!);

@@ -38,9 +38,7 @@ describe('run', () => {
     expect(alone.out).toContain('  not checked  own/silent: none of 1 operation succeeded');
     expect(alone.code).toBe(0);
     const one = await stormglass('replay', 'own/silent', '--scenario', 'own/silent.mjs', '--seed', '1');
-    expect(one.out).toContain(
-      'This run does not test the responses of the system: none of 1 operation succeeded.',
-    );
+    expect(one.out).toContain('  not checked  own/silent: none of 1 operation succeeded');
     expect(one).toMatchObject({ code: 0, err: '' });
   });
 

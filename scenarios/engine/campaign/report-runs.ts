@@ -65,10 +65,7 @@ export class ReportRuns {
 
   /** Returns false if the worker was lost. The finding then stays as it is. */
   async makeNext(worker: RunWorker): Promise<boolean> {
-    const { task, kind } = defined(
-      this.#timelines.shift() ?? this.#warnings.shift(),
-      'a run is waiting',
-    );
+    const { task, kind } = defined(this.#timelines.shift() ?? this.#warnings.shift(), 'a run is waiting');
     if (kind === undefined) return this.#placeWarnings(worker, task);
     const hasTimeline = await this.#addTimeline(worker, task, kind);
     if (kind === this.#first) {

@@ -2,7 +2,7 @@
  * A campaign marks its folder as unfinished when it starts. Otherwise one that is killed, or whose disk is
  * full, would leave the reports of the campaign before it, and those may say "Passed".
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { InputError } from '../input/input-error.ts';
 import { remove, writeWhole } from '../input/whole-file.ts';
@@ -67,8 +67,8 @@ function markOf(folder: Folder): string {
 }
 
 function earlierFiles(folder: Folder): readonly { readonly name: string; readonly text: string }[] {
-  const entries = existsSync(folder.out) ? readdirSync(folder.out, { withFileTypes: true }) : [];
-  return entries.flatMap((entry) => {
+  // This finds nothing in what is no readable folder. The campaign names that when it writes its reports.
+  return globSync('*', { cwd: folder.out, withFileTypes: true }).flatMap((entry) => {
     const { name } = entry;
     const [, content] = filesOfCampaigns.find(([pattern]) => pattern.test(name)) ?? [];
     if (content === undefined || !entry.isFile() || isOfOtherShard(name, folder)) return [];

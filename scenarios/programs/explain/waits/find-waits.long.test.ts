@@ -146,7 +146,7 @@ test('finds a loop over a stream that never ends', async () => {
     for await (const part of held.at(-1)) void part;`;
   const { texts } = await waitsOf(failing(handler, { setUp }));
   expect(texts).toEqual([
-    expect.stringMatching(/^api has waited since T for \d+ promises made at api.js:3$/),
+    expect.stringMatching(/^api has waited since T for \d+ promises of next\(\) at api.js:3$/),
   ]);
 });
 
