@@ -9,7 +9,7 @@ test('it passes, and names commands that replay a planted bug and open its repor
   const folder = mkdtempSync(join(tmpdir(), 'stormglass-start-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const { code, out } = await runCommand(folder, []);
-  expect(out).toMatch(/^Passed: /m);
+  expect(out).toMatch(/^This project was not tested: \d+ runs/m);
   expect(code).toBe(0);
 
   const [replay, run, show] = out

@@ -1,5 +1,5 @@
 /** `run --changed` on compiled TypeScript with layers and a timer, in a subfolder of its repository. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { beforeEach, expect, test } from 'vitest';
@@ -155,6 +155,8 @@ test('without a source map all is selected, and an old build gives exit code 4',
   expect(why()).toContain('has no source map');
   build();
   writeFileSync(join(folder, 'src/store.ts'), files['src/store.ts'].replace("'likes'", "'hearts'"));
+  // Otherwise the edit may fall into the same tick of the file system's clock as the build.
+  utimesSync(join(folder, 'src/store.ts'), new Date(), new Date(Date.now() + 1_000));
   const stale = { code: 4, out: expect.stringMatching(/Build the\s+project/) };
   expect(run('trials --changed')).toMatchObject(stale);
   // A change that selects all must not hide that.

@@ -173,12 +173,17 @@ function violated(model: AnyModel, operations: readonly Operation[], result: Not
       one.id === operation.id ? unplaced : placedOperation(model, one, ''),
     ),
     possible: comparison?.allowed ?? possible,
-    reason: comparison === undefined ? result.reason : reasonOf(unplaced.text, comparison.allowed, possible),
+    reason: reasonOf(unplaced.text, result),
   };
 }
 
-function reasonOf(operation: string, allowed: readonly string[], states: readonly string[]): string {
-  return `${operation}; the model allows ${either(allowed, 'or')} in the state ${either(states, 'or')}`;
+/** The result's own sentence names the processes of the history, and a page knows only the clients. */
+function reasonOf(operation: string, { comparison, possible, wrongElement }: NotLinearizable): string {
+  const states = either(possible, 'or');
+  if (comparison !== undefined)
+    return `${operation}; the model allows ${either(comparison.allowed, 'or')} in the state ${states}`;
+  if (wrongElement !== undefined) return wrongElement.sentence;
+  return possible.length === 0 ? operation : `${operation}; at that point the state was ${states}`;
 }
 
 /** The last operations of a history, always including the one that it is about. */
