@@ -20,7 +20,7 @@ async function nextJobs() {
   if (left.length > 0 && !process.env.MISTAKE) return left;
   const group = ['GROUP', 'workers', hostname()];
   const read = await redis('XREADGROUP', ...group, 'COUNT', 10, 'BLOCK', 2_000, 'STREAMS', 'jobs', '>');
-  return read?.[0][1] ?? [];
+  return read?.jobs ?? [];
 }
 
 async function render([id, [, job]]) {

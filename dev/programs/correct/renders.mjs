@@ -39,6 +39,6 @@ async function sendNews([response, last]) {
 
 for (let newest = '0-0'; ;) {
   const read = await blocking('XREAD', 'BLOCK', 3_000, 'STREAMS', 'rendered', newest);
-  newest = read?.[0][1].at(-1)[0] ?? newest;
+  newest = read?.rendered.at(-1)[0] ?? newest;
   await Promise.all([...readers].map(sendNews));
 }
