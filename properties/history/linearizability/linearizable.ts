@@ -159,7 +159,7 @@ function evidenceOf(
 
 /** The violation: the operation that fits no order, the states that it could have found, and its answer. */
 function violationOf(model: AnyModel, result: NotLinearizable): Violation {
-  const { message, reason, contradicted, details, key, operation, comparison } = result;
+  const { message, headline, contradicted, details, key, operation, comparison } = result;
   const id = invokedAs(operation);
   const asked = describeOperation(model, operation.op, undefined);
   const earlier = contradicted === undefined ? null : invokedAs(contradicted);
@@ -170,7 +170,7 @@ function violationOf(model: AnyModel, result: NotLinearizable): Violation {
   return {
     rule: 'no-order',
     message,
-    headline: reason,
+    ...(headline !== undefined && { headline }),
     details,
     ...(result.detailRoles && { detailRoles: result.detailRoles }),
     ...(fields.length > 0 && { fields }),

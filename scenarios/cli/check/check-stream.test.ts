@@ -81,7 +81,7 @@ describe('a history that comes in', () => {
     });
     expect(checked.result).toHaveProperty(
       'reason',
-      'read x → 1; possible was 2; 1 was overwritten by write x = 2 (#1), which ended earlier',
+      'Process 0’s “read x” returned 1, though it began after process 0’s “write x = 2” had returned ok',
     );
   });
 
@@ -208,7 +208,8 @@ describe('a file of more operations than are kept', () => {
     expect(large).toMatchObject({ cut: 'violation', modelFrom: 'guess', counts: { total: 5 } });
     expect(large.result).toMatchObject({
       verdict: 'violation',
-      reason: 'read x → 1; possible was 2; 1 was overwritten by write x = 2 (#2), which ended earlier',
+      reason:
+        'Process 0’s “read x” returned 1, though it began after process 0’s “write x = 2” had returned ok',
     });
     expect({ ...large.result, states: 0 }).toEqual({ ...whole.result, states: 0 });
   });

@@ -84,7 +84,9 @@ export function modelsDisagree(
   verdicts: readonly { readonly model: string; readonly result: CheckResult }[],
 ): InputError {
   const [why = ''] = verdicts.flatMap(({ model, result }) =>
-    result.verdict === 'violation' ? [` As ${model}: ${result.reason}.`] : [],
+    result.verdict === 'violation' && result.headline !== undefined
+      ? [` As ${model}: ${result.headline}.`]
+      : [],
   );
   return new InputError(
     'WHICH_MODEL',

@@ -32,6 +32,7 @@ type Explanation = Pick<
   | 'possible'
   | 'prefix'
   | 'reason'
+  | 'headline'
   | 'message'
   | 'details'
   | 'detailRoles'
@@ -108,7 +109,8 @@ export function explain(
   return {
     possible,
     prefix,
-    reason: headline,
+    reason: element === null ? headline : forPeople(element.sentence),
+    headline,
     message,
     ...detailsOf(wrong, selection, named, faults, times),
     ...(comparison !== null && { comparison }),

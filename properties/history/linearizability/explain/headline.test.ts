@@ -108,14 +108,14 @@ test('with timestamps, the headline says how long after the write the read began
     { ...first!, invokedUs: 0, completedUs: 1_000 },
     { ...second!, invokedUs: 9_116, completedUs: 9_500 },
   ];
-  expect(violationOf('cas-register', history).reason).toBe(
+  expect(violationOf('cas-register', history).headline).toBe(
     'Process 1’s “read” returned null, though it began 8.12 ms after process 0’s “write = 1” had returned ok',
   );
 });
 
 test('an operation that overlaps the wrong one is not said to precede it', () => {
   const history = [operation(0, 0, 5, { f: 'acquire' }, true), operation(1, 1, 6, { f: 'acquire' }, true)];
-  expect(violationOf('mutex', history).reason).toBe(
+  expect(violationOf('mutex', history).headline).toBe(
     'Process 1’s “acquire” returned “done”, though process 0’s “acquire”, which overlapped it, returned “done”',
   );
 });
@@ -193,7 +193,7 @@ test.each<[string, (draws: Draws) => Step]>([
     });
     const result = checkLinearizable(modelNamed(model), history);
     if (result.verdict !== 'violation') continue;
-    const { reason: headline, operation: failed, details } = result;
+    const { headline = '', operation: failed, details } = result;
     expect(headline).toMatch(`Process ${failed.process}’s `);
     for (const [, process] of result.message.matchAll(/process (\d)’s/g))
       expect(details.join('\n'), `seed ${seed}`).toContain(`process ${process} `);

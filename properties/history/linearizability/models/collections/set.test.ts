@@ -45,7 +45,7 @@ describe('a set', () => {
       verdict: 'violation',
       key: 'element "a"',
       possible: ['a set with a'],
-      reason: 'contains a → false; possible was a set with a',
+      reason: 'a was added, and the read lacks it',
     });
     const never = verdictOf(set, [operation(0, 1, 2, contains(7), true)]);
     expect(never).toMatchObject({ possible: ['a set without 7'], prefix: { state: 'a set without 7' } });
