@@ -64,8 +64,8 @@ core/machine/barriers/barrier.ts:
   'setOutcome: if before !== undefined': Only a planted bug gets here.
   'leave: if participant === undefined': A guard. Its callers name a participant that they have found.
 core/machine/barriers/barriers.ts:
-  'timeOut: if this.#rules.timeoutIsTold?.() === false': Only a planted bug gets here.
-  '#takeOver: if this.#rules.takesOverInOneStep?.() === false': Only a planted bug gets here.
+  'timeOut: if !this.#rules.timeoutIsTold()': Only a planted bug gets here.
+  '#takeOver: if !this.#rules.takesOverInOneStep()': Only a planted bug gets here.
   'settle: if left && !this.#rules.rechecksAfterLeaving()': Only a planted bug gets here.
   'settle: if barrier.participants.size > 0 || this.#barriers.get(barrier.name) !==': 'Rare: the entry that removes the last participant of a barrier also fills or destroys it.'
 core/machine/commands.ts:

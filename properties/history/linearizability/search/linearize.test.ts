@@ -158,6 +158,6 @@ describe('the linearizable prefix before a violation', () => {
     expect(result.prefix!.operations).toHaveLength(history.length - 1);
     expect(explains(queue as AnyModel, result.prefix!.operations)).toBe(true);
     expect(result.prefix!.state).toBe('[147,148,149]');
-    expect(result.reason).toBe('{"f":"dequeue"} → 7; possible was [147,148,149]');
+    expect(result.possible).toEqual(['[147,148,149]']);
   });
 });
