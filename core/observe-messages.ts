@@ -91,8 +91,6 @@ export type MessageObservation =
        * later message comes without this field.
        */
       apart?: ReadingApart;
-      /** Whether faults aim at the roles that it shows. */
-      isAimedAt: boolean;
       /** The program's lines that sent it, the innermost first. Only runs that are told have them. */
       lines: readonly string[];
       disk?: DiskWrites;

@@ -26,7 +26,7 @@ export type LockNote = { lock: string } & (
       token: string | null;
       ttlUs: number | null;
       waitedUs: number | null;
-      /** These three are absent if the program gave no value, as in the records of earlier releases. */
+      /** These three are absent if the program gave no value. */
       permits?: number;
       shared?: true;
       reentrant?: true;

@@ -168,7 +168,7 @@ export type ProgramObservation =
   /**
    * The program of a service ended. `how`: it had nothing left to do (`done`), ended on purpose (`exit`), by
    * a `signal`, or by an `error` that nothing caught. `afterSigterm`: of a deployment. `restarts`: it will be
-   * started again. Old recordings have only `code` and `message`.
+   * started again.
    */
   | {
       kind: 'exited';

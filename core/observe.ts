@@ -402,7 +402,7 @@ export type WorldObservation =
   /**
    * A process threw, or one instant had more than 100,000 events. `how`: it failed in another way, which the
    * world noticed as an error; `reason`: that error without its name. Both are absent if the process itself
-   * threw, and in old recordings.
+   * threw.
    */
   | {
       kind: 'threw';

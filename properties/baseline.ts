@@ -22,8 +22,8 @@ export interface BackgroundWork {
   readonly request: string;
   /** The line of the program; empty: unknown. */
   readonly place: string;
-  /** It comes from a repro of 0.6.0 or earlier, so its line may be too late. @internal */
-  readonly hasFormerLine?: true;
+  /** The line number in `place` may be too high. @internal */
+  readonly hasInexactLines?: true;
   /** A poll or a timer waits at most this long between two rounds. */
   readonly periodUs: number;
   /** So many connections have the subscription. */

@@ -9,7 +9,7 @@ import type { Envelope, Observation } from '../core/observe.ts';
 import type { CardCause, CardLimit } from './data/card.ts';
 import type { ComparedField } from './data/compared-field.ts';
 import type { Fixes } from './data/fixes.ts';
-import type { Former, Mistake } from './data/mistake.ts';
+import type { Mistake } from './data/mistake.ts';
 import type { TrialReport } from './data/trial-report.ts';
 
 /**
@@ -191,8 +191,6 @@ export interface Violation {
   readonly lastsToEnd?: true;
   /** For `converges()`: the replica that its timeline follows, and the edit. @internal */
   readonly stuck?: StuckEdit;
-  /** @internal */
-  readonly former?: Former;
   /**
    * For a lost update: the ids of the racing read and write, whose stacks locate the bug, and the data.
    * @internal

@@ -33,7 +33,7 @@ export interface UniqueIndex {
   readonly place: string;
   /** For people: `members (email)`. */
   readonly label: string;
-  /** What it forbids, in plain words. Results of 0.6.0 and earlier lack this and `columns`. */
+  /** What it forbids, in plain words. */
   readonly rule?: string;
   /** Those of its key. */
   readonly columns?: readonly string[];

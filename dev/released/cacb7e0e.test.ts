@@ -76,16 +76,15 @@ const shared = `findings:
 
 async function statusOf(repro: string): Promise<string> {
   const { code, out } = await stormglass(`replay ${repro} --allow-known --other-seeds 0`);
-  return `${code === 0 ? 'known' : 'new'}${out.includes('matches as it did there') ? ', with a warning' : ''}`;
+  return `${code === 0 ? 'known' : 'new'}${out.includes('has outdated fingerprints') ? ', with a warning' : ''}`;
 }
 
-test('an old entry covers only the finding of its repro, or else matches as before, and accept upgrades it', async () => {
+test('an old entry covers only the finding of its repro, warns if that is missing, and accept upgrades it', async () => {
   const [file, repro] = [stormglass.pathOf('stormglass-known.yaml'), stormglass.pathOf('stormglass-known/bab72c0b6ad0.json')];
   writeFileSync(file, shared);
   renameSync(repro, stormglass.pathOf('own.json'));
   const other = 'stormglass-known/0c7b305767cb.json';
-  expect(await statusOf(other)).toBe('known, with a warning');
-  expect(await statusOf('trials-1-1096af.json')).toBe('new, with a warning');
+  expect(await statusOf(other)).toBe('new, with a warning');
 
   cpSync(stormglass.pathOf('own.json'), repro);
   expect(await statusOf(other)).toBe('new');

@@ -53,6 +53,6 @@ test('repros and known findings with wrong lines of TypeScript still work, and c
   const { code, out } = await withWrongLines('run race crashes --scenario scenarios.mjs --seeds 1 --workers 1');
   expect(out).toMatch(/known race.ts:10 .* known crashes.ts:13 .* known crashes.ts:7 /);
   expect(code).toBe(0);
-  expect((await withWrongLines('accept --upgrade')).out).toContain('Upgraded 4 findings of Stormglass 0.6');
+  expect((await withWrongLines('accept --upgrade')).out).toContain('Upgraded 4 findings');
   expect((await withWrongLines('accept --upgrade')).out).toContain('No entry can be upgraded');
 });

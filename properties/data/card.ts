@@ -44,7 +44,7 @@ export interface CardLayout {
   readonly kind: 'lock' | 'election' | 'barrier';
   /** The promise that the user has stated, such as `a lock with a lease of 2 s that it renews`. */
   readonly promise: string;
-  /** A sentence that says how long callers may wait. Results of 0.9.0 lack it, and have no times. */
+  /** A sentence that says how long callers may wait. A card without it has no times. */
   readonly waitBound?: string | undefined;
   /** Set for a semaphore. */
   readonly permits?: number | undefined;
@@ -145,7 +145,7 @@ export interface CardCause {
    */
   readonly isLate: boolean;
   readonly isScripted: boolean;
-  /** The adapter's file. The fingerprints in known findings of 0.8.0 contain it, and must still match. */
+  /** The adapter's file. */
   readonly adapter: string;
 }
 

@@ -11,11 +11,5 @@ export interface Mistake {
   readonly caller?: string | undefined;
 }
 
-/** The subject and the place that release 0.5.0 gave a finding. An empty place named none. */
-export interface Former {
-  readonly subject: string;
-  readonly place: string;
-}
-
 /** The `variant` of a hang that may wait for a full pool. Where it waits then says nothing of the mistake. */
 export const IN_QUEUE = 'in a queue';

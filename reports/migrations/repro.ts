@@ -2,7 +2,10 @@
 import type { RunHosts } from '../../properties/run/hosts.ts';
 import { changedAt, isFields, renamedAt, type Fields } from './json-paths.ts';
 import { renamedSections } from './migration.ts';
+import { isUpTo } from './releases.ts';
 import { hasOnlySentences, timelinesWithFacts, type Timelines } from './sentences.ts';
+import { withKindOfTrial } from './trials.ts';
+import { withInexactLines } from './wrong-lines.ts';
 
 interface StoredRepro {
   readonly version: string;
@@ -12,19 +15,35 @@ interface StoredRepro {
 
 export function reshapeRepro(data: unknown): unknown {
   if (!isFields(data) || data['schema'] !== 1) return data;
-  let repro: unknown = { ...data, schema: 2 };
+  let repro = withKindOfTrial({ ...data, schema: 2 });
   repro = renamedAt(repro, ['explained'], { story: 'timeline' });
-  return changedAt(repro, ['plan'], (plan) => withSeeks(reshapePlan(plan) as Fields, data));
+  return changedAt(repro, ['plan'], (stored) => {
+    const plan = reshapePlan(isUpTo(6, data) ? withInexactLines(stored) : stored) as Fields;
+    const { violation } = data;
+    if (!isFields(violation)) return plan;
+    const seeking = isUpTo(9, data) ? withSeeks(plan, violation) : plan;
+    return isUpTo(8, data) ? withLikeness(seeking, violation) : seeking;
+  });
 }
 
 /**
- * A plan names the findings that its run has ignored by parts of their messages, and up to 0.9 those had
+ * A plan names the findings that its run has ignored by parts of their messages, and up to 0.9.0 those had
  * other words. So a run of programs also goes past the findings of other properties than its violation's.
  */
-function withSeeks(plan: Fields, { version, violation }: Fields): Fields {
-  const hadOtherWords = typeof version === 'string' && /^0\.[0-9]\./.test(version);
-  if (!hadOtherWords || plan['ignore'] === undefined || !isFields(violation)) return plan;
-  return { seeks: { property: violation['property'], past: [] }, ...plan };
+function withSeeks(plan: Fields, { property }: Fields): Fields {
+  return plan['ignore'] === undefined ? plan : { seeks: { property, past: [] }, ...plan };
+}
+
+/**
+ * A plan names the findings that its run has gone past by their ids, and up to 0.8.0 those were computed in
+ * other ways. So the run also goes past each finding that is unlike its violation.
+ */
+function withLikeness(plan: Fields, { property, rule, topic, details, mistake }: Fields): Fields {
+  return changedAt(plan, ['seeks'], (seeks) =>
+    Array.isArray(seeks['past']) && seeks['past'].length > 0
+      ? { ...seeks, like: { property, rule, topic, details, mistake } }
+      : seeks,
+  ) as Fields;
 }
 
 export function completeRepro<Repro extends StoredRepro>(repro: Repro): Repro {

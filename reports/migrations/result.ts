@@ -36,7 +36,9 @@ export function reshapeResult(data: unknown): unknown {
   result = renamedAt(result, ['scenarios'], { reach: 'goalHits', reachSentences: 'goalSentences' });
   result = renamedAt(result, ['scenarios', 'counts'], { operationsJudged: 'operationsChecked' });
   result = renamedAt(result, ['scenarios', 'counters'], renamedSections);
-  return changedAt(result, ['scenarios'], (scenario) => withSchedule(withActivity(scenario)));
+  return changedAt(result, ['scenarios'], (scenario) =>
+    [withActivity, withSchedule, withRefusals, withRows].reduce((done, step) => step(done), scenario),
+  );
 }
 
 /** Schema 4 says only that a fault fired, and that there was a run. */
@@ -57,6 +59,36 @@ function withSchedule(scenario: Fields): Fields {
     ...(keysOf('baseline').includes('idle') && { isBaselineIdle: true }),
     ...scenario,
   };
+}
+
+/** Release 0.7.0 has a write that does not work only as a line: `role: POST /boats: 403 No (app.js:9)`. */
+function withRefusals(scenario: Fields): Fields {
+  return changedAt(scenario, ['counters'], (counters) => {
+    const lines = counters['discovered-refused'];
+    if (!isFields(lines) || counters['discovered-requests'] !== undefined) return counters;
+    const requests = Object.fromEntries(
+      Object.keys(lines).map((line, rank) => [refusalKeyOf(line, rank), 0]),
+    );
+    const later = counters['discovered-later'] !== undefined && { 'discovered-later-requests': requests };
+    return { ...counters, 'discovered-requests': requests, ...later };
+  }) as Fields;
+}
+
+function refusalKeyOf(text: string, rank: number): string {
+  const [, cause = '', route = text, message = '', line = ''] =
+    /^(.*?): (.*?)(?:: (.*?))?(?: \((\S+:\d+)\))?$/s.exec(text) ?? [];
+  return JSON.stringify({ route, cause, message, line, rank });
+}
+
+/** Release 0.8.0 does not name the row of a card's violation. Its seeds take the rows in turn. */
+function withRows(scenario: Fields): Fields {
+  const { card } = scenario;
+  const rows = isFields(card) ? card['rows'] : undefined;
+  if (!Array.isArray(rows)) return scenario;
+  return changedAt(scenario, ['violations'], (violation) => {
+    const row: unknown = rows[(Number(violation['seed']) - 1) % rows.length];
+    return isFields(row) ? { row: row['id'], ...violation } : violation;
+  }) as Fields;
 }
 
 export function completeResult<Result extends StoredResult>(result: Result): Result {

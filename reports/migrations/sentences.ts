@@ -8,6 +8,7 @@
  */
 import type { DetailRole } from '../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
+import { isUpTo } from './releases.ts';
 import type { DispensableParts, StepArrow, Timeline, TimelineStep } from '../timeline/step.ts';
 
 /**
@@ -37,13 +38,13 @@ export interface StoredFinding {
 }
 
 /** Whether a release that stored only sentences wrote this result or repro file. */
-export function hasOnlySentences({ version }: { readonly version: string }): boolean {
-  return /^0\.[1-7]\./.test(version);
+export function hasOnlySentences(stored: { readonly version: string }): boolean {
+  return isUpTo(7, stored);
 }
 
 /** Whether the release that wrote this result stored the details of a finding only as text. */
-export function hasPlainDetails({ version }: { readonly version: string }): boolean {
-  return /^0\.[1-8]\./.test(version);
+export function hasPlainDetails(stored: { readonly version: string }): boolean {
+  return isUpTo(8, stored);
 }
 
 /** Adds the facts by which reports decide which details of a finding they may cut. */

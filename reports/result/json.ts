@@ -273,7 +273,7 @@ function layoutIn({ limits: _, cells: __, ...layout }: NonNullable<ScenarioDocum
   return layout;
 }
 
-/** The finding that stands for a violation. Up to 0.8.0, one stood for all rules of a protocol's property. */
+/** The finding that stands for a violation: that of its rule, or else that of another rule of its property. */
 function toldFindingOf(
   violation: ScenarioDocument['violations'][number],
   { told }: ScenarioDocument,

@@ -103,7 +103,7 @@ function open({ name, document }: NamedResult): Part {
   const hash = campaignHash(campaign);
   if (hash !== document.hash) throw bad(`its hash is ${document.hash}, its scenarios add up to ${hash}`);
   const verdict = verdictOf(campaign);
-  // An earlier release may have passed runs that have tested too little by today's rule.
+  // Whether the runs have tested enough is decided anew, so only a failure must agree.
   const withoutFailure: readonly Verdict[] = ['held', 'coverage-not-met', 'undecided'];
   if (
     verdict !== document.verdict &&

@@ -232,9 +232,9 @@ export const repro = z.looseObject({
    * nondeterminism.
    */
   digest: hex,
-  /** The same for Stormglass alone, and for the scenario's own files. Older releases do not write it. */
+  /** The same for Stormglass alone, and for the scenario's own files. */
   parts: z.looseObject({ stormglass: hex, own: hex }).optional(),
-  /** Digest of the environment variables that the scenario's files name. 0.9.0 and earlier lack it. */
+  /** Digest of the environment variables that the scenario's files name. */
   environment: hex.optional(),
   /** As `FileDigests`. */
   files: z.looseObject({ packages: z.string(), programs: z.string(), go: z.string().optional() }).optional(),

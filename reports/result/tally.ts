@@ -146,7 +146,7 @@ export interface ViolationKind {
   told: ExplainedViolation;
   /** The same violation in the smallest run that shows it. */
   smallest?: ExplainedViolation;
-  /** The places and fingerprints of `told`. Documents of earlier versions have none. */
+  /** The places and fingerprints of `told`. A stored result may lack them. */
   identity?: Identity | undefined;
 }
 

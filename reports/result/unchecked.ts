@@ -1,6 +1,6 @@
 /**
  * How much each property has checked. One that checked nothing has not passed. Nothing is known of one
- * without a count: results of earlier releases have few counts, and a user's own `watch` may keep none.
+ * without a count: a user's own `watch` may keep none.
  */
 import { missingNote } from '../../core/text/note-words.ts';
 import { HANDLERS_SECTION, propertyAndRest } from '../../properties/data/heard.ts';

@@ -3,7 +3,7 @@
  * holds now. A fourth is an alarm: the code is the same and the run is not.
  */
 import { LOST_FOLDER } from '../../properties/data/lost-folder.ts';
-import { KEEPS_NEW_NAMES } from '../words/disk-words.ts';
+import { KEEPS_NEW_NAMES } from '../migrations/default-disk.ts';
 import { counted, exact } from '../words/figures.ts';
 
 /** Events between two checkpoints of a trace. */
@@ -31,7 +31,7 @@ export interface RunFacts {
   readonly commit: string;
   readonly node: string;
   readonly digest: string;
-  /** Digests of Stormglass and of the scenario's own files; missing in the repros of older releases. */
+  /** Digests of Stormglass and of the scenario's own files, if they were recorded. */
   readonly parts?: { readonly stormglass: string; readonly own: string } | undefined;
   /** Digest of the environment variables that the scenario's files name. */
   readonly environment?: string | undefined;
@@ -40,10 +40,7 @@ export interface RunFacts {
   readonly checkpoints: readonly string[];
 }
 
-/**
- * The files that the programs of a run have loaded or read. A list has `NAME:TEXT` for each, as digests.
- * Repros of 0.6.0 and earlier lack them.
- */
+/** The files that the programs of a run have loaded or read. A list has `NAME:TEXT` for each, as digests. */
 export interface FileDigests {
   readonly packages: string;
   /** The other files. */

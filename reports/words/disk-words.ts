@@ -2,10 +2,6 @@
 
 const FOLDERS_SHOWN = 3;
 
-/** Why a finding of a lost folder is gone, although the program is the same. */
-export const KEEPS_NEW_NAMES =
-  "Since Stormglass 0.11.0, an fsync of a new file also makes its name and its new folders durable on the default disk, as on ext4. To test without that, write disk: 'reordering' in the scenario, and run it again.";
-
 export function reliesOnFileSystem(folders: readonly string[]): string {
   const more = folders.length - FOLDERS_SHOWN;
   const shown = [...folders.slice(0, FOLDERS_SHOWN), ...(more > 0 ? [`${more} more`] : [])];

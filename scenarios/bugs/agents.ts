@@ -124,7 +124,7 @@ export const observerHearsNobody: PlantedBug = {
   id: 'observer-hears-nobody',
   mistake:
     'A watch reports a page of changes that ends within a log entry, so an observer hears of no leader between two leaders.',
-  source: 'our own: releases up to 0.9.0',
+  source: 'our own',
   breaks: ['leader-known'],
   scenarios: ['agents-elect'],
   needsVariation: true,

@@ -93,7 +93,7 @@ export const watchStarvesWrites: PlantedBug = {
   id: 'watch-starves-writes',
   mistake:
     "A client takes a follower's answer to a watch for the leader's, and each time starts the timeout of its waiting writes anew.",
-  source: 'Stormglass 0.9.0, core/client/dispatcher.ts',
+  source: 'our own: core/client/dispatcher.ts',
   breaks: ['clients-succeed', 'progress', 'session-kept'],
   alsoOff: 'a client hears of a message that was dropped just before its connection came back',
   scenarios: ['connections-break'],
@@ -105,7 +105,7 @@ export const waitsFillWindow: PlantedBug = {
   id: 'waits-fill-window',
   mistake:
     "Requests that wait for a lock or at a barrier keep their places in the session's window, so 112 of them block all other calls.",
-  source: 'Stormglass 0.9.0, core/client/client.ts',
+  source: 'our own: core/client/client.ts',
   breaks: ['clients-succeed', 'progress'],
   scenarios: ['busy-clients'],
   parts: clientRule({ waitsLeaveRoom: () => false }),

@@ -6,7 +6,7 @@ import type { PlantedBug } from './bug.ts';
 export const deadCandidatesLead: PlantedBug = {
   id: 'dead-candidates-lead',
   mistake: 'A lock goes to a waiter that died long ago, as long as its session has not expired.',
-  source: 'Stormglass up to 0.9.0',
+  source: 'our own',
   breaks: ['dead-waiter-passed-over'],
   scenarios: ['waiters-die', 'lease-failover', 'deadlines-after-restarts'],
   parts: { options: { silenceRules: { ...silenceRules, passesOver: () => false } } },

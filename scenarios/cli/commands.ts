@@ -216,7 +216,7 @@ export const commands = {
     about: 'mark findings as known, so that "run" fails only for new ones',
     options: {
       numbers: several('numbers of the findings, as "show" lists them (default: all)'),
-      upgrade: flag('accept nothing new, and only convert the known findings that an earlier release wrote'),
+      upgrade: flag('accept nothing new, and only renew the known findings whose fingerprints are outdated'),
       out: lastOut,
     },
   },

@@ -28,8 +28,8 @@ export interface ReplicaConfiguration {
   readonly pendingProposals: number;
   readonly uncompactedEntries: number;
   /**
-   * Limits in bytes: one append, appends in flight to a follower, uncommitted commands, one chunk. If missing
-   * (old repros), the core's limits apply.
+   * Limits in bytes: one append, appends in flight to a follower, uncommitted commands, one chunk. If
+   * missing, the core's limits apply.
    */
   readonly batchBytes?: number;
   readonly windowBytes?: number;
@@ -40,7 +40,7 @@ export interface ReplicaConfiguration {
   readonly pendingReads?: number;
   /** Bytes in one slice of a snapshot. If missing: the core's default. */
   readonly sliceBytes?: number;
-  /** Where clients read. If missing (old repros): at the leader. */
+  /** Where clients read. If missing: at the leader. */
   readonly readsAt?: ReadsAt;
   /** Lifetime of clients' sessions; default 30 s. */
   readonly sessionTtlUs?: number;

@@ -132,10 +132,10 @@ export const aimedObservations = [atTermChange, atVote, atElection, atTransfer, 
 
 /** The observation that a note or a message of a program stands for, if a moment waits for one. */
 export function kindOfNote(observation: object): string | undefined {
-  const { protocol, shows, isAimedAt } = observation as Partial<
+  const { protocol, shows } = observation as Partial<
     Extract<MessageObservation, { kind: 'raftSent' }> & { protocol: ProtocolNote }
   >;
-  const name = (isAimedAt === true ? shows?.[0] : protocol)?.name;
+  const name = (protocol ?? shows?.[0])?.name;
   return name === 'raft.leads' ? 'leaderElected' : name === 'raft.voted' ? 'voted' : undefined;
 }
 

@@ -9,7 +9,6 @@ import type { Evidence, Violation } from '../../finding.ts';
 import { wholeText } from '../../programs/requests/requests.ts';
 import type { HalfDone } from './all-or-nothing.ts';
 import { shownArea } from './areas.ts';
-import { formerOfHalfDone, formerOfRace, type IsDriver } from './former-lines.ts';
 import { causedSteps, type Outcome, type OwnedStep } from './outcome.ts';
 import type { Race } from './race.ts';
 import { racingSteps } from './racing-steps.ts';
@@ -41,7 +40,6 @@ interface RaceWords {
   readonly onTwo: boolean;
   readonly users: Users;
   readonly queues: readonly string[];
-  readonly isDriver: IsDriver;
   readonly unknownReaders?: Roles['unknownReaders'];
   /** A has lost a race against a third request before. */
   readonly hasLost?: boolean;
@@ -58,7 +56,6 @@ interface OwnWords {
 }
 
 interface HalfDoneWords {
-  readonly isDriver: IsDriver;
   readonly isRepeatable: boolean;
   /** The route that has given the caller a new token in place of the lost one. */
   readonly reissuer: string | undefined;
@@ -86,7 +83,7 @@ export function describeRace(
   [a, b]: readonly [Shown, Shown],
   race: Race,
   together: Outcome,
-  { onTwo, users, queues, isDriver, own, unknownReaders, hasLost = false }: RaceWords,
+  { onTwo, users, queues, own, unknownReaders, hasLost = false }: RaceWords,
 ): Described {
   const name = own?.name ?? nameOfPair(a.route, b.route);
   const steps = racingSteps(together, race.orders, queues);
@@ -119,7 +116,6 @@ export function describeRace(
       rule: own?.rule ?? 'race',
       subject: `${name} ${keyOfMistake(mistake)}`,
       mistake,
-      ...(own === undefined && { former: formerOfRace(name, together, queues, isDriver) }),
       ...(place !== undefined && { place }),
       ...(earlierPlace !== undefined && { earlierPlace }),
       ...(!race.differing.some(isLoss) && { isMinor: true }),
@@ -210,7 +206,7 @@ export function describeHalfDone(
   request: Shown,
   halfDone: HalfDone,
   fault: string,
-  { isDriver, isRepeatable, reissuer, roles }: HalfDoneWords,
+  { isRepeatable, reissuer, roles }: HalfDoneWords,
 ): Described {
   const { differs, done, missing, rows, steps } = halfDone;
   const deciding = decidingOf(done, missing ?? done, steps);
@@ -248,7 +244,6 @@ export function describeHalfDone(
       rule: 'half-done',
       subject: `${name} ${keyOfMistake(mistake)}`,
       mistake,
-      former: formerOfHalfDone(name, halfDone, isDriver),
       ...(doneAt !== '' && { place: deciding.handler ?? doneAt }),
       ...(!rows.some(isLoss) && { isMinor: true }),
       cause: `Fails when ${fault}${doneAt === '' ? '' : ` after ${doneAt}`}${missingAt === '' ? '' : `, so that ${missingAt} never writes`}. Passes without that fault.`,

@@ -79,7 +79,7 @@ test('a write with only its driver on the stack is shown at a line of the progra
       { route: 'POST /a', text: '', call: 'a' },
       { differs: 'unread', done, missing, lost: [], rows: [], steps },
       'api crashes',
-      { isDriver: () => false, isRepeatable: false, reissuer: undefined, roles: roles() },
+      { isRepeatable: false, reissuer: undefined, roles: roles() },
     ).violation.place;
   expect(placeWith({ ...insert, stack: [frame('api.js:2')] }, missing)).toBe('api.js:2');
   expect(placeWith(missing)).toBe('api.js:1');

@@ -22,7 +22,7 @@ export interface Part {
   readonly before: readonly number[];
   /** The part may come after the end of the call, as the work of a queue does. */
   readonly isLate: boolean;
-  /** Parts with the same number belong to one request of the client. Missing in older plans. */
+  /** Parts with the same number belong to one request of the client. */
   readonly request?: number;
 }
 

@@ -38,7 +38,7 @@ export interface AimedStep {
   readonly ends: readonly string[];
   /** `While it released the lock, caller 1 was paused between GET (lock.js:41) and DEL (lock.js:44)` */
   readonly sentence: string;
-  /** `a caller was paused between GET (lock.js:41) and DEL (lock.js:44)`. Plans of 0.9.0 lack it. */
+  /** `a caller was paused between GET (lock.js:41) and DEL (lock.js:44)` */
   readonly event?: string;
   readonly isPause: boolean;
   /** The line that a report points at. Empty: none is known. */

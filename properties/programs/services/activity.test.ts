@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { Activity } from './activity.ts';
 
 test.each([
-  ['a.ts:9', { hasFormerLine: true }, ['a.ts:9']],
+  ['a.ts:9', { hasInexactLines: true }, ['a.ts:9']],
   ['a.ts:9', {}, []],
-  ['a.ts:30', { hasFormerLine: true }, []],
-  ['b.ts:9', { hasFormerLine: true }, []],
+  ['a.ts:30', { hasInexactLines: true }, []],
+  ['b.ts:9', { hasInexactLines: true }, []],
 ] as const)('a stopped loop at %s, and a baseline with a.ts:22 and %j', (place, mark, stopped) => {
   const work = { service: 'api', peer: '', request: '', place: 'a.ts:22', periodUs: 10, count: 0, ...mark };
   const plan = {

@@ -2,7 +2,7 @@
 import type { RequestFacts } from '../../../core/observe-requests.ts';
 import type { BackgroundWork } from '../../baseline.ts';
 import { factsOfRequest } from '../requests/facts.ts';
-import { mayHaveBeen } from '../../data/former-lines.ts';
+import { mayStandFor } from '../../data/inexact-lines.ts';
 import { addAt } from '../../map-entries.ts';
 import type { Handlers, ProgramsPlan } from '../../property.ts';
 import { serviceAt, serviceNameAt } from './service-at.ts';
@@ -146,10 +146,10 @@ export class Activity {
 
   /** Several loops may have shared a wrong line. The one that ran last stands for them. */
   #atItsLine(work: BackgroundWork): BackgroundWork {
-    if (work.hasFormerLine !== true || this.#last.has(keyOf(work))) return work;
+    if (work.hasInexactLines !== true || this.#last.has(keyOf(work))) return work;
     const taken = new Set(this.#plan.baseline?.background?.map(keyOf));
     const [latest] = [...this.#last]
-      .filter(([key]) => !taken.has(key) && mayHaveBeen(key, keyOf(work)))
+      .filter(([key]) => !taken.has(key) && mayStandFor(keyOf(work), key))
       .sort(([, a], [, b]) => b.at - a.at);
     const start = keyOf({ ...work, place: '' });
     return latest === undefined ? work : { ...work, place: latest[0].slice(start.length) };

@@ -127,7 +127,7 @@ export function hasTokens(counters: Counters | undefined): boolean {
   return counters?.[CARD_SECTION]?.[REFUSED_WRITES] !== undefined;
 }
 
-/** Whether a run has had a mistake of this rule in the cell. Results of 0.9.0 do not tell. */
+/** Whether a run has had a mistake of this rule in the cell. */
 export function hasBroken({ row, column }: CardCell, rule: string, counters: Counters | undefined): boolean {
   return counters?.[CARD_SECTION]?.[ruleKey(row, column, rule)] !== undefined;
 }

@@ -49,15 +49,10 @@ function replayOf(row: string, repro: string | null | undefined, card: CardLayou
   return repro == null ? [] : [{ row: titleOf(row, card), command: reproCommand(repro) }];
 }
 
-/** A result of 0.8.0 does not name the row. Its seeds take the rows in turn, so the seed tells it. */
-function rowOf({ row, seed }: ListedViolation, { rows }: CardLayout): string | undefined {
-  return row ?? rows[(seed - 1) % rows.length]?.id;
-}
-
 function mistakes(all: readonly CardCell[], tally: ScenarioTally, card: CardLayout): readonly NoteDraft[] {
   const failed = all.filter(({ answer }) => answer === 'mistake');
   const isIn = (one: ListedViolation, { row, column }: CardCell): boolean =>
-    one.property === cardProperties[column] && rowOf(one, card) === row;
+    one.property === cardProperties[column] && one.row === row;
   const found = newFindingsOf({ scenarios: [tally] }).flatMap(({ kind: { told }, kinds }): NoteDraft[] => {
     const own = tally.violations
       .filter((one) => kinds.some((kind) => kindOfViolation(one) === kindOfViolation(kind.told.finding)))

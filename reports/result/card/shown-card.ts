@@ -50,7 +50,7 @@ export interface CardNote extends Omit<NoteDraft, 'cells' | 'finding'> {
 }
 
 export interface RowGroup<Cell> {
-  /** Empty in a result of 0.8.0, which has only samples. */
+  /** Empty if the card has only samples. */
   readonly heading: string;
   readonly rows: readonly { readonly title: string; readonly cells: readonly Cell[] }[];
 }

@@ -14,9 +14,7 @@ export const timeTitles: { readonly [Time in CardTime]: string } = {
   overlap: 'longest overlap',
 };
 
-/**
- * Returns the times that a card shows. A barrier has no holders to overlap, and a result of 0.9.0 has none.
- */
+/** Returns the times that a card shows. A barrier has no holders to overlap. */
 export function timesOf({ kind, waitBound }: CardLayout): readonly CardTime[] {
   if (waitBound === undefined) return [];
   return kind === 'barrier' ? ['wait'] : ['wait', 'overlap'];

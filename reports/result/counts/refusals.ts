@@ -1,7 +1,6 @@
 /**
- * The writes of `discovered()` that do not work. The counters have each of them twice:
- * - `discovered-refused`: as one line, such as `role: POST /boats: 403 No (app.js:9)`;
- * - `discovered-requests`: as the JSON of a `StoredRefusal`. Results of 0.7.0 lack this section.
+ * The writes of `discovered()` that do not work. The section `discovered-requests` of the counters has each as
+ * the JSON of a `StoredRefusal`.
  *
  * If later seeds have searched longer, the sections `discovered-later…` have the newer state.
  */
@@ -43,10 +42,7 @@ export function newestOf(
 
 /** The most important comes first. */
 export function refusalsIn(counters: Counters = {}): readonly StoredRefusal[] {
-  const all =
-    counters['discovered-requests'] === undefined
-      ? Object.keys(counters['discovered-refused'] ?? {}).map(fromLine)
-      : Object.keys(counters[newestOf('discovered-requests', counters)] ?? {}).flatMap(fromJson);
+  const all = Object.keys(counters[newestOf('discovered-requests', counters)] ?? {}).flatMap(fromJson);
   const working = workingWrites(counters);
   return all.filter(({ route }) => !working.includes(route)).sort((a, b) => a.rank - b.rank);
 }
@@ -55,10 +51,4 @@ function fromJson(key: string): readonly StoredRefusal[] {
   // The key is no JSON if the mask of a secret has replaced a quote.
   const refusal = jsonIn(key) as StoredRefusal | undefined;
   return refusal === undefined ? [] : [refusal];
-}
-
-function fromLine(key: string, rank: number): StoredRefusal {
-  const [, cause = '', route = key, message = '', line = ''] =
-    /^(.*?): (.*?)(?:: (.*?))?(?: \((\S+:\d+)\))?$/s.exec(key) ?? [];
-  return { route, cause, message, line, rank };
 }

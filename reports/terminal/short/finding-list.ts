@@ -4,7 +4,7 @@ import { callersOf, findingsOf, type ListedFinding } from '../../result/findings
 import { harmOf, type Harm } from '../../result/harm.ts';
 import { formatPlace, placesOf, type RunWithTimeline } from '../../result/places.ts';
 import type { CampaignTally, UnseenFinding } from '../../result/tally.ts';
-import { KEEPS_NEW_NAMES } from '../../words/disk-words.ts';
+import { KEEPS_NEW_NAMES } from '../../migrations/default-disk.ts';
 import { counted, exact } from '../../words/figures.ts';
 import { routeShortener } from '../../words/short-routes.ts';
 import type { Style } from '../../words/style.ts';

@@ -47,11 +47,19 @@ const discovered: Counters = {
   calls: { 'ok POST /login': 3, 'ok POST /a': 0 },
   'discovered-warnings': { 'The search ended early.': 0 },
   'discovered-edits': { 'It has set users.role = "warden".': 0 },
-  'discovered-refused': {
-    [`values: POST /c: 400 ${'long '.repeat(99)}(app.js:20)`]: 0,
-    'role: POST /a: 403 No (app.js:9)': 0,
-    'role: POST /b: 403 No (app.js:9)': 0,
-  },
+  'discovered-requests': Object.fromEntries(
+    [
+      {
+        route: 'POST /c',
+        cause: 'values',
+        message: `400 ${'long '.repeat(99)}`.trim(),
+        line: 'app.js:20',
+        rank: 0,
+      },
+      { route: 'POST /a', cause: 'role', message: '403 No', line: 'app.js:9', rank: 1 },
+      { route: 'POST /b', cause: 'role', message: '403 No', line: 'app.js:9', rank: 2 },
+    ].map((refusal) => [JSON.stringify(refusal), 0]),
+  ),
   discovered: { '1 of 4 writes works.': 0 },
 };
 

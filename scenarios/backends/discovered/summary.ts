@@ -41,7 +41,6 @@ export function countersOf(learnt: Learnt): Counters {
     discovered: [headlineOf(learnt)],
     'discovered-help': helpOf(learnt),
     'discovered-edits': editLines(learnt),
-    'discovered-refused': refusals.map((one) => `${one.cause}: ${lineOf(one)}`),
     'discovered-requests': refusals.map(({ hint: _, ...one }, rank) => refusalKey({ ...one, rank })),
     'discovered-warnings': [
       ...learnt.unusedAccounts.map(

@@ -65,7 +65,7 @@ function namesIn(values: readonly string[]): readonly string[] {
 }
 
 /**
- * Stormglass 0.5 has made a variable of a value that a write sets and its response repeats. With a value in
+ * A recording may have a variable for a value that a write sets and its response repeats. With a value in
  * its place, the replay can choose a new one. @param supplied by their names
  */
 export function withoutChosenVariables(

@@ -42,7 +42,7 @@ function adviceFor({ request, effect }: Step, variables: ReadonlyMap<string, str
   const lacking = variablesIn(request)
     .filter((one) => !variables.has(one) && signatures.every(({ secret }) => secret !== one))
     .map(variableOf);
-  // Stormglass 0.5 has made a variable of each signature.
+  // A recording may have a variable in place of a signature.
   const header = signatures[0]?.header ?? request.headers.find(([name]) => signatureName.test(name))?.[0];
   const secret = variableOf(signatures[0]?.secret ?? '');
   return [

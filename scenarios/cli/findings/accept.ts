@@ -1,5 +1,6 @@
 /** `stormglass accept`: adds findings of the last run to the known ones, and removes those that are gone. */
 import { existsSync, readFileSync } from 'node:fs';
+import { canBeAccepted } from '../../../reports/migrations/known-entries.ts';
 import { hasTriedAll } from '../../../reports/result/card/cells.ts';
 import {
   fingerprintsOf,
@@ -13,15 +14,9 @@ import { shownRun, type CampaignTally } from '../../../reports/result/tally.ts';
 import { counted } from '../../../reports/words/figures.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
 import { FINGERPRINT_FORMAT, KnownFile, type KnownFinding } from '../../engine/findings/known-file.ts';
-import {
-  knownFile,
-  knownFolder,
-  knownReproName,
-  knownReproPath,
-  releaseOf,
-} from '../../engine/project/known-names.ts';
+import { knownFile, knownFolder, knownReproName, knownReproPath } from '../../engine/project/known-names.ts';
 import { openLastRun } from '../../engine/findings/last-run.ts';
-import { wideEntriesOf, type WideEntry } from '../../engine/findings/wide-entries.ts';
+import { wideEntriesAmong } from '../../engine/findings/apply-known.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { remove, writeWhole } from '../../engine/input/whole-file.ts';
 import { Outlet, standardOut } from '../../engine/output/outlet.ts';
@@ -56,7 +51,7 @@ export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
     ) === true;
   const gone = known.map(({ entry }) => entry).filter(isGone);
   const upgraded = new Map(
-    known.flatMap(({ entry, upgrade }) => (upgrade === undefined ? [] : [[entry, upgrade] as const])),
+    known.filter(({ isRenewed }) => isRenewed).map(({ entry, covers }) => [entry, covers]),
   );
   const wide = campaign === null || (args.numbers ?? []).length > 0 ? [] : toSplit(file, campaign);
   if (findings.length + gone.length + upgraded.size + wide.length === 0) {
@@ -68,23 +63,17 @@ export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
   const withoutRepro = [...findings, ...wide.flatMap(({ causes }) => causes)].filter(
     (one) => !keepRepro(one),
   );
-  const copied = [...upgraded].map(([entry, fingerprints]) => copyRepro(entry, fingerprints));
   const narrowed = new Map(wide.map(({ entry, causes }) => [entry, entryOf(causes[0])]));
   // The fields that people have added, such as a ticket, hold for each part.
   const splitOff = wide.flatMap(({ entry, causes }) =>
     causes.slice(1).map((one) => ({ ...entry, ...entryOf(one) })),
   );
   file.write([...splitOff, ...findings.map(entryOf)], gone, upgraded, narrowed);
-  for (const path of [...gone, ...upgraded.keys(), ...narrowed.keys()].map(knownReproPath))
-    if (!copied.includes(path)) remove(path);
+  for (const entry of [...gone, ...narrowed.keys()]) remove(knownReproPath(entry));
   outlet.say([
     ...(findings.length > 0 ? [`Added ${counted(findings.length, 'finding')} to ${knownFile}.`] : []),
     ...(gone.length > 0 ? [`Removed ${counted(gone.length, 'fixed finding')} from ${knownFile}.`] : []),
-    ...(upgraded.size > 0
-      ? [
-          `Upgraded ${counted(upgraded.size, 'finding')} of Stormglass ${releaseOf(...upgraded.keys())} in ${knownFile}.`,
-        ]
-      : []),
+    ...(upgraded.size > 0 ? [`Upgraded ${counted(upgraded.size, 'finding')} in ${knownFile}.`] : []),
     ...wide.map(
       ({ entry, causes }) =>
         `Split the finding ${entry.check} of "${entry.scenario}" into its ${causes.length} causes.`,
@@ -104,20 +93,10 @@ export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
 }
 
 /** After a run of only a part of its card, an entry would lose the causes that the run has not shown. */
-function toSplit({ findings }: KnownFile, campaign: CampaignTally): readonly WideEntry[] {
-  return wideEntriesOf(findings, knownFindingsOf(campaign)).filter(({ causes }) =>
+function toSplit({ findings }: KnownFile, campaign: CampaignTally): ReturnType<typeof wideEntriesAmong> {
+  return wideEntriesAmong(findings, knownFindingsOf(campaign)).filter(({ causes }) =>
     hasTriedAll(causes[0].scenario),
   );
-}
-
-/** A repro has the name of its entry's first fingerprint. @returns the path of the copy */
-function copyRepro(entry: KnownFinding, [first = entry.fingerprints[0]]: readonly string[]): string {
-  writeWhole(
-    knownFolder,
-    knownReproName({ fingerprints: [first] }),
-    readFileSync(knownReproPath(entry), 'utf8'),
-  );
-  return knownReproPath({ fingerprints: [first] });
 }
 
 /** @throws InputError UNKNOWN_FINDING */
@@ -131,10 +110,10 @@ function chosen(campaign: CampaignTally, numbers: readonly string[]): readonly L
       throw new InputError('UNKNOWN_FINDING', `finding ${one.number} is a warning, which fails no run.`, [
         `try: npx stormglass show ${one.number}, which says how to silence it`,
       ]);
-    if (fingerprintsOf(one).length > 0 && !/^0\.[0-5]\./.test(campaign.version)) return one;
+    if (fingerprintsOf(one).length > 0 && canBeAccepted(campaign)) return one;
     throw new InputError(
       'BAD_RESULT',
-      'the last result comes from an earlier version, which names findings in another way.',
+      `the last result comes from Stormglass ${campaign.version}, which names findings in another way.`,
       ['try: npx stormglass run'],
     );
   });

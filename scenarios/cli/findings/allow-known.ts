@@ -23,7 +23,7 @@ type Subject = Pick<ReplayOptions, 'ref' | 'watchdogMs'>;
 
 interface Checked {
   readonly finding: Finding;
-  /** All that name it, also in the repros of earlier releases. */
+  /** All that name or match it. */
   readonly fingerprints: readonly string[];
   readonly isKnown: boolean;
 }

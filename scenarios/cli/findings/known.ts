@@ -6,12 +6,10 @@ import type { CampaignTally, UnseenFinding } from '../../../reports/result/tally
 import { columns, hanging, label, wrap } from '../../../reports/words/figures.ts';
 import type { CampaignOptions } from '../../engine/campaign/campaign-options.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
-import type { Known } from '../../engine/findings/former-entries.ts';
+import type { Known } from '../../engine/findings/covers.ts';
 import type { KnownFinding } from '../../engine/findings/known-file.ts';
-import { knownFile, releaseOf } from '../../engine/project/known-names.ts';
+import { knownFile, knownReproPath } from '../../engine/project/known-names.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
-
-const replayedStates = { fails: 'still-fails', lost: 'not-seen' } as const;
 
 /** @throws InputError BAD_KNOWN_FINDINGS */
 export async function readKnown(): Promise<readonly KnownFinding[]> {
@@ -20,7 +18,7 @@ export async function readKnown(): Promise<readonly KnownFinding[]> {
   return new KnownFile().findings;
 }
 
-/** Replays the repros of the entries of earlier releases, and warns of those that cannot be replayed. */
+/** Replays the repros of outdated entries, and warns of those that cannot be replayed. */
 export async function coversOfKnown(
   entries: readonly KnownFinding[],
   {
@@ -31,14 +29,19 @@ export async function coversOfKnown(
   stop: AbortSignal = new AbortController().signal,
 ): Promise<readonly Known[]> {
   if (entries.length === 0) return [];
-  const { coversOf, warningsAbout } = await import('../../engine/findings/known.ts');
-  const onReplay = (number: number, of: number, release: string): void =>
-    outlet.redraw(`  ▸ repro of known finding ${number} of ${of} from Stormglass ${release}`);
+  const { coversOf } = await import('../../engine/findings/known.ts');
+  const onReplay = (number: number, of: number): void =>
+    outlet.redraw(`  ▸ repro of outdated known finding ${number} of ${of}`);
   const known = await coversOf(entries, { scenarios, watchdogMs, acquire: acquireWorker, stop, onReplay });
   outlet.redraw('');
-  if (!stop.aborted)
-    outlet.say(warningsAbout(known).flatMap((text) => [...hanging(label('warning'), text), '']));
+  if (!stop.aborted) outlet.say(known.flatMap(warningAbout));
   return known;
+}
+
+function warningAbout({ entry, whyNotRenewed }: Known): readonly string[] {
+  if (whyNotRenewed === undefined) return [];
+  const text = `The known finding ${entry.place || entry.check} has outdated fingerprints, and its repro ${knownReproPath(entry)} ${whyNotRenewed}. So a run may report it as new. Delete its entry, run, and accept it again if it is still there.`;
+  return [...hanging(label('warning'), text), ''];
 }
 
 /** Whether `--fail-fast` has stopped at a finding that only its timeline has shown to be a known one. */
@@ -69,40 +72,35 @@ export async function applyKnown(
   stop: AbortSignal,
 ): Promise<void> {
   if (known.length === 0) return;
-  const { setKnownAside, stateOfRepro, unseenOf, wideEntriesOf } =
+  const { setKnownAside, stateOfRepro, unseenOf, wideEntriesAmong } =
     await import('../../engine/findings/known.ts');
   const left = setKnownAside(campaign, known).filter(({ entry }) => wasSought(entry, campaign));
   const unseen: UnseenFinding[] = [];
-  for (const { entry: one, repro } of left) {
+  for (const { entry: one, isRenewed } of left) {
     const ref = scenarios.find(({ name }) => name === one.scenario)?.ref;
     // Each shard would come to the same.
     const isTried = ref !== undefined && shard.index === 1 && !stop.aborted;
     outlet.redraw(`  ▸ repro of known finding ${unseen.length + 1} of ${left.length}`);
-    const replayed = repro && replayedStates[repro.state];
-    unseen.push(
-      unseenOf(
-        one,
-        replayed ??
-          (isTried ? await stateOfRepro(one, { ref, watchdogMs, acquire: acquireWorker, stop }) : 'not-seen'),
-      ),
-    );
+    if (isRenewed) unseen.push(unseenOf(one, 'still-fails'));
+    else if (!isTried) unseen.push(unseenOf(one, 'not-seen'));
+    else
+      unseen.push(unseenOf(one, await stateOfRepro(one, { ref, watchdogMs, acquire: acquireWorker, stop })));
   }
   outlet.redraw('');
   campaign.unseen = unseen;
   const entries = known.map(({ entry }) => entry);
-  for (const { entry, causes } of wideEntriesOf(entries, knownFindingsOf(campaign)))
+  for (const { entry, causes } of wideEntriesAmong(entries, knownFindingsOf(campaign)))
     outlet.say([
       ...wrap(
-        `The known finding ${entry.check} of "${entry.scenario}" is from Stormglass 0.8, and stands for ${causes.length} causes. It also hides any new mistake in that column.`,
+        `The known finding ${entry.check} of "${entry.scenario}" stands for ${causes.length} causes. It also hides any new mistake in that column.`,
         columns,
       ),
       'To split it by cause, run the whole card, and then: npx stormglass accept',
       '',
     ]);
-  const former = known.flatMap(({ entry, repro }) => (repro?.state === 'fails' ? [entry] : []));
-  if (former.length > 0)
+  if (known.some(({ isRenewed }) => isRenewed))
     outlet.say([
-      `${knownFile} has entries of Stormglass ${releaseOf(...former)}, so each run first replays their repros.`,
+      `${knownFile} has entries with outdated fingerprints, so each run first replays their repros.`,
       'To upgrade them: npx stormglass accept --upgrade',
       '',
     ]);

@@ -42,7 +42,8 @@ export async function showTriedFixes(
   const { number, finding } = listed;
   let { fixes } = finding;
   if (fixes === undefined) {
-    const why = finding.rule === 'race' ? 'is from an older release' : 'is no race of two requests';
+    const why =
+      finding.rule === 'race' ? 'was stored without its possible fixes' : 'is no race of two requests';
     outlet.say([`Finding ${number} ${why}, so there is no fix to try.`]);
     return 0;
   }

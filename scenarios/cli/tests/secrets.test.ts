@@ -2,7 +2,6 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { serialize } from 'node:v8';
 import { inflateRawSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { installPackage, program, runNode, type Ran } from './installed-package.test-support.ts';
@@ -60,7 +59,6 @@ beforeAll(() => {
   installPackage(folder);
   for (const path of [cache(), join(folder, 'config')]) mkdirSync(path, { recursive: true });
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  writeFileSync(join(cache(), 'setup-01d'), serialize({ reads: [['content', join(folder, '.env'), '']] }));
   ran = stormglass(
     'run --scenario s.mjs --seeds 2 --workers 2 --experiments 0 --no-what-if --reporter terminal,html,junit,markdown,github',
   );
@@ -92,7 +90,7 @@ test('run masks them in the terminal and in all files, and warns once', () => {
   }
 });
 
-test('the set-up is not cached, and that of an older release is removed', () => {
+test('the set-up is not cached', () => {
   const cached = readdirSync(cache()).filter((name) => /^setup-\w+$/.test(name));
   expect(cached.filter((name) => readFileSync(join(cache(), name)).includes(folder))).toEqual([]);
 });

@@ -8,6 +8,7 @@ import type { Envelope, Observation, Outcome } from '../../../core/observe.ts';
 import type { Codec, Ports, Process, Random } from '../../../core/ports.ts';
 import type { Baseline } from '../../../properties/baseline.ts';
 import type { CardLayout } from '../../../properties/data/card.ts';
+import type { Finding } from '../../../properties/finding.ts';
 import type { Property, ReplicaTimings, Rotation } from '../../../properties/property.ts';
 import type { DrawnOption } from '../../../reports/words/shrunk-words.ts';
 import type { Words } from '../../../sim/random/distributions.ts';
@@ -393,13 +394,10 @@ export interface ScenarioPlan {
   readonly seeks?: {
     readonly property: string;
     readonly past: readonly string[];
+    /** If set, the finding must also have the rule and the topic of this one. */
+    readonly like?: Pick<Finding, 'property' | 'rule' | 'topic' | 'details' | 'mistake'>;
     /** If set, the plan has only calls of these, after the first ones. */ readonly functions?: readonly string[];
   };
-  /**
-   * A violation keeps its own name even if it follows from a lost folder, as in the repros of releases up to
-   * 0.9. @internal
-   */
-  readonly hasNoLostFolder?: true;
   /** Plain data that the checks of programs have learnt from a run without faults. @internal */
   readonly habits?: object;
   /** The refused probes that the survey has met, although all went well. @internal */

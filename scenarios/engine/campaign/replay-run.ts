@@ -5,6 +5,7 @@
 import { LOST_FOLDER } from '../../../properties/data/lost-folder.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
+import { hadStrictDisk } from '../../../reports/migrations/default-disk.ts';
 import { hadAddons } from '../../../reports/result/counts/counters.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import type { ReplayFacts } from '../../../reports/terminal/replay-answer.ts';
@@ -12,7 +13,6 @@ import type { WorldPlan } from '../../../sim/plan.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import { buildIdentity } from '../project/build-identity.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
-import { hadStrictDisk } from '../replay/former-plan.ts';
 import { digestsOf, pinnedOf } from '../replay/repro-file.ts';
 import { changedSecrets } from '../replay/repro-secrets.ts';
 import type { Pinned } from '../replay/repro-fit.ts';

@@ -2,7 +2,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, posix } from 'node:path';
 import { kindOfViolation } from '../../../properties/finding.ts';
-import { isAmong, newFindingsOf } from '../../../reports/result/findings.ts';
+import { wideEntriesOf, type WideEntry } from '../../../reports/migrations/wide-entries.ts';
+import {
+  fingerprintsOf,
+  isAmong,
+  newFindingsOf,
+  type ListedFailure,
+} from '../../../reports/result/findings.ts';
 import {
   type CampaignTally,
   type ListedViolation,
@@ -12,7 +18,6 @@ import { defined } from '../../../sim/defined.ts';
 import type { KnownFinding } from './known-file.ts';
 import { knownReproPath } from '../project/known-names.ts';
 import { remove, writeWhole } from '../input/whole-file.ts';
-import { wideEntriesOf } from './wide-entries.ts';
 
 /** @returns the known findings that no run has shown */
 export function setKnownAside<
@@ -22,7 +27,7 @@ export function setKnownAside<
   const seen = newFindingsOf(campaign).filter((finding) => isAmong(finding, accepted));
   const kinds = new Set(seen.flatMap((finding) => finding.kinds));
   const entries = known.map(({ entry }) => entry);
-  const toSplit = wideEntriesOf(entries, seen).flatMap(({ causes }) => causes);
+  const toSplit = wideEntriesAmong(entries, seen).flatMap(({ causes }) => causes);
   const ownRepros = new Map(toSplit.map((finding) => [finding, keptAside(finding.kind.told.repro)]));
   for (const tally of campaign.scenarios) {
     const own = tally.kinds.filter((kind) => kinds.has(kind));
@@ -41,6 +46,22 @@ export function setKnownAside<
     for (const kind of finding.kinds) kind.told = { ...kind.told, repro };
   }
   return known.filter(({ covers }) => !seen.some((finding) => isAmong(finding, covers)));
+}
+
+/** The entries that stand for several of these findings of report cards. */
+export function wideEntriesAmong(
+  entries: readonly KnownFinding[],
+  findings: readonly ListedFailure[],
+): readonly WideEntry<KnownFinding, ListedFailure>[] {
+  const named = findings
+    .filter(({ finding }) => finding.card !== undefined)
+    .map((cause) => ({
+      cause,
+      scenario: cause.scenario.about.name,
+      fingerprints: fingerprintsOf(cause),
+      matches: cause.kinds.flatMap(({ identity }) => identity?.matches ?? []),
+    }));
+  return wideEntriesOf(entries, named);
 }
 
 /** `accept` needs a repro of each cause to split an entry. @returns the path of the copy */

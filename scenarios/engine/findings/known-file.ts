@@ -24,7 +24,6 @@ const HEADER = `# Findings of Stormglass that the team knows of. \`stormglass ru
 # Comment them as you like. Delete an entry, and its finding fails the run again.
 `;
 
-/** Entries of release 0.5.0 have no format. */
 export const FINGERPRINT_FORMAT = '2';
 
 const fingerprint = z.string().regex(/^[0-9a-f]{12}$/, 'must be 12 hex digits');
@@ -119,7 +118,7 @@ export class KnownFile {
         item.set('message', narrow.message);
         continue;
       }
-      // Its repro still names the earlier release.
+      // Otherwise its repro would show it to be outdated again.
       item.set('upgraded', 'true');
     }
     list.items = list.items.filter((_, i) => !removed.includes(findingAt(i)));

@@ -15,11 +15,3 @@ export function knownReproName({
 export function knownReproPath(known: Parameters<typeof knownReproName>[0]): string {
   return `${knownFolder}/${knownReproName(known)}`;
 }
-
-/** The release that has written these entries, which need an upgrade. */
-export function releaseOf(
-  ...entries: readonly { readonly fingerprintFormat?: string | undefined }[]
-): string {
-  const all = entries.map(({ fingerprintFormat }) => (fingerprintFormat === undefined ? '0.5' : '0.6'));
-  return [...new Set(all)].sort().join(' and ');
-}

@@ -14,7 +14,6 @@ import { maskForStoring, restored } from '../secrets/stored.ts';
 import { digestsOfSecrets, warnOfChangedSecrets, warnOfMissingSecret } from './repro-secrets.ts';
 import type { Pinned } from './repro-fit.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
-import { markedPlanOf } from './former-plan.ts';
 
 type Digests = Pick<Repro, 'digest' | 'parts' | 'environment'>;
 
@@ -51,7 +50,7 @@ export function makeRepro(
   const stored = { world, clients, stages, groups, habits, atEnd, ignore, seeks, trials, harmlessRefusals };
   const { data, masks } = maskForStoring({
     configuration: plan.configuration ?? null,
-    plan: { ...stored, hasNoLostFolder: plan.hasNoLostFolder },
+    plan: stored,
   });
   const repro = {
     schema: reproSchemaVersion,
@@ -93,9 +92,9 @@ export function refOf(repro: Repro, override: string | null): ScenarioRef {
 
 /** The parts of a repro that a replay uses. */
 export function pinnedOf(repro: Repro): Pinned {
-  const marked = { plan: markedPlanOf(repro), configuration: repro.configuration };
+  const masked = { plan: repro.plan, configuration: repro.configuration };
   warnOfChangedSecrets(repro);
-  const stored = restored(marked, repro.masks, warnOfMissingSecret);
+  const stored = restored(masked, repro.masks, warnOfMissingSecret);
   const plan = { ...stored.plan, configuration: stored.configuration };
   // The schema has checked it. Extra fields of a scenario's own faults are kept.
   return { plan, decisions: repro.decisions, resolutions: repro.resolutions } as unknown as Pinned;

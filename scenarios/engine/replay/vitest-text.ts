@@ -13,8 +13,7 @@ const identifier = /^[A-Za-z_$][\w$]*$/;
 /**
  * Returns the whole file, for the current folder. A user's scenario is imported from its file, a built-in one
  * from `stormglass`.
- * @param drawn whether the seed still draws the plan of the run. If not, as with an old repro, a comment says
- *   so
+ * @param drawn whether the seed still draws the plan of the run. If not, a comment says so
  */
 export function vitestText(ref: ScenarioRef, seed: number, drawn: boolean): string {
   const { imports, expression } = scenarioImport(ref, process.cwd());

@@ -7,7 +7,7 @@ import { SourceFiles } from '../sources/source-files.ts';
 /** Two violations are the same if these data of their findings agree. The sentences may differ. */
 export interface Sought {
   readonly property: string;
-  /** Undefined: any. Older repro files name none. */
+  /** Undefined: any. */
   readonly rule: string | undefined;
   /** The innermost frame of a thrown error: one process may throw in several places. Undefined: any. */
   readonly frame: string | undefined;
@@ -38,16 +38,24 @@ export function recordedSought(found: FoundViolation): Sought {
   return { ...sought, id: undefined, raftRule: undefined, frame: sought.frame && withoutPlace(sought.frame) };
 }
 
-interface Described extends FoundViolation {
+/** A violation as a repro file has recorded it. */
+export interface RecordedViolation extends FoundViolation {
   readonly topic?: string | undefined;
   readonly mistake?: unknown;
 }
 
-/** What tells two violations apart if their lines are not known. */
-export function likenessOf(found: Described): string {
-  const { property, rule, frame } = recordedSought(found);
-  const { data } = (found.mistake ?? {}) as { readonly data?: unknown };
-  return JSON.stringify([property, rule, frame, found.topic?.replaceAll(/\S+:\d+/g, ''), data]);
+/** Compares a finding with a recorded one, without their lines. What the record lacks may be anything. */
+export function isAlike(found: RecordedViolation, recorded: RecordedViolation): boolean {
+  const now = subjectWithoutLines(found);
+  return (
+    isSameViolation(soughtOf(found), recordedSought(recorded)) &&
+    subjectWithoutLines(recorded).every((then, i) => then === '' || then === now[i])
+  );
+}
+
+function subjectWithoutLines({ topic = '', mistake }: RecordedViolation): readonly string[] {
+  const { data } = (mistake ?? {}) as { readonly data?: unknown };
+  return [topic.replaceAll(/\S+:\d+/g, ''), data === undefined ? '' : JSON.stringify(data)];
 }
 
 /** `at step (/home/me/kv.ts:4:9)` becomes `at step (kv.ts)`. */

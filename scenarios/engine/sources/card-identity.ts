@@ -10,28 +10,19 @@ import { cardProperties, type CardCause } from '../../../properties/data/card.ts
 import type { Finding } from '../../../properties/finding.ts';
 import type { Identity } from '../../../reports/result/tally.ts';
 import { digestOf } from './fingerprints.ts';
-import type { SourceFiles } from './source-files.ts';
-import { stableName } from './stable-name.ts';
 
-/** The second id is the one of 0.9.0, which did not trace a stall to its command. */
 export function namesOfCardMistake(
   scenario: string,
   { property, rule = '' }: Finding,
   cause: CardCause,
-  [id, untracedId]: readonly [string, string],
-  sources: SourceFiles,
+  id: string,
 ): Pick<Identity, 'fingerprints' | 'matches'> {
   const named = (...parts: readonly string[]): string =>
     digestOf([scenario, property, rule, 'card', ...parts]);
-  const { witness, harm, suspect, blocker, steps, isLate, adapter } = cause;
-  // Up to 0.8.0, all mistakes of a rule were one finding, which also covered the other rules of its column.
-  const former = [
-    digestOf([scenario, property, rule, '', '']),
-    digestOf([property, stableName(adapter, sources), '']),
-  ];
+  const { witness, harm, suspect, blocker, steps, isLate } = cause;
   if (harm !== undefined) {
     const own = [id, named('harm', harm)];
-    return { fingerprints: own, matches: [...own, ...former] };
+    return { fingerprints: own, matches: own };
   }
   // A sample with faults cannot tell its cause, so it matches any finding in which no command did harm.
   // The rules of progress differ in degree: once all permits have stayed taken, everybody waits.
@@ -45,7 +36,7 @@ export function namesOfCardMistake(
     const traced = [...own, ofAnyRule('blocker', blocker)];
     return {
       fingerprints: [...traced, ofSamples, ofCalmSamples],
-      matches: [...traced, untracedId, ...former],
+      matches: traced,
     };
   }
   const suspected = suspect === undefined ? [] : [named('harm', suspect)];
@@ -56,10 +47,6 @@ export function namesOfCardMistake(
     property === cardProperties.progress ? (steps ?? []).map((step) => ofAnyRule('blocker', step)) : [];
   return {
     fingerprints: [...own, ...mayBlock, ofSamples, ...(isOfTiming ? [ofCalmSamples] : [])],
-    matches: [
-      ...own,
-      ...(witness === 'sample' || witness === 'calm-sample' ? asSample[witness] : []),
-      ...former,
-    ],
+    matches: [...own, ...(witness === 'sample' || witness === 'calm-sample' ? asSample[witness] : [])],
   };
 }

@@ -1,4 +1,4 @@
-/** The parts that the fingerprints of all releases share. */
+/** The parts that all kinds of fingerprints share. */
 import { createHash } from 'node:crypto';
 
 /** Checks that see one mistake from two sides. At one line, their findings are one. */

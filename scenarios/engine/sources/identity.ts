@@ -1,11 +1,11 @@
 /** Names findings. The names stay the same in other seeds, when lines move, and when routes are added. */
 import { IN_QUEUE, type Mistake } from '../../../properties/data/mistake.ts';
 import type { Finding } from '../../../properties/finding.ts';
+import { earlierFingerprintsOf, type Naming } from '../../../reports/migrations/fingerprints.ts';
 import { mistakeOf, placesOf, placesWithoutMistake, thrownAt } from '../../../reports/result/places.ts';
 import type { ExplainedViolation, Identity } from '../../../reports/result/tally.ts';
 import { namesOfCardMistake } from './card-identity.ts';
 import { digestOf, relatedChecksOf } from './fingerprints.ts';
-import { formerMatchesOf } from './former-identity.ts';
 import type { SourceFiles } from './source-files.ts';
 import { stableName, withStableNames } from './stable-name.ts';
 
@@ -31,16 +31,6 @@ export function idOf(scenario: string, finding: Finding, sources: SourceFiles): 
   ]);
 }
 
-/**
- * Up to 0.6.0, a hang had no variant. Up to 0.8.0, no finding had a rule of Raft, and no mistake of a card
- * had a cause. Repros and known findings of those releases name a finding by this id.
- */
-export function coarseIdOf(scenario: string, finding: Finding, sources: SourceFiles): string {
-  const { raftRule: _, ...coarse } = finding;
-  if (finding.card !== undefined) return idOf(scenario, { ...coarse, topic: '', variant: '' }, sources);
-  return idOf(scenario, isHang(finding) ? { ...coarse, variant: '' } : coarse, sources);
-}
-
 function isHang({ rule, variant }: Finding): boolean {
   return rule === 'never-ends' && variant !== undefined;
 }
@@ -48,33 +38,40 @@ function isHang({ rule, variant }: Finding): boolean {
 /** Adds the lines, which for many findings only their timeline knows. */
 export function identityOf(run: Run, sources: SourceFiles): Identity {
   const { fingerprints, matches } = namesOf(run, sources);
+  const places = { ofMistake: mistakeOf(run)?.lines, others: placesWithoutMistake(run) };
+  const earlier = earlierFingerprintsOf(run.finding, places, namingIn(run.scenario, sources));
   return {
     places: placesOf(run).flatMap((place) => sources.find(place) ?? []),
     fingerprints: [...new Set(fingerprints)],
-    matches: [...new Set([...matches, ...formerMatchesOf(run, sources)])],
+    matches: [...new Set([...matches, ...earlier])],
+  };
+}
+
+function namingIn(scenario: string, sources: SourceFiles): Naming {
+  const stable = (place: string): string => withStableNames(place, sources);
+  return {
+    scenario,
+    digestOf,
+    idOf: (finding) => idOf(scenario, finding, sources),
+    stableName: (place) => stableName(place, sources),
+    matchesAt: (property, places) => namesAt(property, places.map(stable), '').matches,
   };
 }
 
 function namesOf(run: Run, sources: SourceFiles): Names {
-  const { finding } = run;
-  const { property, rule = '', data = '', id = idOf(run.scenario, finding, sources) } = finding;
-  const mistake = mistakeOf(run);
-  if (finding.consequence !== undefined) return namesOfLostFolder(run, finding.consequence, id, sources);
-  if (finding.raftRule !== undefined) return namesInRaft(run, id, sources);
-  if (finding.card !== undefined) {
-    const untracedId = idOf(
-      run.scenario,
-      { ...finding, topic: finding.card.steps?.join(', ') ?? '' },
-      sources,
-    );
-    return namesOfCardMistake(run.scenario, finding, finding.card, [id, untracedId], sources);
-  }
+  const { scenario, finding } = run;
+  const { property, rule = '', data = '', id = idOf(scenario, finding, sources) } = finding;
+  const onlyId = { fingerprints: [id], matches: [id] };
+  // All lost folders of a scenario are one finding, whichever host and property they hit.
+  if (finding.consequence !== undefined) return onlyId;
+  if (finding.raftRule !== undefined) return namesInRaft(scenario, finding.raftRule, id);
+  if (finding.card !== undefined) return namesOfCardMistake(scenario, finding, finding.card, id);
   // Without an id, one kind has all violations of a rule. The line of one must not excuse the others.
-  if (finding.id === undefined && finding.mistake === undefined) return { fingerprints: [id], matches: [id] };
-  const formerIds = isHang(finding) ? [coarseIdOf(run.scenario, finding, sources)] : [];
+  if (finding.id === undefined && finding.mistake === undefined) return onlyId;
+  const mistake = mistakeOf(run);
   if (mistake !== undefined) {
     const lines = mistake.lines.map((line) => withStableNames(line, sources));
-    if (isHang(finding)) return namesOfHang(finding, lines, id, formerIds);
+    if (isHang(finding)) return namesOfHang(finding, lines, id);
     const { fingerprints, matches } =
       mistake.data.length > 0 ? namesOfRace(finding, lines, mistake) : namesAt(property, lines, data);
     // Two mistakes may have one id. It counts only for a finding whose timeline a time limit has cut off.
@@ -84,65 +81,36 @@ function namesOf(run: Run, sources: SourceFiles): Names {
   const own = placesOf(run).filter((place) => sources.find(place) !== null);
   const lines = thrown.length > 1 ? thrown : own.slice(0, 1).map((place) => stableName(place, sources));
   const { fingerprints = [], matches = [] } = lines.length === 0 ? {} : namesAt(property, lines, data, rule);
-  return { fingerprints: [id, ...fingerprints], matches: [id, ...matches, ...formerIds] };
-}
-
-/** All lost folders of a scenario are one finding, whichever host and property they hit. */
-function namesOfLostFolder(
-  run: Run,
-  consequence: NonNullable<Finding['consequence']>,
-  id: string,
-  sources: SourceFiles,
-): Names {
-  const { consequence: _consequence, rule: _rule, id: _id, details: _details, ...rest } = run.finding;
-  const former = { ...rest, ...consequence };
-  const finding = { ...former, id: idOf(run.scenario, former, sources) };
-  const { matches } = namesOf({ ...run, finding }, sources);
-  return { fingerprints: [id], matches: [id, ...asConsequences(matches)] };
-}
-
-/**
- * A known finding of an earlier release may have come from a lost folder, and then covers that by these
- * names. They differ from fingerprints, so that a lost folder and a bug with its consequence stay apart.
- */
-export function asConsequences(fingerprints: readonly string[]): readonly string[] {
-  return fingerprints.map((one) => digestOf(['consequence', one]));
+  return { fingerprints: [id, ...fingerprints], matches: [id, ...matches] };
 }
 
 /**
  * Violations in a program's Raft are the same if they follow from the same broken rule of Raft, whichever
- * property has noticed it. Lines only match the entries of 0.7.0, which have a line of the timeline's proof,
- * and those of 0.8.0, which have the lines that sent the offending messages.
+ * property has noticed it.
  */
-function namesInRaft(run: Run, id: string, sources: SourceFiles): Names {
-  const { scenario, finding } = run;
-  const { property, raftRule = 'unknown' } = finding;
+function namesInRaft(scenario: string, raftRule: string, id: string): Names {
   const fingerprints = raftRule === 'unknown' ? [id] : [digestOf([scenario, 'raft', raftRule]), id];
-  const formerLines = [mistakeOf(run)?.lines ?? [], ...placesWithoutMistake(run).map((place) => [place])];
-  const byLines = formerLines
-    .map((lines) => lines.map((line) => stableName(line, sources)))
-    .flatMap((names) => namesAt(property, names, '').matches);
-  return { fingerprints, matches: [...fingerprints, coarseIdOf(scenario, finding, sources), ...byLines] };
+  return { fingerprints, matches: fingerprints };
 }
 
 /**
  * Hangs are the same if their handler and their last step are. Those in the queue of a pool are the same at
- * any step, and by their id also in any function. An entry of 0.6.0 knows only the handler or the server.
+ * any step, and by their id also in any function. Related checks know only the handler.
  * @param lines the handler, then those of the last step
  */
 function namesOfHang(
   { property, topic = '', variant }: Finding,
   lines: readonly string[],
   id: string,
-  formerIds: readonly string[],
 ): Names {
   const handler = lines.slice(0, 1);
   const isBeforeServer = topic.includes(' to ');
   const inQueue = [digestOf([property, IN_QUEUE, ...handler]), ...(isBeforeServer ? [id] : [])];
   const own = [digestOf([property, 'waits', ...lines]), ...(variant === IN_QUEUE ? inQueue : [])];
+  const byHandler = (check: string): string => digestOf([check, ...handler]);
   return {
-    fingerprints: [...own, digestOf([property, ...handler]), id],
-    matches: [...own, ...namesAt(property, handler, '').matches, ...(isBeforeServer ? formerIds : [])],
+    fingerprints: [...own, byHandler(property), id],
+    matches: [...own, ...relatedChecksOf(property).map(byHandler)],
   };
 }
 
@@ -162,7 +130,7 @@ function namesOfRace({ property, rule = '' }: Finding, lines: readonly string[],
 
 /**
  * Related checks name their data differently, so they find each other by the lines alone.
- * @param rule keeps two rules apart at one line. Entries up to 0.8.0 lack it, and cover both
+ * @param rule keeps two rules apart at one line. A fingerprint without it covers both
  */
 function namesAt(property: string, lines: readonly string[], data: string, rule?: string): Names {
   const ofAnyRule = digestOf([property, ...lines, data]);

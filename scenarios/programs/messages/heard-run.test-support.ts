@@ -39,7 +39,6 @@ export class HeardRun extends NotedRun {
       decodeGrpc: (payload) => go?.grpc(payload) ?? { bytes: payload.data },
       go,
       message,
-      isAimedAt: false,
     });
   }
 

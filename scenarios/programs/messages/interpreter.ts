@@ -4,7 +4,7 @@
  * Some payloads can be taken in several ways. A write such as `01 00 0c {"op":"put"}` may be a binary message
  * whose command is JSON, or a message in JSON after a type and a length. Only the function knows, so it gets
  * all bytes first, and then the MessagePack or the JSON within them. It may throw for a form that it does not
- * expect, as one for Stormglass 0.9 does if `bytes` has more than the JSON.
+ * expect, as `JSON.parse` does if `bytes` has more than the JSON.
  */
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { framedJsonIn, objectsIn, taggedIn, type Decoder } from './decode.ts';

@@ -34,7 +34,6 @@ export interface ListenerSettings {
   /** Set if some programs are written in Go. */
   readonly go?: GoDecoder | undefined;
   readonly message: ReadMessage | undefined;
-  readonly isAimedAt: boolean;
   readonly writesOf?: World['writesOf'];
 }
 
@@ -227,7 +226,7 @@ export class RaftListener implements Wiretap {
     const { message, doubt, breach, apart } = transcribed;
     const shows = from === to ? [] : transcribed.shows;
     this.showsCommit ||= shows.some(({ name }) => name === 'raft.applied');
-    const { isAimedAt, writesOf } = this.#settings;
+    const { writesOf } = this.#settings;
     const { transport } = payload;
     sender.emit({
       kind: 'raftSent',
@@ -240,7 +239,6 @@ export class RaftListener implements Wiretap {
       apart,
       transport,
       server,
-      isAimedAt,
       lines,
       disk: writesOf?.(from),
     });

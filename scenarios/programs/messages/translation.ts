@@ -67,7 +67,7 @@ export function translated(translate: ReadMessage, passage: Passage, decoded: De
     (bytes) => ask({ bytes, json: parsed(Buffer.from(bytes).toString()) }) ?? [],
   );
   if (attached.length > 0 || whole === null) return attached;
-  // A function may decode the bytes itself only if it gets no `json`, as those for Stormglass 0.8 do.
+  // A function may decode the bytes itself only if it gets no `json`.
   const isFromBytes = decoded.isPacked === true || decoded.address?.prefix !== undefined;
   return isFromBytes ? fromBytesAlone(translate, passage, decoded.bytes) : undefined;
 }

@@ -1,15 +1,13 @@
 /** Lets a run go on past its findings: to list all of them, or to reach the one of its repro. */
 import { FINAL_CHECK_BEGAN } from '../../../core/final-check.ts';
-import { namesTypeScript } from '../../../properties/data/former-lines.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import { harmOf } from '../../../reports/result/harm.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
-import { formerIdOf } from '../../engine/sources/former-identity.ts';
-import { coarseIdOf, idOf } from '../../engine/sources/identity.ts';
+import { idOf } from '../../engine/sources/identity.ts';
 import type { OwnRun, SeedResult } from '../../engine/run/run-contract.ts';
-import { likenessOf, sourcesOf, withId } from '../../engine/run/same-violation.ts';
+import { isAlike, sourcesOf, withId } from '../../engine/run/same-violation.ts';
 import type { Seeks } from './seeking-plan.ts';
 
 /** The result of a run that ends at a finding differs from that of the whole run in these fields. */
@@ -33,15 +31,15 @@ export function goesOn({ properties }: Scenario): boolean {
  */
 export function seeking(
   scenario: Scenario,
-  { property, past, like }: Seeks & { readonly like?: string },
+  { property, past, like }: Seeks,
   onPast: (finding: Finding) => void,
 ): (finding: Finding) => boolean {
   return (finding) => {
     const { name, system } = scenario;
-    const isPast = (named: typeof idOf): boolean => past.includes(named(name, finding, sourcesOf(system)));
-    // The ids of an earlier release may come from wrong lines (`former-plan.ts`).
-    const isOther = like !== undefined && namesTypeScript(finding) && likenessOf(finding) !== like;
-    const goesPast = finding.property !== property || [idOf, coarseIdOf, formerIdOf].some(isPast) || isOther;
+    const goesPast =
+      finding.property !== property ||
+      past.includes(idOf(name, finding, sourcesOf(system))) ||
+      (like !== undefined && !isAlike(finding, like));
     if (goesPast) onPast(finding);
     return goesPast;
   };

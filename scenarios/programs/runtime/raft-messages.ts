@@ -4,7 +4,6 @@ import { madeAt } from '../../../properties/map-entries.ts';
 import { TRANSLATED } from '../../../reports/result/counts/raft-messages.ts';
 import type { ServiceFacts } from '../../../sim/faults/faults.ts';
 import { tapNetwork } from '../../../sim/programs/index.ts';
-import { leaderLinkCut } from '../../../sim/faults/nemesis/partitions.ts';
 import { definitionOf } from '../../../sim/programs/servers/index.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, System } from '../../engine/author/scenario.ts';
@@ -18,7 +17,7 @@ const grpcDecoders = new Map<string, DecodeGrpc>();
 const listeners = new WeakMap<object, RaftListener>();
 
 /** Call it before the first event. */
-export function listenToRaft(world: World, { system, properties, faults }: Scenario): void {
+export function listenToRaft(world: World, { system, properties }: Scenario): void {
   if (!properties.some(({ hearsMessages }) => hearsMessages === true)) return;
   const { services = [], hostNames = [], folders = [], goFolders, ownRaft } = system;
   const isReplica = ({ kind, name }: ServiceFacts): boolean =>
@@ -37,8 +36,6 @@ export function listenToRaft(world: World, { system, properties, faults }: Scena
     },
     go,
     message: ownRaft?.message,
-    // With the faults of earlier releases, only notes aim them, so that their seeds keep their hashes.
-    isAimedAt: ownRaft !== undefined || faults.some(({ id }) => id === leaderLinkCut.id),
     writesOf: (host) => world.writesOf(host),
   });
   listeners.set(world.lan, listener);

@@ -47,8 +47,7 @@ export class NotedSelectors implements Selectors {
     }
     if (observation.kind === 'recorderEnded')
       this.#endLeases(({ grant }) => grant.process === recorderIn(observation, node));
-    const isAimedAt = (observation as { readonly isAimedAt?: boolean }).isAimedAt === true;
-    const note = protocolNoteIn(observation) ?? (isAimedAt ? notesShownBy(observation)[0] : undefined);
+    const note = protocolNoteIn(observation) ?? notesShownBy(observation)[0];
     if (note === undefined) return;
     const roles = madeAt(this.#hosts, node, (): Roles => ({
       isReplica: false,

@@ -6,18 +6,17 @@
  */
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { deserialize, serialize } from 'node:v8';
 import { gunzipSync } from 'node:zlib';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Program, Refusal, SetUpData } from '../../../sim/programs/index.ts';
-import { isEnvFile, noteEnvFile } from '../../../sim/platform/env-files.ts';
+import { noteEnvFile } from '../../../sim/platform/env-files.ts';
 import { realFolder, slashed } from '../../../sim/platform/real-paths.ts';
 import type { Read } from '../../../sim/platform/real-reads.ts';
 import { packageUrl } from '../../engine/input/source-place.ts';
-import { remove } from '../../engine/input/whole-file.ts';
 import { cached, digestOf, writableCache, type Made } from '../schedule/cache.ts';
 import { inPhase } from '../../engine/run/phases.ts';
 
@@ -46,10 +45,10 @@ export type SetUpOutcome =
       readonly files?: readonly string[];
     };
 
-/** The result of the set-up's process. Release 0.5.0 and older ones wrote it into the cache as it is. */
+/** The result of the set-up's process. */
 export type SetUpResult = SetUpOutcome & {
   readonly reads: readonly Read[];
-  /** The texts of the env files that jobs have read, by path. Older releases did not note them. */
+  /** The texts of the env files that jobs have read, by path. */
   readonly envFiles?: ReadonlyMap<string, string>;
 };
 
@@ -115,7 +114,6 @@ function resultOf(order: SetUpOrder): SetUpOutcome {
 
 function made(order: SetUpOrder): Made<SetUpOutcome> {
   const folder = writableCache();
-  removeOldSecrets(folder);
   // The order goes into a file, not to the standard input: after a stat of a socket, Node's `realpathSync`
   // does not follow links.
   const ordered = join(folder, `order-${randomUUID()}`);
@@ -140,17 +138,4 @@ function made(order: SetUpOrder): Made<SetUpOutcome> {
   const message = `The process of the set-up failed: ${reason}.`;
   const next = 'See that the machine has free memory and room on its disk, and run the command again.';
   return { value: { problem: { code: 'CANNOT_RUN', message, next } }, reads: null };
-}
-
-/** Older releases cached set-ups that had read an env file. Their failures do not say what they read. */
-function removeOldSecrets(folder: string): void {
-  for (const name of readdirSync(folder).filter((one) => /^setup-[\da-f]+$/.test(one))) {
-    try {
-      const { reads, envFiles } = deserialize(readFileSync(join(folder, name))) as Partial<SetUpResult>;
-      const mayHaveRead = reads?.some(([look, path]) => look === 'content' && isEnvFile(path)) ?? true;
-      if (envFiles === undefined && mayHaveRead) remove(join(folder, name));
-    } catch {
-      // Another process has removed it, or it has the format of `cached`.
-    }
-  }
 }

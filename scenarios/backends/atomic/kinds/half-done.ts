@@ -144,7 +144,6 @@ export const halfDone: TrialKind<SingleTrial> = {
     return {
       state: 'found',
       described: describeHalfDone(cases.shown(request), found, fault, {
-        isDriver: cases.isDriver,
         isRepeatable,
         reissuer,
         roles,

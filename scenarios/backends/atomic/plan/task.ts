@@ -2,7 +2,7 @@
 import type { Roles } from '../../../../properties/backends/atomic/roles.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { LeftOutEntry } from './caps.ts';
-import type { Case, PlannedCall, Subject, Trial } from './trial.ts';
+import type { PlannedCall, Subject, Trial } from './trial.ts';
 
 /**
  * The value of `ScenarioPlan.trials`. Each world first makes the calls of the walk, as far as it needs them.
@@ -52,14 +52,6 @@ export interface WorkingRoute {
 
 export type TaskOf<Type extends Task['type']> = Extract<Task, { readonly type: Type }>;
 
-/** A trial as repros of 0.5.0 have it. */
-interface TaskOfOldRepro {
-  readonly usual?: readonly string[];
-  readonly trial: Omit<Trial, 'kind' | 'case'> & {
-    readonly case: Omit<Case, 'parties'> & { readonly requests: readonly unknown[] };
-  };
-}
-
 /** The script stops the world, so this is only a limit. */
 const LENGTH_US = 24 * 3_600_000_000;
 /** A program that a trial has killed, or that dies of one, comes back after this long. */
@@ -88,15 +80,7 @@ export function withTask<T extends Task>(plan: ScenarioPlan, task: T): ScenarioP
 }
 
 export function taskOf(plan: ScenarioPlan): Task {
-  const task = plan.trials as Task;
-  if (task.type !== 'trial' || Object.hasOwn(task.trial, 'kind')) return task;
-  const { usual, trial } = plan.trials as TaskOfOldRepro;
-  const { requests: parties, ...rest } = trial.case;
-  const given = { ...rest, parties, ...(usual && { usual }) };
-  // A crash in a reference has a repro, too.
-  const isWhole = usual !== undefined && (trial.schedule as { readonly type: string }).type === 'order';
-  const schedule = isWhole ? { type: 'whole' } : trial.schedule;
-  return { ...task, trial: { ...trial, kind: usual ? 'half-done' : 'race', case: given, schedule } };
+  return plan.trials as Task;
 }
 
 export const ID = 'atomic-calls';

@@ -1,6 +1,6 @@
 /**
- * The trials of `atomicCalls()` as plain data. Repro files store these types, so a change must keep old files
- * readable.
+ * The trials of `atomicCalls()` as plain data. Repro files store these types, so a change needs a step in
+ * `reports/migrations/`.
  *
  * A *subject*, such as the pair of routes `POST /book + POST /cancel`, has several *cases*, each with
  * concrete requests and a starting state. A *trial* is one run of a case with one schedule, such as "pause A
@@ -57,7 +57,7 @@ export type Request = {
   readonly route: string;
   /** The name of the client's function. */
   readonly call: string;
-  /** Set if the application has headers that HTTP does not define. Repros up to 0.6.0 lack this field. */
+  /** Set if the application has headers that HTTP does not define. */
   readonly headerRoles?: HeaderRoles;
 } & ({ readonly http: HttpRequest } | { readonly http?: undefined; readonly op: unknown });
 
@@ -71,7 +71,7 @@ export interface Start extends Position {
 /**
  * Says where an id in a trial's requests came from. Another simulation generates other ids, so the id is
  * replaced there by the one that the same call has at the same place. A place such as `id 2` means the second
- * id after the word "id". Repros of 0.5.0 have a number instead, which counts the new ids of that call.
+ * id after the word "id". A number counts the new ids of that call instead.
  */
 export type Link = readonly [id: string, call: number, place: string | number];
 
@@ -95,19 +95,14 @@ export interface Case<Party = unknown> {
   /** A participant has work that runs beside its own steps, such as a job or an unawaited promise. */
   readonly hasOwnWork?: boolean;
   /**
-   * Repeated runs get a slower network, so that a stored duration changes and is recognised as noise. Repros
-   * of earlier releases lack this field.
-   */
-  readonly hasSlowRepeats?: true;
-  /**
    * Trials advance the database's sequences, so that ids of different tables differ. If this is set, they use
    * only short numbers, because the program truncates or refuses long ones.
    */
   readonly hasShortSerials?: true;
   /** The keys of the timers that are suspended, and tick only when the trial lets them. */
   readonly heldTimers?: readonly string[];
-  /** `heldTimers` comes from a repro of 0.6.0, so the line numbers in its keys may be too high. */
-  readonly hasFormerLines?: true;
+  /** The line numbers in the keys of `heldTimers` may be too high. */
+  readonly hasInexactLines?: true;
   /**
    * Before the trial, all clocks move forward by at least this much, for example so that a reservation
    * expires. 0 means no jump, but trials that take minutes themselves. Logins may expire either way, and

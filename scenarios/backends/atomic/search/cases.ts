@@ -6,7 +6,6 @@ import type { DataChange, Outcome, Side } from '../../../../properties/backends/
 import { responseIn, stepsOfFirst } from '../../../../properties/backends/atomic/outcome.ts';
 import { isBeginningOfSerial } from '../../../../properties/backends/atomic/tokens.ts';
 import type { TrialReport } from '../../../../properties/data/trial-report.ts';
-import { definitions } from '../../../../sim/programs/servers/index.ts';
 import { WINNER, type Case, type Request } from '../plan/trial.ts';
 import { formatHttpRequest, textsOf } from '../requests/fields.ts';
 import type { Operation, Sample, Survey } from '../requests/operations.ts';
@@ -31,7 +30,6 @@ export function caseOf(
     quickUs: Math.max(...operations.map(({ quickUs }) => quickUs)),
     hasJobs: operations.some(({ hasJobs }) => hasJobs),
     hasOwnWork: operations.some(({ traits }) => traits?.hasOwnWork),
-    hasSlowRepeats: true,
     links: linksOf([...start.then, ...parties], ids, start.call + 1),
   };
 }
@@ -131,12 +129,6 @@ export function passedIfLoggedIn(outcome: Outcome): Verdict {
 
 export function shown(request: Request): Shown {
   return { ...request, text: formatHttpRequest(request) };
-}
-
-/** The helpers of a client package begin with its name. */
-export function isDriver(name: string): boolean {
-  const family = name.replace(/^@/, '').replace(/[-/].*/, '');
-  return definitions.some(({ detection }) => [name, family].some((text) => detection?.package.test(text)));
 }
 
 /** The requests of a finding, as A and B. @param remark on B */

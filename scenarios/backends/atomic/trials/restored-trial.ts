@@ -16,9 +16,10 @@ const SLOWER_US = 2_000;
 export function* performTrial(bench: Bench, trial: Trial, saved: SavedData): Script<Performed> {
   const { hosts, steering, crashes } = bench.harness;
   crashes.begin(trial);
-  const { parties, quietUs, quickUs = quietUs, hasSlowRepeats } = trial.case;
+  const { parties, quietUs, quickUs = quietUs } = trial.case;
   const moves = kindOf(trial).moves(trial, hosts);
-  const slowerUs = hasSlowRepeats === true ? trial.repeat * SLOWER_US : 0;
+  // Repeats get a slower network, so that a stored duration changes and is recognised as noise.
+  const slowerUs = trial.repeat * SLOWER_US;
   if (slowerUs > 0) steering.slowNetwork(slowerUs);
   const performed = yield* perform(
     bench,
@@ -32,8 +33,8 @@ export function* performTrial(bench: Bench, trial: Trial, saved: SavedData): Scr
 
 /** Call it before the data of a trial is put in place. */
 export function* beginTrial(bench: Bench, trial: Trial): Script {
-  const { heldTimers, hasFormerLines } = trial.case;
-  if (hasFormerLines === true) bench.harness.timers?.findFormer(heldTimers ?? []);
+  const { heldTimers, hasInexactLines } = trial.case;
+  if (hasInexactLines === true) bench.harness.timers?.findInexact(heldTimers ?? []);
   if (heldTimers !== undefined) bench.harness.timers?.close(heldTimers);
   const script = kindOf(trial).beforeData?.(trial, bench);
   if (script !== undefined) yield* script;

@@ -1,5 +1,5 @@
 /** Tracks the timers that programs set by themselves, and holds chosen ones back during a race test. */
-import { mayHaveBeen } from '../../../../properties/data/former-lines.ts';
+import { mayStandFor } from '../../../../properties/data/inexact-lines.ts';
 import type { OwnTimer, TimerWatch } from '../../../../sim/faults/steering.ts';
 
 export class Timers implements TimerWatch {
@@ -12,7 +12,7 @@ export class Timers implements TimerWatch {
   #open = '';
   /** Those that are due. An interval is here once, however many rounds it has missed. */
   readonly #held = new Map<OwnTimer, () => void>();
-  /** Today's keys, by those of an earlier release. */
+  /** The keys of the timers, by those with inexact lines. */
   readonly #renamed = new Map<string, string>();
 
   set(timer: OwnTimer): void {
@@ -46,13 +46,13 @@ export class Timers implements TimerWatch {
   }
 
   /** Finds the loops of keys whose lines may be wrong. A key ends with its number on its line. */
-  findFormer(keys: readonly string[]): void {
+  findInexact(keys: readonly string[]): void {
     const linesOf = (key: string): string => key.slice(0, key.lastIndexOf(' '));
     const present = new Set([...this.#latest.values()].map(({ timer }) => timer.key));
     const others = [...new Set(this.waiting.map(({ key }) => key))].filter((key) => !keys.includes(key));
     for (const key of keys.filter((known) => !present.has(known) && !this.#renamed.has(known))) {
       const nth = Number(key.slice(linesOf(key).length));
-      const found = others.filter((other) => mayHaveBeen(linesOf(other), linesOf(key)))[nth - 1];
+      const found = others.filter((other) => mayStandFor(linesOf(key), linesOf(other)))[nth - 1];
       if (found !== undefined) this.#renamed.set(key, found);
     }
   }

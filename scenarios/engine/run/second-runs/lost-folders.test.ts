@@ -2,11 +2,9 @@ import { expect, test } from 'vitest';
 import type { Finding } from '../../../../properties/finding.ts';
 import { electionSafety } from '../../../../properties/raft/election-safety.ts';
 import type { FolderLoss } from '../../../../properties/raft/lost-folder.ts';
-import type { Repro } from '../../../../reports/result/repro.ts';
 import type { Scenario, ScenarioPlan } from '../../author/scenario.ts';
-import { markedPlanOf } from '../../replay/former-plan.ts';
 import { watching } from '../../shrink/try-run.ts';
-import { asConsequences, identityOf, idOf } from '../../sources/identity.ts';
+import { identityOf, idOf } from '../../sources/identity.ts';
 import { SourceFiles } from '../../sources/source-files.ts';
 import { following } from './follow-up.ts';
 import { syncingLostFolders } from './lost-folders.ts';
@@ -56,14 +54,13 @@ test('a violation that goes away with the fsyncs is a lost folder, in the run of
   );
 });
 
-test('all lost folders are one finding, and only an entry of an earlier release covers it by its consequence', () => {
+test('all lost folders are one finding, which differs from that of their consequence', () => {
   const first = identity(verdict({}).findings[0]!);
   const other = identity(verdict({ own: lostEntry, lost: { ...loss, host: 2 } }).findings[0]!);
   expect(other.fingerprints).toEqual(first.fingerprints);
   const { fingerprints, matches } = identity(twoVotes);
   expect(first.matches.filter((one) => fingerprints.includes(one))).toEqual([]);
   expect(matches.filter((one) => first.fingerprints.includes(one))).toEqual([]);
-  expect(first.matches).toEqual(expect.arrayContaining([...asConsequences(fingerprints)]));
 });
 
 test.each([[[]], [['lost-folder']]])('a bug that stays is the finding of its seed, ignoring %j', (ignore) => {
@@ -91,9 +88,4 @@ test('an ignored lost folder gives the result of the run with the fsyncs', () =>
 
 test('the smallest run of a lost folder keeps the checkers that see its consequence', () => {
   expect(watching(scenario, 'lost-folder').properties).toEqual(scenario.properties);
-});
-
-test('a repro of release 0.9 shows the violation that it has recorded', () => {
-  const more = markedPlanOf({ version: '0.9.0', plan } as unknown as Repro);
-  expect(verdict({ more, isOfSeed: false, synced: null }).findings).toEqual([twoVotes]);
 });

@@ -53,7 +53,7 @@ function decide(run: Run, runs: Runs): SeedResult {
 function isConcerned({ scenario, plan }: Run, { runs, secondRun }: SeedResult): boolean {
   // A run with trials, or one that goes on past its findings, has a plan for each finding.
   const hasOnePlan = plan.trials === undefined && (runs === undefined || secondRun !== undefined);
-  return hasOnePlan && plan.hasNoLostFolder !== true && checksRaft(scenario);
+  return hasOnePlan && checksRaft(scenario);
 }
 
 /** A replay of the seed then shows this run, also if it has passed, because it was tested to its end. */

@@ -158,7 +158,6 @@ export const race: TrialKind<RaceTrial> = {
       users: usersOf(cases.requestOf(given, 0), cases.requestOf(given, 1)),
       queues: checker.roles.queues,
       unknownReaders: checker.roles.unknownReaders,
-      isDriver: cases.isDriver,
     };
     const plain = describeRace(requests, found, cases.afterWinner(outcome), {
       ...facts,

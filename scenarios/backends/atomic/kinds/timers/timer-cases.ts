@@ -168,7 +168,6 @@ function withItself(tick: Tick, timer: Timer, survey: Survey, leftOut: LeftOutLo
     expected: { status: '', writes: false },
     quietUs,
     hasJobs: false,
-    hasSlowRepeats: true as const,
     links: [],
   }));
 }

@@ -119,7 +119,7 @@ export const timers: TrialKind<TimerTrial> = {
       nouns: given.parties.map((party) => (isTick(party) ? (isJob(party) ? 'Job' : 'Tick') : undefined)),
     };
     const onTwo = hostOf(given, 0) !== hostOf(given, 1);
-    const words = { onTwo, users: 'none', queues: [], isDriver: cases.isDriver, own } as const;
+    const words = { onTwo, users: 'none', queues: [], own } as const;
     return {
       state: 'found',
       described: describeRace([a, b], found, outcome, words),
