@@ -27,6 +27,7 @@ export class ObservedRun {
       hosts: servers + clients,
       progressBoundUs: 10_000_000,
       rhoPpm: 10_000,
+      system: timings === undefined ? 'protocol' : 'core',
       timings,
       maxStates: 1_000,
       searchAnyway: false,

@@ -105,6 +105,13 @@ export type ShrunkLimits = {
   readonly [Name in MachineLimit | 'valueBytesMax' | 'unitsPerPlace' | 'excessWindow']?: number;
 };
 
+/**
+ * - `core`: the built-in replica.
+ * - `protocol`: synchronous processes that a user has written against the ports.
+ * - `programs`: ordinary programs and built-in servers.
+ */
+export type SystemKind = 'core' | 'protocol' | 'programs';
+
 /** The facts about the watched run. */
 export interface WatchContext {
   /** Voters, ascending. */
@@ -124,13 +131,15 @@ export interface WatchContext {
   readonly progressBoundUs: number;
   /** The clock drift that the system allows for, in ppm. */
   readonly rhoPpm: number;
-  /** Absent unless the system is the built-in replica. @internal */
+  /** Default: `protocol`. @internal */
+  readonly system?: SystemKind | undefined;
+  /** The timeouts and limits of the built-in replica. @internal */
   readonly timings?: ReplicaTimings | undefined;
   /** The budget of searches, in states. */
   readonly maxStates: number;
   /** Whether to search even if a witness was found (true for 1 of 16 seeds). */
   readonly searchAnyway: boolean;
-  /** Absent unless the system runs programs. @internal */
+  /** The services and faults of a system of programs. @internal */
   readonly programs?: ProgramsPlan | undefined;
   /** The error of the process that `threw` just now. Absent for recordings. */
   readonly thrown?: (() => ThrownError) | undefined;

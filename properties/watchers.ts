@@ -219,6 +219,7 @@ export class Watchers {
       groups: facts.groups,
       progressBoundUs: facts.progressBoundUs,
       rhoPpm: facts.rhoPpm,
+      system: facts.system ?? 'protocol',
       timings: facts.timings,
       maxStates: facts.maxStates,
       searchAnyway: facts.searchAnyway,

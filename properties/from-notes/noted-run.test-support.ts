@@ -19,6 +19,7 @@ export class NotedRun {
     rhoPpm: 10_000,
     maxStates: 1_000,
     searchAnyway: false,
+    system: 'programs',
     programs: {
       services: [],
       episodes: [],

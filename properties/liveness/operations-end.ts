@@ -35,7 +35,7 @@ interface OperationsRule extends Rule {
 export function operationsEnd(rule: RuleContext, boundUs: number): OperationsRule {
   const { context, group, checked } = rule;
   const { servers, hosts, firstClient = servers.length } = context;
-  const isCore = context.timings !== undefined;
+  const isCore = context.system === 'core';
   const excuses = isCore ? new CoreExcuses(context, group, boundUs) : ownExcuses(context, group, boundUs);
   const report = reporterOf(rule, isCore ? WaitBook.of(context) : null);
   /** Operations in flight, oldest first. */

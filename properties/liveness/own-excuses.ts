@@ -19,7 +19,7 @@ function namesNoLimit({ f, waitUs, withinUs, steps }: OperationFields): boolean 
 }
 
 export function ownExcuses(context: WatchContext, group: HealedGroup, boundUs: number): Excuses {
-  const broken = context.programs === undefined ? null : new BrokenConnections(boundUs);
+  const broken = context.system === 'programs' ? new BrokenConnections(boundUs) : null;
   return {
     on: { faultStarted: () => broken?.faultStarted() },
     dueAt({ node, invokedAt, op, patienceUs, isTargetAway }) {

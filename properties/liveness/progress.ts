@@ -87,7 +87,7 @@ function watchProgress(context: WatchContext, clientBoundUs: number): Watch {
   const members = watchEachMember(context, group, clientBoundUs);
   const report = (violation: Violation): void => context.fail(violation);
   const duringFaults: Handlers =
-    context.timings === undefined
+    context.system !== 'core'
       ? {}
       : { ...changesEnd(context, report), ...waitersStandInQueues(context, report) };
 

@@ -75,7 +75,6 @@ interface ReadinessRule extends Rule {
  */
 export function serversGetReady({ context, checked, fail }: RuleContext, boundUs: number): ReadinessRule {
   const readiness = Readiness.of(context);
-  const isOwnProtocol = context.timings === undefined && context.programs === undefined;
   let healedAt = Infinity;
 
   const report = (node: number, { since, why }: NotReady, at: number): void => {
@@ -109,7 +108,7 @@ export function serversGetReady({ context, checked, fail }: RuleContext, boundUs
     end() {
       if (!readiness.isTold) {
         // reports/terminal/unchecked-lines.ts reads these keys.
-        if (isOwnProtocol) context.count('only-clients', 'progress');
+        if (context.system === 'protocol') context.count('only-clients', 'progress');
       } else if (readiness.notReady.size > 0)
         context.count('unchecked-servers', 'progress', readiness.notReady.size);
       else if (healedAt < Infinity) checked.count += 1;

@@ -57,6 +57,16 @@ test('a refused write of 0.7.0 gets its fields', () => {
   ).toHaveProperty(['counters', 'discovered-requests'], { [JSON.stringify(fields)]: 0 });
 });
 
+test.each([
+  ['', { reason: 'no-request' }],
+  ['lost-folder', { reason: 'lost-folder' }],
+  ['n2 lacks an entry.', { reason: 'near-miss', nearMiss: 'n2 lacks an entry.' }],
+])('the near miss %j becomes the second run %j', (nearMiss, secondRun) => {
+  expect(scenarioOf({ told: [{ nearMiss, smallest: { nearMiss } }] })).toHaveProperty('told', [
+    { secondRun, smallest: { secondRun } },
+  ]);
+});
+
 test("a card's violation gets the row of its seed, unless it names one", () => {
   const card = { rows: [{ id: 'calm' }, { id: 'pauses' }] };
   expect(scenarioOf({ card, violations: [{ seed: 4 }, { seed: 4, row: 'calm' }] })).toMatchObject({

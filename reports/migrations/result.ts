@@ -36,9 +36,21 @@ export function reshapeResult(data: unknown): unknown {
   result = renamedAt(result, ['scenarios'], { reach: 'goalHits', reachSentences: 'goalSentences' });
   result = renamedAt(result, ['scenarios', 'counts'], { operationsJudged: 'operationsChecked' });
   result = renamedAt(result, ['scenarios', 'counters'], renamedSections);
+  for (const path of [['told'], ['told', 'smallest'], ['known'], ['known', 'smallest']])
+    result = changedAt(result, ['scenarios', ...path], withSecondRun);
   return changedAt(result, ['scenarios'], (scenario) =>
     [withActivity, withSchedule, withRefusals, withRows].reduce((done, step) => step(done), scenario),
   );
+}
+
+/** One text said why a seed had a second run: a sentence about its near miss, nothing, or `lost-folder`. */
+function withSecondRun({ nearMiss, ...run }: Fields): Fields {
+  if (nearMiss === undefined) return run;
+  if (nearMiss === 'lost-folder') return { ...run, secondRun: { reason: nearMiss } };
+  return {
+    ...run,
+    secondRun: nearMiss === '' ? { reason: 'no-request' } : { reason: 'near-miss', nearMiss },
+  };
 }
 
 /** Schema 4 says only that a fault fired, and that there was a run. */

@@ -151,7 +151,7 @@ function toKindDocument(kind: ViolationKind, { counters }: ScenarioTally): Unwri
 }
 
 function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<ViolationRunDocument, 'smallest'>> {
-  const { seed, servers, hostNames, finding, timeline, explanation, isolation, nearMiss, repro } = violation;
+  const { seed, servers, hostNames, finding, timeline, explanation, isolation, secondRun, repro } = violation;
   return {
     seed,
     servers,
@@ -167,7 +167,7 @@ function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<Violation
     story: timeline,
     explanation,
     isolation,
-    nearMiss,
+    secondRun,
     repro,
   };
 }

@@ -130,7 +130,12 @@ const violationRun = z.strictObject({
   story: timeline.optional(),
   explanation: explanation.optional(),
   isolation: z.string().optional(),
-  nearMiss: z.string().optional(),
+  secondRun: z
+    .strictObject({
+      reason: z.enum(['near-miss', 'no-request', 'lost-folder']),
+      nearMiss: z.string().optional(),
+    })
+    .optional(),
   repro: z.string().nullable(),
 });
 

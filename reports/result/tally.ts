@@ -97,8 +97,25 @@ export interface SeedOutcome extends Readonly<
    * @internal
    */
   readonly calls?: TimelineCalls | undefined;
-  /** Set if the finding comes from a second run, which has finished this near miss of the first. */
-  readonly secondRun?: { readonly nearMiss: string; readonly plan: { readonly world: object } } | undefined;
+  /** Set if the finding comes from a second run. */
+  readonly secondRun?: (SecondRun & { readonly plan: { readonly world: object } }) | undefined;
+}
+
+/** Why the verdict of a seed comes from a second run, whose plan the seed did not draw. */
+export interface SecondRun {
+  /**
+   * - `near-miss`: the first run came close to a violation, and the second has further faults.
+   * - `no-request`: no client sent a request after a healing, and the second run has one that does.
+   * - `lost-folder`: the first run lost a synced file, and the second syncs its folder.
+   */
+  readonly reason: 'near-miss' | 'no-request' | 'lost-folder';
+  /** The near miss, as a sentence. */
+  readonly nearMiss?: string | undefined;
+}
+
+/** Leaves out the plan, which only a repro stores. */
+export function withoutPlan({ reason, nearMiss }: SecondRun): SecondRun {
+  return { reason, ...(nearMiss !== undefined && { nearMiss }) };
 }
 
 /** A violation as it is told: of its kind, the one of the lowest seed. */
@@ -118,8 +135,8 @@ export interface ExplainedViolation extends RunHosts, FailingRun {
   readonly shrunkFrom?: ShrunkFrom;
   /** The size of a run that was not shrunk, where results need it (`known-smallest.ts`). @internal */
   readonly size?: RunSize | undefined;
-  /** Set if it comes from a second run of its seed: the near miss of the first run, as a sentence. */
-  readonly nearMiss?: string | undefined;
+  /** Set if it comes from a second run of its seed. */
+  readonly secondRun?: SecondRun | undefined;
   /** The world of that second run's plan. Results do not store it, because the repro does. @internal */
   readonly secondWorld?: object | undefined;
   /** Set if the run went on past other findings: that part of the plan which ends it at this one. */
@@ -407,7 +424,7 @@ export function addSeed(
     test,
     ...ignoredIn(outcome.counters),
     ...(finding.card?.isScripted === true && { size: sizeOfRun(outcome, run) }),
-    ...(secondRun && { nearMiss: secondRun.nearMiss, secondWorld: secondRun.plan.world }),
+    ...(secondRun && { secondRun: withoutPlan(secondRun), secondWorld: secondRun.plan.world }),
     ...(finding === findings[0] && {
       timeline: outcome.timeline,
       calls: outcome.calls,

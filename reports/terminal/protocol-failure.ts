@@ -18,7 +18,7 @@ import {
   evidenceLines,
   formatViolation,
   headLine,
-  nearMissLines,
+  secondRunLines,
   replayHere,
   stateLines,
 } from './why.ts';
@@ -52,7 +52,7 @@ export function formatProtocolFailure(violation: ExplainedViolation, room: numbe
     '',
     ...wrap(finding.message, columns - 2).map((line) => `  ${line}`),
     ...alsoViolatedLines(finding),
-    ...nearMissLines(violation),
+    ...secondRunLines(violation),
     ...(proof.length === 0 ? [] : ['']),
     ...someDetails(proof, proofMax, detailRoles).map(detailLine),
     '',

@@ -15,7 +15,7 @@ import { eventText } from '../words/event-text.ts';
 import { faultOnHosts } from '../words/fault-words.ts';
 import { columns, counted, exact, hanging, instant, label, wrap } from '../words/figures.ts';
 import { headingOf } from '../words/heading.ts';
-import { nearMissSentence } from '../words/near-miss-words.ts';
+import { secondRunSentence } from './second-run-words.ts';
 import { shrunkSentence } from '../words/shrunk-words.ts';
 import type { Style } from '../words/style.ts';
 import { formatExplanation } from './explanation.ts';
@@ -97,7 +97,7 @@ export function formatBody(
     from === undefined ? [] : wrap(shrunkSentence(from), columns - 2).map((line) => `  ${line}`),
     wrap(finding.message, columns - 2).map((line) => `  ${line}`),
     alsoViolatedLines(finding),
-    nearMissLines(violation),
+    secondRunLines(violation),
     finding.cause === undefined ? [] : hanging('  Cause: ', finding.cause),
     code.length > 0 ? code : placeLines(violation),
     // Details say what the evidence does, and more.
@@ -131,8 +131,8 @@ export function alsoViolatedLines(finding: Finding): readonly string[] {
   return sentence === null ? [] : hanging('  ', sentence);
 }
 
-export function nearMissLines({ nearMiss }: ExplainedViolation): readonly string[] {
-  return nearMiss === undefined ? [] : hanging('  ', nearMissSentence(nearMiss));
+export function secondRunLines({ secondRun }: ExplainedViolation): readonly string[] {
+  return secondRun === undefined ? [] : hanging('  ', secondRunSentence(secondRun));
 }
 
 /** The state of each server at the violation, if the processes have `describe()`. */

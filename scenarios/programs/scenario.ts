@@ -10,6 +10,7 @@ import './extensions.ts';
 import { withLivelockCheckers } from './own-raft/livelock-checkers.ts';
 import { Experiments, experimentsBehind } from './schedule/experiments.ts';
 import { mixedOf } from './schedule/fault-mix.ts';
+import { runsPrograms } from '../engine/author/traits.ts';
 
 const USUAL_DURATION_MS = 20_000;
 
@@ -55,7 +56,7 @@ export function scenario(written: WrittenSpec): Scenario {
 /** A system of services need not say how long its runs are. */
 function withDefaults(written: WrittenSpec): ScenarioSpec {
   const system = written.process as System | undefined;
-  const isUsual = written.durationMs === undefined && system?.services !== undefined;
+  const isUsual = written.durationMs === undefined && runsPrograms(system ?? {});
   return {
     ...written,
     ...(isUsual && { durationMs: USUAL_DURATION_MS }),

@@ -21,18 +21,20 @@ import { counted, hanging, label } from '../../reports/words/figures.ts';
 import { style } from '../../reports/words/style.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
 import { traitsOf } from '../engine/author/traits.ts';
-import type { Scenario, ScenarioPlan } from '../engine/author/scenario.ts';
+import type { Scenario } from '../engine/author/scenario.ts';
 import { buildIdentity } from '../engine/project/build-identity.ts';
 import { testLine } from '../engine/project/definition-line.ts';
 import { describeScenario } from '../engine/project/load-scenario.ts';
 import { emptyTallyOf } from '../engine/project/scenario-tally.ts';
-import { withCalmRun } from '../programs/start/calm-run.ts';
+import { tryingWithoutFaults } from '../programs/start/calm-run.ts';
 import { orSayWhere } from '../programs/runtime/endless.ts';
 import { ignoring } from '../engine/run/ignoring.ts';
 import { inMacrotask } from '../engine/run/macrotask.ts';
 import { runAloud } from '../engine/run/run-aloud.ts';
 import type { SeedResult } from '../engine/run/run-contract.ts';
-import { runSeed } from '../engine/run/run-seed.ts';
+import { printAsText } from '../engine/run/print-as-text.ts';
+import { runPlan } from '../engine/run/run-seed.ts';
+import { following } from '../engine/run/second-runs/follow-up.ts';
 import { masked, maskedError, takeEnvWarning } from '../engine/secrets/mask.ts';
 import { currentTest, testDeadline } from './current-test.ts';
 import { noteSecretsOfCaller } from './test-secrets.ts';
@@ -139,10 +141,13 @@ async function cardWarning(scenario: Scenario, tally: ScenarioTally): Promise<re
 function runGuarded(scenario: Scenario, seed: number): SeedResult {
   if (!traitsOf(scenario.system).isAsynchronous) return runAloud(scenario, seed);
   try {
-    const result = orSayWhere((eachSecond) => runAloud(scenario, seed, { eachSecond }));
-    const runCalm = (plan: ScenarioPlan): SeedResult =>
-      orSayWhere((eachSecond) => runSeed(scenario, seed, { plan, eachSecond }));
-    return withCalmRun(scenario, () => scenario.plan(seed), result, runCalm);
+    return orSayWhere((eachSecond) => {
+      const options = { eachSecond, secondRuns: true, onPrint: printAsText };
+      return following(
+        [tryingWithoutFaults],
+        runPlan,
+      )({ scenario, seed, plan: scenario.plan(seed), options });
+    });
   } catch (error) {
     if (!(error instanceof CannotRun)) throw error;
     // Test runners show only the message.

@@ -123,6 +123,7 @@ export function play(
       rhoPpm: 0,
       maxStates: 0,
       searchAnyway: false,
+      system: 'programs',
       programs,
       goesPast: (finding) => findings.push(finding) > 0,
     },

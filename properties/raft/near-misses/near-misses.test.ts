@@ -23,6 +23,7 @@ class Run {
       rhoPpm: 0,
       maxStates: 1,
       searchAnyway: false,
+      system: ofPrograms ? 'programs' : 'core',
       ...(ofPrograms && { programs: { services: [], episodes: [], network, working: [], rotations: [] } }),
     });
   }

@@ -27,7 +27,7 @@ export class NearMisses {
     mayNeverRun: true,
     needs: 'nothing',
     watch: (context) => ({
-      on: context.programs === undefined ? this.#watchCore(context) : this.#watchPrograms(context),
+      on: context.system === 'programs' ? this.#watchPrograms(context) : this.#watchCore(context),
     }),
   };
 

@@ -17,7 +17,7 @@ import {
 import { replayCommands } from '../../words/commands.ts';
 import { instant } from '../../words/figures.ts';
 import { headingOf } from '../../words/heading.ts';
-import { nearMissSentence } from '../../words/near-miss-words.ts';
+import { secondRunSentence } from '../second-run-words.ts';
 import type { Style } from '../../words/style.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import { formatCodeFrame, type Sources } from './code-frame.ts';
@@ -55,7 +55,7 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
     ).flatMap((line) => paragraph('  ', line, 3)),
     ...causeLines(run),
     ...(keptFaults === null ? [] : paragraph('  ', keptFaults, Infinity)),
-    ...(run.nearMiss === undefined ? [] : paragraph('  ', nearMissSentence(run.nearMiss), 4)),
+    ...(run.secondRun === undefined ? [] : paragraph('  ', secondRunSentence(run.secondRun), 4)),
   ];
   const frame = formatCode(run, sources, frameLinesMax, style);
   const before = [...top, ...apart(frame), ''];

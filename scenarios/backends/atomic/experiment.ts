@@ -13,6 +13,7 @@ import type { PlannedCall } from './plan/trial.ts';
 import { batchAt, laterSeedsOf, type LaterSeeds } from './list/later-seeds.ts';
 import { BATCHES_MAX, TrialList } from './list/trial-list.ts';
 import { usageIn } from './list/usage.ts';
+import { runsPrograms } from '../../engine/author/traits.ts';
 
 export function trialExperiment(
   options: SurveyOptions,
@@ -113,7 +114,7 @@ class Lists {
 /** @throws ScenarioError */
 function workloadOf({ scenario, drawn }: PlanContext): Workload {
   const { name, system, workload } = scenario;
-  if (system.services === undefined)
+  if (!runsPrograms(system))
     throw new ScenarioError(
       `scenario "${name}": atomicCalls() checks the requests of programs, and this system runs none.`,
       'Write process: services({ … }), or leave out this property.',

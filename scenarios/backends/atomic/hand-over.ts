@@ -2,7 +2,7 @@
 import type { Finding } from '../../../properties/finding.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import type { HandedOver, HandOver } from '../../programs/extensions.ts';
-import { runSteered } from '../../programs/runtime/run-programs.ts';
+import { runSteered } from '../../programs/runtime/run-once.ts';
 import type { PlanContext } from '../../programs/schedule/experiments.ts';
 import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';

@@ -4,7 +4,7 @@ import { heartbeat } from '../../../sim/heartbeat.ts';
 import { scenario } from '../../programs/scenario.ts';
 import type { ScenarioPlan, System } from '../../engine/author/scenario.ts';
 import { listening } from '../../programs/runtime/listening.ts';
-import { runSteered } from '../../programs/runtime/run-programs.ts';
+import { runSteered } from '../../programs/runtime/run-once.ts';
 import type { Steerer } from '../../programs/runtime/steerer.ts';
 import { quietPlan } from '../atomic/plan/task.ts';
 import { Hosts } from '../atomic/world/hosts.ts';

@@ -30,6 +30,7 @@ import { stagedPlan } from './staged/staged-plan.ts';
 import { storms, type StormName, type Theme } from './storms.ts';
 import { sweepOf, type Sweep } from './sweep.ts';
 import { selectableSweep } from './baseline/usage.ts';
+import { runsPrograms } from '../../engine/author/traits.ts';
 
 /** Options of `production()`. */
 export interface ProductionOptions {
@@ -85,7 +86,7 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
     return sweep;
   };
   const onlyPlan = (planning: PlanContext): ScenarioPlan | null => {
-    const plan = planning.scenario.system.services === undefined ? null : planOfCrashLoop(planning);
+    const plan = runsPrograms(planning.scenario.system) ? planOfCrashLoop(planning) : null;
     return plan && { ...plan, configuration: { restartMs } };
   };
   const delays: Experiment = {

@@ -18,7 +18,7 @@ import { flattenFaults } from './faults.ts';
 import { harmlessFaultsOn } from './harmless-faults.ts';
 import { goalNamed } from './goal-named.ts';
 import type { CoverageGoal } from './coverage-goal.ts';
-import { traitsOf } from './traits.ts';
+import { isOwnProtocol, traitsOf } from './traits.ts';
 import type { Range, Scenario, ScenarioSpec, System } from './scenario.ts';
 import { settlingPlan, withPauses } from './settle-plan.ts';
 import { withVariation } from './vary.ts';
@@ -116,7 +116,7 @@ function checkParts({ name, workload, properties, process }: ScenarioSpec): void
     );
   }
   const ofStates = properties.find((one) => one.readsStates === true);
-  if (ofStates !== undefined && typeof process === 'object' && !traitsOf(process).isOwnProtocol) {
+  if (ofStates !== undefined && typeof process === 'object' && !isOwnProtocol(process)) {
     bad(
       name,
       `the invariant ${ofStates.id} reads the states of a protocol's processes, and the system "${process.name}" is no protocol of your own.`,

@@ -7,7 +7,7 @@ import { checkNames } from './check-names.ts';
 import type { ExactFault } from './exactly.ts';
 import { kindsOfPrograms } from './kinds-of-programs.ts';
 import type { System } from './scenario.ts';
-import { traitsOf } from './traits.ts';
+import { runsPrograms } from './traits.ts';
 
 type On = NonNullable<ExactFault['on']>;
 /** The fields that choose among the events of one kind. */
@@ -47,7 +47,7 @@ export function patternOf(entry: string, on: On, system: System): Pattern {
     return refuse('it names no event', "on: { event: 'fsync' }, or on: { event: 'note', name: 'saved' }");
   checkNames(`exactly(): ${entry}`, on, fields);
   const { event, host: _host, nth: _nth, afterMs: _afterMs, ...chosen } = on;
-  const isOfPrograms = traitsOf(system).isAsynchronous;
+  const isOfPrograms = runsPrograms(system);
   const isNote = isOfPrograms && (event === 'note' || event === 'recorded');
   const choices = choicesOf.get(event) ?? (isNote ? ['name'] : []);
   const [unused] = Object.entries(chosen).flatMap(([name, value]) =>

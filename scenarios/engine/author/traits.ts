@@ -1,12 +1,12 @@
 /** The traits by which plans and searches adapt to a system. */
+import type { SystemKind } from '../../../properties/property.ts';
 import type { DiskPlan } from '../../../sim/plan.ts';
 // eslint-disable-next-line import-x/no-restricted-paths -- the methods of a runtime take runs
 import type { SystemRuntime } from '../run/system-runtime.ts';
 
 export interface Traits {
+  readonly kind: SystemKind;
   readonly conditions: Conditions;
-  /** Whether a user has written its processes against the ports. Then reports show their states. */
-  readonly isOwnProtocol: boolean;
   /** Whether processes use promises. Then an event may never end, and schedules cannot be explored. */
   readonly isAsynchronous: boolean;
   /** Whether a recorded run says which request led to which. */
@@ -40,7 +40,7 @@ export interface RuntimeHolder {
 const WORK_PER_WORLD = 500;
 
 const ofOwnProtocol: Traits = {
-  isOwnProtocol: true,
+  kind: 'protocol',
   // Protocols must tolerate worse networks and clocks than usual.
   conditions: { ratePpm: 20_000, offsetUs: 500_000_000, driftPpm: 10_000 },
   isAsynchronous: false,
@@ -49,8 +49,16 @@ const ofOwnProtocol: Traits = {
   workOf: (_hosts, events) => WORK_PER_WORLD + events,
 };
 
-export const traitsOfReplica: Traits = { ...ofOwnProtocol, isOwnProtocol: false };
+export const traitsOfReplica: Traits = { ...ofOwnProtocol, kind: 'core' };
 
 export function traitsOf(system: RuntimeHolder): Traits {
   return system.traits ?? system.runtime?.traits ?? ofOwnProtocol;
+}
+
+export function isOwnProtocol(system: RuntimeHolder): boolean {
+  return traitsOf(system).kind === 'protocol';
+}
+
+export function runsPrograms(system: RuntimeHolder): boolean {
+  return traitsOf(system).kind === 'programs';
 }

@@ -9,7 +9,7 @@ import { withWholeMessages } from '../../../sim/digest.ts';
 import { planLengthUs } from '../../../sim/plan.ts';
 import { describeScenario } from '../project/load-scenario.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
-import { traitsOf } from '../author/traits.ts';
+import { isOwnProtocol } from '../author/traits.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { changeLines, standsAmongChanges } from '../replay/change-lines.ts';
 import { exportRun } from '../replay/export-run.ts';
@@ -89,7 +89,7 @@ export function replayJob(
       },
     }),
   };
-  const isOwnTrace = request.trace && traitsOf(scenario.system).isOwnProtocol;
+  const isOwnTrace = request.trace && isOwnProtocol(scenario.system);
   const toTrace = (text: string): void => text.split('\n').forEach((line) => lines.printed(line));
   const onPrint = isOwnTrace ? toTrace : request.isAloud === true ? printAsText : undefined;
   const runOnce = (): SeedResult =>

@@ -16,7 +16,7 @@ import type { Reply, Request } from './worker-messages.ts';
 import { WorkerLost, type RunWorker } from './worker-thread.ts';
 
 /** A violation without a timeline, or a seed whose warnings have no lines. */
-interface FollowUp {
+interface Unexplained {
   readonly task: Task;
   readonly kind?: ViolationKind;
 }
@@ -25,8 +25,8 @@ export class ReportRuns {
   readonly #options: CampaignOptions;
   readonly #watch: CampaignWatch;
   readonly #totals: Totals;
-  readonly #timelines: FollowUp[] = [];
-  readonly #warnings: FollowUp[] = [];
+  readonly #timelines: Unexplained[] = [];
+  readonly #warnings: Unexplained[] = [];
   /** The first violation, while it waits for its timeline. Undefined: there is none yet. Null: it has one. */
   #first: ViolationKind | null | undefined;
   /** Scenarios that have ended meanwhile. */

@@ -15,6 +15,7 @@ import { noteEnvironment, watchEnvironment } from '../secrets/environment.ts';
 import { refuseOtherVersion } from './other-version.ts';
 import { noteOwnFiles } from './own-secrets.ts';
 import type { ScenarioDescription, ScenarioDetails, ScenarioRef } from './scenario-ref.ts';
+import { runsPrograms } from '../author/traits.ts';
 
 /** Reports name this as a reason why a property such as `progress` was skipped. */
 const NO_EXTREME_OPTIONS = 'no-extreme-options';
@@ -54,7 +55,7 @@ export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 
     goals: goals.map(({ name, sentence }) => ({ name, sentence })),
     progressBoundUs: properties.some(({ id }) => id === 'progress') ? progressBoundUs : null,
     details: detailsOf(scenario),
-    ...(scenario.system.hostNames !== undefined && { ofPrograms: true }),
+    ...(runsPrograms(scenario.system) && { ofPrograms: true }),
     ...(scenario.system.folders !== undefined && { folders: scenario.system.folders }),
   };
 }

@@ -8,7 +8,7 @@ import type { PlacedHistory, RunAbout, RunPage } from '../../../reports/page/run
 import { placesOf } from '../../../reports/result/places.ts';
 import type { Timeline } from '../../../reports/timeline/step.ts';
 import { buildTimeline } from '../../../reports/timeline/timeline.ts';
-import { traitsOf } from '../author/traits.ts';
+import { runsPrograms, traitsOf } from '../author/traits.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { buildIdentity } from '../project/build-identity.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
@@ -98,7 +98,7 @@ export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildTi
   const { decisions = [] } = pinned ?? {};
   const reported = { ...result, findings: [finding] };
   const { progressBoundUs } = scenario;
-  const triesCalm = traitsOf(scenario.system).isAsynchronous;
+  const triesCalm = runsPrograms(scenario.system);
   const facts = {
     plan,
     result: reported,

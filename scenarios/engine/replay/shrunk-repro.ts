@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import { hostName, hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
-import type { ExplainedViolation } from '../../../reports/result/tally.ts';
+import { withoutPlan, type ExplainedViolation } from '../../../reports/result/tally.ts';
 import type { Explained } from '../../../reports/timeline/explanation.ts';
 import type { RunSize, ShrunkFrom } from '../../../reports/words/shrunk-words.ts';
 import { plainJson } from '../../../reports/words/visible-text.ts';
@@ -91,7 +91,7 @@ export function violationOf(
     finding,
     inForce,
     lastEvents,
-    nearMiss: secondRun?.nearMiss,
+    secondRun: secondRun && withoutPlan(secondRun),
   };
   return finding === findings[0] ? { ...reported, timeline, isolation, explanation } : reported;
 }

@@ -10,7 +10,7 @@ import { hostName } from '../../../sim/plan.ts';
 import { World } from '../../../sim/world.ts';
 import type { WorldSpec } from '../../../sim/world-spec.ts';
 import { awayLimits, knownFaults } from '../author/faults.ts';
-import { traitsOf } from '../author/traits.ts';
+import { isOwnProtocol } from '../author/traits.ts';
 import { isHandWritten } from '../author/plan-parts.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { Clients } from './clients.ts';
@@ -62,7 +62,7 @@ export function worldSpecOf(
       return isServer ? system.process(ports, plan.configuration, groups) : clients.boot(ports);
     },
     codec: system.codec ?? plainCodec,
-    hasBuiltInProcesses: !traitsOf(system).isOwnProtocol,
+    hasBuiltInProcesses: !isOwnProtocol(system),
     faults: knownFaults(scenario),
     // The author of a written run means each of its faults.
     awayMax: isHandWritten(scenario)
@@ -93,7 +93,7 @@ export function worldSpecOf(
 /** A recorder keeps the run for its timeline. A scout watches it for `stormglass explore`. */
 function listenersOf({ scenario, options }: Run): Observer[] {
   const { recorder, scout, onObservation, onEntering, onSend, onStep, onEvent } = options;
-  const hasStates = traitsOf(scenario.system).isOwnProtocol;
+  const hasStates = isOwnProtocol(scenario.system);
   const keeper = recorder ?? scout;
   return [
     {
@@ -129,7 +129,7 @@ function tapsOf({ scenario: { system, properties }, plan }: Run, show: Show): Ob
 /** After each step of a server of a user's protocol, the invariants get the state of its process. */
 function statesShown({ scenario, plan: { world } }: Run, show: Show): Observer['stepped'] {
   const readsStates = scenario.properties.some((property) => property.readsStates === true);
-  if (!readsStates || !traitsOf(scenario.system).isOwnProtocol) return undefined;
+  if (!readsStates || !isOwnProtocol(scenario.system)) return undefined;
   return (process, envelope) => {
     if (envelope.node < world.servers)
       show({ kind: 'stateShown', state: stateOf(process, hostName(envelope.node, world)) }, envelope);

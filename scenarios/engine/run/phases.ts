@@ -47,9 +47,9 @@ let shownOperations: Operations | null = null;
 
 /** A worker passes each status on to the main thread. No run may depend on whether anybody listens. */
 export function onStatus(next: typeof listener): typeof listener {
-  const former = listener;
+  const previous = listener;
   listener = next;
-  return former;
+  return previous;
 }
 
 /** Calls `work`, and then goes back to the activity that it has interrupted. */

@@ -5,7 +5,7 @@ import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { FileDigests } from '../../../reports/terminal/replay-answer.ts';
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Handlers } from '../../../properties/property.ts';
-import type { CountData, EventData, SeedOutcome } from '../../../reports/result/tally.ts';
+import type { CountData, EventData, SecondRun, SeedOutcome } from '../../../reports/result/tally.ts';
 import type { Scout } from '../../../sim/explore/steered-order.ts';
 import type { HeldBack } from '../../../sim/faults/held-back.ts';
 import type { HostView } from '../../../sim/inspect.ts';
@@ -114,13 +114,11 @@ export interface SeedResult extends SeedOutcome {
   /** The data found for each pattern of `dumpData`. @internal */
   readonly data?: readonly FoundData[];
   /**
-   * Set if the finding comes from a second run. The hash and the counts above are those of the first run,
-   * which has passed. To repeat the second run, pass its `plan` to `runSeed`. `nearMiss` is empty if the
-   * reason for it was that no client of the first run sent a request after a healing. It is `lost-folder` if
-   * the first run lost a synced file, and the second synced its folder. The hash and the counts are then
-   * those of the second run, which may have passed.
+   * Set if the finding comes from a second run. To repeat that run, pass its `plan` to `runSeed`. The hash
+   * and the counts above are those of the first run, which has passed. After a lost folder they are those of
+   * the second run, which may have passed, too.
    */
-  readonly secondRun?: { readonly nearMiss: string; readonly plan: ScenarioPlan; readonly hash: string };
+  readonly secondRun?: SecondRun & { readonly plan: ScenarioPlan; readonly hash: string };
   /** Set if power cuts have removed synced files. @internal */
   readonly folderLosses?: readonly FolderLoss[];
   /** The default disk has kept a synced file in a power cut, although its folder was not synced. @internal */
@@ -139,7 +137,7 @@ export interface SeedResult extends SeedOutcome {
 
 /** A further run of a seed, which answers a question that the first one has left open. */
 export interface FollowUpRun {
-  readonly reason: 'near-miss' | 'no-request' | 'lost-folder' | 'early-release';
+  readonly reason: SecondRun['reason'] | 'early-release' | 'trial' | 'refusal' | 'fewer-calls' | 'no-success';
   readonly hash: string;
   readonly events: number;
 }

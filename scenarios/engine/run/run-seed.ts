@@ -34,6 +34,11 @@ export function runSeed(scenario: Scenario, seed: number, options: RunOptions = 
   return following(followUps, runOnce, secondRuns)(run);
 }
 
+/** `runSeed` in the form that a caller with follow-ups of its own needs. */
+export function runPlan({ scenario, seed, plan, options }: Run): SeedResult {
+  return runSeed(scenario, seed, { ...options, plan });
+}
+
 /** One run from its start to its result. */
 function runOnce(run: Run): SeedResult {
   // A run that another one causes may get the same options, and must not print.

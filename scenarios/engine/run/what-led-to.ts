@@ -8,7 +8,7 @@ import { buildTimeline } from '../../../reports/timeline/timeline.ts';
 import { plainCodec } from '../../../sim/digest.ts';
 import { linksCut } from '../../../sim/faults/nemesis/partitions.ts';
 import { knownFaults } from '../author/faults.ts';
-import { traitsOf } from '../author/traits.ts';
+import { isOwnProtocol, traitsOf } from '../author/traits.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import { makeWorld } from './make-world.ts';
@@ -85,7 +85,7 @@ export function recorderOf(scenario: Scenario, { world }: ScenarioPlan): RunReco
     tracesRequests,
     (id) => (tracesRequests ? episodes.get(id)?.args : undefined),
   );
-  recorder.keepsMessages = traitsOf(scenario.system).isOwnProtocol && codec === plainCodec;
+  recorder.keepsMessages = isOwnProtocol(scenario.system) && codec === plainCodec;
   const sources = new SourceFiles(scenario.system.folders);
   if (tracesRequests) recorder.inSource = (place) => sources.inSource(place);
   return recorder;

@@ -3,23 +3,30 @@
  * matter has a small repro, and its timeline does not replay hundreds of calls with stack traces.
  */
 import type { Finding } from '../../../properties/finding.ts';
-import type { Scenario } from '../../engine/author/scenario.ts';
-import { withSeeks } from '../runtime/seeking-plan.ts';
-import type { OwnRun, RunOptions, SeedResult } from '../../engine/run/run-contract.ts';
-import { runSeed } from '../../engine/run/run-seed.ts';
 import { inPhase } from '../../engine/run/phases.ts';
+import type { OwnRun } from '../../engine/run/run-contract.ts';
+import type { FollowUp, Runs } from '../../engine/run/second-runs/follow-up.ts';
+import type { Run } from '../../engine/run/system-runtime.ts';
+import { withSeeks } from '../runtime/seeking-plan.ts';
 
 /** Gives each such finding of a seed the run with the fewest functions that shows it. */
-export function withFewerCalls(scenario: Scenario, result: SeedResult, options: RunOptions): SeedResult {
-  if (result.runs === undefined) return result;
-  const runs = result.runs.map((run) => smallerRun(scenario, run, options) ?? run);
-  const findings = result.findings.map((finding, i) =>
-    runs[i] === result.runs?.[i] ? finding : (runs[i]?.result.findings[0] ?? finding),
-  );
-  return { ...result, findings, runs };
-}
+export const tryingFewerCalls: FollowUp = {
+  reason: 'fewer-calls',
+  appliesTo: ({ options }) => options.goesOn === true,
+  decide(run, runs) {
+    const first = runs.first();
+    if (first.findings.length > 0) run.options.onFinding?.(first);
+    if (first.runs === undefined) return first;
+    const smaller = first.runs.map((own) => smallerRun(own, run, runs));
+    return {
+      ...first,
+      findings: first.findings.map((finding, i) => smaller[i]?.result.findings[0] ?? finding),
+      runs: first.runs.map((own, i) => smaller[i] ?? own),
+    };
+  },
+};
 
-function smallerRun(scenario: Scenario, { plan, result }: OwnRun, options: RunOptions): OwnRun | undefined {
+function smallerRun({ plan, result }: OwnRun, { scenario, options }: Run, runs: Runs): OwnRun | undefined {
   const [finding] = result.findings;
   const { seeks } = plan;
   if (finding?.property !== 'no-errors' || finding.topic === undefined || seeks === undefined)
@@ -30,7 +37,7 @@ function smallerRun(scenario: Scenario, { plan, result }: OwnRun, options: RunOp
   for (const functions of choices.filter(({ length }) => 2 * length <= all.length)) {
     const smaller = withSeeks(plan, { ...seeks, functions });
     const own = inPhase('confirm', `the error of ${finding.topic}`, () =>
-      runSeed(scenario, result.seed, { ...options, plan: smaller }),
+      runs.again(smaller, { options: { ...options, goesOn: false } }),
     );
     const [again] = own.findings;
     if (again !== undefined && errorOf(again) === errorOf(finding)) return { plan: smaller, result: own };

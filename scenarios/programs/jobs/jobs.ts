@@ -13,6 +13,7 @@ import { withSeeks } from '../runtime/seeking-plan.ts';
 import type { Sampler } from './busiest.ts';
 import { placeWarnings } from './place-warnings.ts';
 import { runOfCampaign } from './run-of-campaign.ts';
+import { runsPrograms } from '../../engine/author/traits.ts';
 
 declare module '../../engine/campaign/worker-messages.ts' {
   interface Messages {
@@ -93,7 +94,7 @@ async function campaignSeed(
         );
   if (request.coverage === true) return (await import('../coverage/count-code.ts')).counting(run);
   // The first seed also learns, so users wait longest for it.
-  if (request.seed !== 1 || scenario.system.services === undefined) return run;
+  if (request.seed !== 1 || !runsPrograms(scenario.system)) return run;
   const { Sampler } = await import('./busiest.ts');
   return () => sampled(new Sampler(), worker, run);
 }

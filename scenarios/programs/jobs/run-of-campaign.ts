@@ -5,11 +5,12 @@ import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { withId } from '../../engine/run/same-violation.ts';
 import { goesOn } from '../runtime/going-on.ts';
 import type { RunOptions, SeedResult } from '../../engine/run/run-contract.ts';
-import { runSeed } from '../../engine/run/run-seed.ts';
+import { runPlan, runSeed } from '../../engine/run/run-seed.ts';
 import { inPhase } from '../../engine/run/phases.ts';
-import { withFewerCalls } from './fewer-calls.ts';
-import { signsOfLife } from '../runtime/timeline.ts';
-import { withCalmRun } from '../start/calm-run.ts';
+import { following } from '../../engine/run/second-runs/follow-up.ts';
+import { tryingFewerCalls } from './fewer-calls.ts';
+import { tryingWithoutFaults } from '../start/calm-run.ts';
+import { runsPrograms } from '../../engine/author/traits.ts';
 
 /** Each finding gets its id, and the counters say what there is to try. */
 export function runOfCampaign(
@@ -18,7 +19,7 @@ export function runOfCampaign(
   options: RunOptions,
   mayGoOn: boolean,
 ): SeedResult {
-  if (scenario.system.services === undefined) return runSeed(scenario, seed, options);
+  if (!runsPrograms(scenario.system)) return runSeed(scenario, seed, options);
   const { plan = scenario.plan(seed) } = options;
   // Each trial of `atomicCalls()` has a world of its own.
   const isGoingOn = mayGoOn && goesOn(scenario) && plan.trials === undefined;
@@ -31,13 +32,11 @@ export function runOfCampaign(
     counters: addCounters(result.counters, zeroCounts({ calls: functions.map((name) => `ok ${name}`) })),
   });
   const onFinding = (soFar: SeedResult): void => options.onFinding?.(completed(soFar));
-  const run = (): SeedResult => runSeed(scenario, seed, { ...options, plan, goesOn: isGoingOn, onFinding });
-  const result = inPhase('try', `seed ${seed}${kindIn(plan)}`, run);
-  if (isGoingOn && result.findings.length > 0) onFinding(result);
-  const runCalm = (calm: ScenarioPlan): SeedResult =>
-    runSeed(scenario, seed, { ...signsOfLife(options), plan: calm, withTimeline: false });
-  return completed(withCalmRun(scenario, () => plan, withFewerCalls(scenario, result, options), runCalm));
+  const run = { scenario, seed, plan, options: { ...options, goesOn: isGoingOn, onFinding } };
+  return completed(inPhase('try', `seed ${seed}${kindIn(plan)}`, () => runFollowed(run)));
 }
+
+const runFollowed = following([tryingFewerCalls, tryingWithoutFaults], runPlan);
 
 function kindIn({ counters }: ScenarioPlan): string {
   const [kind] = Object.entries(counters?.['experiments'] ?? {}).find(([, seeds]) => seeds > 0) ?? [];

@@ -2,6 +2,7 @@
 import type { Property } from '../../../properties/property.ts';
 import { electionsEnd, followersCatchUp, namingLoops } from '../../../properties/programs/raft/livelocks.ts';
 import type { ScenarioSpec, System } from '../../engine/author/scenario.ts';
+import { runsPrograms } from '../../engine/author/traits.ts';
 
 /** These notice a stall from the side of the clients. */
 const ofProgress = ['progress', 'raft-progress'];
@@ -11,7 +12,7 @@ export function withLivelockCheckers(spec: ScenarioSpec): ScenarioSpec {
   const listed: readonly (Property | undefined)[] = Array.isArray(spec.properties) ? spec.properties : [];
   const checksRaft = listed.some((one) => one?.family === 'raft' && one.hearsMessages === true);
   const hasThem = listed.some((one) => one?.id === followersCatchUp.id || one?.id === electionsEnd.id);
-  if (!checksRaft || hasThem || (spec.process as System | undefined)?.runtime === undefined) return spec;
+  if (!checksRaft || hasThem || !runsPrograms((spec.process as System | undefined) ?? {})) return spec;
   const own = spec.properties.map((one) => (ofProgress.includes(one?.id) ? namingLoops(one) : one));
   return { ...spec, properties: [...own, followersCatchUp, electionsEnd] };
 }

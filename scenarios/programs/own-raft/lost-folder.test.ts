@@ -64,7 +64,7 @@ test('with those two fsyncs, the seed passes', async () => {
 
 test('another bug keeps its own finding in a seed that also loses a folder', async () => {
   const { findings, secondRun } = await run(SEED, { REPLIES_EARLY: '1' });
-  expect([findings[0]?.property, secondRun?.nearMiss]).toEqual(['leader-completeness', 'lost-folder']);
+  expect([findings[0]?.property, secondRun?.reason]).toEqual(['leader-completeness', 'lost-folder']);
 });
 
 test('a warning about the Raft is dropped if it follows from the loss', async () => {

@@ -10,14 +10,18 @@ import { planLengthUs } from '../../../sim/plan.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import type { FollowUp, Runs } from '../../engine/run/second-runs/follow-up.ts';
+import { repeating } from '../../engine/run/second-runs/further-options.ts';
 import type { Run } from '../../engine/run/system-runtime.ts';
 import { installationOf } from './around-plan.ts';
-import { repeating } from './timeline.ts';
 
 /** A shrunk plan ends right after the release. This much more time lets the missing notes come. */
 const FOR_NOTES_US = 10_000_000;
 
-export const endingAtEarlyRelease: FollowUp = { reason: 'early-release', decide };
+export const endingAtEarlyRelease: FollowUp = {
+  reason: 'early-release',
+  appliesTo: ({ plan }) => plan.trials === undefined,
+  decide,
+};
 
 function decide({ scenario, plan, options }: Run, runs: Runs): SeedResult {
   const result = runs.first();

@@ -17,9 +17,13 @@ import type { Episode } from '../../../sim/plan.ts';
 import { withOverrides } from '../../../sim/programs/servers/index.ts';
 import { strikeOf, usualPlanOf, withWorld } from '../../engine/author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
-import type { SeedResult } from '../../engine/run/run-contract.ts';
+import type { RunOptions, SeedResult } from '../../engine/run/run-contract.ts';
+import type { FollowUp, Runs } from '../../engine/run/second-runs/follow-up.ts';
+import { signsOfLife } from '../../engine/run/second-runs/further-options.ts';
+import type { Run } from '../../engine/run/system-runtime.ts';
 import { learn } from '../schedule/learning.ts';
 import { installationOf } from './around-plan.ts';
+import { runOnce } from './run-once.ts';
 
 let isChecking = true;
 
@@ -34,30 +38,34 @@ export function leavingRefusals<T>(work: () => T): T {
   }
 }
 
-/**
- * @param isWhole the run was not cut short
- * @param run makes a run of the scenario
- * @throws CannotRun if the run has failed, and that may follow from a refusal
- */
-export function checkRefusals(
-  scenario: Scenario,
-  plan: ScenarioPlan,
-  result: SeedResult,
-  isWhole: boolean,
-  run: (plan: ScenarioPlan) => SeedResult,
-): void {
+export const checkingRefusals: FollowUp = {
+  reason: 'refusal',
+  appliesTo: ({ plan }) => isChecking && plan.isUnchecked !== true,
+  decide(run, runs) {
+    // A finding that may follow from a refusal must not be shown, not even for a moment.
+    const onFinding = (soFar: SeedResult): void => {
+      checkRefusals(run, soFar, runs);
+      run.options.onFinding?.(soFar);
+    };
+    const result = runs.first({ options: { ...run.options, onFinding } });
+    checkRefusals(run, result, runs);
+    return result;
+  },
+};
+
+/** @throws CannotRun if the run has failed, and that may follow from a refusal */
+function checkRefusals({ scenario, plan, options }: Run, result: SeedResult, runs: Runs): void {
+  const isWhole = options.until === undefined && options.untilUs === undefined;
   const refusals = refusalsOf(scenario, result);
   const knownProbes = plan.harmlessRefusals ?? [];
   const hasFailed = result.findings.length > 0 || (isWhole && whyNoCall(result) !== null);
   const without = (probes: readonly string[]): readonly Refusal[] =>
     refusals.filter((one) => !isAmong(one, probes) || !staysProbe(one, plan, result));
-  if (!isChecking || !hasFailed || without(knownProbes).length === 0) return;
-  const needed = without([...knownProbes, ...leavingRefusals(() => probesOf(scenario, run))]);
-  if (
-    needed.length === 0 ||
-    leavingRefusals(() => isOutageFromElsewhere(scenario, plan, result, needed, run))
-  )
-    return;
+  if (!hasFailed || without(knownProbes).length === 0) return;
+  const own = { ...signsOfLife(options), withTimeline: false };
+  const needed = without([...knownProbes, ...leavingRefusals(() => probesOf(scenario, own))]);
+  const again = (other: ScenarioPlan): SeedResult => runs.again(other, { options: own });
+  if (needed.length === 0 || isOutageFromElsewhere(scenario, plan, result, needed, again)) return;
   throw noVerdict(needed, result);
 }
 
@@ -170,7 +178,7 @@ function whyNoCall({ counts, unserved, counters }: SeedResult): string | null {
 /**
  * The keys of the probes. Their runs have a fixed seed, so all workers and steps of shrinking decide alike.
  */
-function probesOf(scenario: Scenario, run: (plan: ScenarioPlan) => SeedResult): readonly string[] {
+function probesOf(scenario: Scenario, options: RunOptions): readonly string[] {
   const plans = (): readonly ScenarioPlan[] => {
     const plan = withoutFaults(usualPlanOf(scenario));
     // A race needs no fault, but it mostly needs a second client.
@@ -179,7 +187,7 @@ function probesOf(scenario: Scenario, run: (plan: ScenarioPlan) => SeedResult): 
   };
   const probes = (): readonly string[] => {
     for (const plan of plans()) {
-      const result = run(plan);
+      const result = runOnce({ scenario, seed: plan.world.seed, plan, options });
       if (wentWell(result)) return probesIn(scenario, result);
     }
     return [];

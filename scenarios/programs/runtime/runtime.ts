@@ -14,6 +14,7 @@ const WORK_PER_HOST = 15_000;
 const WORK_PER_EVENT = 300;
 
 const traits: Traits = {
+  kind: 'programs',
   // The timeouts of programs are right in a data centre whose clocks follow NTP. Only faults may break what
   // they rely on.
   conditions: {
@@ -22,7 +23,6 @@ const traits: Traits = {
     driftPpm: 1,
     disk: { tears: 'ends', writeBackUs: 30_000_000, freesSpace: true },
   },
-  isOwnProtocol: false,
   isAsynchronous: true,
   tracesRequests: true,
   isSlow: true,

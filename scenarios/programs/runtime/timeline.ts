@@ -9,6 +9,7 @@ import { completeErrors } from '../../../sim/programs/index.ts';
 import type { RunOptions } from '../../engine/run/run-contract.ts';
 import type { RunRecorder } from '../../engine/run/run-recorder.ts';
 import { stepWhile } from '../../engine/run/run-to-end.ts';
+import { repeating } from '../../engine/run/second-runs/further-options.ts';
 import type { Run } from '../../engine/run/system-runtime.ts';
 import { happenedAtUs, LastEvents, recorderOf, type LedTo } from '../../engine/run/what-led-to.ts';
 import { checkedRun } from './checked-run.ts';
@@ -95,22 +96,4 @@ function again(run: Run, finding: Finding): Again {
       return [...findings, ...undecided].map(({ message }) => message);
     },
   };
-}
-
-/** The options with which a further run has the same events. Nothing listens to it. */
-export function repeating(options: RunOptions): RunOptions {
-  const { decisions = [], resolutions, reseedAt, heldBack, untilUs = Infinity } = options;
-  return {
-    ...signsOfLife(options),
-    decisions,
-    untilUs,
-    ...(resolutions && { resolutions }),
-    ...(heldBack && { heldBack }),
-    ...(reseedAt && { reseedAt }),
-  };
-}
-
-/** Only the options by which a further run shows that its thread is alive. */
-export function signsOfLife({ onProgress, eachSecond }: RunOptions): RunOptions {
-  return { ...(onProgress && { onProgress }), ...(eachSecond && { eachSecond }) };
 }

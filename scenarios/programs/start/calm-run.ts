@@ -5,23 +5,23 @@
  */
 import { askedIn, NOT_READY } from '../../../reports/result/idle-runs.ts';
 import { faultsOf, isHandWritten, withWorld } from '../../engine/author/plan-parts.ts';
-import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
+import type { FollowUp } from '../../engine/run/second-runs/follow-up.ts';
+import { signsOfLife } from '../../engine/run/second-runs/further-options.ts';
 
-/** @param run runs another plan of the same seed */
-export function withCalmRun(
-  scenario: Scenario,
-  plan: () => ScenarioPlan,
-  result: SeedResult,
-  run: (calm: ScenarioPlan) => SeedResult,
-): SeedResult {
-  const hasOwnRule = isHandWritten(scenario) || scenario.card !== undefined || result.isBaselineIdle;
-  if (scenario.system.services === undefined || hasOwnRule || !neverWorks(result)) return result;
-  const drawn = plan();
-  if (drawn.trials !== undefined) return result;
-  const calm = faultsOf(drawn).length === 0 ? result : run(withWorld(drawn, { episodes: [] }));
-  return neverWorks(calm) ? { ...result, isBaselineIdle: true } : result;
-}
+export const tryingWithoutFaults: FollowUp = {
+  reason: 'no-success',
+  // These have their own rules for a run in which nothing works.
+  appliesTo: ({ scenario, plan }) =>
+    !isHandWritten(scenario) && scenario.card === undefined && plan.trials === undefined,
+  decide({ plan, options }, runs) {
+    const first = runs.first();
+    if (first.isBaselineIdle || !neverWorks(first)) return first;
+    const how = { options: { ...signsOfLife(options), withTimeline: false } };
+    const calm = faultsOf(plan).length === 0 ? first : runs.again(withWorld(plan, { episodes: [] }), how);
+    return neverWorks(calm) ? { ...first, isBaselineIdle: true } : first;
+  },
+};
 
 function neverWorks({ findings, counts, unserved }: SeedResult): boolean {
   if (findings.length > 0 || counts.operationsOk > 0) return false;

@@ -13,6 +13,7 @@ import { showDeath } from '../../engine/run/phases.ts';
 import { learn } from '../schedule/learning.ts';
 import { lasting, startPlanOf, tryStart, withoutFaults } from './start-run.ts';
 import { NeverReached } from './unreached.ts';
+import { runsPrograms } from '../../engine/author/traits.ts';
 
 const SEED = 1;
 /** The trace of such a seed shows how the programs start. */
@@ -28,7 +29,7 @@ export function startingFirst(scenario: Scenario): Scenario {
 
 function withFirstStart(scenario: Scenario): Scenario {
   const experiments = experimentsBehind.get(scenario.plan);
-  if (scenario.system.services === undefined || experiments?.learns !== true) return scenario;
+  if (!runsPrograms(scenario.system) || experiments?.learns !== true) return scenario;
   let known: { readonly plan: ScenarioPlan | null } | undefined;
   const stopped = (): ScenarioPlan | null => {
     known ??= { plan: planAfterStart(scenario, experiments) };

@@ -7,7 +7,7 @@ import type { Counters } from '../../../../reports/result/counts/counters.ts';
 import { refusedRoutes } from '../../../../reports/result/counts/writes.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import type { SchemaLine } from '../../../../sim/store.ts';
-import { runSteered } from '../../../programs/runtime/run-programs.ts';
+import { runSteered } from '../../../programs/runtime/run-once.ts';
 import type { PlanContext } from '../../../programs/schedule/experiments.ts';
 import type { ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
 import type { Watch } from '../../../programs/schedule/selection.ts';

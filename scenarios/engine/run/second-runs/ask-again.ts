@@ -15,22 +15,24 @@ const AFTER_HEALING_US = 1_000;
 
 const isOfProgress = ({ property }: { readonly property: string }): boolean => property === progress.id;
 
-export const askingAgain: FollowUp = { reason: 'no-request', decide };
+export const askingAgain: FollowUp = {
+  reason: 'no-request',
+  appliesTo: ({ scenario }, isOfSeed) => isOfSeed && scenario.system.probes !== undefined,
+  decide,
+};
 
 /** @returns the first result, with the verdict of the second run on `progress` */
 function decide(run: Run, runs: Runs): SeedResult {
   const first = runs.first();
-  const { system } = run.scenario;
-  if (!runs.isOfSeed || system.probes === undefined) return first;
   if (first.findings.length > 0 || !first.undecided.some(isOfProgress)) return first;
-  const plan = withAddedClient(run.plan, system.probes);
+  const plan = withAddedClient(run.plan, run.scenario.system.probes ?? []);
   const second = runs.again(plan);
   const [finding] = second.findings;
   // A user's own property or model may not expect the added client, so its finding proves nothing.
   const counts = finding === undefined || [progress, ...raftSafety].some(({ id }) => id === finding.property);
   if (!counts || second.undecided.some(isOfProgress)) return first;
   const decided = { ...first, undecided: first.undecided.filter((open) => !isOfProgress(open)) };
-  return finding === undefined ? decided : withViolation(decided, '', plan, second);
+  return finding === undefined ? decided : withViolation(decided, { reason: 'no-request' }, plan, second);
 }
 
 function withAddedClient(plan: ScenarioPlan, probes: readonly unknown[]): ScenarioPlan {

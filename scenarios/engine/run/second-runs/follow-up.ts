@@ -4,14 +4,18 @@
  * It depends on the first run alone, so neither workers nor shards change its answer.
  */
 import type { Property } from '../../../../properties/property.ts';
+import type { SecondRun } from '../../../../reports/result/tally.ts';
 import type { ScenarioPlan } from '../../author/scenario.ts';
 import type { FollowUpRun, RunOptions, SeedResult } from '../run-contract.ts';
 import type { Run } from '../system-runtime.ts';
+import { forOtherPlan } from './further-options.ts';
 
 export interface FollowUp {
   readonly reason: FollowUpRun['reason'];
   /** The follow-ups before it in the list also apply to its further runs. */
   readonly isOverOthers?: true;
+  /** Whether its question can arise in this run. */
+  appliesTo(run: Run, isOfSeed: boolean): boolean;
   /** Makes the first run and any further ones, and returns the result that stands for all. */
   decide(run: Run, runs: Runs): SeedResult;
 }
@@ -19,47 +23,47 @@ export interface FollowUp {
 export interface Runs {
   /** Whether the caller asks for the verdict of the seed. A replay asks for one particular run. */
   readonly isOfSeed: boolean;
-  /** @param watcher hears the run beside the scenario's properties */
-  first(watcher?: Property): SeedResult;
+  first(how?: How): SeedResult;
   /** By default, those who listen to the first run do not hear this one. */
-  again(plan: ScenarioPlan, how?: { readonly options?: RunOptions; readonly watcher?: Property }): SeedResult;
+  again(plan: ScenarioPlan, how?: How): SeedResult;
+}
+
+interface How {
+  readonly options?: RunOptions;
+  /** Hears the run beside the scenario's properties. */
+  readonly watcher?: Property;
 }
 
 type RunOnce = (run: Run) => SeedResult;
 
 /** Each follow-up gets the result of those before it as its first run. */
-export function following(followUps: readonly FollowUp[], runOnce: RunOnce, isOfSeed: boolean): RunOnce {
+export function following(followUps: readonly FollowUp[], runOnce: RunOnce, isOfSeed = false): RunOnce {
   const last = followUps.at(-1);
   if (last === undefined) return runOnce;
   const runFirst = following(followUps.slice(0, -1), runOnce, isOfSeed);
   const runAgain = last.isOverOthers === true ? runFirst : runOnce;
   return (run) => {
+    if (!last.appliesTo(run, isOfSeed)) return runFirst(run);
+    const startedAt = performance.now();
     const listed: FollowUpRun[] = [];
-    let elapsedMs = 0;
     const added = (result: SeedResult): SeedResult => {
       listed.push(...(result.followUps ?? []));
-      elapsedMs += result.elapsedMs;
       return result;
     };
     const decided = last.decide(run, {
       isOfSeed,
-      first: (watcher) => added(watched(run, watcher, runFirst)),
-      again(plan, { options = unheard(run.options), watcher } = {}) {
+      first: ({ options = run.options, watcher } = {}) =>
+        added(watched({ ...run, options }, watcher, runFirst)),
+      again(plan, { options = forOtherPlan(run.options), watcher } = {}) {
         if (isOfSeed) run.options.onSecondRun?.(plan);
         const result = watched({ ...run, plan, options }, watcher, runAgain);
         listed.push({ reason: last.reason, hash: result.hash, events: result.events });
         return added(result);
       },
     });
-    return listed.length === 0 ? decided : { ...decided, elapsedMs, followUps: listed };
+    if (listed.length === 0) return decided;
+    return { ...decided, elapsedMs: performance.now() - startedAt, followUps: listed };
   };
-}
-
-/** Leaves out those who listen to the first run, because they could not tell a second one from it. */
-function unheard(options: RunOptions): RunOptions {
-  const { findIsolation, onProgress, eachSecond, onEntering } = options;
-  const withTimeline = options.withTimeline !== false;
-  return { withTimeline, findIsolation, onProgress, eachSecond, onEntering } as RunOptions;
 }
 
 function watched(run: Run, watcher: Property | undefined, runOnce: RunOnce): SeedResult {
@@ -72,18 +76,14 @@ function watched(run: Run, watcher: Property | undefined, runOnce: RunOnce): See
   return { ...result, switchedOff: result.switchedOff.filter((id) => id !== watcher.id) };
 }
 
-/**
- * The first result, with the violation of a second run.
- * @param nearMiss a sentence about the near miss of the first run; empty if it had none
- */
+/** The first result, with the violation of a second run. */
 export function withViolation(
   first: SeedResult,
-  nearMiss: string,
+  why: SecondRun,
   plan: ScenarioPlan,
   second: SeedResult,
 ): SeedResult {
-  const { hash, inForce, lastEvents, calls } = second;
-  const { timeline } = second;
+  const { hash, inForce, lastEvents, calls, timeline } = second;
   return {
     ...first,
     findings: second.findings.slice(0, 1),
@@ -91,6 +91,6 @@ export function withViolation(
     lastEvents,
     ...(timeline !== undefined && { timeline, calls }),
     runs: [{ plan, result: second }],
-    secondRun: { nearMiss, plan, hash },
+    secondRun: { ...why, plan, hash },
   };
 }

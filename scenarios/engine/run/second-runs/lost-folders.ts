@@ -10,19 +10,26 @@ import type { Finding, Warning } from '../../../../properties/finding.ts';
 import { textsIn } from '../../../../properties/ignored-texts.ts';
 import { lostFolderFinding, type FolderLoss } from '../../../../properties/raft/lost-folder.ts';
 import { addCounters } from '../../../../reports/result/counts/counters.ts';
-import { FOLDERS_SYNCED } from '../../../../reports/words/near-miss-words.ts';
 import { hostName } from '../../../../sim/plan.ts';
 import { withWorld } from '../../author/plan-parts.ts';
 import type { ScenarioPlan } from '../../author/scenario.ts';
-import type { RunOptions, SeedResult } from '../run-contract.ts';
+import type { SeedResult } from '../run-contract.ts';
 import { isSameViolation, soughtOf } from '../same-violation.ts';
 import { explainFinding } from '../explain-finding.ts';
 import { withViolation, type FollowUp, type Runs } from './follow-up.ts';
+import { repeating } from './further-options.ts';
 import { checksRaft } from './near-misses.ts';
 import type { Run } from '../system-runtime.ts';
 import { happenedAtUs } from '../what-led-to.ts';
 
-export const syncingLostFolders: FollowUp = { reason: 'lost-folder', isOverOthers: true, decide };
+const reason = 'lost-folder';
+
+export const syncingLostFolders: FollowUp = {
+  reason,
+  isOverOthers: true,
+  appliesTo: ({ scenario, plan }) => plan.trials === undefined && checksRaft(scenario),
+  decide,
+};
 
 function decide(run: Run, runs: Runs): SeedResult {
   const first = runs.first();
@@ -32,10 +39,15 @@ function decide(run: Run, runs: Runs): SeedResult {
   const warning = runs.isOfSeed ? first.warnings?.find(isAfterLoss) : undefined;
   const suspect = failed.findings[0] ?? warning?.finding;
   const loss = suspect && lossBefore(suspect, failed);
-  if (suspect === undefined || loss === undefined || !isConcerned(run, first)) return first;
+  // A run that goes on past its findings has a plan for each of them.
+  const hasOnePlan = first.runs === undefined || first.secondRun !== undefined;
+  if (suspect === undefined || loss === undefined || !hasOnePlan) return first;
 
   const syncing = withWorld(plan, { disk: { ...plan.world.disk, syncsNewNames: true } });
-  const second = runs.again(syncing, runs.isOfSeed ? {} : { options: sameRunUnheard(run.options) });
+  const second = runs.again(
+    syncing,
+    runs.isOfSeed ? {} : { options: { ...repeating(run.options), withTimeline: false } },
+  );
   const inPlaceOfFirst = asSecondRun(syncing, second);
   if (runs.isOfSeed && (second.findings.length > 0 || failed.findings.length === 0)) return inPlaceOfFirst;
   if (second.findings.some((one) => isSameViolation(soughtOf(one), soughtOf(suspect)))) return first;
@@ -50,17 +62,11 @@ function decide(run: Run, runs: Runs): SeedResult {
   return { ...first, ...renamed, warnings, ...(own && { runs: own }) };
 }
 
-function isConcerned({ scenario, plan }: Run, { runs, secondRun }: SeedResult): boolean {
-  // A run with trials, or one that goes on past its findings, has a plan for each finding.
-  const hasOnePlan = plan.trials === undefined && (runs === undefined || secondRun !== undefined);
-  return hasOnePlan && checksRaft(scenario);
-}
-
 /** A replay of the seed then shows this run, also if it has passed, because it was tested to its end. */
 function asSecondRun(plan: ScenarioPlan, second: SeedResult): SeedResult {
   if (second.secondRun !== undefined) return second;
-  if (second.findings.length > 0) return withViolation(second, FOLDERS_SYNCED, plan, second);
-  return { ...second, secondRun: { nearMiss: FOLDERS_SYNCED, plan, hash: second.hash } };
+  if (second.findings.length > 0) return withViolation(second, { reason }, plan, second);
+  return { ...second, secondRun: { reason, plan, hash: second.hash } };
 }
 
 /** The latest loss before the mistake. A rule that was broken before any loss cannot follow from one. */
@@ -70,17 +76,10 @@ function lossBefore(finding: Finding, { folderLosses = [] }: SeedResult): Folder
   return before.findLast(({ host }) => finding.nodes.includes(host)) ?? before.at(-1);
 }
 
-/** The options that decide the events of a run, without those who listen to it. */
-function sameRunUnheard(options: RunOptions): RunOptions {
-  const { decisions, resolutions, reseedAt, heldBack, untilUs, onProgress, eachSecond } = options;
-  const same = { decisions, resolutions, reseedAt, heldBack, untilUs, onProgress, eachSecond };
-  return { ...same, withTimeline: false } as RunOptions;
-}
-
 /** The page of a replay is made from the record of the timeline, so its listener stays. */
 function unheard(run: Run): Run {
   const onTimelineRecord = run.options.onTimelineRecord;
-  const options = { ...sameRunUnheard(run.options), findIsolation: false };
+  const options = { ...repeating(run.options), withTimeline: false, findIsolation: false };
   return { ...run, options: { ...options, ...(onTimelineRecord && { onTimelineRecord }) } };
 }
 

@@ -52,15 +52,18 @@ export function isOfLostEntry(property: string): boolean {
   return property === leaderCompleteness.id || property === stateMachineSafety.id;
 }
 
-export const finishingNearMisses: FollowUp = { reason: 'near-miss', decide };
+export const finishingNearMisses: FollowUp = {
+  reason: 'near-miss',
+  appliesTo: ({ scenario, plan }, isOfSeed) =>
+    isOfSeed && plan.trials === undefined && plan.world.schedule === undefined && hasSecondRuns(scenario),
+  decide,
+};
 
 /** @returns the result of the first run, with the violation of a second run or with warnings */
 function decide(run: Run, runs: Runs): SeedResult {
   const { scenario, plan } = run;
-  const isUsual = plan.trials === undefined && plan.world.schedule === undefined;
-  if (!runs.isOfSeed || !isUsual || !hasSecondRuns(scenario)) return runs.first();
   const watch = new NearMisses();
-  const first = runs.first(watch.property);
+  const first = runs.first({ watcher: watch.property });
   const misses = first.findings.length > 0 ? [] : watch.list().filter((miss) => concerns(miss, run, first));
   if (misses.length === 0) return first;
 
@@ -72,7 +75,7 @@ function decide(run: Run, runs: Runs): SeedResult {
     result = counted(result, { 'near-misses': { 'second runs': 1 } });
     if (second === null) continue;
     if (confirms(second.findings[0], miss, scenario))
-      return withViolation(result, miss.message, next, second);
+      return withViolation(result, { reason: 'near-miss', nearMiss: miss.message }, next, second);
     // It has found what the user ignores, so no warning may say that it found nothing.
     const ignored = second.counters?.['ignored'] ?? {};
     if (Object.values(ignored).some((times) => times > 0)) return counted(result, { ignored });
