@@ -1,7 +1,7 @@
 /** Builds the observations of a run by hand, as a world would report them to properties. */
 import type { Envelope, Observation } from '../core/observe.ts';
 import type { About, Finding } from './finding.ts';
-import type { Property, ReplicaTimings } from './property.ts';
+import type { GroupFacts, Property, ReplicaTimings } from './property.ts';
 import { Watchers } from './watchers.ts';
 
 /** The checksum of an entry, unless a test gives another one. */
@@ -20,7 +20,13 @@ export class ObservedRun {
   private readonly seen: { readonly at: number; readonly node: number; readonly observation: Observation }[] =
     [];
 
-  constructor(properties: readonly Property[], servers = 3, clients = 1, timings?: ReplicaTimings) {
+  constructor(
+    properties: readonly Property[],
+    servers = 3,
+    clients = 1,
+    timings?: ReplicaTimings,
+    groups?: readonly GroupFacts[],
+  ) {
     this.servers = servers;
     this.watchers = new Watchers(properties, {
       servers: Array.from({ length: servers }, (_, node) => node),
@@ -29,6 +35,7 @@ export class ObservedRun {
       rhoPpm: 10_000,
       system: timings === undefined ? 'protocol' : 'core',
       timings,
+      groups,
       maxStates: 1_000,
       searchAnyway: false,
     });

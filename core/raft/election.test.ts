@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { timings } from '../errors.ts';
 import { Table } from './cluster.test-support.ts';
 
 describe('an election', () => {
@@ -30,6 +31,26 @@ describe('an election', () => {
     expect(table.node(0).role).toBe('leader');
     table.persist(0);
     expect(table.node(0).commitIndex).toBe(1);
+  });
+
+  test('in a large group asks again those voters that have not answered', () => {
+    const table = new Table({ voters: 11 });
+    // With the candidate, the four servers that answer are one short of a majority.
+    const silent = [5, 6, 7, 8, 9, 10];
+    const askedAfterHeartbeat = (type: 'preVote' | 'vote'): number[] => {
+      table.wake(0, table.now + timings.heartbeatUs);
+      return table.on(type).map(({ to }) => to);
+    };
+    table.now = 400_000;
+    table.timeout(0);
+    table.settle(silent);
+    expect(askedAfterHeartbeat('preVote')).toEqual(silent);
+    table.deliver();
+    table.deliver();
+    table.settle(silent);
+    expect(askedAfterHeartbeat('vote')).toEqual(silent);
+    table.settle();
+    expect(table.node(0)).toMatchObject({ role: 'leader', term: 1 });
   });
 
   test('requests votes only after the term and own vote are durable', () => {

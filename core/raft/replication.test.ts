@@ -331,3 +331,19 @@ describe('a follower that starts again in an idle group', () => {
     expect(group.node(2).commitIndex).toBe(0);
   });
 });
+
+test('a late chunk of a snapshot that the log covers does not undo the transfer of a newer one', () => {
+  const table = new Table();
+  table.elect(0);
+  // n1 holds entry 1, but has not heard that it is committed.
+  expect(table.node(1).commitIndex).toBe(0);
+  const sendChunk = (index: number, offset: number): void => {
+    const snapshot = { index, snapshotTerm: 1, voters: [0, 1, 2], size: 12, sum: 0 };
+    const bytes = new Uint8Array(4);
+    table.send(0, 1, { type: 'snapshotChunk', term: 1, ...snapshot, attempt: index, offset, bytes });
+  };
+  sendChunk(9, 0);
+  sendChunk(1, 0);
+  sendChunk(9, 4);
+  expect(table.on('snapshotChunkReply').at(-1)?.message).toMatchObject({ index: 9, held: 8 });
+});

@@ -80,6 +80,16 @@ describe('an idle group', () => {
     expect(group.node(2).commitIndex).toBe(2);
   });
 
+  test('sleeps although the message was lost in which a member said that its repair is over', () => {
+    const group = table();
+    group.elect(0);
+    // This is the last acknowledgement that the leader gets of n2, which no longer repairs its log.
+    const held = { term: 1, success: true, index: 1, hintIndex: 0, hintTerm: 0, boot: 1, epoch: 0 };
+    group.send(2, 0, { type: 'appendReply', ...held, repairing: true });
+    idle(group);
+    expect(asleep(group)).toEqual([0, 1, 2]);
+  });
+
   test('tells the commit index with two heartbeats when the host of a member has started again', () => {
     const group = sleeping();
     group.restart(2);

@@ -117,6 +117,14 @@ describe('progress in the built-in replica', () => {
       'a change that misses its deadline once',
       [quorum, ...times(2, [...change([0, 1], 'NO_QUORUM'), ...change([0, 1])])],
     ],
+    [
+      'a renewal that fails because too little is left of its lease',
+      [quorum, asks({ f: 'renew' }), 0.06, hears('fail')],
+    ],
+    [
+      'a change from the time of the faults whose new voter is still cut off',
+      [asks({ f: 'changeMembers', voters: [0, 2], withinUs: 9 * SECOND }), quorum, 14, hears('info')],
+    ],
     ['a failure that began during the faults', [put(), 1, quorum, 4, hears('info')]],
   ])('accepts %s', (_, steps) => {
     expect(rulesBroken(progress, steps)).toEqual([]);
@@ -172,13 +180,13 @@ describe('the leader of a healed group', () => {
 });
 
 describe('a change of the members', () => {
-  const asked = (attempt = 1): Step => ({
+  const asked = (attempt = 1, voters = [0, 1]): Step => ({
     kind: 'attemptArrived',
     type: 'change',
     client: CLIENT,
     attempt,
     patienceUs: SECOND,
-    voters: [0, 1],
+    voters,
     watched: null,
   });
   const answer = (code: string, attempt = 1): Step => ({
@@ -194,14 +202,14 @@ describe('a change of the members', () => {
       (index) => (run) =>
         run.see(0, { kind: 'entryAppended', index, term: 1, leading: true }).commit(0, index, 1, true),
     );
-  const holds = (index: number): Step[] => [
-    (run) => run.restart(1, { term: 1, votedFor: 0, terms: [] }),
-    { kind: 'appendAnswered', follower: 1, term: 1, success: true, index, boot: 2 },
+  const holds = (index: number, follower = 1): Step[] => [
+    (run) => run.restart(follower, { term: 1, votedFor: 0, terms: [] }),
+    { kind: 'appendAnswered', follower, term: 1, success: true, index, boot: 2 },
   ];
-  const rounds = (count: number, follower = 1): Step[] =>
+  const rounds = (count: number, followers = [1]): Step[] =>
     Array.from({ length: count }, (_, i) => [
       { kind: 'roundSent', term: 1, round: i + 1 },
-      { kind: 'roundAnswered', follower, term: 1, round: i + 1 },
+      ...followers.map((follower) => ({ kind: 'roundAnswered', follower, term: 1, round: i + 1 })),
     ]).flat();
   const members = (outgoing: number[]): Step => ({
     kind: 'membersChanged',
@@ -228,7 +236,7 @@ describe('a change of the members', () => {
       [asked(), 2, ...commits(1), answer('NO_QUORUM'), ...commits(2, 3)],
     ],
     ['a new voter lacks an entry', [asked(), ...commits(1, 2), ...holds(1), ...rounds(9)]],
-    ['a new voter has fallen silent', [asked(), ...commits(1), ...holds(1), ...rounds(9, 2)]],
+    ['a new voter has fallen silent', [asked(), ...commits(1), ...holds(1), ...rounds(9, [2])]],
     ['its joint configuration is not committed', [members([1]), ...rounds(9)]],
     ['its leader commits nothing', [asked(), 60]],
     ['a transfer holds it up', [asked(), 2, { kind: 'transferStarted' }, ...commits(1, 2)]],
@@ -240,5 +248,11 @@ describe('a change of the members', () => {
     ['a joint configuration blocks it', [members([1]), asked(), answer('CHANGING')]],
   ])('is accepted if %s', (_, steps) => {
     expect(rulesBroken(progress, steps)).toEqual([]);
+  });
+
+  test('may take one more round of heartbeats for each further new voter', () => {
+    const ready = [members([]), asked(1, [0, 1, 2]), ...commits(1), ...holds(1), ...holds(1, 2)];
+    expect(rulesBroken(progress, [...ready, ...rounds(5, [1, 2])])).toEqual([]);
+    expect(rulesBroken(progress, [...ready, ...rounds(6, [1, 2])])).toEqual(['change-not-carried-out']);
   });
 });

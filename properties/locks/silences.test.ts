@@ -93,6 +93,20 @@ describe('a silent waiter', () => {
     expect(silent().propose().see(0, heard).passOver().violated).toEqual([]);
   });
 
+  test('has half of its lease from the first commit of a new leader, not from the election', () => {
+    const grantedAfter = (us: number): Waiting =>
+      new Waiting()
+        .lead(1)
+        .propose()
+        .wait(0.7 * s)
+        .commit(1, 4, 2, true)
+        .wait(us)
+        .propose()
+        .grant();
+    expect(grantedAfter(2.9 * s).violated).toEqual([]);
+    expect(grantedAfter(3.2 * s).violated).toEqual(['dead-waiter-passed-over']);
+  });
+
   test('must not get the lock, even if a follower has heard from it', () => {
     expect(silent().see(1, heard).propose().grant().only()).toEqual({
       rule: 'granted-to-silent',

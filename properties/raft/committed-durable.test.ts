@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { Observation } from '../../core/observe.ts';
 import { ObservedRun } from '../observed-run.test-support.ts';
 import { committedDurable } from './committed-durable.ts';
 
@@ -109,4 +110,36 @@ test('what a server acknowledged between two damages still counts for a quorum',
       .ready(1);
   const run = damaged(led()).store([1], 1, 1).store([0, 1], 2, 1);
   expect(damaged(run).commit(0, 2, 1, true).findings).toEqual([]);
+});
+
+test('a server that was the first to commit an entry only learns of that commit again after a restart', () => {
+  const run = led().store([0, 1], 2, 1).commit(0, 2, 1, true);
+  run.see(0, { kind: 'damaged', file: 'log/1', from: 0, to: 1 });
+  run.restart(0, { term: 1, votedFor: 0, terms: [], repairing: true }).ready(0);
+  run.store([0], 1, 1).see(0, { kind: 'rejoined', index: 1 });
+  // Only n1 has entry 2 on disk now, so a new commit of that entry would be a violation.
+  expect(run.append(0, 2, 1).commit(0, 2, 1).findings).toEqual([]);
+});
+
+describe('entries that a recovery finds only in the page cache', () => {
+  const log = { term: 1, votedFor: 0, terms: [1, 1] };
+  const folderSync = { kind: 'fsyncStarted', file: 'log' };
+  const segmentSynced = { kind: 'fsynced', file: 'log/2', length: 64 };
+
+  /** n1 recovers the committed entry 2, syncs its new segment and the folder, and then loses the entry. */
+  function findingsAfter(...syncs: readonly Observation[]): readonly unknown[] {
+    const run = led().store([0, 2], 2, 1).commit(0, 2, 1, true).append(1, 2, 1).write(1, 2, 1);
+    run.restart(1, log).see(1, { kind: 'started' });
+    for (const sync of syncs) run.see(1, sync);
+    run.see(1, { kind: 'folderSynced', folder: 'log' });
+    return run.restart(1, { ...log, terms: [1] }).findings.map(({ rule }) => rule);
+  }
+
+  test('must stay after a sync of the folder that began when the new segment was synced', () => {
+    expect(findingsAfter(segmentSynced, folderSync)).toEqual(['lost-after-restart']);
+  });
+
+  test('may be lost after a sync of the folder that began earlier', () => {
+    expect(findingsAfter(folderSync, segmentSynced)).toEqual([]);
+  });
 });

@@ -109,6 +109,10 @@ describe('the loss of a lock', () => {
     for (const run of [held().asks(3, 'renew'), held().asks(3, 'release'), held().atClient('paused')])
       expect(lost(run).violated).toEqual([]);
   });
+
+  test('is accepted if a nested acquire had no response, because the release waits for that', () => {
+    expect(lost(held().asks(3, 'acquire')).violated).toEqual([]);
+  });
 });
 
 test('a holder may renew its lease only until its call has ended, or after a new acquire', () => {

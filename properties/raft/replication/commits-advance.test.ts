@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { ObservedRun } from '../../observed-run.test-support.ts';
+import type { GroupFacts } from '../../property.ts';
 import { replicationAdvances } from './replication-advances.ts';
 
-const elected = (repairing = false): ObservedRun =>
-  new ObservedRun([replicationAdvances])
+const elected = (repairing = false, groups?: readonly GroupFacts[]): ObservedRun =>
+  new ObservedRun([replicationAdvances], 3, 1, undefined, groups)
     .restart(1, { term: 0, votedFor: null, terms: [], repairing })
     .elect(0, 1, 0, 0, [0, 1]);
 const written = (run: ObservedRun): ObservedRun =>
@@ -26,6 +27,11 @@ test('it may wait for its own disk, for a follower, and for the repair of one', 
   expect(rulesAfterThreeRounds(acknowledged(written(elected())))).toEqual([]);
   expect(rulesAfterThreeRounds(written(elected()).fsync(0))).toEqual([]);
   expect(rulesAfterThreeRounds(acknowledged(written(elected(true))).fsync(0))).toEqual([]);
+});
+
+test('a leader that shares its host may wait for the journal, although its own file is synced', () => {
+  const run = elected(false, [{ id: 0, voters: [0, 1, 2] }]);
+  expect(rulesAfterThreeRounds(acknowledged(written(run)).fsync(0))).toEqual([]);
 });
 
 describe('a follower that holds a committed entry', () => {
