@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { catalogue } from '../../scenarios/catalogue/index.ts';
+import type { RunCounts } from '../../scenarios/engine/run/run-contract.ts';
 import { runSeed } from '../../scenarios/engine/run/run-seed.ts';
 
 export const committed = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
@@ -15,10 +16,15 @@ export const committedRuns = committed('runs.txt')
 const idleScenarios = ['groups-left-alone', 'one-link-down-asleep', 'members-come-and-go'];
 
 /**
- * These seeds draw further faults that strike one new leader after another, so few operations succeed in the
- * fault phase. Afterwards their clients ask only now and then (`slowsDown`), and `progress` checks each call.
+ * More than this number of operations must succeed, so that the hash of a run covers real work. In some
+ * seeds the clients slow down after the faults, and may make too few calls for the usual number. Then most
+ * of their calls must succeed.
  */
-const seedsWithoutStableLeader = ['slow-follower 4', 'fifty-one-nodes 2'];
+function successesToExceed(counts: RunCounts, slowsDown: boolean): number {
+  const usual = 50;
+  const calls = counts.operationsOk + counts.operationsFail + counts.operationsInfo + counts.operationsOpen;
+  return slowsDown ? Math.min(usual, 0.75 * calls) : usual;
+}
 
 /**
  * A difference means that the same plans now run differently. If that is intended:
@@ -35,11 +41,10 @@ export function testCommittedRuns(seeds: readonly number[]): void {
         const { clients, world } = scenario.plan(seed);
         // A varied seed without a healing may have extreme options, under which few operations succeed.
         const mayBeExtreme = seed > 1 && world.phases.allUs === 0;
-        const mayBeSlow =
-          idleScenarios.includes(name) ||
-          mayBeExtreme ||
-          seedsWithoutStableLeader.includes(`${name} ${seed}`);
-        if (clients.length > 0) expect(counts.operationsOk).toBeGreaterThan(mayBeSlow ? 0 : 50);
+        const mayBeSlow = idleScenarios.includes(name) || mayBeExtreme;
+        const slowsDown = clients.some((client) => client.slowsDown !== undefined);
+        const toExceed = mayBeSlow ? 0 : successesToExceed(counts, slowsDown);
+        if (clients.length > 0) expect(counts.operationsOk, `seed ${seed}`).toBeGreaterThan(toExceed);
         const added = (scenario.extraFaults ?? []).filter(({ id }) => (faults[id] ?? 0) > 0);
         expect(Object.keys(faults)).toEqual([...scenario.faults, ...added].map((fault) => fault.id));
         expect(hash, `seed ${seed}`).toBe(hashes[seed]);
