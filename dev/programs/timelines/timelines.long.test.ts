@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { catalogue } from '../../../scenarios/catalogue/index.ts';
 import { compareWithTrace } from './compare.test-support.ts';
 import { compareRepro, corpus, releasedRepros } from './repros.test-support.ts';
 import { scenarioOf, systems, type SystemName } from './systems.test-support.ts';
@@ -25,6 +26,13 @@ describe('every step of a timeline agrees with the trace', () => {
       expect.soft(wrong, `seed ${seed}`).toEqual([]);
     }
   });
+
+  test.each(catalogue.map(({ name, scenario }) => [name, scenario] as const))(
+    'in the built-in scenario %s',
+    async (_, scenario) => {
+      expect((await compareWithTrace(scenario, 1)).wrong).toEqual([]);
+    },
+  );
 
   test.each([...corpus, ...releasedRepros])('in the repro %s', async (path) => {
     expect((await compareRepro(path)).wrong).toEqual([]);

@@ -56,7 +56,8 @@ export class Stream {
     // A server numbers its bytes from a random start.
     if (type === 'accept' && this.writes.length === 0) this.#received = start;
     const known = this.writes.at(-1)?.end ?? this.#received;
-    if (data === null || start + data.length <= known) return;
+    // The clients of the built-in Raft send objects over their connections, and no step quotes those.
+    if (!ArrayBuffer.isView(data) || start + data.length <= known) return;
     const text = Buffer.from(data.subarray(Math.max(0, known - start))).toString('latin1');
     this.writes.push({ text, end: start + data.length, sent });
   }
