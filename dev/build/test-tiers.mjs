@@ -39,6 +39,7 @@ export const alwaysTested = [
   'scenarios/cli/tests/main-uses.test.ts',
   'dev/build/',
   'dev/golden/',
+  'dev/corpus/entries.test.ts',
   // The cheap tests of the testbed's commands and examples.
   'scenarios/cli/arguments.test.ts',
   'scenarios/cli/check/',

@@ -1,0 +1,10 @@
+bug: >-
+  A change of the members began during the faults, and its new voter stayed cut off after a quorum was
+  healed. The checker progress had no excuse for that change, and raised a false alarm.
+undo:
+  - file: properties/liveness/core-excuses.ts
+    replace: 'isTargetAway || this.#isVoterAway(operation) ||'
+    with: isTargetAway ||
+guard:
+  file: properties/liveness/core-excuses.test.ts
+  test: accepts a change from the time of the faults whose new voter is still cut off
