@@ -7,6 +7,8 @@ import { freePorts } from '../bench/host/free-ports.ts';
 import { releasedProject } from './project.test-support.ts';
 
 const stormglass = releasedProject('508059ed');
+/** A copy whose known findings a test replaces. */
+const asOfRelease9 = releasedProject('508059ed');
 
 const campaign = 'core lock tab --seeds 2';
 const onlyReplay = '--other-seeds 0 --no-what-if';
@@ -62,6 +64,19 @@ test('a lost folder on the strict disk fails again, also if its run has ignored 
   const { code, out } = await stormglass(`replay strict.json ${onlyReplay}`);
   expect(out).toContain('lost-folder violated again');
   expect(code).toBe(1);
+});
+
+test('an entry of 0.9.0 for the consequence of a lost folder still covers it', async () => {
+  const repro = JSON.parse(readFileSync(asOfRelease9.pathOf('stormglass-known/2d46d5ceb005.json'), 'utf8'));
+  const { consequence, message, at, seq, evidence } = repro.violation;
+  repro.plan.world.disk.reordersNames = true;
+  const stored = { ...repro, version: '0.9.0', violation: { ...consequence, message, at, seq, evidence } };
+  writeFileSync(asOfRelease9.pathOf('stormglass-known/0123456789ab.json'), JSON.stringify(stored));
+  const entry = { check: consequence.property, scenario: 'folders', fingerprints: ['0123456789ab'], fingerprintFormat: 2 };
+  writeFileSync(asOfRelease9.pathOf('stormglass-known.yaml'), JSON.stringify({ findings: [entry] }));
+  const { code, out } = await asOfRelease9(`replay stormglass-known/0123456789ab.json --allow-known ${onlyReplay}`);
+  expect(out).toMatch(/✗ lost-folder .* Known:/);
+  expect(code).toBe(0);
 });
 
 test('the known lost folder is kept although it is not seen, and one warning names the folders', async () => {

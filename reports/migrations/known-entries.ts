@@ -2,6 +2,7 @@
  * Decides which entries of `stormglass-known.yaml` have fingerprints that today's finding cannot match, not
  * even with those of `fingerprints.ts`. A replay of their repros gives them today's.
  */
+import type { Fields } from './json-paths.ts';
 import { isUpTo } from './releases.ts';
 import { namesTypeScript } from './wrong-lines.ts';
 
@@ -14,8 +15,8 @@ interface StoredEntry {
 
 interface StoredRepro {
   readonly version: string;
-  readonly plan: { readonly world: { readonly disk: { readonly [field: string]: unknown } } };
-  readonly violation: { readonly [field: string]: unknown };
+  readonly plan: { readonly world: { readonly disk: Fields; readonly hostNames?: unknown } };
+  readonly violation: Fields;
 }
 
 /**
@@ -30,8 +31,9 @@ export function isOutdated(
   // Release 0.5.0 wrote no format, and named lines in another way.
   if (entry.fingerprintFormat === undefined) return true;
   if (entry.upgraded !== undefined || repro === null) return false;
-  // Up to 0.9.0, a violation that followed from a lost folder had its own name.
-  const mayBeLostFolder = isUpTo(9, repro) && repro.plan.world.disk['reordersNames'] === true;
+  // Up to 0.9.0, a violation that followed from a lost folder had its own name. Only programs name hosts.
+  const { disk, hostNames } = repro.plan.world;
+  const mayBeLostFolder = isUpTo(9, repro) && disk['reordersNames'] === true && hostNames !== undefined;
   return mayBeLostFolder || (isUpTo(6, repro) && mayHaveWrongLine(entry, repro, isOwnFile));
 }
 

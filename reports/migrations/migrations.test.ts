@@ -84,6 +84,6 @@ test.each([
   ['of 0.10.0 on that disk', {}, '0.10.0', { reordersNames: true }, false],
 ])('whether a known finding %s is outdated', (_, more, version, disk, expected) => {
   const entry = { place: 'own.js:7', fingerprintFormat: '2', ...more };
-  const repro = { version, plan: { world: { disk } }, violation: {} };
+  const repro = { version, plan: { world: { disk, hostNames: ['api'] } }, violation: {} };
   expect(isOutdated(entry, repro, (file) => file.startsWith('own.'))).toBe(expected);
 });

@@ -111,7 +111,7 @@ function drawTurn(options: LockTurnsOptions, turn: Turn, random: Words, add: Add
   const acquire = { f: 'acquire', lock, holder, waitUs, ...(ttlMs === 0 ? {} : { ttlUs: ttlMs * 1_000 }) };
   const held = { lock, token: LAST_TOKEN };
   if (chance(options.strangeChance, 5)) add(strange(random.below(4), turn));
-  // Without these options nothing is drawn, so that old seeds keep their plans.
+  // Without these options nothing is drawn, so that they change no other scenario's plans.
   const { cancelChance = 0, cancelAfterMs = [0, 3_000] } = options;
   const isCancelled = cancelChance > 0 && waitUs > 0 && random.below(100) < cancelChance;
   add(isCancelled ? { ...acquire, cancelAfterUs: drawRange(cancelAfterMs, random) * 1_000 } : acquire);

@@ -50,7 +50,7 @@ export function turns(options: TurnsOptions = {}): Workload {
           value: client * 1_000_000 + operations.length * 64 + 1,
           again: random.below(4) === 0,
         };
-        // Without the option nothing is drawn, so that old seeds keep their plans.
+        // Without the option nothing is drawn, so that it changes no other scenario's plans.
         const { abortChance = 0, abortAfterMs = [0, 3_000] } = options;
         const isAborted = abortChance > 0 && random.below(100) < abortChance;
         // Half of the aborts come within microseconds instead, while the acquire is on its way.

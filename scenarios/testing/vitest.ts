@@ -137,16 +137,15 @@ async function cardWarning(scenario: Scenario, tally: ScenarioTally): Promise<re
   return hanging(label('warning'), text);
 }
 
+const runFollowed = following([tryingWithoutFaults], runPlan);
+
 /** Programs may loop for ever, and a test's own thread has nobody else who stops them. */
 function runGuarded(scenario: Scenario, seed: number): SeedResult {
   if (!traitsOf(scenario.system).isAsynchronous) return runAloud(scenario, seed);
   try {
     return orSayWhere((eachSecond) => {
       const options = { eachSecond, secondRuns: true, onPrint: printAsText };
-      return following(
-        [tryingWithoutFaults],
-        runPlan,
-      )({ scenario, seed, plan: scenario.plan(seed), options });
+      return runFollowed({ scenario, seed, plan: scenario.plan(seed), options });
     });
   } catch (error) {
     if (!(error instanceof CannotRun)) throw error;

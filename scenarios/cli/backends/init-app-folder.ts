@@ -6,15 +6,7 @@ import { scenarioFile } from '../../backends/init-app/app-files.ts';
 import { configNames } from '../../engine/project/config-names.ts';
 import { configuration, filesExist, isTaken, lineAbout, write, type Template } from '../init/init-files.ts';
 
-/** Earlier versions wrote these files. With each, the option of `discovered()` that takes its place. */
-const earlier = [
-  ['client.mjs', 'an account', 'accounts'],
-  ['openapi.yaml', 'the fields of a route', 'values'],
-] as const;
-
 export class AppFolder {
-  /** About changed files that the earlier scenario has used, and the new one does not. */
-  readonly notes: readonly string[];
   /** The name of the project's own configuration. */
   readonly configured: string | undefined;
   readonly #folder: string;
@@ -27,12 +19,6 @@ export class AppFolder {
     const name = configNames.find((one) => existsSync(one));
     this.configured = name && textOf(name) !== this.#configuration.text ? name : undefined;
     const scenario = `${folder}/${scenarioFile}`;
-    this.notes = earlier
-      .filter(([file]) => textOf(scenario).includes(`'./${file}'`) && isUsers(`${folder}/${file}`))
-      .map(
-        ([file, what, option]) =>
-          `${folder}/${file} is yours, and stays as it is. The new scenario does not use it. To name ${what}, give discovered() the option ${option}.`,
-      );
     if (isUnchanged(scenario)) return;
     const there = first.map(({ path }) => `${folder}/${path}`).filter(isUsers);
     if (there.length > 0) throw filesExist('app', there);

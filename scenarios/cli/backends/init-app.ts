@@ -123,10 +123,7 @@ async function writeScenario(
     '',
     ...target.write(files),
     '',
-    ...[...notes, ...app.notes, ...ofDocument, ...target.notes].flatMap((note) => [
-      ...paragraphs('Note:', [note]),
-      '',
-    ]),
+    ...[...notes, ...app.notes, ...ofDocument].flatMap((note) => [...paragraphs('Note:', [note]), '']),
     ...paragraphs(
       'Yours:',
       configured ? [`${configured} stays as it is; add '${scenario}' to its scenarios`] : [],

@@ -23,7 +23,7 @@ import { Outlet, standardOut } from '../../engine/output/outlet.ts';
 import { loadConfig } from '../../engine/project/config.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { eventLimitOf } from '../event-limit.ts';
-import { coversOfKnown } from './known.ts';
+import { coversOfKnown, warningAbout } from './known.ts';
 import { findingNumbered } from './numbers.ts';
 
 const messageMax = 300;
@@ -43,6 +43,7 @@ export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
     { watchdogMs: eventLimitOf(undefined, config.eventLimitMs) },
     outlet,
   );
+  if (args.upgrade) outlet.say(known.flatMap(warningAbout));
   const accepted = known.flatMap(({ covers }) => covers);
   const findings = wanted.filter((one) => !isAmong(one, accepted));
   const isGone = (entry: KnownFinding): boolean =>

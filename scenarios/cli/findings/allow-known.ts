@@ -6,6 +6,7 @@ import { columns, wrap } from '../../../reports/words/figures.ts';
 import { describeSources } from '../../engine/campaign/describe-sources.ts';
 import { replayRun, type Replayed, type ReplayOptions } from '../../engine/campaign/replay-run.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
+import type { Known } from '../../engine/findings/covers.ts';
 import { knownFile } from '../../engine/project/known-names.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import { sourceOf, type ScenarioDescription } from '../../engine/project/scenario-ref.ts';
@@ -17,7 +18,7 @@ import {
   soughtOf,
   type FoundViolation,
 } from '../../engine/run/same-violation.ts';
-import { coversOfKnown, readKnown } from './known.ts';
+import { coversOfKnown, readKnown, warningAbout } from './known.ts';
 
 type Subject = Pick<ReplayOptions, 'ref' | 'watchdogMs'>;
 
@@ -30,19 +31,22 @@ interface Checked {
 
 export class KnownInReplay {
   readonly #accepted: ReadonlySet<string>;
+  /** About the entries that may have missed their findings. */
+  readonly #warnings: readonly string[];
   readonly #outlet: Outlet;
   #allowed: readonly Checked[] = [];
   #described: Promise<readonly ScenarioDescription[]> | undefined;
 
-  private constructor(accepted: ReadonlySet<string>, outlet: Outlet) {
-    this.#accepted = accepted;
+  private constructor(known: readonly Known[], outlet: Outlet) {
+    this.#accepted = new Set(known.flatMap(({ covers }) => covers));
+    this.#warnings = known.flatMap(warningAbout);
     this.#outlet = outlet;
   }
 
   /** Without a file, nothing is known. @throws InputError BAD_KNOWN_FINDINGS */
   static async read(outlet: Outlet, watchdogMs: number): Promise<KnownInReplay> {
     const known = await coversOfKnown(await readKnown(), { watchdogMs }, outlet);
-    return new KnownInReplay(new Set(known.flatMap(({ covers }) => covers)), outlet);
+    return new KnownInReplay(known, outlet);
   }
 
   /** Says whether the findings of a replay are known. Takes and returns its exit code. */
@@ -55,6 +59,7 @@ export class KnownInReplay {
       this.#say(
         `New: the finding of ${fresh.finding.property} fails the replay, because ${why} in ${knownFile}.`,
       );
+      this.#outlet.say(this.#warnings);
       return code;
     }
     this.#allowed = checked;

@@ -18,7 +18,7 @@ export async function readKnown(): Promise<readonly KnownFinding[]> {
   return new KnownFile().findings;
 }
 
-/** Replays the repros of outdated entries, and warns of those that cannot be replayed. */
+/** Replays the repros of outdated entries. */
 export async function coversOfKnown(
   entries: readonly KnownFinding[],
   {
@@ -34,11 +34,11 @@ export async function coversOfKnown(
     outlet.redraw(`  ▸ repro of outdated known finding ${number} of ${of}`);
   const known = await coversOf(entries, { scenarios, watchdogMs, acquire: acquireWorker, stop, onReplay });
   outlet.redraw('');
-  if (!stop.aborted) outlet.say(known.flatMap(warningAbout));
   return known;
 }
 
-function warningAbout({ entry, whyNotRenewed }: Known): readonly string[] {
+/** No lines, unless the entry is outdated and its repro did not help. */
+export function warningAbout({ entry, whyNotRenewed }: Known): readonly string[] {
   if (whyNotRenewed === undefined) return [];
   const text = `The known finding ${entry.place || entry.check} has outdated fingerprints, and its repro ${knownReproPath(entry)} ${whyNotRenewed}. So a run may report it as new. Delete its entry, run, and accept it again if it is still there.`;
   return [...hanging(label('warning'), text), ''];
@@ -88,6 +88,7 @@ export async function applyKnown(
   }
   outlet.redraw('');
   campaign.unseen = unseen;
+  if (!stop.aborted) outlet.say(left.flatMap(warningAbout));
   const entries = known.map(({ entry }) => entry);
   for (const { entry, causes } of wideEntriesAmong(entries, knownFindingsOf(campaign)))
     outlet.say([

@@ -8,14 +8,16 @@ import { isOutdated } from '../../../reports/migrations/known-entries.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import type { Identity } from '../../../reports/result/tally.ts';
 import { describeSources } from '../campaign/describe-sources.ts';
+import { tryOtherSeedsUntil } from '../campaign/other-seeds.ts';
 import { replayRun, type Replayed } from '../campaign/replay-run.ts';
 import type { AcquireWorker } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';
 import { knownReproPath } from '../project/known-names.ts';
 import { sourceOf, type ScenarioDescription } from '../project/scenario-ref.ts';
 import { openRepro } from '../replay/open-repro.ts';
-import { refOf } from '../replay/repro-file.ts';
+import { pinnedOf, refOf } from '../replay/repro-file.ts';
 import { violationOf } from '../replay/shrunk-repro.ts';
+import { reproWithSeed } from '../replay/with-seed.ts';
 import { isAlike } from '../run/same-violation.ts';
 import { identityOf, idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
@@ -76,10 +78,20 @@ async function byRepro(
       (await describeSources([sourceOf(refOf(repro, null))], acquire, watchdogMs)).find(isNamed);
     if (scenario === undefined) return unchanged('names a scenario that is gone');
     const ref = { ...scenario.ref, ignore: [] };
-    const replayed = await replayRun({ ref, seed: repro.seed, repro, watchdogMs }, acquire);
-    const own = replayed.result.findings.find((finding) => isRecordedIn(repro, finding));
-    if (own === undefined) return unchanged('does not reach its finding');
-    const { fingerprints } = identityIn(replayed, own, scenario);
+    const fingerprintsIn = async (run: Repro): Promise<readonly string[] | undefined> => {
+      const what = { ref, seed: run.seed, repro: run, isOtherSeed: run !== repro, watchdogMs };
+      const replayed = await replayRun(what, acquire);
+      const own = replayed.result.findings.find((finding) => isRecordedIn(repro, finding));
+      return own && identityIn(replayed, own, scenario).fingerprints;
+    };
+    let fingerprints = await fingerprintsIn(repro);
+    // A change of Stormglass may only have moved the instant of the bug. No timing decides a trial.
+    if (fingerprints === undefined && repro.plan.trials === undefined) {
+      const task = { ref, pinned: pinnedOf(repro), found: repro.violation, watchdogMs };
+      const { example } = (await tryOtherSeedsUntil(stop, task, acquire)).tried;
+      if (example !== null) fingerprints = await fingerprintsIn(reproWithSeed(repro, example));
+    }
+    if (fingerprints === undefined) return unchanged('does not reach its finding');
     return { entry, covers: [...new Set([...entry.fingerprints, ...fingerprints])], isRenewed: true };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;

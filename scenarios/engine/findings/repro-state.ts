@@ -55,7 +55,8 @@ async function stateAfter(result: SeedResult, repro: Repro, replayer: Replayer):
 function stateInReplay(result: SeedResult, { violation }: Repro): State {
   const { property, rule, raftRule } = violation;
   const sought = { property, rule, raftRule, frame: undefined };
-  if (result.findings.some((finding) => isSameViolation(soughtOf(finding), sought))) return 'still-fails';
+  const shown = result.findings.flatMap((finding) => [finding, finding.consequence ?? finding]);
+  if (shown.some((one) => isSameViolation(soughtOf(one), sought))) return 'still-fails';
   const wasChecked = result.undecided.length === 0 && !result.switchedOff.includes(property);
   const wasReached = result.wentPast === undefined || hasSucceeded(result, violation);
   return result.findings.length === 0 && wasChecked && wasReached ? 'gone' : 'not-seen';

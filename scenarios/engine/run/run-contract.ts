@@ -123,7 +123,7 @@ export interface SeedResult extends SeedOutcome {
   readonly folderLosses?: readonly FolderLoss[];
   /** The default disk has kept a synced file in a power cut, although its folder was not synced. @internal */
   readonly hasKeptNewNames?: true;
-  /** The further runs that have given a result for the seed, in their order. Absent if there were none. */
+  /** The further runs that have given a result for the seed. Absent if there were none. */
   readonly followUps?: readonly FollowUpRun[];
   /** Set if each finding has a run of its own, in the order of `findings`. @internal */
   readonly runs?: readonly OwnRun[];

@@ -133,7 +133,7 @@ function countersOf({ scenario, plan }: Run, count: Count): readonly Counter[] {
   for (const text of installationOf(system).warningsBefore?.() ?? []) count('set-up-warnings', text);
   // reports/result/unchecked.ts compares these roles with the notes.
   const roles = plan.world.episodes.flatMap(({ target }) => selectorOf(target) ?? []);
-  if (system.services !== undefined) for (const role of roles) count('aimed-at', role);
+  for (const role of roles) count('aimed-at', role);
   return [
     ...mixes.map((mix) => mix.counter(scenario, plan, count)),
     // A report card has a column of its own for crashes and calls that fail.
