@@ -273,7 +273,7 @@ function layoutIn({ limits: _, cells: __, ...layout }: NonNullable<ScenarioDocum
   return layout;
 }
 
-/** The finding that stands for a violation: that of its rule, or else that of another rule of its property. */
+/** The finding that stands for a violation: that of its rule, or else another one of its property. */
 function toldFindingOf(
   violation: ScenarioDocument['violations'][number],
   { told }: ScenarioDocument,

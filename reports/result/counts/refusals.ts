@@ -1,6 +1,6 @@
 /**
- * The writes of `discovered()` that do not work. The section `discovered-requests` of the counters has each as
- * the JSON of a `StoredRefusal`.
+ * The writes of `discovered()` that do not work. The section `discovered-requests` of the counters has each
+ * as the JSON of a `StoredRefusal`.
  *
  * If later seeds have searched longer, the sections `discovered-later…` have the newer state.
  */

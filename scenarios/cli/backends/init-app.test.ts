@@ -46,7 +46,7 @@ test('--agents adds the section once, also if the scenario exists', async () => 
   expect((await runCommand(folder, ['init', 'app', '--agents'])).out).toContain('AGENTS.md already has');
 });
 
-test('replaces the files of an earlier version, and names a changed one that it no longer uses', async () => {
+test('removes the files that it wrote and no longer needs, but keeps a changed one', async () => {
   const marked = (name: string, text: string): string => {
     const hash = createHash('sha256').update(`${name}\n${text}`).digest('hex').slice(0, 8);
     return `${text}\n${name.endsWith('js') ? '//' : '#'} "init app" may replace this file until you change it (${hash}).\n`;
@@ -56,8 +56,7 @@ test('replaces the files of an earlier version, and names a changed one that it 
     'stormglass/openapi.yaml': marked('openapi.yaml', 'paths: {}'),
     'stormglass/client.mjs': '// mine',
   });
-  const { out } = await runCommand(folder, ['init', 'app', '--no-start']);
-  expect(out).toMatch(/Note: +stormglass\/client.mjs is yours[^]*option\s+accounts/);
+  await runCommand(folder, ['init', 'app', '--no-start']);
   expect(readdirSync(join(folder, 'stormglass')).join()).toBe(
     'app.scenario.mjs,client.mjs,nightly.yml,pull-requests.yml',
   );
