@@ -463,6 +463,8 @@ export interface WhatIf {
 
 /** Without one fault of the plan, checked up to a little after the violation. */
 export interface WithoutFault {
+  /** The number that `replay --without` takes. */
+  readonly episode: number;
   /** `isolated (n1) at 3.741 s` */
   readonly fault: string;
   /** When it began: reseeded runs from before then tell how much the run depends on chance alone. */

@@ -168,6 +168,7 @@ function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<Violation
     explanation,
     isolation,
     secondRun,
+    whyNotShrunk: violation.whyNotShrunk,
     repro,
   };
 }

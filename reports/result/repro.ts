@@ -222,6 +222,8 @@ export const repro = z.looseObject({
     }),
   ),
   resolutions: z.array(z.looseObject({ episode: count, atUs: count, hosts: z.array(count) })),
+  /** Digest of the fields above that decide the run. Another one means that the file was edited. */
+  inputDigest: hex.optional(),
   /** Null where the run never ended. */
   hash: hex.nullable(),
   /** The rolling hash every 1,000 events. */
@@ -250,6 +252,7 @@ export const repro = z.looseObject({
       after: runSize,
       isSmallest: z.boolean(),
       without: z.array(z.string()).optional(),
+      otherSeed: z.looseObject({ seed: z.int().positive(), original: z.string() }).optional(),
     })
     .optional(),
   /**

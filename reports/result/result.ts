@@ -136,6 +136,7 @@ const violationRun = z.strictObject({
       nearMiss: z.string().optional(),
     })
     .optional(),
+  whyNotShrunk: z.string().optional(),
   repro: z.string().nullable(),
 });
 
@@ -158,6 +159,7 @@ const reported = violationRun.extend({
         after: runSize,
         isSmallest: z.boolean(),
         without: z.array(z.string()).optional(),
+        otherSeed: z.strictObject({ seed, original: z.string() }).optional(),
       }),
     })
     .optional(),

@@ -133,6 +133,8 @@ export interface ExplainedViolation extends RunHosts, FailingRun {
   readonly explanation?: Explanation | undefined;
   /** Set if this run was shrunk: the run in which the violation was found. */
   readonly shrunkFrom?: ShrunkFrom;
+  /** Set if a search has found no smaller run: why it has ended, as the rest of a sentence. */
+  readonly whyNotShrunk?: string | undefined;
   /** The size of a run that was not shrunk, where results need it (`known-smallest.ts`). @internal */
   readonly size?: RunSize | undefined;
   /** Set if it comes from a second run of its seed. */

@@ -14,18 +14,25 @@ export interface OtherSeedsFacts {
   /** Null if nothing was counted when the repro was made. */
   readonly before: Count | null;
   readonly now: Count;
+  /** The plan has changed, and not the code. */
+  readonly isEdited?: boolean;
 }
 
 /** One or two sentences, after the one that says that the recorded run holds. */
-export function formatOtherSeeds({ property, before, now }: OtherSeedsFacts): string {
+export function formatOtherSeeds({ property, before, now, isEdited = false }: OtherSeedsFacts): string {
   if (now.runs === 0) return 'No other random choices were tried.';
   const runs = `${counted(now.runs, 'run')} with other random choices`;
   const earlier =
     before === null ? '' : `; before the change, ${exact(before.violated)} of ${exact(before.runs)} did`;
   if (now.violated > 0) {
     const verb = now.violated === 1 ? 'violates' : 'violate';
-    return `The violation is hidden, not fixed: ${exact(now.violated)} of ${runs} still ${verb} ${property}${earlier}.`;
+    const verdict = isEdited
+      ? 'The change has only moved the violation'
+      : 'The violation is hidden, not fixed';
+    return `${verdict}: ${exact(now.violated)} of ${runs} still ${verb} ${property}${earlier}.`;
   }
   const none = `None of ${runs} violates ${property}${earlier}.`;
-  return before?.violated === 0 ? `${none} So they do not show whether it is fixed.` : none;
+  return before?.violated === 0
+    ? `${none} So they do not show whether ${isEdited ? 'the change matters' : 'it is fixed'}.`
+    : none;
 }

@@ -10,7 +10,13 @@ import { isDeciding, statesIn, timelineSentence, type TimelineStep } from '../ti
 import { sidesOf } from '../words/about-words.ts';
 import { faultList } from '../words/fault-words.ts';
 import { columns, counted, hanging, instant, label, wrap } from '../words/figures.ts';
-import { drawnOptionsText, isWhole, shareOf } from '../words/shrunk-words.ts';
+import {
+  drawnOptionsText,
+  isWhole,
+  notShrunkSentence,
+  otherSeedSentence,
+  shareOf,
+} from '../words/shrunk-words.ts';
 import type { Style } from '../words/style.ts';
 import {
   alsoViolatedLines,
@@ -136,6 +142,9 @@ function facts(violation: ExplainedViolation): string[] {
         `${shareOf(from)}${from.isSmallest ? '' : ' (may shrink further)'}`,
       ],
       ['options', drawnOptionsText(from.after)],
+      ['origin', otherSeedSentence(from)],
     );
+  if (violation.whyNotShrunk !== undefined)
+    rows.push(['not shrunk', notShrunkSentence(violation.whyNotShrunk)]);
   return rows.flatMap(([name, text]) => (text === '' ? [] : hanging(label(name), text)));
 }

@@ -14,6 +14,8 @@ export interface ReplayFacts {
     readonly property: string;
     readonly rule?: string | undefined;
     readonly event: number;
+    /** Set if the plan is not the recorded one: how it has changed, as the start of a sentence. */
+    readonly edit?: string | undefined;
   };
   readonly replayed: RunFacts & {
     readonly events: number;
@@ -63,10 +65,10 @@ export function replayAnswer({ recorded, replayed }: ReplayFacts): ReplayAnswer 
   const violated = replayed.violation?.property;
   const same =
     recorded.hash === replayed.hash && firstDifference(recorded.checkpoints, replayed.checkpoints) === null;
-  if (same && violated === recorded.property) return 'same';
+  if (same && violated === recorded.property && recorded.edit === undefined) return 'same';
   // A run that ends where the host's patience does has no hash, and the machine's speed decides whether it
   // comes to that.
-  const mustBeSame = recorded.hash !== null && replayed.hadAddons !== true;
+  const mustBeSame = recorded.hash !== null && replayed.hadAddons !== true && recorded.edit === undefined;
   const isSameCode = recorded.digest === replayed.digest && changedInput(recorded, replayed) === null;
   if (isSameCode && mustBeSame) return 'nondeterministic';
   if (violated === undefined) return 'holds-now';
@@ -103,6 +105,7 @@ export function formatReplay(facts: ReplayFacts): string {
 }
 
 function changed({ recorded, replayed }: ReplayFacts): string {
+  if (recorded.edit !== undefined) return recorded.edit;
   const input = recorded.digest === replayed.digest ? changedInput(recorded, replayed) : null;
   if (input !== null) return `${input} changed since ${MADE}`;
   if (replayed.hadAddons === true && recorded.digest === replayed.digest)
@@ -146,6 +149,7 @@ export function changeOfStormglass({ parts: then }: Built, { parts: now }: Built
 }
 
 function whyGone({ recorded, replayed }: ReplayFacts): string {
+  if (recorded.edit !== undefined && recorded.digest === replayed.digest) return '';
   if (replayed.keepsLostFile !== true) return noFix(recorded, replayed);
   const hasLost = recorded.property === LOST_FOLDER ? 'has removed' : 'may have removed';
   return ` This proves no fix: in the recorded run, a power cut ${hasLost} a synced file whose folder was not synced. ${KEEPS_NEW_NAMES}`;
@@ -160,6 +164,7 @@ export function noFix(recorded: Built, replayed: Built): string {
 }
 
 function differs({ recorded, replayed }: ReplayFacts): string {
+  if (recorded.hash === replayed.hash) return 'the events are the same';
   const at = firstDifference(recorded.checkpoints, replayed.checkpoints);
   const equal = at ?? Math.min(recorded.checkpoints.length, replayed.checkpoints.length);
   return equal === 0

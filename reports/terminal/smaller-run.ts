@@ -39,7 +39,8 @@ function isSmaller({ shrunkFrom }: ExplainedViolation): boolean {
   return shrunkFrom !== undefined && !isWhole(shrunkFrom);
 }
 
-function endOf({ ended, runs }: Search): string {
+/** Why a search has ended, as the rest of a sentence. */
+export function endOf({ ended, runs }: Search): string {
   const tried =
     runs === undefined ? '' : runs === 0 ? ' before the first run' : ` after ${counted(runs, 'run')}`;
   switch (ended) {
@@ -50,7 +51,7 @@ function endOf({ ended, runs }: Search): string {
     case 'time':
       return `shrinking reached its time limit${tried}`;
     case 'interrupted':
-      return 'interrupted';
+      return 'shrinking was interrupted';
     case 'not-shown':
       return 'the violation did not occur when its run was repeated';
     case 'lost':

@@ -16,7 +16,7 @@ import { faultOnHosts } from '../words/fault-words.ts';
 import { columns, counted, exact, hanging, instant, label, wrap } from '../words/figures.ts';
 import { headingOf } from '../words/heading.ts';
 import { secondRunSentence } from './second-run-words.ts';
-import { shrunkSentence } from '../words/shrunk-words.ts';
+import { notShrunkSentence, shrunkSentence } from '../words/shrunk-words.ts';
 import type { Style } from '../words/style.ts';
 import { formatExplanation } from './explanation.ts';
 
@@ -95,6 +95,7 @@ export function formatBody(
   const { finding, explanation, shrunkFrom: from } = violation;
   const sections = [
     from === undefined ? [] : wrap(shrunkSentence(from), columns - 2).map((line) => `  ${line}`),
+    violation.whyNotShrunk === undefined ? [] : hanging('  ', notShrunkSentence(violation.whyNotShrunk)),
     wrap(finding.message, columns - 2).map((line) => `  ${line}`),
     alsoViolatedLines(finding),
     secondRunLines(violation),

@@ -43,6 +43,8 @@ export interface FailingRun {
   readonly ignore?: readonly string[] | undefined;
   /** The seed is not the one of the repro. */
   readonly isOtherSeed?: boolean | undefined;
+  /** The faults that the run leaves out, as `--without` takes them. */
+  readonly without?: readonly string[] | undefined;
 }
 
 /**
@@ -54,7 +56,7 @@ export function replayCommands(
 ): readonly (readonly ['Replay' | 'Whole run', string])[] {
   const { shrunkFrom: from, repro } = run;
   if (from === undefined) return [['Replay', replayCommand(run)]];
-  const whole = ['Whole run', replayCommand({ ...run, ...from })] as const;
+  const whole = ['Whole run', replayCommand({ ...run, seed: from.seed, repro: from.repro })] as const;
   return repro === null ? [whole] : [['Replay', replayCommand({ ...run, test: undefined })], whole];
 }
 
@@ -69,10 +71,10 @@ export function reproCommand(repro: string): string {
  */
 export function replayCommand(run: FailingRun): string {
   if (run.test !== undefined) return testCommand(run.test, run.seed);
+  const without = (run.without ?? []).map((fault) => ` --without ${shellWord(fault)}`).join('');
   if (run.repro === null)
-    return `${seedCommand('replay', run.scenario, run.file)} --seed ${run.seed}${ignoreOptions(run)}`;
-  const replay = reproCommand(run.repro);
-  return run.isOtherSeed === true ? `${replay} --seed ${run.seed}` : replay;
+    return `${seedCommand('replay', run.scenario, run.file)} --seed ${run.seed}${ignoreOptions(run)}${without}`;
+  return `${reproCommand(run.repro)}${run.isOtherSeed === true ? ` --seed ${run.seed}` : ''}${without}`;
 }
 
 /**

@@ -28,6 +28,8 @@ export interface ShrunkFrom {
   readonly isSmallest: boolean;
   /** Names of servers that it does not start. */
   readonly without?: readonly string[] | undefined;
+  /** Set if it was made from the plan of another seed. `original` is the message of the violation that was found. */
+  readonly otherSeed?: { readonly seed: number; readonly original: string } | undefined;
 }
 
 /** `3 of 41 faults, 4 of 2,180 operations, 3 of 5 servers` */
@@ -69,10 +71,35 @@ export function shrunkSentence(from: ShrunkFrom): string {
   const notes = options === '' ? limit : ` It runs with ${options}.${limit}`;
   const { without = [] } = from;
   const missing = without.length === 0 ? '' : `, without ${new Intl.ListFormat('en').format(without)}`;
+  const origin = from.otherSeed === undefined ? '' : ` ${otherSeedSentence(from)}`;
   if (!isWhole(from))
-    return `This is the smallest run found with this violation: ${shareOf(from)}${missing}.${notes}`;
+    return `This is the smallest run found with this violation: ${shareOf(from)}${missing}.${notes}${origin}`;
   const none = from.isSmallest ? 'Nothing can be left out of this run' : 'Nothing could be left out so far';
   return `${none}: ${shareOf(from)}.${notes}`;
+}
+
+/** Says where a run came from, and what the original violation was. Empty if it came from the original. */
+export function otherSeedSentence({ seed, otherSeed }: ShrunkFrom): string {
+  if (otherSeed === undefined) return '';
+  return `This run was made from seed ${otherSeed.seed}, which breaks the same rule sooner, perhaps for another reason. Seed ${seed} itself failed with: ${otherSeed.original}`;
+}
+
+/** @param why why the search has ended, as the rest of a sentence */
+export function notShrunkSentence(why: string): string {
+  return `This is the whole run, because no smaller one was found: ${why}. So most of its faults and operations may not matter.`;
+}
+
+/** How far a search is. */
+export interface ShrinkProgress {
+  /** Undefined: no smaller run has been found yet. */
+  readonly sizes?: Pick<ShrunkFrom, 'before' | 'after'> | undefined;
+  /** What it tries now: `fewer faults`. */
+  readonly trying: string;
+}
+
+/** `3 of 41 faults, 4 of 2,180 operations, 3 servers; trying fewer faults` */
+export function shrinkingWords({ sizes, trying }: ShrinkProgress): string {
+  return `${sizes === undefined ? 'shrinking' : shareOf(sizes)}; trying ${trying}`;
 }
 
 /** Introduces the short report of a shrunk run. */

@@ -74,7 +74,7 @@ export const commands = {
           'look for the smallest run that shows each kind of violation, and for its cause; --no-shrink skips it',
         ),
         'shrink-time': text(
-          'CPU time for shrinking (default: 30s). For Node programs, shrinking and finding causes may together take 4 times as much',
+          'CPU time for all work after a violation, such as shrinking and what-if (default: 20s). Node programs get it for shrinking alone (default: 30s), and 4 times as much in all',
         ),
         experiments,
         'what-if': whatIf,
@@ -103,6 +103,9 @@ export const commands = {
       ),
       'other-seeds': text(
         'if a repro passes now, check that the bug is not just hidden: run its faults and operations with up to this many other seeds (default: 200; 0 skips this)',
+      ),
+      without: repeated(
+        'leave out a fault, and say whether the violation remains. It takes the number of one fault, or a name such as crash for all of that kind; may be repeated',
       ),
       'allow-known': flag('exit with 0 if "accept" has marked all findings of the replay as known'),
       ignore: {

@@ -10,7 +10,6 @@ import {
   notTriedWithin,
 } from '../../reports/terminal/exploration.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
-import { plainJson } from '../../reports/words/visible-text.ts';
 import { defaultWatchdogMs, unexpected } from '../engine/campaign/replies.ts';
 import { maxWorkers } from '../engine/campaign/worker-count.ts';
 import type { Reply, Request } from '../engine/campaign/worker-messages.ts';
@@ -24,7 +23,7 @@ import { checkWritable, writeWhole } from '../engine/input/whole-file.ts';
 import { Outlet, standardOut } from '../engine/output/outlet.ts';
 import { loadConfig } from '../engine/project/config.ts';
 import type { ScenarioRef } from '../engine/project/scenario-ref.ts';
-import { makeRepro } from '../engine/replay/repro-file.ts';
+import { makeRepro, reproText } from '../engine/replay/repro-file.ts';
 import { violationOf } from '../engine/replay/shrunk-repro.ts';
 import { wallTime, workerCount } from './arguments.ts';
 import type { ArgumentsOf } from './commands.ts';
@@ -172,7 +171,7 @@ function writeExplored(
   { result, plan, seedEpoch }: Violating & { readonly seedEpoch: number },
 ): string {
   const name = `${ref.name.replaceAll(/[^A-Za-z0-9._-]+/g, '-')}-explored.json`;
-  return writeWhole(out, name, `${plainJson(makeRepro(ref, result, plan, seedEpoch, true), 1)}\n`);
+  return writeWhole(out, name, reproText(makeRepro(ref, result, plan, seedEpoch, true)));
 }
 
 function formatFound(

@@ -1,16 +1,10 @@
 /** `stormglass run`: runs a campaign. */
-import type { Repro } from '../../reports/result/repro.ts';
-import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
-import type { Explained } from '../../reports/timeline/explanation.ts';
-import type { Search } from '../../reports/terminal/smaller-run.ts';
+import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
 import { formatHeader } from '../../reports/terminal/terminal.ts';
-import { interruptedSearch, shareOf } from '../../reports/words/shrunk-words.ts';
-import { columns, wrap } from '../../reports/words/figures.ts';
 import type { CampaignOptions } from '../engine/campaign/campaign-options.ts';
 import { runCampaign } from '../engine/campaign/campaign.ts';
 import { tuneEngine } from '../engine/campaign/engine.ts';
 import type * as Shrinking from '../engine/campaign/shrink-kinds.ts';
-import type { Explaining } from '../engine/campaign/shrink-kinds.ts';
 import { shardSeeds } from '../engine/campaign/tasks.ts';
 import { emptyCampaign } from '../engine/campaign/totals.ts';
 import { usualWorkers } from '../engine/campaign/worker-count.ts';
@@ -26,13 +20,9 @@ import {
   wordsOutlet,
   type ReportPlan,
 } from '../engine/output/reporters.ts';
-import type { PagedViolation } from '../engine/page/page-names.ts';
-import type { RunPages } from '../engine/page/run-pages.ts';
 import { isInOtherProject } from '../engine/project/build-identity.ts';
 import { loadConfig } from '../engine/project/config.ts';
 import { writeRepro } from '../engine/replay/repro-file.ts';
-import { writeShrunkRepro, type FoundIn, type ShrunkRun } from '../engine/replay/shrunk-repro.ts';
-import type { SmallerRun } from '../engine/shrink/shrink-repro.ts';
 import {
   experimentRuns,
   seedRange,
@@ -50,18 +40,13 @@ import { selectScenarios, withIgnored } from './select.ts';
 import type { KnownFinding } from '../engine/findings/known-file.ts';
 import { keepLastRun, lastRunPath } from '../engine/findings/last-run.ts';
 import { locate } from '../engine/findings/locate.ts';
+import { AfterViolation } from './findings/after-violation.ts';
 import { applyKnown, coversOfKnown, isCutAtKnown, readKnown } from './findings/known.ts';
 import { LiveFindings } from './findings/live-findings.ts';
 import { Printer } from './findings/printer.ts';
-import { tryFixesOfWorst } from './findings/try-fixes.ts';
 import { checkUntilCovered, isUntilCovered } from './until-covered.ts';
 import { thoseThatVary, variationOf, withVariation } from './vary.ts';
 
-/** Processor time of the search for smaller runs. */
-const standardShrinkMs = 30_000;
-/** The commands of a lock explain its mistake, so a report card needs no experiments to find a cause. */
-const cardSearch: { cpuMs: number; experiments?: number } = { cpuMs: 5_000, experiments: 0 };
-const totalPerShrinkMs = 4;
 /** Runs of programs are long. So long after `--time-limit`, seeds are cut off, and then all other runs. */
 const GRACE_MS = { seeds: 25_000, all: 45_000 };
 
@@ -75,8 +60,6 @@ export async function run(
   const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME');
   const experiments = experimentRuns(args.experiments);
   const { options: given, plan, entries, changed } = await prepare(args);
-  const usual: typeof cardSearch = areCards(given.scenarios) ? cardSearch : { cpuMs: standardShrinkMs };
-  const limits = { cpuMs: shrinkMs ?? usual.cpuMs, experiments: experiments ?? usual.experiments };
   const coverage = args.coverage
     ? (await import('../programs/coverage/coverage.ts')).coverageOf(given)
     : null;
@@ -117,101 +100,17 @@ export async function run(
     deadline === undefined ? stop : AbortSignal.any([stop, deadline]),
   );
   printer.found(tally);
-  if (shrinking !== undefined && !tally.interrupted) {
-    // A time for shrinking that the user has given holds.
-    const own = { ...limits, deadline: args['shrink-time'] === undefined ? deadline : undefined };
-    const searches = await shrinkViolations(await shrinking, tally, options, plan.out, own, printer, stop);
-    printer.shrunk(searches);
-    await tryFixesOfWorst(tally, options, own, outlet, stop);
-    if (stop.aborted) outlet.say([...wrap(interruptedSearch(String(stop.reason)), columns), '']);
-  }
+  const after = new AfterViolation(
+    { tally, options, plan, printer, stop, deadline },
+    { shrinkMs, experiments },
+  );
+  if (shrinking !== undefined && !tally.interrupted) await after.shrink(await shrinking);
   // `report` refuses a shard without the others.
   printer.end(tally, tally.shard.of === 1 ? [lastRunPath(plan.out)] : []);
   keepLastRun(tally, plan.out);
   const isWritten = (await coverage?.report(plan)) ?? true;
-  const code = await report(tally, plan, () => makePages(tally, options, plan, args['what-if'], stop));
+  const code = await report(tally, plan, () => after.makePages(args['what-if']));
   return code === 0 && !isWritten ? 2 : code;
-}
-
-/** Looks for the smallest run of each finding, and writes its repro beside the one of the whole run. */
-async function shrinkViolations(
-  { tasksOf, shrinkKinds }: typeof Shrinking,
-  tally: CampaignTally,
-  { scenarios, workers, watchdogMs }: CampaignOptions,
-  out: string,
-  { cpuMs, experiments, deadline }: Pick<Shrinking.ShrinkKindsOptions, 'cpuMs' | 'experiments' | 'deadline'>,
-  printer: Printer,
-  stop: AbortSignal,
-): Promise<ReadonlyMap<ViolationKind, Search>> {
-  if (tasksOf(tally).length === 0) return new Map();
-  const { outlet } = printer;
-  const refs = new Map(scenarios.map(({ name, ref }) => [name, ref]));
-  // A run of programs takes seconds. The experiments need more time than the search.
-  const ofPrograms = tasksOf(tally).some(({ scenario }) => scenario.about.ofPrograms === true);
-  const totalCpuMs = ofPrograms ? totalPerShrinkMs * cpuMs : undefined;
-  printer.shrinks({ cpuMs, totalCpuMs, experiments });
-  const onSmaller = ({ told }: ViolationKind, smaller: SmallerRun): void =>
-    outlet.redraw(`  ▸ ${told.scenario}, seed ${told.seed}: ${shareOf(smaller)}`);
-  const onKnown = ({ told }: ViolationKind, { explanation }: Explained): void =>
-    outlet.redraw(`  ▸ ${told.scenario}, seed ${told.seed}: experiment ${explanation.runs + 1}`);
-  const keep = (repro: Repro, found: FoundIn): string =>
-    writeShrunkRepro(out, withEventLimit(repro, watchdogMs), found);
-  const explain = async (shrunk: ShrunkRun, { kind, ref, end }: Explaining): Promise<ShrunkRun> => {
-    // Only the timelines of programs know their calls. A run of Raft must not load their layer.
-    if (shrunk.result.calls === undefined) return shrunk;
-    const { explainShrunk } = await import('../programs/explain/explain-violation.ts');
-    const task = {
-      ref,
-      runsMax: experiments,
-      watchdogMs,
-      onKnown: (known: Explained) => onKnown(kind, known),
-    };
-    return explainShrunk(shrunk, task, acquireWorker, end);
-  };
-  try {
-    const options = {
-      refs,
-      workers,
-      watchdogMs,
-      cpuMs,
-      totalCpuMs,
-      deadline,
-      onSmaller,
-      experiments,
-      explain,
-      keep,
-    };
-    return await shrinkKinds(tally, options, acquireWorker, stop);
-  } finally {
-    outlet.redraw('');
-  }
-}
-
-/** Makes the pages of runs; none after an interruption, because the command should end then. */
-async function makePages(
-  tally: CampaignTally,
-  { scenarios, workers, watchdogMs }: CampaignOptions,
-  plan: ReportPlan,
-  whatIf: boolean,
-  stop: AbortSignal,
-): Promise<RunPages> {
-  if (tally.interrupted) return { links: [], missing: [], interrupted: false };
-  const outlet = wordsOutlet(plan);
-  const refs = new Map(scenarios.map(({ name, ref }) => [name, ref]));
-  const onPage = ({ scenario, seed }: PagedViolation, number: number, of: number): void =>
-    outlet.redraw(`  ▸ page ${number} of ${of}: ${scenario}, seed ${seed}`);
-  const { out } = plan;
-  const { writeRunPages } = await import('../engine/page/run-pages.ts');
-  try {
-    return await writeRunPages(
-      tally,
-      { refs, out, workers, watchdogMs, whatIf, onPage },
-      acquireWorker,
-      stop,
-    );
-  } finally {
-    outlet.redraw('');
-  }
 }
 
 interface Prepared {
@@ -293,10 +192,6 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
     entries,
     changed,
   };
-}
-
-function areCards(scenarios: CampaignOptions['scenarios']): boolean {
-  return scenarios.length > 0 && scenarios.every(({ card }) => card !== undefined);
 }
 
 async function perform(

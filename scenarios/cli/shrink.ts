@@ -8,8 +8,7 @@ import { noFix } from '../../reports/terminal/replay-answer.ts';
 import { formatViolation } from '../../reports/terminal/why.ts';
 import { shellWord } from '../../reports/words/commands.ts';
 import { columns, duration, wrap } from '../../reports/words/figures.ts';
-import { interruptedSearch, shareOf } from '../../reports/words/shrunk-words.ts';
-import { plainJson } from '../../reports/words/visible-text.ts';
+import { interruptedSearch, shrinkingWords } from '../../reports/words/shrunk-words.ts';
 import { explainShrunk } from '../programs/explain/explain-violation.ts';
 import { shrinkViolation, type ShrinkOutcome } from '../engine/campaign/shrink-violation.ts';
 import { acquireWorker, type WorkerLost } from '../engine/campaign/worker-thread.ts';
@@ -21,7 +20,7 @@ import { Outlet, sayProblem, standardOut } from '../engine/output/outlet.ts';
 import { loadConfig } from '../engine/project/config.ts';
 import type { ScenarioRef } from '../engine/project/scenario-ref.ts';
 import { openRepro } from '../engine/replay/open-repro.ts';
-import { digestsOf, pinnedOf, reproName } from '../engine/replay/repro-file.ts';
+import { digestsOf, pinnedOf, reproName, reproText } from '../engine/replay/repro-file.ts';
 import { shrunkRepro, shrunkViolation, type ShrunkRun } from '../engine/replay/shrunk-repro.ts';
 import { thoroughEventsMax } from '../engine/shrink/limits.ts';
 import { experimentRuns, wallTime } from './arguments.ts';
@@ -76,7 +75,7 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
       cpuMs,
       watchdogMs,
       eventsMax: thoroughEventsMax,
-      onSmaller: (smaller) => outlet.redraw(`  ▸ ${shareOf(smaller)}`),
+      onProgress: (progress) => outlet.redraw(`  ▸ ${shrinkingWords(progress)}`),
     },
     acquireWorker,
     stop,
@@ -122,8 +121,13 @@ function printShrunk(
   // A repro that was shrunk before still belongs to the run in which its violation was found.
   const { shrunkFrom: first } = repro;
   const found = first ?? { seed: repro.seed, repro: shownPath(what) };
-  const before = first?.before ?? outcome.smallest.before;
-  const shrunk = { ...outcome, smallest: { ...outcome.smallest, before } };
+  const { before, otherSeed: latest } = outcome.smallest;
+  const otherSeed =
+    latest === undefined ? first?.otherSeed : { ...latest, ...first?.otherSeed, seed: latest.seed };
+  const shrunk = {
+    ...outcome,
+    smallest: { ...outcome.smallest, before: first?.before ?? before, otherSeed },
+  };
   const path = isSameRun(outcome, repro)
     ? shownPath(what)
     : written(out, shrunkName(what, repro), withEventLimit(shrunkRepro(ref, shrunk, found), limitMs));
@@ -149,7 +153,7 @@ function shrunkName(what: string, repro: Repro): string {
 /** Null if the file cannot be written: the error is printed, and the violation is still told. */
 function written(folder: string, name: string, repro: Repro): string | null {
   try {
-    return writeWhole(folder, name, `${plainJson(repro, 1)}\n`);
+    return writeWhole(folder, name, reproText(repro));
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     sayProblem(error.problem);

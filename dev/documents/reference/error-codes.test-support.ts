@@ -49,7 +49,7 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
       'No command, planted bug or benchmark section has this name.',
     'BAD_OPTION, UNKNOWN_OPTION':
       'A flag or option is unknown, has an invalid value, or cannot be combined with another one.',
-    'BAD_SEED, BAD_SEEDS, BAD_FIRST, BAD_WORKERS, BAD_SHARD, BAD_VERIFY, BAD_IGNORE, BAD_EXPERIMENTS, BAD_REPORTER, BAD_LOAD':
+    'BAD_SEED, BAD_SEEDS, BAD_FIRST, BAD_WORKERS, BAD_SHARD, BAD_VERIFY, BAD_IGNORE, BAD_WITHOUT, BAD_EXPERIMENTS, BAD_REPORTER, BAD_LOAD':
       'A flag is missing, has an invalid value, or does not fit the other arguments.',
     'BAD_TIME, BAD_TIME_LIMIT, BAD_SHRINK_TIME, BAD_EVENT_LIMIT':
       'A time is out of range, or is not written like `500ms`, `60s` or `5m`.',

@@ -9,7 +9,7 @@ const picture = picturePage();
 const at = (step: number) => picture.steps[step - 1]!;
 
 function without(fault: string, changes: Partial<WithoutFault> = {}): WithoutFault {
-  return { fault, fromUs: 3_702_000, outcome: 'held', property: null, atUs: null, ...changes };
+  return { episode: 7, fault, fromUs: 3_702_000, outcome: 'held', property: null, atUs: null, ...changes };
 }
 
 /**
@@ -59,12 +59,13 @@ describe('what if', () => {
       ],
     });
     const text = textOf(whatIfHtml(page));
-    expect(text).toContain('without partition of n0, n1 at 3.741 s it still breaks');
-    expect(text).toContain('without pause of c1 at 3.702 s it passes');
-    expect(text).toContain('without crash of n2 at 1.000 s vote-once breaks instead, at 2.000 s');
-    expect(text).toContain('without pause of n1 at 2.000 s it breaks elsewhere, 1.027 s later');
-    expect(text).toContain('2 faults before without crash of n2');
-    expect(text).toContain('without slow of n2 at 0.500 s linearizable-lock is undecided');
+    expect(text).toContain('The violation needs pause of c1 at 3.702 s and crash of n2 at 1.000 s.');
+    expect(text).toContain('without fault 7, partition of n0, n1 at 3.741 s it still breaks');
+    expect(text).toContain('without fault 7, pause of c1 at 3.702 s it passes');
+    expect(text).toContain('without fault 7, crash of n2 at 1.000 s vote-once breaks instead, at 2.000 s');
+    expect(text).toContain('without fault 7, pause of n1 at 2.000 s it breaks elsewhere, 1.027 s later');
+    expect(text).toContain('2 faults before without fault 7, crash of n2');
+    expect(text).toContain('without fault 7, slow of n2 at 0.500 s linearizable-lock is undecided');
   });
 
   test('adds how many runs hold with the fault and other random choices, unless all break', () => {
@@ -72,9 +73,9 @@ describe('what if', () => {
     expect(textOf(whatIfHtml(asked([2, 20], { without: [fault] })))).toMatch(
       /it passes so do 18 of 20 with it “With it”: these runs keep the fault, and make other random choices/,
     );
-    expect(textOf(whatIfHtml(asked([20, 20], { without: [fault] })))).toMatch(/it passes$/);
+    expect(textOf(whatIfHtml(asked([20, 20], { without: [fault] })))).toMatch(/it passes To look/);
     const earlier = { ...fault, fromUs: 0 };
-    expect(textOf(whatIfHtml(asked([2, 20], { without: [earlier] })))).toMatch(/it passes$/);
+    expect(textOf(whatIfHtml(asked([2, 20], { without: [earlier] })))).toMatch(/it passes To look/);
   });
 
   test('says why nothing was tried', () => {
@@ -141,7 +142,7 @@ describe('inevitable', () => {
     expect(inevitableHtml(some)!.text.match(/<rect\s+class="open"/g)).toHaveLength(1);
     expect(textOf(whatIfHtml(some))).toMatch(/it passes so do 15 of 20 with it/);
     const none = asked([17], { without: [fault] }, [3]);
-    expect(textOf(whatIfHtml(none))).toMatch(/it passes$/);
+    expect(textOf(whatIfHtml(none))).toMatch(/it passes To look/);
     expect(textOf(inevitableHtml(none))).toContain(
       'Whether inevitable is undecided With other random choices from 3.702 s on, the last instant tried, 17 of 20 runs break (3 undecided).',
     );

@@ -65,14 +65,16 @@ function tooLong({ about }: RunPage): string {
 }
 
 function withoutHtml(page: RunPage, { without, reseeded }: WhatIf): Html {
-  if (without.length === 0) {
+  const [first] = without;
+  if (first === undefined) {
     const text = reseeded === null ? `Not asked: ${tooLong(page)}` : 'No fault struck before the violation.';
     return html`<p class="note">${text}</p>`;
   }
   const rows = without.map((one) => rowHtml(one, reseeded));
   const rest = rows.slice(faultsShown);
   const hasChance = without.some((one) => one.outcome === 'held' && chanceOf(one, reseeded) !== null);
-  return html`<dl class="without">${rows.slice(0, faultsShown)}</dl>
+  return html`<p>${neededSentence(without)}</p>
+    <dl class="without">${rows.slice(0, faultsShown)}</dl>
     ${
       rest.length === 0
         ? null
@@ -88,7 +90,24 @@ function withoutHtml(page: RunPage, { without, reseeded }: WhatIf): Html {
             pass, too, the fault alone is not the cause.
           </p>`
         : null
-    }`;
+    }
+    <p class="note">
+      To look at such a run, add the number of the fault to the command: --without ${first.episode}.
+    </p>`;
+}
+
+/** `The violation needs crash (n1) at 3.741 s.` */
+function neededSentence(without: readonly WithoutFault[]): string {
+  const needed = without
+    .filter(({ outcome }) => outcome === 'held' || outcome === 'other')
+    .sort((a, b) => a.fromUs - b.fromUs);
+  const isOpen = without.some(({ outcome }) => outcome === 'undecided');
+  if (needed.length === 0)
+    return isOpen
+      ? 'It is not known which faults the violation needs.'
+      : 'The violation needs no single one of these faults.';
+  const names = needed.map(({ fault }) => oneLine(fault, faultMax));
+  return `The violation needs ${new Intl.ListFormat('en').format(names)}.`;
 }
 
 function rowHtml(one: WithoutFault, reseeded: Reseeded | null): Html {
@@ -96,7 +115,7 @@ function rowHtml(one: WithoutFault, reseeded: Reseeded | null): Html {
   const whole = fault.length > faultMax ? cut(fault, 1000) : null;
   const chance = outcome === 'held' ? chanceOf(one, reseeded) : null;
   return html`<div>
-    <dt${whole === null ? '' : html` title="${whole}"`}>without ${oneLine(fault, faultMax).replace(/ s$/, '\u00a0s')}</dt>
+    <dt${whole === null ? '' : html` title="${whole}"`}>without fault ${one.episode}, ${oneLine(fault, faultMax).replace(/ s$/, '\u00a0s')}</dt>
     <dd class="${outcome}"><b>${answerOf(one)}</b>${chance === null ? null : html` <span class="note">${chance}</span>`}</dd>
   </div>`;
 }

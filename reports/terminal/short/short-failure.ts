@@ -17,6 +17,7 @@ import {
 import { replayCommands } from '../../words/commands.ts';
 import { instant } from '../../words/figures.ts';
 import { headingOf } from '../../words/heading.ts';
+import { notShrunkSentence, otherSeedSentence } from '../../words/shrunk-words.ts';
 import { secondRunSentence } from '../second-run-words.ts';
 import type { Style } from '../../words/style.ts';
 import { oneLine } from '../../words/visible-text.ts';
@@ -55,6 +56,7 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
     ).flatMap((line) => paragraph('  ', line, 3)),
     ...causeLines(run),
     ...(keptFaults === null ? [] : paragraph('  ', keptFaults, Infinity)),
+    ...originLines(run),
     ...(run.secondRun === undefined ? [] : paragraph('  ', secondRunSentence(run.secondRun), 4)),
   ];
   const frame = formatCode(run, sources, frameLinesMax, style);
@@ -67,6 +69,12 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
     ...pending,
   ];
   return [...before, ...middle, ...after.slice(middle.length === 0 ? 1 : 0)];
+}
+
+/** Says so if the run is the whole one, or was made from another seed. */
+function originLines({ shrunkFrom: from, whyNotShrunk }: ExplainedViolation): readonly string[] {
+  if (whyNotShrunk !== undefined) return paragraph('  ', notShrunkSentence(whyNotShrunk), Infinity);
+  return from?.otherSeed === undefined ? [] : paragraph('  ', otherSeedSentence(from), 4);
 }
 
 function limitsOf({ finding }: ExplainedViolation): typeof usualLimits {

@@ -27,10 +27,11 @@ interface Asked {
   readonly 'until-covered'?: boolean | undefined;
 }
 
-interface ShrinkBudget {
+export interface ShrinkBudget {
+  /** For the search for smaller runs. */
   readonly cpuMs: number;
-  /** For shrinking and experiments together. Undefined: no programs, and so no experiments. */
-  readonly totalCpuMs: number | undefined;
+  /** For all work after a violation. */
+  readonly totalCpuMs: number;
   /** Undefined: as many as the time allows. */
   readonly experiments: number | undefined;
 }
@@ -38,7 +39,7 @@ interface ShrinkBudget {
 /** @forTests */
 export function formatShrinkBudget({ cpuMs, totalCpuMs, experiments }: ShrinkBudget): string {
   const shrinking = `Looking for the smallest failing run (up to ${duration(cpuMs * 1_000)} of CPU time`;
-  if (totalCpuMs === undefined || experiments === 0) return `${shrinking}; --no-shrink skips this)`;
+  if (experiments === 0) return `${shrinking}; --no-shrink skips this)`;
   const count = experiments === undefined ? '' : `${counted(experiments, 'experiment')} for each finding, `;
   const total = `up to ${duration(totalCpuMs * 1_000)} in all`;
   return `${shrinking}), then for its cause (${count}${total}; --no-shrink skips both)`;

@@ -5,7 +5,6 @@ import type { Repro } from '../../../reports/result/repro.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
 import { formatFixes } from '../../../reports/terminal/short/fixes.ts';
 import type { CampaignOptions } from '../../engine/campaign/campaign-options.ts';
-import { cpuBudget } from '../../engine/campaign/cpu-budget.ts';
 import { tuneEngine } from '../../engine/campaign/engine.ts';
 import { orLost, unexpected } from '../../engine/campaign/replies.ts';
 import { acquireWorker, WorkerLost, type RunWorker } from '../../engine/campaign/worker-thread.ts';
@@ -16,12 +15,6 @@ import type { ScenarioRef } from '../../engine/project/scenario-ref.ts';
 import { pinnedOf } from '../../engine/replay/repro-file.ts';
 import { checkedRef } from '../replay/checked-ref.ts';
 import { eventLimitOf } from '../event-limit.ts';
-
-interface Limits {
-  /** Processor time. */
-  readonly cpuMs: number;
-  readonly deadline: AbortSignal | undefined;
-}
 
 interface Attempt {
   readonly fixes: Fixes;
@@ -70,9 +63,8 @@ export async function showTriedFixes(
 export async function tryFixesOfWorst(
   campaign: CampaignTally,
   { scenarios, watchdogMs }: CampaignOptions,
-  { cpuMs, deadline }: Limits,
   outlet: Outlet,
-  stop: AbortSignal,
+  end: AbortSignal,
 ): Promise<void> {
   const [worst] = newFindingsOf(campaign);
   const fixes = worst?.finding.fixes;
@@ -80,15 +72,12 @@ export async function tryFixesOfWorst(
   const { ref } = scenarios.find(({ name }) => name === worst.scenario.about.name)!;
   // Before any wait, this is a worker of the campaign. A new one must first start all servers again.
   const worker = acquireWorker();
-  const budget = cpuBudget(cpuMs);
-  const end = AbortSignal.any([stop, budget.signal, ...(deadline === undefined ? [] : [deadline])]);
   try {
     const repro = await reproAt(worst.kind.told.repro);
     if (!end.aborted) keep(worst, await tryInWorker({ fixes, repro, ref, watchdogMs, worker }, outlet, end));
   } catch {
     // The finding stands. `show --try-fixes` reports the error.
   } finally {
-    budget.end();
     await worker.stop();
   }
 }

@@ -11,7 +11,8 @@ import { withWhatIf } from '../../engine/campaign/what-if-runs.ts';
 import { withShrunkRun } from '../../engine/page/shrunk-page.ts';
 import { writeRunPage } from '../../engine/page/write-page.ts';
 import type { Replayed, ReplayOptions } from '../../engine/campaign/replay-run.ts';
-import { makeRepro } from '../../engine/replay/repro-file.ts';
+import { withDecisions } from '../../engine/author/plan-parts.ts';
+import { makeRepro, pinnedOf } from '../../engine/replay/repro-file.ts';
 import { checkWritable } from '../../engine/input/whole-file.ts';
 import { usualWorkers } from '../../engine/campaign/worker-count.ts';
 import { sayProblem, type Outlet } from '../../engine/output/outlet.ts';
@@ -110,12 +111,12 @@ async function makeAndWrite(
   const workers = usualWorkers(true);
   const onRun = (done: number, of: number): void =>
     outlet.redraw(`  ▸ what if: ${exact(done)} of ${exact(of)} runs`);
-  const recorded = what.isOtherSeed === true ? null : what.repro;
+  const recorded = what.isOtherSeed === true || what.isEdited === true ? null : what.repro;
   if (recorded?.shrunkFrom !== undefined) outlet.redraw('  … writing the test for the page');
   const made = await withShrunkRun(replayed.page, recorded, { ref, watchdogMs }, acquireWorker);
   const page = await withWhatIf(made, replayed, { ref, workers, watchdogMs, onRun }, acquireWorker);
   outlet.redraw('');
-  const repro = what.repro === null || what.isOtherSeed === true ? ownRepro(replayed, what) : what.repro;
+  const repro = recorded ?? ownRepro(replayed, what);
   writeRunPage(dirname(file), basename(file), page, {
     repro: repro === null ? null : embeddedRepro(repro),
     campaign: null,
@@ -125,6 +126,6 @@ async function makeAndWrite(
 
 function ownRepro({ result, drawn, ended }: Replayed, { ref, repro }: ReplayOptions): Repro | null {
   if (result.findings.length === 0 || drawn === null) return null;
-  const own = makeRepro(ref, result, drawn.plan, drawn.seedEpoch, ended);
-  return { ...own, decisions: repro?.decisions ?? [] };
+  const plan = withDecisions(drawn.plan, repro === null ? [] : pinnedOf(repro).decisions);
+  return makeRepro(ref, result, plan, drawn.seedEpoch, ended);
 }

@@ -21,24 +21,28 @@ const standardTimeMs = 30_000;
 export interface OtherSeedsArguments {
   readonly repro: Repro;
   readonly ref: ScenarioRef;
-  readonly what: string;
+  /** The path of the repro. Null: it is that of a seed, and has no file. */
+  readonly what: string | null;
   readonly scenario: string | undefined;
-  /** Undefined: as many as when the repro was made, or the standard number. */
+  /** Undefined: the standard number. */
   readonly runs: number | undefined;
   readonly watchdogMs: number;
   /** Null: known findings fail, too. */
   readonly known: KnownInReplay | null;
+  /** The plan has changed, so a pass says what the violation needs, and not that it is fixed. */
+  readonly isEdited: boolean;
+  /** The values of `--without`. */
+  readonly without: readonly string[];
 }
 
 export async function replayOtherSeeds(
-  { repro, ref, what, scenario, runs: asked, watchdogMs, known }: OtherSeedsArguments,
+  { repro, ref, what, scenario, runs, watchdogMs, known, isEdited, without }: OtherSeedsArguments,
   outlet: Outlet,
 ): Promise<number> {
   const { violation: found, otherSeeds: before = null } = repro;
-  const runs = asked ?? before?.runs;
   const interrupt = stopOnSignal();
   const stop =
-    asked === undefined ? AbortSignal.any([interrupt, AbortSignal.timeout(standardTimeMs)]) : interrupt;
+    runs === undefined ? AbortSignal.any([interrupt, AbortSignal.timeout(standardTimeMs)]) : interrupt;
   const { tried, unfinished } = await tryOtherSeedsUntil(
     stop,
     {
@@ -55,7 +59,7 @@ export async function replayOtherSeeds(
     acquireWorker,
   );
   outlet.redraw('');
-  outlet.say(wrap(formatOtherSeeds({ property: found.property, before, now: tried }), columns));
+  outlet.say(wrap(formatOtherSeeds({ property: found.property, before, now: tried, isEdited }), columns));
   const endless = stop.aborted ? null : unfinished;
   if (endless !== null) outlet.say([`With seed ${endless}, an event did not end.`]);
   const failing = [...(tried.examples ?? []), ...(endless === null ? [] : [endless])];
@@ -63,8 +67,8 @@ export async function replayOtherSeeds(
     known === null
       ? (tried.example ?? endless)
       : await known.firstNewSeed(failing, { ref, repro, watchdogMs }, interrupt);
-  if (example !== null) {
-    const run = { scenario: ref.name, seed: example, repro: what, file: null, isOtherSeed: true };
+  if (example !== null && what !== null) {
+    const run = { scenario: ref.name, seed: example, repro: what, file: null, isOtherSeed: true, without };
     const from = scenario === undefined ? '' : ` --scenario ${shellWord(scenario)}`;
     outlet.say(['', `  See one:     ${replayCommand(run)}${from}`]);
   }

@@ -1,7 +1,7 @@
 /** `stormglass replay`: runs one seed again, from a repro file or from a scenario and a seed. */
 import { existsSync } from 'node:fs';
 import { hostsOf } from '../../../properties/run/hosts.ts';
-import { goOnCommand, replayCommand, seedCommand } from '../../../reports/words/commands.ts';
+import { goOnCommand, replayCommand, seedCommand, type FailingRun } from '../../../reports/words/commands.ts';
 import { columns, wrap } from '../../../reports/words/figures.ts';
 import { changeOfStormglass, formatReplay, replayAnswer } from '../../../reports/terminal/replay-answer.ts';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
@@ -13,7 +13,8 @@ import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { wholeNumber } from '../../engine/input/whole-number.ts';
 import type { PageRequest } from '../../engine/replay/page-of-run.ts';
-import { digestsOf } from '../../engine/replay/repro-file.ts';
+import { replayOriginal, type OriginalRun } from '../../engine/campaign/replay-original.ts';
+import { digestsOf, isEdited, makeRepro } from '../../engine/replay/repro-file.ts';
 import { violationOf } from '../../engine/replay/shrunk-repro.ts';
 import { reproWithSeed } from '../../engine/replay/with-seed.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
@@ -30,6 +31,7 @@ import { oneSeed } from '../arguments.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { checkedRef } from './checked-ref.ts';
 import { replayOtherSeeds } from './replay-other-seeds.ts';
+import { reproWithout } from './without.ts';
 import { concludeRepro, concludeSeed, formatUncheckedOfRun } from './run-verdict.ts';
 import { eventLimitOf } from '../event-limit.ts';
 import { exportTargets, writeExports } from './export-file.ts';
@@ -39,6 +41,9 @@ import { inspectRun, looksInside } from './inspect.ts';
 import { Outlet } from '../../engine/output/outlet.ts';
 import { selectScenarios, withIgnored } from '../select.ts';
 import { checkSameVariation, variationOf, withVariation } from '../vary.ts';
+
+/** How the command that repeats a run names it. */
+type Source = Pick<FailingRun, 'repro' | 'isOtherSeed' | 'without'>;
 
 /** The answer above a failure, and the names of written files below it. */
 const linesAround = 8;
@@ -79,6 +84,69 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
     const replayed = await replayRun(recorded, acquireWorker);
     return keep(replayed, conclude(replayed));
   };
+  const without = args.without ?? [];
+  const replayRepro = async (
+    recorded: Repro,
+    ref: ScenarioRef,
+    path: string | null,
+    watchdogMs: number,
+  ): Promise<number> => {
+    const otherSeeds = otherSeedsCount(args['other-seeds']);
+    const { repro, edit } =
+      without.length > 0
+        ? reproWithout(recorded, without)
+        : { repro: recorded, edit: isEdited(recorded) ? 'The repro was edited' : undefined };
+    const isOtherSeed = path !== null && args.seed !== undefined;
+    const seed = isOtherSeed ? oneSeed(args.seed) : repro.seed;
+    const source = { repro: path, isOtherSeed, without };
+    const command = replayCommand({
+      ...source,
+      scenario: ref.name,
+      seed,
+      file: fileOf(ref),
+      ignore: ref.ignore,
+    });
+    if (isOtherSeed) {
+      const what = { ref, seed, repro: reproWithSeed(repro, seed), isOtherSeed, watchdogMs };
+      return perform(what, command, (replayed) => printSeed(replayed, ref, source, outlet, verbose));
+    }
+    let passed: Replayed | undefined;
+    const code = await perform(
+      { ref, seed, repro, isEdited: edit !== undefined, watchdogMs },
+      command,
+      (replayed) => {
+        const verdict = printRepro(replayed, { repro, edit }, ref, source, outlet, verbose);
+        if (verdict === exitCodes.held) passed = replayed;
+        return verdict;
+      },
+    ).catch((error: unknown) => {
+      // An earlier build may have taken this refusal for a violation.
+      if (error instanceof InputError && error.problem.code === 'UNSUPPORTED')
+        sayIfChanged(repro, ref, outlet);
+      throw error;
+    });
+    if (code !== exitCodes.held || looksInside(args)) return code;
+    const tested =
+      passed === undefined ? code : await concludeRepro(passed, repro, { ref, watchdogMs }, outlet);
+    if (tested !== exitCodes.held || known?.hasAllowed(repro.violation) === true) return tested;
+    const original =
+      edit === undefined ? await replayOriginal(repro, { ref, watchdogMs }, acquireWorker) : null;
+    if (original !== null) {
+      const verdict = printOriginal(original, ref, outlet, verbose);
+      const allowed =
+        (await known?.check(original.replayed, { ref, seed, repro, watchdogMs }, verdict)) ?? verdict;
+      if (allowed !== exitCodes.held) return allowed;
+    }
+    if (otherSeeds === 0 || repro.plan.trials !== undefined) return tested;
+    const asked = {
+      what: path,
+      scenario: args.scenario,
+      runs: otherSeeds,
+      isEdited: edit !== undefined,
+      without,
+    };
+    return replayOtherSeeds({ ...asked, repro, ref, watchdogMs, known }, outlet);
+  };
   if (!isRepro(args)) {
     const seed = neededSeed(args, variation);
     const watchdogMs = eventLimitOf(args['event-limit'], eventLimitMs);
@@ -86,6 +154,8 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
     const [found] = await withVariation(selected, variation);
     if (found === undefined) throw new Error('a scenario that was selected is not there');
     const { ref } = withIgnored(found, args.ignore, config);
+    const what = { ref, seed, repro: null, watchdogMs };
+    if (without.length > 0) return replayRepro(await reproOfSeed(what), ref, null, watchdogMs);
     const command = replayCommand({
       scenario: ref.name,
       seed,
@@ -93,45 +163,31 @@ export async function replay(args: ArgumentsOf<'replay'>): Promise<number> {
       file: fileOf(ref),
       ignore: ref.ignore,
     });
-    return perform({ ref, seed, repro: null, watchdogMs }, command, (replayed) =>
-      printSeed(replayed, ref, null, outlet, verbose),
-    );
+    return perform(what, command, (replayed) => printSeed(replayed, ref, { repro: null }, outlet, verbose));
   }
   if (args.ignore !== undefined) {
     throw new InputError('BAD_IGNORE', 'a repro ignores what its run ignored, and nothing else.', [
       'try: npx stormglass replay NAME --seed N --ignore TEXT',
     ]);
   }
-  const otherSeeds = otherSeedsCount(args['other-seeds']);
   const { openRepro } = await import('../../engine/replay/open-repro.ts');
   const repro = openRepro(args.what);
   const watchdogMs = eventLimitOf(args['event-limit'], eventLimitMs, repro);
-  const isOtherSeed = args.seed !== undefined;
-  const seed = isOtherSeed ? oneSeed(args.seed) : repro.seed;
   const ref = await checkedRef(repro, args, watchdogMs);
   if (variation !== null) await checkSameVariation(repro, ref, variation);
-  const command = replayCommand({ scenario: ref.name, seed, repro: args.what, file: null, isOtherSeed });
-  if (isOtherSeed) {
-    const what = { ref, seed, repro: reproWithSeed(repro, seed), isOtherSeed, watchdogMs };
-    return perform(what, command, (replayed) => printSeed(replayed, ref, args.what, outlet, verbose));
-  }
-  let passed: Replayed | undefined;
-  const code = await perform({ ref, seed, repro, watchdogMs }, command, (replayed) => {
-    const verdict = printRepro(replayed, repro, ref, args.what, outlet, verbose);
-    if (verdict === exitCodes.held) passed = replayed;
-    return verdict;
-  }).catch((error: unknown) => {
-    // An earlier build may have taken this refusal for a violation.
-    if (error instanceof InputError && error.problem.code === 'UNSUPPORTED') sayIfChanged(repro, ref, outlet);
-    throw error;
-  });
-  if (code !== exitCodes.held || looksInside(args)) return code;
-  const tested =
-    passed === undefined ? code : await concludeRepro(passed, repro, { ref, watchdogMs }, outlet);
-  if (tested !== exitCodes.held || otherSeeds === 0 || repro.plan.trials !== undefined) return tested;
-  if (known?.hasAllowed(repro.violation) === true) return code;
-  const { what, scenario } = args;
-  return replayOtherSeeds({ repro, ref, what, scenario, runs: otherSeeds, watchdogMs, known }, outlet);
+  return replayRepro(repro, ref, args.what, watchdogMs);
+}
+
+/** Runs the seed, to learn its violation and where its faults strike. @throws InputError BAD_WITHOUT */
+async function reproOfSeed(what: ReplayOptions): Promise<Repro> {
+  const { result, drawn, ended } = await replayRun(what, acquireWorker);
+  if (result.findings.length > 0 && drawn !== null)
+    return makeRepro(what.ref, result, drawn.plan, drawn.seedEpoch, ended);
+  throw new InputError(
+    'BAD_WITHOUT',
+    `seed ${what.seed} of ${what.ref.name} violates nothing, so no fault can be its cause.`,
+    [`try: ${seedCommand('run', what.ref.name, fileOf(what.ref))}, to find a seed that fails`],
+  );
 }
 
 /** Writes the page of a repro, and prints only its name. Returns the exit code. */
@@ -196,21 +252,18 @@ function neededSeed({ what, seed, scenario }: ArgumentsOf<'replay'>, variation: 
   ]);
 }
 
-/**
- * Prints the result of a run that nothing recorded can be compared with.
- * @param repro path of the repro whose plan was run with another seed; null: the plan was drawn
- */
+/** Prints the result of a run that nothing recorded can be compared with. */
 function printSeed(
   replayed: Replayed,
   ref: ScenarioRef,
-  repro: string | null,
+  source: Source,
   outlet: Outlet,
   verbose: boolean,
 ): number {
   const { result } = replayed;
   printWarnings(replayed, ref, outlet);
   if (result.findings.length > 0) {
-    outlet.say(formatFindings(replayed, ref, { repro, isOtherSeed: repro !== null }, outlet, verbose));
+    outlet.say(formatFindings(replayed, ref, source, outlet, verbose));
     return exitCodes.violated;
   }
   return concludeSeed(replayed, outlet);
@@ -238,9 +291,9 @@ function printWarnings(replayed: Replayed, ref: ScenarioRef, outlet: Outlet): vo
 /** Prints whether the replay matches the repro. */
 function printRepro(
   replayed: Replayed,
-  repro: Repro,
+  { repro, edit }: { readonly repro: Repro; readonly edit: string | undefined },
   ref: ScenarioRef,
-  what: string,
+  source: Source,
   outlet: Outlet,
   verbose: boolean,
 ): number {
@@ -251,7 +304,7 @@ function printRepro(
     return exitCodes.undecided;
   }
   if (repro.plan.trials !== undefined) printWarnings(replayed, ref, outlet);
-  const facts = replayFacts(repro, ref, replayed);
+  const facts = replayFacts(repro, ref, replayed, edit);
   const answer = replayAnswer(facts);
   if (answer === 'nondeterministic') {
     outlet.say(
@@ -267,13 +320,29 @@ function printRepro(
   const { seed } = repro.shrunkFrom ?? repro;
   const lines =
     findings.length > 0
-      ? ['', ...formatFindings(replayed, ref, { repro: what, seed }, outlet, verbose)]
+      ? ['', ...formatFindings(replayed, ref, { ...source, seed }, outlet, verbose)]
       : wentPast.length > 0
         ? wrap(others, columns)
         : [];
   outlet.say([...wrap(formatReplay(facts), columns), ...lines]);
   if (findings.length === 0) outlet.say(formatUncheckedOfRun(replayed));
   return findings.length === 0 ? exitCodes.held : exitCodes.violated;
+}
+
+/** Prints whether the run in which the violation was found passes, as its shrunk run does. */
+function printOriginal(
+  { replayed, path }: OriginalRun,
+  ref: ScenarioRef,
+  outlet: Outlet,
+  verbose: boolean,
+): number {
+  const { seed, findings, undecided } = replayed.result;
+  const start = `This repro was made from another seed. The run of seed ${seed}, in which the violation was found,`;
+  const end = findings.length > 0 ? 'still fails:' : undecided.length > 0 ? 'is undecided.' : 'passes, too.';
+  outlet.say(wrap(`${start} ${end}`, columns));
+  if (findings.length === 0) return undecided.length > 0 ? exitCodes.undecided : exitCodes.held;
+  outlet.say(['', ...formatFindings(replayed, ref, { repro: path }, outlet, verbose)]);
+  return exitCodes.violated;
 }
 
 /** For a replay that ends without a verdict. */
@@ -285,7 +354,7 @@ function sayIfChanged(repro: Repro, ref: ScenarioRef, outlet: Outlet): void {
 function formatFindings(
   replayed: Replayed,
   ref: ScenarioRef,
-  source: { readonly repro: string | null; readonly seed?: number; readonly isOtherSeed?: boolean },
+  source: Source & { readonly seed?: number },
   { style }: Outlet,
   verbose: boolean,
 ): string[] {

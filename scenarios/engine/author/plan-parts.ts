@@ -1,10 +1,15 @@
 /** Reads parts of plans, and replaces them. */
 import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
-import type { Episode, Resolution, WorldPlan } from '../../../sim/plan.ts';
+import type { Decision, Episode, Resolution, WorldPlan } from '../../../sim/plan.ts';
 import type { Range, Scenario, ScenarioPlan } from './scenario.ts';
 
 export function withWorld(plan: ScenarioPlan, change: Partial<WorldPlan>): ScenarioPlan {
   return { ...plan, world: { ...plan.world, ...change } };
+}
+
+/** Adds decisions about single messages to those that the plan has. */
+export function withDecisions(plan: ScenarioPlan, more: readonly Decision[]): ScenarioPlan {
+  return { ...plan, decisions: [...(plan.decisions ?? []), ...more] };
 }
 
 /** The plan of a seed, or that of its second run, which differs only in its world. */

@@ -2,21 +2,27 @@
 
 const LOOK_MS = 100;
 
-interface CpuBudget {
+export interface CpuBudget {
   usedMs(): number;
   /** Aborted when nothing is left. */
   readonly signal: AbortSignal;
-  /** Stops watching the time. */
-  end(): void;
 }
 
-export function cpuBudget(cpuMs: number): CpuBudget {
+/** It counts from now on. @param deadline ends it sooner */
+export function cpuBudget(cpuMs: number, deadline?: AbortSignal): CpuBudget {
   const began = process.cpuUsage();
   const usedMs = (): number => {
     const { user, system } = process.cpuUsage(began);
     return (user + system) / 1_000;
   };
   const spent = new AbortController();
-  const look = setInterval(() => usedMs() >= cpuMs && spent.abort(), LOOK_MS).unref();
-  return { usedMs, signal: spent.signal, end: () => clearInterval(look) };
+  const look = setInterval(() => {
+    if (usedMs() < cpuMs) return;
+    clearInterval(look);
+    spent.abort();
+  }, LOOK_MS).unref();
+  return {
+    usedMs,
+    signal: deadline === undefined ? spent.signal : AbortSignal.any([spent.signal, deadline]),
+  };
 }

@@ -11,6 +11,8 @@ const standardEventsMax = 2_000_000;
 interface OtherSeedsTask extends FoundRun {
   /** A fixed number of runs, however long they are. Missing: as many as the standard limits allow. */
   readonly runs?: number | undefined;
+  /** No run begins after so many have shown the violation. */
+  readonly violatedMax?: number;
   readonly watchdogMs: number;
   readonly onTried?: (tried: OtherSeeds) => void;
 }
@@ -25,9 +27,10 @@ interface OtherSeedsOutcome {
  * @throws InputError if the scenario cannot run the plan; Error if a run failed outside the simulated world
  */
 export async function askOtherSeeds(worker: RunWorker, task: OtherSeedsTask): Promise<OtherSeedsOutcome> {
-  const { ref, pinned, found, runs, watchdogMs, onTried } = task;
+  const { ref, pinned, found, runs, violatedMax = Infinity, watchdogMs, onTried } = task;
   let soFar: OtherSeedsOutcome = { tried: { runs: 0, violated: 0, example: null }, unfinished: 1 };
   const limits = {
+    violatedMax,
     runsMax: runs ?? standardRuns,
     eventsMax: runs === undefined ? standardEventsMax : Infinity,
   };

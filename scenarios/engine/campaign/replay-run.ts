@@ -34,6 +34,8 @@ export interface ReplayOptions extends Pick<
   readonly repro: Repro | null;
   /** The repro was recorded with another seed, so only its plan belongs to this run. */
   readonly isOtherSeed?: boolean;
+  /** The plan of the repro has changed since it was recorded. */
+  readonly isEdited?: boolean;
   /** The run of the repro has just reached an event that never ends. It is not run into that event again. */
   readonly isEndless?: boolean;
   readonly watchdogMs: number;
@@ -163,16 +165,16 @@ function requestOf(options: ReplayOptions, pinned: Pinned | null, plan: Scenario
 }
 
 /** The lines of code in an explanation are only right while the code is the same. */
-function explainedIn({ repro, ref, isOtherSeed }: ReplayOptions): ReplayRequest['explained'] {
-  if (repro?.explained === undefined || isOtherSeed === true) return undefined;
+function explainedIn({ repro, ref, isOtherSeed, isEdited }: ReplayOptions): ReplayRequest['explained'] {
+  if (repro?.explained === undefined || isOtherSeed === true || isEdited === true) return undefined;
   return repro.parts?.own === digestsOf(ref).parts?.own
     ? { ...repro.explained, hash: repro.hash }
     : undefined;
 }
 
 /** The event that never ended when the repro was made; null: its run ended, or had another seed. */
-function endlessEvent({ repro, isOtherSeed }: ReplayOptions): number | null {
-  return repro?.hash === null && isOtherSeed !== true ? repro.event : null;
+function endlessEvent({ repro, isOtherSeed, isEdited }: ReplayOptions): number | null {
+  return repro?.hash === null && isOtherSeed !== true && isEdited !== true ? repro.event : null;
 }
 
 type ReplayRequest = Request & { type: 'replay' };
@@ -243,7 +245,8 @@ async function locateEvent(
   }
 }
 
-export function replayFacts(repro: Repro, ref: ScenarioRef, replayed: Replayed): ReplayFacts {
+/** @param edit how the plan has changed since the repro was made, as the start of a sentence */
+export function replayFacts(repro: Repro, ref: ScenarioRef, replayed: Replayed, edit?: string): ReplayFacts {
   const { result, ended } = replayed;
   const { commit, node, digest, parts, environment, files, hash, checkpoints, violation, event } = repro;
   const again = result.findings.find((f) => f.property === violation.property) ?? result.findings[0];
@@ -260,6 +263,7 @@ export function replayFacts(repro: Repro, ref: ScenarioRef, replayed: Replayed):
       property: violation.property,
       rule: violation.rule,
       event,
+      edit,
     },
     replayed: {
       ...buildIdentity(),

@@ -1,17 +1,20 @@
 import { expect, test } from 'vitest';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
+import { cpuBudget } from './cpu-budget.ts';
 import { shrinkKinds } from './shrink-kinds.ts';
 import { WorkerLost } from './worker-thread.ts';
 import type { RunWorker } from './worker-thread.ts';
 
-const kind = { seeds: [1], told: { scenario: 'one', seed: 1, finding: { property: 'p', rule: 'r' } } };
+const told = { scenario: 'one', seed: 1, finding: { property: 'p', rule: 'r' } };
+const kind = { seeds: [1], told };
 const tally = { scenarios: [{ about: { name: 'one' }, kinds: [kind] }] } as unknown as CampaignTally;
 const options = {
   refs: new Map([['one', { from: 'file', name: 'one', file: 'one.ts' } as never]]),
   workers: 1,
   watchdogMs: 1_000,
   cpuMs: 60_000,
-  onSmaller: () => {},
+  budget: cpuBudget(60_000),
+  onProgress: () => {},
   keep: () => 'one-1.shrunk.json',
 };
 
@@ -31,7 +34,9 @@ test.each(['plan', 'shrink'] as const)(
   async (type) => {
     const searches = await shrinkKinds(tally, options, lostAt(type), new AbortController().signal);
     expect([...searches.values()]).toEqual([{ ended: 'lost' }]);
-    expect(tally.scenarios[0]!.kinds).toEqual([kind]);
+    expect(tally.scenarios[0]!.kinds).toEqual([
+      { seeds: [1], told: { ...told, whyNotShrunk: 'a run did not end' } },
+    ]);
   },
 );
 
@@ -72,7 +77,7 @@ test('the total time ends a search in the middle of a run', async () => {
   });
   const searches = await shrinkKinds(
     tally,
-    { ...options, totalCpuMs: 50 },
+    { ...options, budget: cpuBudget(50) },
     acquire,
     new AbortController().signal,
   );

@@ -5,15 +5,14 @@
  */
 import type { Repro } from '../../../reports/result/repro.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../../reports/result/tally.ts';
-import type { Search } from '../../../reports/terminal/smaller-run.ts';
-import { isWhole } from '../../../reports/words/shrunk-words.ts';
+import { endOf, type Search } from '../../../reports/terminal/smaller-run.ts';
+import { isWhole, type ShrinkProgress } from '../../../reports/words/shrunk-words.ts';
 import { defined } from '../../../sim/defined.ts';
 import { InputError } from '../input/input-error.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { shrunkRepro, shrunkViolation, type FoundIn, type ShrunkRun } from '../replay/shrunk-repro.ts';
 import { standardEventsMax } from '../shrink/limits.ts';
-import type { SmallerRun } from '../shrink/shrink-repro.ts';
-import { cpuBudget } from './cpu-budget.ts';
+import type { CpuBudget } from './cpu-budget.ts';
 import { loadingFactor, orLost, unexpected } from './replies.ts';
 import { shrinkViolation } from './shrink-violation.ts';
 import { WorkerLost, type AcquireWorker } from './worker-thread.ts';
@@ -29,12 +28,9 @@ export interface ShrinkKindsOptions {
    * given wall time.
    */
   readonly cpuMs: number;
-  /** After this processor time all ends, also in the middle of a run. It includes the experiments. */
-  readonly totalCpuMs?: number | undefined;
-  /** Ends all, too. Unlike the signal, it is no interruption. */
-  readonly deadline?: AbortSignal | undefined;
-  /** Called with each smaller run of a violation. */
-  readonly onSmaller: (kind: ViolationKind, smaller: SmallerRun) => void;
+  /** When it is spent, all ends, also in the middle of a run. Unlike the signal, that is no interruption. */
+  readonly budget: CpuBudget;
+  readonly onProgress: (kind: ViolationKind, progress: ShrinkProgress) => void;
   /** The most runs of the experiments on each. Undefined: a number that suits the size of its run. */
   readonly experiments?: number | undefined;
   /** Makes the experiments on a shrunk run, and returns it with what they have shown. */
@@ -95,37 +91,35 @@ export async function shrinkKinds(
   const tasks = tasksOf(tally);
   const searches = new Map<ViolationKind, Search>();
   const lanes = Math.min(options.workers, tasks.length);
-  const total = cpuBudget(options.totalCpuMs ?? Infinity);
-  const spent = AbortSignal.any([total.signal, ...(options.deadline ? [options.deadline] : [])]);
-  const searchLeftMs = (): number => options.cpuMs - total.usedMs();
+  const { signal: spent, usedMs } = options.budget;
   const smallest = new Map<Task, ShrunkRun>();
   let ended = 0;
-  try {
-    await inLanes(tasks, lanes, async (task) => {
-      if (signal.aborted || spent.aborted || searchLeftMs() <= 0) return;
-      const cpuMs = searchLeftMs() / Math.min(SHARES_MAX, tasks.length - ended);
-      const { search, shrunk } = await shrinkKind(task, { ...options, cpuMs }, acquire, signal, spent);
-      searches.set(task.kind, search);
-      if (shrunk !== undefined) smallest.set(task, shrunk);
-      ended += 1;
-    });
-    // A number of experiments that the user has given takes as long as it takes.
-    const end = options.experiments === undefined ? AbortSignal.any([signal, spent]) : signal;
-    await inLanes(
-      tasks.filter((task) => smallest.has(task)),
-      lanes,
-      async (task) => {
-        const shrunk = defined(smallest.get(task), 'only tasks that were shrunk are explained');
-        const ref = refOf(task, options);
-        const explained = (await options.explain?.(shrunk, { kind: task.kind, ref, end })) ?? shrunk;
-        if (explained !== shrunk) addSmallest(task, explained, options);
-      },
-    );
-  } finally {
-    total.end();
-  }
+  await inLanes(tasks, lanes, async (task) => {
+    const leftMs = options.cpuMs - usedMs();
+    if (signal.aborted || spent.aborted || leftMs <= 0) return;
+    const cpuMs = leftMs / Math.min(SHARES_MAX, tasks.length - ended);
+    const { search, shrunk } = await shrinkKind(task, { ...options, cpuMs }, acquire, signal, spent);
+    searches.set(task.kind, search);
+    if (shrunk !== undefined) smallest.set(task, shrunk);
+    ended += 1;
+  });
+  // A number of experiments that the user has given takes as long as it takes.
+  const end = options.experiments === undefined ? AbortSignal.any([signal, spent]) : signal;
+  await inLanes(
+    tasks.filter((task) => smallest.has(task)),
+    lanes,
+    async (task) => {
+      const shrunk = defined(smallest.get(task), 'only tasks that were shrunk are explained');
+      const ref = refOf(task, options);
+      const explained = (await options.explain?.(shrunk, { kind: task.kind, ref, end })) ?? shrunk;
+      if (explained !== shrunk) addSmallest(task, explained, options);
+    },
+  );
   const untried: Search = { ended: signal.aborted ? 'interrupted' : 'time', runs: 0 };
-  return new Map(tasks.map(({ kind }) => [kind, searches.get(kind) ?? untried]));
+  const all = new Map(tasks.map(({ kind }) => [kind, searches.get(kind) ?? untried]));
+  for (const [kind, search] of all)
+    if (kind.smallest === undefined) kind.told = { ...kind.told, whyNotShrunk: endOf(search) };
+  return all;
 }
 
 async function inLanes<T>(
@@ -149,7 +143,7 @@ async function shrinkKind(
   deadline: AbortSignal,
 ): Promise<{ readonly search: Search; readonly shrunk?: ShrunkRun }> {
   const { kind } = task;
-  const { watchdogMs, cpuMs, onSmaller } = options;
+  const { watchdogMs, cpuMs, onProgress } = options;
   const { told } = kind;
   const ref = refOf(task, options);
   const { seed, seeks, secondWorld } = told;
@@ -173,7 +167,7 @@ async function shrinkKind(
       calls: told.calls,
       otherSeeds: kind.seeds.filter((other) => other !== seed),
       watchdogMs,
-      onSmaller: (smaller) => onSmaller(kind, smaller),
+      onProgress: (progress) => onProgress(kind, progress),
     },
     acquire,
     signal,

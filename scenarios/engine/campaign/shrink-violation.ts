@@ -3,6 +3,7 @@
  * happens to the worker.
  */
 import type { TimelineCalls } from '../../../reports/timeline/step.ts';
+import type { ShrinkProgress } from '../../../reports/words/shrunk-words.ts';
 import type { SeedCount } from '../shrink/other-seeds.ts';
 import type { ShrinkAnswer, SmallerRun } from '../shrink/shrink-repro.ts';
 import { askOtherSeeds } from './other-seeds.ts';
@@ -12,6 +13,9 @@ import { WorkerLost, type AcquireWorker } from './worker-thread.ts';
 
 /** If no call works without faults, other seeds add little, and each starts all programs again. */
 const RUNS_OF_IDLE_SYSTEM = 3;
+/** So many failures with other seeds show that they can tell whether a fix works. */
+const FAILURES_ENOUGH = 10;
+const SHOWN_EVERY_MS = 200;
 
 interface ShrinkTask extends FoundRun {
   /** Most events of all runs together: the same on every machine. */
@@ -29,7 +33,7 @@ interface ShrinkTask extends FoundRun {
   /** The operations of clients that its timeline is about. */
   readonly calls?: TimelineCalls | undefined;
   readonly watchdogMs: number;
-  readonly onSmaller?: (smaller: SmallerRun) => void;
+  readonly onProgress?: (progress: ShrinkProgress) => void;
 }
 
 /** Why a search ended without an answer of its worker. */
@@ -51,13 +55,14 @@ export async function shrinkViolation(
   acquire: AcquireWorker,
   signal?: AbortSignal,
 ): Promise<ShrinkOutcome> {
-  const { ref, pinned, found, eventsMax, timeMs, cpuMs, deadline, isNew, calls, watchdogMs, onSmaller } =
+  const { ref, pinned, found, eventsMax, timeMs, cpuMs, deadline, isNew, calls, watchdogMs, onProgress } =
     task;
   const isInterrupted = (): boolean => signal?.aborted === true;
   if (isInterrupted()) return { answer: 'none', reason: 'interrupted' };
   if (deadline?.aborted === true) return { answer: 'none', reason: 'time' };
   const worker = acquire();
   let smallest: SmallerRun | null = null;
+  let nextShownMs = 0;
   let isLate = false;
   let isIdle = false;
   const stop = (): void => void worker.stop();
@@ -82,9 +87,11 @@ export async function shrinkViolation(
     } as const;
     const reply = await orLost(
       worker.ask(request, watchdogMs, (part) => {
-        if (part.type !== 'smaller') return;
-        smallest = part;
-        onSmaller?.(part);
+        if (part.type === 'smaller') smallest = part;
+        // Steps change far more often than anybody can read.
+        if (part.type !== 'trying' || performance.now() < nextShownMs) return;
+        nextShownMs = performance.now() + SHOWN_EVERY_MS;
+        onProgress?.({ sizes: smallest ?? undefined, trying: part.name });
       }),
     );
     if (reply instanceof WorkerLost) {
@@ -101,7 +108,15 @@ export async function shrinkViolation(
     if (outcome.answer !== 'shrunk' || (outcome.limit === 'time' && outcome.result.calls !== undefined))
       return outcome;
     const runs = pinned.plan.isBaselineIdle === true ? RUNS_OF_IDLE_SYSTEM : undefined;
-    const others = { ref, pinned: outcome.smallest.run, found, runs, watchdogMs };
+    onProgress?.({ sizes: outcome.smallest, trying: 'the smallest run with other timings' });
+    const others = {
+      ref,
+      pinned: outcome.smallest.run,
+      found,
+      runs,
+      violatedMax: FAILURES_ENOUGH,
+      watchdogMs,
+    };
     const { tried, unfinished } = await askOtherSeeds(worker, others);
     isIdle = unfinished === null;
     // A count that the clock cut short would differ from machine to machine.

@@ -15,6 +15,7 @@ const question: WhatIfQuestion = {
     plan: null as never,
     decisions: [],
     resolutions: [],
+    beside: [],
     property: 'vote-once',
     atUs: 9,
     seq: 9,
@@ -52,7 +53,9 @@ function pretend(answer: Answer): { readonly acquire: AcquireWorker; readonly le
       async stop() {
         acquired -= 1;
       },
-      release() {},
+      release() {
+        acquired -= 1;
+      },
     };
   };
   return { acquire, left: () => acquired };
@@ -69,7 +72,7 @@ test('each answer belongs to its run, in any order of the answers', async () => 
     const { acquire, left } = pretend((run) => came(held.has(run) ? 'held' : 'still'));
     const events: number[] = [];
     const runs = { ref, workers, watchdogMs: 1_000, onRun: (done: number) => events.push(done) };
-    const { without, reseeded } = await whatIfInWorkers(question, runs, acquire);
+    const { without, reseeded } = (await whatIfInWorkers(question, runs, acquire))!;
     expect(without.map(({ outcome }) => outcome)).toEqual(['still', 'held', 'still']);
     expect(reseeded?.instants.map(({ violated }) => violated)).toEqual([1, 2]);
     expect(reseeded?.inevitableStep).toBe(2);
@@ -82,7 +85,7 @@ test('a run whose worker is lost has an endless event, and the other runs contin
   const { acquire } = pretend((run) =>
     run === 0 ? new WorkerLost('silent', 'it is gone', 7) : came('held'),
   );
-  const { without } = await whatIfInWorkers(question, { ref, workers: 2, watchdogMs: 1_000 }, acquire);
+  const { without } = (await whatIfInWorkers(question, { ref, workers: 2, watchdogMs: 1_000 }, acquire))!;
   expect(without.map(({ outcome, property, atUs }) => [outcome, property, atUs])).toEqual([
     ['other', 'process-alive', 7_000],
     ['held', null, null],
@@ -90,11 +93,23 @@ test('a run whose worker is lost has an endless event, and the other runs contin
   ]);
 });
 
+test.each([
+  [1, null],
+  [4, { without: Array(3).fill({ outcome: 'held' }), reseeded: null }],
+])('if the time is over after %i runs, the answer has only its complete parts', async (runs, expected) => {
+  const time = new AbortController();
+  const onRun = (done: number) => void (done === runs && time.abort());
+  const asked = { ref, workers: 1, watchdogMs: 1_000, spent: time.signal, onRun };
+  expect({
+    answer: await whatIfInWorkers(question, asked, pretend(() => came('held')).acquire),
+  }).toMatchObject({ answer: expected });
+});
+
 test('a run that fails to start is undecided', async () => {
   const { acquire } = pretend((run) =>
     run === 2 ? { type: 'failed', message: 'no such host', trace: '' } : came('held'),
   );
-  const { without } = await whatIfInWorkers(question, { ref, workers: 2, watchdogMs: 1_000 }, acquire);
+  const { without } = (await whatIfInWorkers(question, { ref, workers: 2, watchdogMs: 1_000 }, acquire))!;
   expect(without.map(({ outcome }) => outcome)).toEqual(['held', 'held', 'undecided']);
 });
 

@@ -12,9 +12,13 @@ export interface WhatIfRuns {
   readonly workers: number;
   /** Wall time without a sign of life after which an event counts as endless, in ms. */
   readonly watchdogMs: number;
+  /** From then on no run begins, and the answer has only the parts that are complete. */
+  readonly spent?: AbortSignal | undefined;
   /** Called after each run with the number of finished runs and the total. */
   readonly onRun?: (done: number, of: number) => void;
 }
+
+const OUT_OF_TIME = 'the time of --shrink-time was over. replay --report has no such limit.';
 
 /** Adds the what-if to the page of a run, if it was requested. */
 export async function withWhatIf(
@@ -23,18 +27,21 @@ export async function withWhatIf(
   runs: WhatIfRuns,
   acquire: AcquireWorker,
 ): Promise<RunPage> {
-  return whatIf === undefined ? page : { ...page, whatIf: await whatIfInWorkers(whatIf, runs, acquire) };
+  if (whatIf === undefined) return page;
+  const answer = await whatIfInWorkers(whatIf, runs, acquire);
+  return answer === null ? { ...page, whatIfLeftOut: OUT_OF_TIME } : { ...page, whatIf: answer };
 }
 
 /**
  * Executes all runs of a question and adds up the results.
+ * @returns null if the time was over before each fault had been left out
  * @throws InputError if the scenario can no longer be loaded
  */
 export async function whatIfInWorkers(
   question: WhatIfQuestion,
-  { ref, workers, watchdogMs, onRun }: WhatIfRuns,
+  { ref, workers, watchdogMs, spent, onRun }: WhatIfRuns,
   acquire: AcquireWorker,
-): Promise<WhatIf> {
+): Promise<WhatIf | null> {
   const { tasks, subject } = question;
   const outcomes: WhatIfOutcome[] = [];
   let next = 0;
@@ -49,7 +56,7 @@ export async function whatIfInWorkers(
   const work = async (): Promise<void> => {
     let worker = acquire();
     try {
-      while (next < tasks.length) {
+      while (next < tasks.length && spent?.aborted !== true) {
         const task = next;
         next += 1;
         try {
@@ -62,14 +69,18 @@ export async function whatIfInWorkers(
         done += 1;
         onRun?.(done, tasks.length);
       }
-    } finally {
-      // After an error the other workers finish their current run and stop.
-      next = Math.max(next, tasks.length);
+      worker.release();
+    } catch (error) {
+      // The other workers finish their current run and stop.
+      next = tasks.length;
       await worker.stop();
+      throw error;
     }
   };
   await Promise.all(Array.from({ length: Math.min(workers, tasks.length) }, work));
-  return answerWhatIf(question, outcomes);
+  if (done === tasks.length) return answerWhatIf(question, outcomes);
+  const hasFaults = question.without.length > 0 && done >= question.without.length;
+  return hasFaults ? answerWhatIf({ ...question, instants: [] }, outcomes) : null;
 }
 
 /** If its worker was lost, the run reached an event that does not end. */

@@ -70,15 +70,16 @@ export async function testbedJob(
         isLate,
         onProgress: () => onProgress(),
         onSmaller,
+        onStep: (name: string) => worker.send({ type: 'trying', name }),
       };
       return () => ({ type: 'shrunk', outcome: shrinkRepro(scenario, pinned, found, options) });
     }
     case 'other-seeds': {
       const { tryOtherSeeds } = await import('./after-violation.ts');
-      const { pinned, found, runsMax, eventsMax } = request;
+      const { pinned, found, runsMax, violatedMax, eventsMax } = request;
       const onRun = (tried: OtherSeeds, seed: number): void =>
         worker.send({ type: 'seed-begins', tried, seed });
-      const options = { runsMax, eventsMax, onProgress: () => onProgress(), onRun };
+      const options = { runsMax, violatedMax, eventsMax, onProgress: () => onProgress(), onRun };
       return () => ({ type: 'tried-seeds', tried: tryOtherSeeds(scenario, pinned, found, options) });
     }
     case 'write-test': {

@@ -157,7 +157,12 @@ type TestbedRequest =
       readonly calls?: TimelineCalls | undefined;
     })
   /** Runs the same faults and operations with other seeds. A `seed-begins` message comes before each run. */
-  | (FoundRun & { readonly type: 'other-seeds'; readonly runsMax: number; readonly eventsMax: number })
+  | (FoundRun & {
+      readonly type: 'other-seeds';
+      readonly runsMax: number;
+      readonly violatedMax: number;
+      readonly eventsMax: number;
+    })
   /**
    * Write the run as a test that shows this violation. `eventsMax`: of all runs that look for a simple form.
    */
@@ -239,6 +244,8 @@ export type Part =
   /** A seed of trials has a new finding, and goes on. */
   | { readonly type: 'found'; readonly soFar: SeedResult; readonly seedEpoch: number }
   | (SmallerRun & { readonly type: 'smaller' })
+  /** The step of shrinking whose turn begins. */
+  | { readonly type: 'trying'; readonly name: string }
   | { readonly type: 'second-run-begins'; readonly plan: ScenarioPlan }
   | { readonly type: 'known'; readonly known: Explained }
   | { readonly type: 'seed-begins'; readonly tried: OtherSeeds; readonly seed: number };

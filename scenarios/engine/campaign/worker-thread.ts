@@ -250,9 +250,16 @@ class WorkerThread implements RunWorker {
 }
 
 function isPart(message: Reply | Part | ThreadState): message is Part {
-  return ['traced', 'status', 'found', 'smaller', 'known', 'seed-begins', 'second-run-begins'].includes(
-    message.type,
-  );
+  return [
+    'traced',
+    'status',
+    'found',
+    'smaller',
+    'trying',
+    'known',
+    'seed-begins',
+    'second-run-begins',
+  ].includes(message.type);
 }
 
 function entry(): string {

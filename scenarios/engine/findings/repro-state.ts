@@ -8,6 +8,7 @@ import type { Repro } from '../../../reports/result/repro.ts';
 import type { UnseenFinding } from '../../../reports/result/tally.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import { tryOtherSeedsUntil } from '../campaign/other-seeds.ts';
+import { replayOriginal } from '../campaign/replay-original.ts';
 import { replayRun } from '../campaign/replay-run.ts';
 import type { AcquireWorker } from '../campaign/worker-thread.ts';
 import { InputError } from '../input/input-error.ts';
@@ -47,6 +48,9 @@ export async function stateOfRepro(known: KnownFinding, given: Replayer): Promis
 async function stateAfter(result: SeedResult, repro: Repro, replayer: Replayer): Promise<State> {
   const ofReplay = stateInReplay(result, repro);
   if (ofReplay !== 'gone') return ofReplay;
+  const original = await replayOriginal(repro, replayer, replayer.acquire);
+  const ofOriginal = original === null ? 'gone' : stateInReplay(original.replayed.result, repro);
+  if (ofOriginal !== 'gone') return ofOriginal;
   const ofOthers = await stateWithOtherTimings(repro, replayer);
   // In another epoch, Stormglass itself may have changed the run, so its pass proves no fix.
   return ofOthers === 'gone' && repro.seedEpoch !== seedEpoch ? 'not-seen' : ofOthers;

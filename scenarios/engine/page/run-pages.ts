@@ -33,8 +33,10 @@ export interface RunPagesPlan {
   readonly workers: number;
   readonly watchdogMs: number;
   readonly whatIf: boolean;
-  /** Called before each page, with its number and the total. */
-  readonly onPage?: (violation: PagedViolation, number: number, of: number) => void;
+  /** From then on, a page lacks the parts that need further runs. */
+  readonly spent?: AbortSignal;
+  /** @param doing `page 1 of 3` */
+  readonly onProgress?: (run: PagedViolation, doing: string) => void;
 }
 
 export interface LinkedPage extends PagedViolation {
@@ -79,7 +81,7 @@ export async function writeRunPages(
   const work = async (): Promise<void> => {
     for (const [i, task] of queue) {
       if (signal.aborted) return;
-      plan.onPage?.(task.paged, i + 1, asked.length);
+      plan.onProgress?.(task.paged, `page ${i + 1} of ${asked.length}`);
       const page = await makePage(task, watched);
       if (!signal.aborted) done.set(task, page);
     }
@@ -161,7 +163,7 @@ async function makePage(
 async function makeAndWrite(
   kind: ShownKind,
   { file, smallest, repro: path }: Found,
-  { refs, out, watchdogMs, whatIf, workers }: RunPagesPlan,
+  { refs, out, watchdogMs, whatIf, workers, spent, onProgress }: RunPagesPlan,
   acquire: AcquireWorker,
 ): Promise<string> {
   const { property, scenario, seed, scenarios } = kind;
@@ -199,11 +201,18 @@ async function makeAndWrite(
     );
   const repro =
     known ?? makeRepro(ref, { ...result, findings: [finding] }, drawn.plan, drawn.seedEpoch, ended);
-  const made = await withShrunkRun(replayed.page, repro, { ref, watchdogMs }, acquire);
-  const answered = await withWhatIf(made, replayed, { ref, workers, watchdogMs }, acquire);
+  const onRun = (done: number, of: number): void => onProgress?.(kind, `what if: ${done} of ${of} runs`);
+  const answered = await withWhatIf(
+    replayed.page,
+    replayed,
+    { ref, workers, watchdogMs, spent, onRun },
+    acquire,
+  );
+  if (shrunk !== null) onProgress?.(kind, 'writing the test for its page');
+  const made = await withShrunkRun(answered, repro, { ref, watchdogMs, spent }, acquire);
   const name = runPageName(kind);
   const extras = { repro: embeddedRepro(repro), campaign: `../${reportName}` };
-  writeRunPage(join(out, runPagesFolder), name, answered, extras);
+  writeRunPage(join(out, runPagesFolder), name, made, extras);
   return `${runPagesFolder}/${name}`;
 }
 

@@ -19,11 +19,18 @@ const usualEventsMax = 200_000;
 /** An event of a program takes about a hundred times as long. */
 const programEventsMax = 20_000;
 
+interface Limits {
+  readonly ref: ScenarioRef;
+  readonly watchdogMs: number;
+  /** From then on, the page gets the test of the whole seed, which needs no runs. */
+  readonly spent?: AbortSignal | undefined;
+}
+
 /** Returns the page unchanged if its run was not shrunk. */
 export async function withShrunkRun(
   page: RunPage,
   repro: Repro | null,
-  { ref, watchdogMs }: { readonly ref: ScenarioRef; readonly watchdogMs: number },
+  { ref, watchdogMs, spent }: Limits,
   acquire: AcquireWorker,
 ): Promise<RunPage> {
   const from = repro?.shrunkFrom;
@@ -33,7 +40,8 @@ export async function withShrunkRun(
   const command = replayCommand({ scenario: ref.name, seed, repro: from.repro, file });
   const eventsMax = repro.plan.world.hostNames === undefined ? usualEventsMax : programEventsMax;
   const run = { ref, pinned: pinnedOf(repro), found: repro.violation, eventsMax, share: shareOf(from) };
-  const test = await orLost(writeTest(run, process.cwd(), watchdogMs, acquire));
+  const test =
+    spent?.aborted === true ? null : await orLost(writeTest(run, process.cwd(), watchdogMs, acquire, spent));
   // The seed of the shrunk run draws another plan, so the page and its test name the seed in which the
   // violation was found.
   const vitestTest = test === null || test instanceof WorkerLost ? vitestText(ref, seed, true) : test;

@@ -96,7 +96,7 @@ export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildTi
   // A message that broke a rule of Raft is the cause, and so is a lost folder. No run needs to look for one.
   if (finding.breach !== undefined || finding.consequence !== undefined) return { page };
   const { decisions = [] } = pinned ?? {};
-  const reported = { ...result, findings: [finding] };
+  const reported = { ...result, findings: [finding, ...result.findings.filter((one) => one !== finding)] };
   const { progressBoundUs } = scenario;
   const triesCalm = runsPrograms(scenario.system);
   const facts = {
@@ -104,6 +104,7 @@ export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildTi
     result: reported,
     timeline,
     steps: record.steps,
+    faults: record.faults,
     decisions,
     progressBoundUs,
     triesCalm,

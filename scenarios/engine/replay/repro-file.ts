@@ -1,6 +1,7 @@
 /** Makes and writes repro files. `open-repro.ts` reads them. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { resolve } from 'node:path';
+import { canonicalJson } from '../../../properties/history/linearizability/models/json-value.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import { reproSchemaVersion } from '../../../reports/result/schema-versions.ts';
 import { plainJson } from '../../../reports/words/visible-text.ts';
@@ -72,7 +73,18 @@ export function makeRepro(
     violation,
   };
   // Through JSON, so that the object in memory equals the one read from the file.
-  return JSON.parse(JSON.stringify(repro)) as Repro;
+  const plain = JSON.parse(JSON.stringify(repro)) as Repro;
+  return { ...plain, inputDigest: digestOfInputs(plain) };
+}
+
+/** Covers all in a repro that decides its run. A formatter may change the order of keys. */
+function digestOfInputs({ seed, configuration, plan, decisions, resolutions }: Repro): string {
+  return hash('sha256', canonicalJson([seed, configuration, plan, decisions, resolutions])).slice(0, 12);
+}
+
+/** Whether somebody has changed the run of a repro, so that its hash is that of another run. */
+export function isEdited(repro: Repro): boolean {
+  return repro.inputDigest !== undefined && repro.inputDigest !== digestOfInputs(repro);
 }
 
 /**
@@ -100,7 +112,7 @@ export function pinnedOf(repro: Repro): Pinned {
   return { plan, decisions: repro.decisions, resolutions: repro.resolutions } as unknown as Pinned;
 }
 
-const shortDigest = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 6);
+const shortDigest = (text: string): string => hash('sha256', text).slice(0, 6);
 
 /** A file name has at most 255 bytes. The seed and the endings need the rest. */
 const stemMax = 190;
@@ -123,5 +135,27 @@ export function reproName(scenario: string, seed: number, subject?: string): str
  */
 export function writeRepro(folder: string, repro: Repro, subject = repro.violation.subject): string {
   const name = reproName(repro.scenario.name, repro.seed, subject);
-  return writeWhole(folder, name, `${plainJson(repro, 1)}\n`);
+  return writeWhole(folder, name, reproText(repro));
+}
+
+/** The text of a repro file. Each fault and each operation has one line, so that people can edit them. */
+export function reproText(repro: Repro): string {
+  return `${inLines(repro)}\n`;
+}
+
+/** Only a list of objects, and what contains one, takes several lines. */
+function inLines(value: unknown): string {
+  if (!isObject(value) || !hasListOfObjects(value)) return plainJson(value);
+  if (Array.isArray(value)) return `[\n${value.map(inLines).join(',\n')}\n]`;
+  const fields = Object.entries(value).filter(([, field]) => field !== undefined);
+  return `{\n${fields.map(([name, field]) => `${plainJson(name)}:${inLines(field)}`).join(',\n')}\n}`;
+}
+
+function hasListOfObjects(value: object): boolean {
+  const parts = Object.values(value).filter(isObject);
+  return Array.isArray(value) ? parts.length > 0 : parts.some(hasListOfObjects);
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
 }

@@ -4,19 +4,19 @@ import { hostName, hostsOf, type RunHosts } from '../../../properties/run/hosts.
 import type { Repro } from '../../../reports/result/repro.ts';
 import { withoutPlan, type ExplainedViolation } from '../../../reports/result/tally.ts';
 import type { Explained } from '../../../reports/timeline/explanation.ts';
-import type { RunSize, ShrunkFrom } from '../../../reports/words/shrunk-words.ts';
-import { plainJson } from '../../../reports/words/visible-text.ts';
+import type { ShrunkFrom } from '../../../reports/words/shrunk-words.ts';
 import { defined } from '../../../sim/defined.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
+import { withDecisions } from '../author/plan-parts.ts';
 import { writeWhole } from '../input/whole-file.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import type { SeedResult } from '../run/run-contract.ts';
-import { makeRepro, reproName } from './repro-file.ts';
+import { makeRepro, reproName, reproText } from './repro-file.ts';
 import type { Pinned } from './repro-fit.ts';
 
 /** A smaller run that shows the violation of another one. */
 export interface ShrunkRun {
-  readonly smallest: { readonly run: Pinned; readonly before: RunSize; readonly after: RunSize };
+  readonly smallest: { readonly run: Pinned } & Pick<ShrunkFrom, 'before' | 'after' | 'otherSeed'>;
   readonly result: SeedResult;
   readonly isSmallest: boolean;
   /** The results of experiments on this run. */
@@ -32,18 +32,26 @@ export type FoundIn = Pick<ShrunkFrom, 'seed' | 'repro'> & {
 };
 
 export function shrunkFrom({ smallest, isSmallest }: ShrunkRun, { seed, repro }: FoundIn): ShrunkFrom {
-  const { before, after, run } = smallest;
+  const { before, after, run, otherSeed } = smallest;
   const { absent = [], ...hosts } = run.plan.world;
   const without = absent.map((host) => hostName(host, hosts));
-  return { seed, repro, before, after, isSmallest, ...(without.length > 0 && { without }) };
+  return {
+    seed,
+    repro,
+    before,
+    after,
+    isSmallest,
+    ...(without.length > 0 && { without }),
+    ...(otherSeed !== undefined && otherSeed.seed !== seed && { otherSeed }),
+  };
 }
 
 export function shrunkRepro(ref: ScenarioRef, shrunk: ShrunkRun, found: FoundIn): Repro {
   const { smallest, result, otherSeeds, explained } = shrunk;
   const { plan, decisions } = smallest.run;
-  const repro = makeRepro(ref, result, plan, seedEpoch, true);
+  const repro = makeRepro(ref, result, withDecisions(plan, decisions), seedEpoch, true);
   // JSON leaves out what is undefined.
-  const more = { decisions, shrunkFrom: shrunkFrom(shrunk, found), otherSeeds, explained };
+  const more = { shrunkFrom: shrunkFrom(shrunk, found), otherSeeds, explained };
   return JSON.parse(JSON.stringify({ ...repro, ...more })) as Repro;
 }
 
@@ -55,7 +63,7 @@ export function writeShrunkRepro(folder: string, repro: Repro, found: FoundIn): 
   const whole = found.repro === null ? reproName(repro.scenario.name, found.seed) : basename(found.repro);
   const { nth = 1 } = found;
   const name = whole.replace(/\.json$/, nth === 1 ? '.shrunk.json' : `.${nth}.shrunk.json`);
-  return writeWhole(folder, name, `${plainJson(repro, 1)}\n`);
+  return writeWhole(folder, name, reproText(repro));
 }
 
 export function shrunkViolation(

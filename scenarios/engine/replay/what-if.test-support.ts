@@ -33,7 +33,14 @@ export function violating(property: string | null, bugId: string, name: string, 
   return {
     scenario,
     record,
-    facts: { plan, result, timeline: result.timeline!, steps: record.steps, progressBoundUs },
+    facts: {
+      plan,
+      result,
+      timeline: result.timeline!,
+      steps: record.steps,
+      faults: record.faults,
+      progressBoundUs,
+    },
   };
 }
 

@@ -13,6 +13,7 @@ describe('a lease that starts again when its leader is lost', () => {
 
   test('holds without the crash of the leader', () => {
     expect(reported.without.find(({ fault }) => fault === 'leader-crash (n0) at 5.298 s')).toEqual({
+      episode: expect.any(Number),
       fault: 'leader-crash (n0) at 5.298 s',
       fromUs: 5_297_654,
       outcome: 'held',
@@ -171,7 +172,7 @@ describe('bounds', () => {
     const plan = held.plan(1);
     const result = runSeed(held, 1, { checkHistory: false });
     expect(() =>
-      askWhatIf({ plan, result, timeline: [], steps: { seq: [], at: [] }, progressBoundUs: 0 }),
+      askWhatIf({ plan, result, timeline: [], steps: { seq: [], at: [] }, faults: [], progressBoundUs: 0 }),
     ).toThrow('this run passed');
   });
 });

@@ -19,18 +19,18 @@
 import { countWhile } from '../../../core/text/count-while.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Property } from '../../../properties/property.ts';
-import type { StepColumns } from '../../../properties/run/run-record.ts';
+import type { RecordedFault, StepColumns } from '../../../properties/run/run-record.ts';
 import type { Reseeded, WhatIf, WithoutFault } from '../../../reports/page/run-page.ts';
 import type { Timeline } from '../../../reports/timeline/step.ts';
 import { instant } from '../../../reports/words/figures.ts';
 import { defined } from '../../../sim/defined.ts';
-import { planLengthUs, type Decision, type Episode, type Resolution } from '../../../sim/plan.ts';
+import { planLengthUs, type Decision, type Resolution } from '../../../sim/plan.ts';
 import type { ReseedAt } from '../../../sim/world-spec.ts';
-import { calmFrom, faultsOf, strikeOf } from '../author/plan-parts.ts';
+import { calmFrom, faultsOf } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { faultOnHosts } from '../../../reports/words/fault-words.ts';
-import { rerun, throwUnlessUnsupported, withoutFaults, type RunInputs } from './rerun.ts';
+import { rerun, throwUnlessUnsupported, withoutFaults, type Rerun, type RunInputs } from './rerun.ts';
 
 /**
  * Virtual time after the violation in which another run may fail too; for `progress`, at least the scenario's
@@ -64,6 +64,8 @@ export interface WhatIfSubject {
   readonly atUs: number;
   readonly seq: number;
   readonly violation: Violation;
+  /** The other properties that the run violates, too. */
+  readonly beside: readonly string[];
   /** End of the runs, in virtual microseconds. */
   readonly untilUs: number;
 }
@@ -111,6 +113,8 @@ export interface WhatIfFacts {
   readonly progressBoundUs: number;
   /** The run's recorded events, in order. */
   readonly steps: Pick<StepColumns, 'seq' | 'at'>;
+  /** The faults as they struck. A round, for example, begins at a step, so its plan does not know its time. */
+  readonly faults: readonly RecordedFault[];
   readonly decisions?: readonly Decision[];
   /** True for programs: every second reseeded run has no more faults. */
   readonly triesCalm?: boolean;
@@ -127,7 +131,7 @@ export function askWhatIf(
   eventsMax: number = facts.triesCalm === true ? programEventsMax : standardEventsMax,
 ): WhatIfQuestion {
   const { plan, result, timeline } = facts;
-  const [finding] = result.findings;
+  const [finding, ...others] = result.findings;
   if (finding === undefined) throw new Error('what if is asked about a violation; this run passed');
   const lengthUs = planLengthUs(plan.world);
   const ofHistory = checksHistories(finding.property);
@@ -157,6 +161,7 @@ export function askWhatIf(
     seq: conflict.seq,
     untilUs,
     violation: violationOf(finding),
+    beside: others.map(({ property }) => property),
   };
   // Runs of the same length have about the same number of events.
   const events = Math.max(
@@ -164,7 +169,7 @@ export function askWhatIf(
     hasSettled ? result.events : (result.events * untilUs) / Math.max(1, result.virtualUs),
   );
   const affordable = facts.triesCalm === true ? Math.max(1, eventsMax / events) : eventsMax / 4 / events;
-  const without = faultsBefore(subject).slice(0, Math.min(withoutMax, Math.floor(affordable)));
+  const without = faultsBefore(subject, facts.faults).slice(0, Math.min(withoutMax, Math.floor(affordable)));
   const runsMax = Math.floor((eventsMax - without.length * events) / events);
   const many = Math.min(instantsMax, Math.floor(runsMax / runsPerInstantStep));
   const instants = many < 2 ? [] : instantsOf(subject, timeline, facts.steps, many);
@@ -192,21 +197,22 @@ function checksHistories(property: string): boolean {
 }
 
 /** Episodes that struck before the violation, the latest first. */
-function faultsBefore({ plan, resolutions, atUs }: WhatIfSubject): WhatIfQuestion['without'] {
-  const struck = faultsOf(plan).flatMap((episode) => {
-    const strike = strikeOf(episode, resolutions);
-    return strike === null || strike.fromUs > atUs ? [] : [{ episode, ...strike }];
+function faultsBefore(
+  { plan, atUs }: WhatIfSubject,
+  all: readonly RecordedFault[],
+): WhatIfQuestion['without'] {
+  const struck = faultsOf(plan).flatMap(({ id }) => {
+    const strike = all.find(({ episode }) => episode === id);
+    return strike === undefined || strike.fromUs > atUs ? [] : [{ ...strike, episode: id }];
   });
-  struck.sort((a, b) => agoOf(a, atUs) - agoOf(b, atUs) || b.fromUs - a.fromUs);
-  return struck.map(({ episode, hosts, fromUs }) => ({
-    episode: episode.id,
-    fault: `${faultOnHosts(episode.fault, hosts, plan.world)} at ${instant(fromUs)}`,
-    fromUs,
-  }));
-}
-
-function agoOf({ fromUs, episode }: { fromUs: number; episode: Episode }, atUs: number): number {
-  return Math.max(0, atUs - fromUs - episode.durationUs);
+  const agoOf = ({ toUs }: RecordedFault): number => Math.max(0, atUs - toUs);
+  return struck
+    .sort((a, b) => agoOf(a) - agoOf(b) || b.fromUs - a.fromUs)
+    .map(({ episode, fault, hosts, fromUs }) => ({
+      episode,
+      fault: `${faultOnHosts(fault, hosts, plan.world)} at ${instant(fromUs)}`,
+      fromUs,
+    }));
 }
 
 interface Instant {
@@ -269,14 +275,23 @@ export function runWhatIf(
 ): WhatIfOutcome {
   const { plan, decisions, resolutions, untilUs, property } = subject;
   const reseeded = 'reseedAt' in run;
-  // A run with other random numbers checks only one property: another one that fails first would hide it.
-  const asked = reseeded ? scenario.properties.filter(({ id }) => id === property) : scenario.properties;
   const cutShort = untilUs < planLengthUs(plan.world);
-  const properties = cutShort ? asked.map(ofBeginnings) : asked;
   const base = { plan, decisions, resolutions, untilUs };
   const inputs = reseeded ? { ...base, ...reseededInputs(subject, run) } : withoutFaults(base, [run.without]);
-  const isSought = (finding: Finding): boolean => finding.property === property;
-  const again = rerun({ ...scenario, properties }, inputs, isSought, onProgress ? { onProgress } : {});
+  const checkedBy = (isAsked: (id: string) => boolean): Rerun => {
+    const asked = scenario.properties.filter(({ id }) => isAsked(id));
+    const watched = { ...scenario, properties: cutShort ? asked.map(ofBeginnings) : asked };
+    return rerun(
+      watched,
+      inputs,
+      (finding) => finding.property === property,
+      onProgress ? { onProgress } : {},
+    );
+  };
+  // The property watches alone first, because another one that fails sooner would hide it.
+  const alone = checkedBy((id) => id === property);
+  const again =
+    reseeded || alone.verdict !== 'held' ? alone : checkedBy((id) => !subject.beside.includes(id));
   switch (again.verdict) {
     case 'same': {
       const found = violationOf(again.finding);
@@ -359,7 +374,7 @@ export function answerWhatIf(question: WhatIfQuestion, outcomes: readonly WhatIf
     return { atUs, seq, step, violated, undecided: runs - violated - held };
   });
   return {
-    without: without.map(({ fault, fromUs }, i) => ({ fault, fromUs, ...defined(outcomes[i], 'it ran') })),
+    without: without.map((one, i) => ({ ...one, ...defined(outcomes[i], 'it ran') })),
     reseeded: curve.length === 0 ? null : { ...reseededOf(curve, runs), endsFaults },
   };
 }

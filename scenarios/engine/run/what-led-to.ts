@@ -83,7 +83,7 @@ export function recorderOf(scenario: Scenario, { world }: ScenarioPlan): RunReco
       return episode === undefined || fault === undefined ? null : linksCut(fault, targets, episode, hosts);
     },
     tracesRequests,
-    (id) => (tracesRequests ? episodes.get(id)?.args : undefined),
+    (id) => episodes.get(id)?.args,
   );
   recorder.keepsMessages = isOwnProtocol(scenario.system) && codec === plainCodec;
   const sources = new SourceFiles(scenario.system.folders);

@@ -13,6 +13,7 @@ import { scenario } from '../author/define.ts';
 import { faultsOf, startOf, withWorld } from '../author/plan-parts.ts';
 import { traitsOf } from '../author/traits.ts';
 import type { Scenario, ScenarioPlan, System } from '../author/scenario.ts';
+import { shrinkSteps } from '../../programs/shrink/steps.ts';
 import { reduce } from '../replay/reduce.ts';
 import { runSeed } from '../run/run-seed.ts';
 import { soughtOf } from '../run/same-violation.ts';
@@ -161,7 +162,7 @@ function scenarioOf(nemesis: Nemesis, one: Case, onRun: (made: Made) => void): S
     nodes: one.hasServices ? 5 : [3, 7],
     clients: [1, 3],
     durationMs: 15_000,
-    process: { ...plain, runtime: { traits, run } as never },
+    process: { ...plain, runtime: { traits, run, ...(traits.isSlow && { shrinkSteps }) } as never },
     faults: [nemesis],
     properties: [{ ...enough, ...(one.kind === 'raft' && { hearsMessages: true }) }],
   });

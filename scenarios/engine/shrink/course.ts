@@ -16,6 +16,9 @@ export class Course {
   /** When the first call of a client succeeded. 0: none did. */
   servedUs = 0;
   readonly on = {
+    leaderElected: (_, { node, at }) => {
+      this.elections.push({ leader: node, atUs: at });
+    },
     recorded: (note, envelope) => this.#noted(note, envelope),
     pauseBegan: (_, { at }) => {
       this.pauses.push({ atUs: at, hasEnded: false });

@@ -33,7 +33,7 @@ interface Span {
 }
 
 /** A long run of programs, whose violation came while its faults went on. */
-export function isLong({ system }: Scenario, shown: Shown): boolean {
+function isLong({ system }: Scenario, shown: Shown): boolean {
   const { run, result } = shown;
   if (!traitsOf(system).isSlow || run.plan.stages !== undefined) return false;
   return result.events >= LONG_EVENTS && faultsOf(run.plan).length > 0 && violationUs(shown) !== null;

@@ -23,6 +23,8 @@ export interface OtherSeeds extends SeedCount {
 
 export interface OtherSeedsOptions {
   readonly runsMax: number;
+  /** No run begins after so many have shown the violation. */
+  readonly violatedMax?: number;
   /**
    * After the first five, no run begins after this many events of all runs together, as `workOf` counts them,
    * so that the number of runs is the same on every machine.
@@ -41,13 +43,14 @@ export function tryOtherSeeds(
   scenario: Scenario,
   { plan, decisions }: Pinned,
   found: FoundViolation,
-  { runsMax, eventsMax, onProgress, onRun }: OtherSeedsOptions,
+  { runsMax, violatedMax = Infinity, eventsMax, onProgress, onRun }: OtherSeedsOptions,
 ): OtherSeeds {
   const sought = recordedSought(found);
   let tried: OtherSeeds = { runs: 0, violated: 0, example: null };
   let events = 0;
   const firstSeeds = new Map<string | undefined, number>();
   for (let seed = 1; tried.runs < runsMax && (tried.runs < runsMin || events < eventsMax); seed += 1) {
+    if (tried.violated >= violatedMax) break;
     if (seed === plan.world.seed) continue;
     onRun(tried, seed);
     // As `reproWithSeed` does, so that a replay with this seed is the same run.

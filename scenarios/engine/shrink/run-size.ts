@@ -20,3 +20,21 @@ export function sizeWithOptions(scenario: Scenario, shown: Shown): RunSize {
   const options = drawnOptions(scenario, shown.run.plan);
   return { ...runSize(shown), ...(options.length > 0 && { options }) };
 }
+
+/** A reader finds one fault as hard to follow as so many operations. */
+const OPERATIONS_PER_FAULT = 8;
+
+/** One number by which runs are compared. */
+export function weightOf({ faults, operations }: RunSize): number {
+  return OPERATIONS_PER_FAULT * faults + operations;
+}
+
+/** Whether a run has no more of anything than the other. */
+export function isWithin(size: RunSize, other: RunSize): boolean {
+  return size.faults <= other.faults && size.operations <= other.operations && size.servers <= other.servers;
+}
+
+/** Whether a reader can follow all that happens in a run. */
+export function isSmall({ faults, operations }: RunSize): boolean {
+  return faults <= 3 && operations <= 10;
+}

@@ -1,25 +1,21 @@
 /** Shrinks the run of a repro, after checking that it still shows its violation. */
 import type { TimelineCalls } from '../../../reports/timeline/step.ts';
-import type { RunSize } from '../../../reports/words/shrunk-words.ts';
 import { traitsOf } from '../author/traits.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
+import type { ShrunkRun } from '../replay/shrunk-repro.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { explainSeed, runSeed } from '../run/run-seed.ts';
 import { recordedSought, soughtOf, type FoundViolation } from '../run/same-violation.ts';
 import { verifyRun } from '../run/verify-run.ts';
-import { isLong, needsTimeline } from './excerpts.ts';
+import { needsTimeline } from './excerpts.ts';
 import { runSize, sizeWithOptions } from './run-size.ts';
-import type { ShrinkLimit, ShrinkOptions } from './search.ts';
+import type { ShrinkLimit, ShrinkOptions, Smaller } from './search.ts';
 import { shrinkRun } from './shrink-run.ts';
-import { isShown, tryRun, watching } from './try-run.ts';
+import { checkedRun, isShown, watching } from './try-run.ts';
 
 /** A smaller run with the same violation. */
-export interface SmallerRun {
-  readonly run: Pinned;
-  readonly before: RunSize;
-  readonly after: RunSize;
-}
+export type SmallerRun = ShrunkRun['smallest'];
 
 export type ShrinkAnswer =
   | {
@@ -37,7 +33,7 @@ export type ShrinkAnswer =
   /** Two runs of the same plan differ; `message` names the first event. */
   | { readonly answer: 'nondeterministic'; readonly message: string };
 
-export interface ShrinkReproOptions extends Pick<ShrinkOptions, 'isLate' | 'otherSeeds'> {
+export interface ShrinkReproOptions extends Pick<ShrinkOptions, 'isLate' | 'otherSeeds' | 'onStep'> {
   readonly eventsMax: number;
   /**
    * The run has just been found, and need not be compared with itself first: for programs, that takes long.
@@ -54,7 +50,7 @@ export function shrinkRepro(
   scenario: Scenario,
   run: Pinned,
   found: FoundViolation,
-  { eventsMax, isNew, calls, otherSeeds, isLate, onSmaller, onProgress }: ShrinkReproOptions,
+  { eventsMax, isNew, calls, otherSeeds, isLate, onStep, onSmaller, onProgress }: ShrinkReproOptions,
 ): ShrinkAnswer {
   const { seed } = run.plan.world;
   const traits = traitsOf(scenario.system);
@@ -63,32 +59,36 @@ export function shrinkRepro(
     const same = isTrusted ? ({ same: true } as const) : verifyRun(scenario, one, onProgress);
     return same.same ? null : { answer: 'nondeterministic', message: same.message };
   };
-  const shown = tryRun(scenario, recordedSought(found), run, onProgress);
-  // Two more long runs would use up much of the time, so the smallest run is compared with itself.
-  const verifiesLast = isShown(shown) && isLong(scenario, shown);
-  const early = verifiesLast ? null : difference(run);
-  if (early !== null) return early;
-  if (!isShown(shown)) {
-    return { answer: 'not-shown', result: runSeed(scenario, seed, { ...run, onProgress }) };
-  }
+  const shown = checkedRun(scenario, recordedSought(found), run, onProgress);
+  if (!isShown(shown))
+    return (
+      difference(run) ?? { answer: 'not-shown', result: runSeed(scenario, seed, { ...run, onProgress }) }
+    );
   const sought = soughtOf(shown.finding);
   const before = runSize(shown);
   const needed = (): TimelineCalls | undefined =>
     traits.tracesRequests && eventsMax > 0 && needsTimeline(scenario, shown)
       ? explainSeed(scenario, seed, shown.finding, { ...run, findIsolation: false, onProgress }).calls
       : undefined;
+  const described = ({ shown: one, otherSeed }: Smaller): SmallerRun => ({
+    run: one.run,
+    before,
+    after: sizeWithOptions(scenario, one),
+    otherSeed: otherSeed === undefined ? undefined : { seed: otherSeed, original: shown.finding.message },
+  });
   const shrunk = shrinkRun(scenario, sought, shown, {
     eventsMax,
     calls: calls ?? needed(),
     otherSeeds,
     ...(isLate !== undefined && { isLate }),
+    ...(onStep !== undefined && { onStep }),
     onProgress,
-    onSmaller: (smaller) =>
-      onSmaller({ run: smaller.run, before, after: sizeWithOptions(scenario, smaller) }),
+    onSmaller: (smaller) => onSmaller(described(smaller)),
   });
-  const late = verifiesLast ? difference(shrunk.shown.run) : null;
+  // Two more runs of the original could take longer than the whole search.
+  const late = difference(shrunk.shown.run);
   if (late !== null) return late;
-  const smallest = { run: shrunk.shown.run, before, after: sizeWithOptions(scenario, shrunk.shown) };
+  const smallest = described(shrunk);
   const { isSmallest, limit, runs } = shrunk;
   // One event may break several properties, and a run tells the timeline of the first. But if another
   // property has ended the run, that one must watch, too, or a replay would not have the hash of this run.

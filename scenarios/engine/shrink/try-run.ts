@@ -62,12 +62,12 @@ export function tryRun(
   onProgress: () => void,
   secondRuns = false,
 ): Shown | Passed {
-  if (traitsOf(scenario.system).isSlow) return checked(scenario, sought, run, onProgress, secondRuns);
+  if (traitsOf(scenario.system).isSlow) return checkedRun(scenario, sought, run, onProgress, secondRuns);
   // Most runs hold, so one property watches first. The others then have to agree that this violation comes
   // first.
-  const tried = checked(watching(scenario, sought.property), sought, run, onProgress, secondRuns);
+  const tried = checkedRun(watching(scenario, sought.property), sought, run, onProgress, secondRuns);
   if (!isShown(tried)) return tried;
-  return checked(scenario, sought, tried.run, onProgress, false);
+  return checkedRun(scenario, sought, tried.run, onProgress);
 }
 
 /** The scenario with one property. */
@@ -81,12 +81,13 @@ export function watching(scenario: Scenario, property: string): Scenario {
   };
 }
 
-function checked(
+/** Makes one run, which all properties of the scenario watch. */
+export function checkedRun(
   scenario: Scenario,
   sought: Sought,
   run: Pinned,
   onProgress: () => void,
-  secondRuns: boolean,
+  secondRuns = false,
 ): Shown | Passed {
   const { plan, decisions, resolutions } = run;
   const { servers } = plan.world;
@@ -128,7 +129,7 @@ function checked(
   if (again.verdict === 'same')
     return second === undefined
       ? { run, finding: again.finding, result, taken, busiest, course }
-      : checked(scenario, sought, { ...run, plan: second }, onProgress, false);
+      : checkedRun(scenario, sought, { ...run, plan: second }, onProgress);
   const hasOther = again.verdict === 'other' && second === undefined;
   return { events: result.events * (1 + secondRunsOf(result)), hasOther, busiest, course };
 }

@@ -1,10 +1,43 @@
 /**
- * How much work a run is. Limits count work, not time, so that a search ends at the same run on every
+ * How much work a run is, and how much a search may do. Limits count work, not time, so that a search ends at the same run on every
  * machine.
  */
-import { traitsOf } from '../author/traits.ts';
+import type { RunSize } from '../../../reports/words/shrunk-words.ts';
+import { runsPrograms, traitsOf } from '../author/traits.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
+import { IDLE_DISCOUNT, standardEventsMax } from './limits.ts';
+import { isSmall } from './run-size.ts';
+import type { Shown } from './try-run.ts';
 
 export function workOf({ system }: Scenario, { world }: ScenarioPlan, events: number): number {
   return traitsOf(system).workOf(world.servers + world.clients, events);
+}
+
+/** The standard limit of work is never less than that of so many runs like the original. */
+const RUNS_MIN = 60;
+/** A chain of elections is found again only after about 200 short runs, however short the original run is. */
+const FACTOR_OF_RAFT = 12;
+
+/** The work after which a search ends in any case. */
+export function workLimitFor(scenario: Scenario, original: Shown, eventsMax: number): number {
+  const isOfRaft = scenario.properties.some(({ hearsMessages }) => hearsMessages === true);
+  const ofKind = original.finding.lastsToEnd === true ? IDLE_DISCOUNT : 1;
+  const ofLength =
+    (RUNS_MIN * workOf(scenario, original.run.plan, original.result.events)) / standardEventsMax;
+  return eventsMax * Math.max(isOfRaft && runsPrograms(scenario.system) ? FACTOR_OF_RAFT : ofKind, ofLength);
+}
+
+/** Even if runs are very short, each fault or operation that is left is worth this much work. */
+const WORK_PER_PART = 10_000;
+/** A run that is not small yet counts as so many parts, and as so many runs. */
+const PARTS_OF_LARGE_RUN = { work: 100, runs: 60 };
+
+/**
+ * The work without a gain after which the search stops. The more is left of the run, the more a gain is worth.
+ * @param eventsMax a command that allows more than the standard is also more patient
+ */
+export function patienceFor(size: RunSize, runCost: number, eventsMax: number): number {
+  const parts = 1 + 2 * size.faults + size.operations;
+  const { work, runs } = isSmall(size) ? { work: parts, runs: parts } : PARTS_OF_LARGE_RUN;
+  return Math.max(work * WORK_PER_PART, runs * runCost) * Math.max(1, eventsMax / standardEventsMax);
 }

@@ -3,6 +3,7 @@ import { lockstep, type Divergence } from '../../../sim/lockstep.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Traits } from '../../engine/author/traits.ts';
 import { runTwice } from '../../engine/run/verify-run.ts';
+import { shrinkSteps } from '../shrink/steps.ts';
 import { aroundPlan, type ProgramRuntime } from './around-plan.ts';
 import { thisInstallation, type Installation } from './installation.ts';
 import { makeProgramWorld } from './program-world.ts';
@@ -34,6 +35,7 @@ export function programRuntime(own: Partial<Installation> = {}): ProgramRuntime 
   return {
     ...installation,
     traits,
+    shrinkSteps,
     aroundRun(work) {
       installation.prepare?.();
       return installation.aroundRun(work);

@@ -2,10 +2,10 @@
  * Writes a run with pauses as a plan without any. A pause lasts as long as the replicas need, so in a smaller
  * run it would hold back other faults and operations than in this one.
  */
-import { withWorld } from '../author/plan-parts.ts';
-import type { ScenarioPlan } from '../author/scenario.ts';
-import { operationsOf, withOperations } from './smaller-plans.ts';
-import type { Shown } from './try-run.ts';
+import { withWorld } from '../../engine/author/plan-parts.ts';
+import type { ScenarioPlan } from '../../engine/author/scenario.ts';
+import { operationsOf, withOperations } from '../../engine/shrink/smaller-plans.ts';
+import type { Shown } from '../../engine/shrink/try-run.ts';
 
 /** The plan has the faults that struck, for as long as they lasted, and each operation at its real time. */
 export function withoutPauses(shown: Shown): ScenarioPlan {

@@ -1,6 +1,6 @@
 /** Smaller plans for a violation among the calls that clients make after the healing. */
-import { withWorld } from '../author/plan-parts.ts';
-import type { Afterwards, ScenarioPlan } from '../author/scenario.ts';
+import { withWorld } from '../../engine/author/plan-parts.ts';
+import type { Afterwards, ScenarioPlan } from '../../engine/author/scenario.ts';
 
 /** Time for programs to start. */
 const START_US = 1_000_000;

@@ -4,9 +4,9 @@
  */
 import type { Kill } from '../../../reports/timeline/step.ts';
 import type { Episode } from '../../../sim/plan.ts';
-import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
-import { runSeed } from '../run/run-seed.ts';
-import { withFaults } from './smaller-plans.ts';
+import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
+import { runSeed } from '../../engine/run/run-seed.ts';
+import { withFaults } from '../../engine/shrink/smaller-plans.ts';
 
 /** The most instants that are tried. */
 const instantsMax = 12;

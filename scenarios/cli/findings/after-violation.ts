@@ -1,0 +1,139 @@
+/**
+ * What `run` does after a campaign has found violations: it shrinks them, looks for their causes, tries fixes,
+ * and makes their pages. One budget of processor time covers all of that, in this order. The findings and
+ * their repros exist before, and the pages are written even if the budget is spent.
+ */
+import type { Repro } from '../../../reports/result/repro.ts';
+import type { CampaignTally, ViolationKind } from '../../../reports/result/tally.ts';
+import { columns, wrap } from '../../../reports/words/figures.ts';
+import { interruptedSearch, shrinkingWords } from '../../../reports/words/shrunk-words.ts';
+import type { CampaignOptions } from '../../engine/campaign/campaign-options.ts';
+import { cpuBudget, type CpuBudget } from '../../engine/campaign/cpu-budget.ts';
+import type * as Shrinking from '../../engine/campaign/shrink-kinds.ts';
+import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
+import type { ReportPlan } from '../../engine/output/reporters.ts';
+import type { RunPages } from '../../engine/page/run-pages.ts';
+import { writeShrunkRepro, type FoundIn, type ShrunkRun } from '../../engine/replay/shrunk-repro.ts';
+import { withEventLimit } from '../event-limit.ts';
+import type { Printer, ShrinkBudget } from './printer.ts';
+import { tryFixesOfWorst } from './try-fixes.ts';
+
+/** What the user has asked for. Undefined: the default. */
+export interface Asked {
+  readonly shrinkMs: number | undefined;
+  readonly experiments: number | undefined;
+}
+
+/** The defaults of `--shrink-time`. */
+const STANDARD_MS = { protocols: 20_000, programs: 30_000, cards: 5_000 };
+/** A run of programs takes seconds, and their experiments need more time than the search. */
+const TOTAL_PER_SEARCH = 4;
+/** Of the time for protocols, the rest is for their pages. */
+const SEARCH_SHARE = 0.75;
+
+function limitsOf({ scenarios }: CampaignTally, { shrinkMs, experiments }: Asked): ShrinkBudget {
+  const failed = scenarios.filter(({ kinds }) => kinds.length > 0).map(({ about }) => about);
+  if (!failed.some(({ ofPrograms }) => ofPrograms === true)) {
+    const totalCpuMs = shrinkMs ?? STANDARD_MS.protocols;
+    return { cpuMs: SEARCH_SHARE * totalCpuMs, totalCpuMs, experiments: 0 };
+  }
+  // The commands of a lock explain its mistake, so a report card needs no experiments to find a cause.
+  const areCards = failed.every(({ card }) => card !== undefined);
+  const cpuMs = shrinkMs ?? (areCards ? STANDARD_MS.cards : STANDARD_MS.programs);
+  return {
+    cpuMs,
+    totalCpuMs: TOTAL_PER_SEARCH * cpuMs,
+    experiments: experiments ?? (areCards ? 0 : undefined),
+  };
+}
+
+interface Campaign {
+  readonly tally: CampaignTally;
+  readonly options: CampaignOptions;
+  readonly plan: ReportPlan;
+  readonly printer: Printer;
+  /** The user interrupts the command. */
+  readonly stop: AbortSignal;
+  /** The time limit of the command is over. */
+  readonly deadline: AbortSignal | undefined;
+}
+
+export class AfterViolation {
+  readonly #campaign: Campaign;
+  readonly #limits: ShrinkBudget;
+  readonly #budget: CpuBudget;
+
+  /** The budget counts from now on. */
+  constructor(campaign: Campaign, asked: Asked) {
+    this.#campaign = campaign;
+    this.#limits = limitsOf(campaign.tally, asked);
+    // A time for shrinking that the user has given holds.
+    this.#budget = cpuBudget(
+      this.#limits.totalCpuMs,
+      asked.shrinkMs === undefined ? campaign.deadline : undefined,
+    );
+  }
+
+  /** Looks for the smallest run of each finding and for its cause, and writes its repro. */
+  async shrink({ tasksOf, shrinkKinds }: typeof Shrinking): Promise<void> {
+    const { tally, options, plan, printer, stop } = this.#campaign;
+    const { workers, watchdogMs } = options;
+    const { outlet } = printer;
+    const keep = (repro: Repro, found: FoundIn): string =>
+      writeShrunkRepro(plan.out, withEventLimit(repro, watchdogMs), found);
+    if (tasksOf(tally).length > 0) {
+      printer.shrinks(this.#limits);
+      const asked: Shrinking.ShrinkKindsOptions = {
+        ...this.#limits,
+        refs: this.#refs(),
+        workers,
+        watchdogMs,
+        budget: this.#budget,
+        onProgress: ({ told }, progress) => this.#show(told, shrinkingWords(progress)),
+        explain: (shrunk, of) => this.#explain(shrunk, of),
+        keep,
+      };
+      printer.shrunk(await shrinkKinds(tally, asked, acquireWorker, stop).finally(() => outlet.redraw('')));
+    }
+    await tryFixesOfWorst(tally, options, outlet, AbortSignal.any([stop, this.#budget.signal]));
+    if (stop.aborted) outlet.say([...wrap(interruptedSearch(String(stop.reason)), columns), '']);
+  }
+
+  async #explain(shrunk: ShrunkRun, { kind, ref, end }: Shrinking.Explaining): Promise<ShrunkRun> {
+    // Only the timelines of programs know their calls. A run of Raft must not load their layer.
+    if (shrunk.result.calls === undefined) return shrunk;
+    const { explainShrunk } = await import('../../programs/explain/explain-violation.ts');
+    const task: Parameters<typeof explainShrunk>[1] = {
+      ref,
+      runsMax: this.#limits.experiments,
+      watchdogMs: this.#campaign.options.watchdogMs,
+      onKnown: ({ explanation }) => this.#show(kind.told, `experiment ${explanation.runs + 1}`),
+    };
+    return explainShrunk(shrunk, task, acquireWorker, end);
+  }
+
+  /** Makes the pages of runs; none after an interruption, because the command should end then. */
+  async makePages(whatIf: boolean): Promise<RunPages> {
+    const { tally, options, plan, printer, stop } = this.#campaign;
+    if (tally.interrupted) return { links: [], missing: [], interrupted: false };
+    const { writeRunPages } = await import('../../engine/page/run-pages.ts');
+    const asked: Parameters<typeof writeRunPages>[1] = {
+      refs: this.#refs(),
+      out: plan.out,
+      workers: options.workers,
+      watchdogMs: options.watchdogMs,
+      whatIf,
+      spent: this.#budget.signal,
+      onProgress: (run, doing) => this.#show(run, doing),
+    };
+    return writeRunPages(tally, asked, acquireWorker, stop).finally(() => printer.outlet.redraw(''));
+  }
+
+  #refs(): Shrinking.ShrinkKindsOptions['refs'] {
+    return new Map(this.#campaign.options.scenarios.map(({ name, ref }) => [name, ref]));
+  }
+
+  #show({ scenario, seed }: Pick<ViolationKind['told'], 'scenario' | 'seed'>, doing: string): void {
+    this.#campaign.printer.outlet.redraw(`  ▸ ${scenario}, seed ${seed}: ${doing}`);
+  }
+}
