@@ -1,7 +1,7 @@
 /** Calls the observers of a world, and gives them the time, the host and the number of the event. */
 import type { Envelope, Observation } from '../core/ports.ts';
 import type { Host } from './host.ts';
-import { allOf, type Observer, type Transit } from './observer.ts';
+import { allOf, type MissedMessage, type Observer, type Transit } from './observer.ts';
 
 interface Now {
   readonly nowUs: number;
@@ -30,6 +30,10 @@ export class Audience {
     this.isRunning = true;
     this.hooks.sent?.(to, message, this.envelopeOf(from), transit);
     this.isRunning = false;
+  }
+
+  missed(host: Host, from: number, number: number, why: MissedMessage['why']): void {
+    this.hooks.missed?.({ from, number, why }, this.envelopeOf(host));
   }
 
   /** What a killed process has left to its machine has no state to show. */

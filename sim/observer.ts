@@ -17,6 +17,8 @@ export interface Observer {
   readonly sent?: ((to: number, message: unknown, envelope: Envelope, transit: Transit) => void) | undefined;
   /** Called before a process handles a message. */
   readonly delivered?: ((from: number, message: unknown, envelope: Envelope) => void) | undefined;
+  /** Called when a copy of a message reaches a host that does not handle it now. This is no event. */
+  readonly missed?: ((message: MissedMessage, envelope: Envelope) => void) | undefined;
   /** Called when a process has handled an input, or has thrown. */
   readonly stepped?: ((process: Process, envelope: Envelope) => void) | undefined;
   /** Gets each event as text, after it has ended. This costs time, so only a replay uses it. */
@@ -43,6 +45,15 @@ export interface RecordedEvent extends Withholding {
 export interface DeliveredMessage {
   readonly from: number;
   readonly number: number;
+}
+
+export interface MissedMessage extends DeliveredMessage {
+  /**
+   * - `paused`: it waits until its host resumes.
+   * - `down`: it is lost, because its host is down, or has crashed while the message waited.
+   * - `damaged`: it is lost, because its frame cannot be decoded.
+   */
+  readonly why: 'paused' | 'down' | 'damaged';
 }
 
 /** A message as it was given to the network. (from, to, number) identifies it. */
@@ -74,6 +85,7 @@ export function allOf(observers: readonly Observer[]): Observer {
       begins: both(first.begins, second.begins),
       sent: both(first.sent, second.sent),
       delivered: both(first.delivered, second.delivered),
+      missed: both(first.missed, second.missed),
       stepped: both(first.stepped, second.stepped),
       ended: both(first.ended, second.ended),
     }),

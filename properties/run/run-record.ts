@@ -37,6 +37,15 @@ export interface MessageColumns {
   readonly label: readonly string[];
 }
 
+/** A copy of a message has reached a host that did not handle it then. */
+export interface MissedCopy {
+  /** The index of the message. */
+  readonly message: number;
+  readonly atUs: number;
+  /** A copy waits at a paused host. The other two reasons lose it. */
+  readonly why: 'paused' | 'down' | 'damaged';
+}
+
 /** The possible changes of a server's log. `LogColumns.change` holds indexes of this list. */
 export const logChanges = ['appended', 'truncated', 'committed', 'applied', 'restored'] as const;
 
@@ -108,6 +117,8 @@ export interface RunRecord extends RunHosts {
   readonly lostTexts: ReadonlyMap<number, string>;
   /** By index, for messages that a sender may repeat: the index of the first one. */
   readonly firstCopies: ReadonlyMap<number, number>;
+  /** In the order of the run. @internal */
+  readonly missed?: readonly MissedCopy[] | undefined;
   /**
    * In the order of their steps. Absent unless processes of a user's protocol have `describe()`. @internal
    */

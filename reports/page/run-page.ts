@@ -12,13 +12,14 @@ import type { RunHosts } from '../../properties/run/hosts.ts';
 import type { BarrierHistory } from '../../properties/run/barrier-history.ts';
 import type { HostSpan } from '../../properties/run/host-states.ts';
 import type { LockHistory } from '../../properties/run/lock-history.ts';
+import type { MessageFate } from '../../properties/run/message-fates.ts';
 import type { RoleSpan } from '../../properties/run/roles.ts';
 import type { CheckedProperty } from '../result/unchecked.ts';
 import type { Explanation } from '../timeline/explanation.ts';
 import type { Timeline } from '../timeline/step.ts';
 
 /** Rises when an older page could not be drawn from newer data, or the other way round. */
-export const runPageSchemaVersion = 2;
+export const runPageSchemaVersion = 3;
 
 export interface RunPage {
   readonly kind: 'run';
@@ -236,7 +237,7 @@ export interface EventTable {
 
 /** Messages whose ends, or whose one end, are in `events`. */
 export interface MessageTable {
-  /** Events that sent and received it; -1: not in the table, or never (it was lost). */
+  /** Events that sent and received it; -1: not in the table, or never. */
   readonly sent: readonly number[];
   readonly received: readonly number[];
   readonly from: readonly number[];
@@ -244,10 +245,13 @@ export interface MessageTable {
   /** When it left, and when it arrived (-1: it did not). */
   readonly sentUs: readonly number[];
   readonly receivedUs: readonly number[];
+  readonly fate: readonly MessageFate[];
+  /** When it began to wait at a paused host, or was lost at its host; -1: neither happened. */
+  readonly reachedUs: readonly number[];
   /** Place in `labels`. */
   readonly label: readonly number[];
   readonly labels: readonly string[];
-  /** 1: keeps things as they are (heartbeats, pings); hidden in the causal slice. */
+  /** 1: keeps things as they are (the heartbeats of Raft); hidden in the causal slice. */
   readonly routine: readonly (0 | 1)[];
 }
 

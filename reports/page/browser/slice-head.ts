@@ -1,5 +1,5 @@
 /** The head of the lanes: what they show, the search, and the switch between the two scales. */
-import { counted, exact } from '../../words/figures.ts';
+import { counted, exact, instant } from '../../words/figures.ts';
 import { shownOf } from '../lanes/causal-columns.ts';
 import { html, type Html } from '../html/html.ts';
 import { findsEvent, laneFilter } from '../lanes/lane-filter.ts';
@@ -12,16 +12,20 @@ import { hasSlice, type View, type ViewStore } from './view.ts';
 export const showAllEvent = 'stormglass:show-all';
 
 export function sliceNote(page: RunPage, view: Pick<View, 'scale' | 'filter'>, all: boolean): string {
-  const { slice, events } = page.timeline;
+  const { slice, messages, density, window } = page.timeline;
   const filter = laneFilter(page, view.filter);
   const searched = filter === null ? '' : ` · ${exact(foundOf(page, view, filter))} found`;
-  if (view.scale === 'time') return `${counted(events.seq.length, 'event')}, at their times${searched}`;
+  const which =
+    density === null
+      ? ', at their times'
+      : `; all are drawn from ${instant(window.fromUs)} to ${instant(window.toUs)}`;
+  if (view.scale === 'time') return `${counted(page.about.events, 'event')}${which}${searched}`;
   const { shown } = shownOf(page, all);
   const count =
     shown.length < slice.length
       ? `${exact(shown.length)} of ${counted(slice.length, 'event')}`
       : counted(slice.length, 'event');
-  return `${count}, equally spaced${isOfPrograms(page) ? '' : '; heartbeats hidden'}${searched}`;
+  return `${count}, equally spaced${messages.routine.includes(1) ? '; heartbeats hidden' : ''}${searched}`;
 }
 
 function foundOf(

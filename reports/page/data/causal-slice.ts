@@ -2,10 +2,9 @@
  * The causal slice: the few dozen steps of the causal past that a person needs to see how one thing led to
  * the other. The steps of the timeline; the way by which each came about, message by message back to who
  * began it; what else weighs most by the rules of timelines; and the first answer that the violation led to.
- * Heartbeats are not in it.
+ * The heartbeats of Raft are not in it.
  */
 import { weigh } from '../../timeline/rules.ts';
-import { isRoutine } from '../../timeline/messages.ts';
 import type { PageSources } from './page-sources.ts';
 
 /** Steps of a slice at most: more columns do not fit on a screen. */
@@ -44,12 +43,12 @@ export function causalSlice(sources: PageSources): number[] {
  * The step that sent what made this one happen; -1 where nothing but time did, or what keeps things as they
  * are.
  */
-function causeOf({ record, causes }: PageSources, of: number): number {
-  const { steps, messages } = record;
+function causeOf({ record, causes, isRoutine }: PageSources, of: number): number {
+  const { steps } = record;
   let step = of;
   for (let looked = 0; step >= 0 && looked < lookBack; looked += 1) {
     const message = steps.message[step]!;
-    if (message >= 0) return isRoutine(messages.label[message]!) ? -1 : causes.sender[step]!;
+    if (message >= 0) return isRoutine(message) ? -1 : causes.sender[step]!;
     // Only what came with it: a timer has no cause, an fsync has one just before.
     if (steps.kind[step] !== 'fsynced') return -1;
     step = causes.previous[step]!;
@@ -61,14 +60,14 @@ function causeOf({ record, causes }: PageSources, of: number): number {
  * The first step that received a message of the conflict's last step, clients first, and the end of the
  * operation.
  */
-function effectsOf({ record, conflict }: PageSources): number[] {
+function effectsOf({ record, conflict, isRoutine }: PageSources): number[] {
   const { steps, messages, servers } = record;
   const last = conflict.at(-1);
   if (last === undefined) return [];
   let best = -1;
   for (let step = last.step + 1; step < steps.seq.length; step += 1) {
     const message = steps.message[step]!;
-    if (message < 0 || messages.step[message] !== last.step || isRoutine(messages.label[message]!)) continue;
+    if (message < 0 || messages.step[message] !== last.step || isRoutine(message)) continue;
     if (steps.host[step]! >= servers) return [step];
     if (best < 0) best = step;
   }

@@ -5,7 +5,6 @@
  */
 import { countWhile } from '../../../core/text/count-while.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { isRoutine } from '../../timeline/messages.ts';
 import type { PageSources } from './page-sources.ts';
 import type { Density, TimeWindow } from '../run-page.ts';
 
@@ -84,7 +83,7 @@ export function drawnSteps(sources: PageSources, always: readonly number[], max:
 
 /** Messages of the causal past outside the window: first those that tell something, the latest first. */
 function keepPast(
-  { record, past }: PageSources,
+  { record, past, isRoutine }: PageSources,
   receivedBy: Int32Array,
   kept: Uint8Array,
   room: number,
@@ -97,7 +96,7 @@ function keepPast(
   for (const quiet of [false, true]) {
     for (let message = kept.length - 1; message >= 0 && left > 0 && steps > 1; message -= 1) {
       if (kept[message] === 1 || past[receivedBy[message]!] !== 1) continue;
-      if (isRoutine(messages.label[message]!) !== quiet) continue;
+      if (isRoutine(message) !== quiet) continue;
       kept[message] = 1;
       left -= 1;
       for (const end of [messages.step[message]!, receivedBy[message]!]) {

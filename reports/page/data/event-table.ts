@@ -1,7 +1,7 @@
 /** The events and messages of a page, as columns, of those steps of the record that are drawn. */
 import type { Observation } from '../../../core/observe.ts';
+import { journeysOf } from '../../../properties/run/message-fates.ts';
 import { observationsOf } from '../../../properties/run/run-record.ts';
-import { isRoutine } from '../../timeline/messages.ts';
 import { formatObservation, shortValue } from '../../words/observation-words.ts';
 import { stepText } from '../../words/step-words.ts';
 import { cut } from '../../words/visible-text.ts';
@@ -52,11 +52,13 @@ export function eventTable(sources: PageSources, drawn: Drawn, reported: readonl
   };
 }
 
-export function messageTable({ record }: PageSources, drawn: Drawn): MessageTable {
+export function messageTable({ record, isRoutine }: PageSources, drawn: Drawn): MessageTable {
   const { steps, messages } = record;
   const labels = new Places();
   const column = (make: (message: number) => number): number[] => drawn.messages.map(make);
   const receiver = (message: number): number => drawn.receivedBy[message]!;
+  const journeyOf = journeysOf(record);
+  const journeys = drawn.messages.map((one) => journeyOf(one, receiver(one) >= 0));
   return {
     sent: column((one) => drawn.placeOf[messages.step[one]!]!),
     received: column((one) => drawn.placeOf[receiver(one)] ?? -1),
@@ -64,9 +66,11 @@ export function messageTable({ record }: PageSources, drawn: Drawn): MessageTabl
     to: column((one) => messages.to[one]!),
     sentUs: column((one) => steps.at[messages.step[one]!]!),
     receivedUs: column((one) => steps.at[receiver(one)] ?? -1),
+    fate: journeys.map(({ fate }) => fate),
+    reachedUs: journeys.map(({ reachedUs }) => reachedUs),
     label: column((one) => labels.of(shortValue(messages.label[one]!))),
     labels: labels.names,
-    routine: drawn.messages.map((one) => (isRoutine(messages.label[one]!) ? 1 : 0)),
+    routine: drawn.messages.map((one) => (isRoutine(one) ? 1 : 0)),
   };
 }
 

@@ -74,6 +74,8 @@ function traffic(count: number): { events: EventTable; table: MessageTable } {
     to: [],
     sentUs: [],
     receivedUs: [],
+    fate: [],
+    reachedUs: [],
     label: [],
     routine: [],
     labels: ['append', 'appendReply'],
@@ -98,6 +100,8 @@ function traffic(count: number): { events: EventTable; table: MessageTable } {
     table.to.push(to);
     table.sentUs.push(Math.max(0, Math.round(at - 4000 - (i % 7) * 500)));
     table.receivedUs.push(at);
+    table.fate.push('received');
+    table.reachedUs.push(-1);
     table.label.push(answer);
     table.routine.push(0);
     last[to] = i;

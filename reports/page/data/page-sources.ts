@@ -3,8 +3,10 @@
  */
 import { countWhile } from '../../../core/text/count-while.ts';
 import { causalPast, causesOf } from '../../../properties/run/causality.ts';
+import { roleSpans, type RoleSpan } from '../../../properties/run/roles.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { conflictOf, subjectOf, type TimelineSources, type Subject } from '../../timeline/conflict.ts';
+import { isRoutine } from '../../timeline/messages.ts';
 import type { Timeline } from '../../timeline/step.ts';
 import type { Finding } from '../../../properties/finding.ts';
 
@@ -14,6 +16,9 @@ export interface PageSources extends Omit<TimelineSources, 'subject'> {
   readonly subject: Subject | null;
   /** The steps of the timeline, in its order; -1 where a step is none of a host, or is not recorded. */
   readonly timelineSteps: readonly number[];
+  readonly roles: readonly RoleSpan[];
+  /** Whether the message with this index only keeps things as they are. */
+  readonly isRoutine: (message: number) => boolean;
 }
 
 export function sourcesOf(record: RunRecord, finding: Finding | null, timeline: Timeline): PageSources {
@@ -24,6 +29,9 @@ export function sourcesOf(record: RunRecord, finding: Finding | null, timeline: 
     conflict.map((one) => one.step),
   );
   const subject = finding === null ? null : subjectOf(record, conflict, finding);
+  const roles = roleSpans(record);
+  // In a user's protocol, a name says nothing: a message called `heartbeat` may be all that it sends.
+  const isOwnProtocol = record.ofPrograms !== true && (record.states !== undefined || roles.length === 0);
   return {
     record,
     finding,
@@ -33,6 +41,8 @@ export function sourcesOf(record: RunRecord, finding: Finding | null, timeline: 
     conflict,
     subject,
     timelineSteps: stepsOf(record, timeline),
+    roles,
+    isRoutine: (message) => !isOwnProtocol && isRoutine(record.messages.label[message]!),
   };
 }
 

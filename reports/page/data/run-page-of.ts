@@ -4,7 +4,6 @@ import { EntryAskers } from '../../../properties/run/entry-askers.ts';
 import { EntryTimes } from '../../../properties/run/entry-times.ts';
 import { hostSpans } from '../../../properties/run/host-states.ts';
 import { askedOperations } from '../../../properties/run/operations.ts';
-import { roleSpans } from '../../../properties/run/roles.ts';
 import { observationsOf, type RunRecord } from '../../../properties/run/run-record.ts';
 import { transitionsOf } from '../../../properties/run/transitions.ts';
 import { checkedIn, uncheckedGroups, uncheckedIn, type CountedRuns } from '../../result/unchecked.ts';
@@ -159,7 +158,7 @@ function lanesOf(
   slice: readonly number[],
   stepEvents: readonly number[],
 ): { readonly timeline: Lanes; readonly known: PairSources } {
-  const { record, subject } = sources;
+  const { record, subject, roles } = sources;
   const places = slice.map((step) => drawn.placeOf[step]!);
   const times = new EntryTimes(record);
   const asked = askedOperations(record);
@@ -170,7 +169,6 @@ function lanesOf(
   const isViolating = (group: number, name: string): boolean => group === violating.group && names.has(name);
   const blamed = violatingOperations(sources, asked, askers, violating);
   const { window } = drawn;
-  const roles = roleSpans(record);
   const locks = lockLanes(record, transitions, asked, askers, isViolating);
   const keys = keyLanes({ asked, transitions, times, askers, isViolating, violating, window });
   const timeline = {

@@ -14,7 +14,7 @@ export const keyMeanings: readonly { readonly keys: readonly string[]; readonly 
   { keys: ['Home'], does: 'first step' },
   { keys: ['End'], does: 'the violation' },
   { keys: ['Enter'], does: 'details of the event at the cursor' },
-  { keys: ['+', '−', '0'], does: 'zoom in, out, all (real time)' },
+  { keys: ['+', '−', '0'], does: 'zoom in, out, all; changes to real time' },
   { keys: ['Esc'], does: 'back' },
   { keys: ['y'], does: 'copy the command' },
 ];
@@ -51,6 +51,11 @@ export function legendHtml(ofPrograms: boolean): Html {
       <span
         >${mark('lost', html`<path d="M1 7h13" class="mark-ink mark-dashed" /><circle cx="20" cy="7" r="5" class="mark-ink" /><path d="M18 5l4 4M22 5l-4 4" class="mark-ink" />`)}
         lost</span
+      >
+      <span>${mark('on-its-way', html`<path d="M1 7h16M17 3l9 4-9 4z" class="mark-ink" />`)} on its way</span>
+      <span
+        >${mark('waiting', html`<path d="M1 7h14M15 2h10v10H15zM18.500 4v6M21.500 4v6" class="mark-ink" />`)}
+        waiting at a paused host</span
       >
       ${ofPrograms ? null : point}
     </p>

@@ -89,6 +89,8 @@ function timeline(steps: Timeline): Lanes {
       to: links.map(([to]) => steps[to]!.node!),
       sentUs: links.map(([, from]) => steps[from]!.at),
       receivedUs: links.map(([to]) => steps[to]!.at),
+      fate: links.map(() => 'received' as const),
+      reachedUs: links.map(() => -1),
       label: links.map(() => 0),
       labels: ['append'],
       routine: links.map(() => 0 as const),

@@ -15,9 +15,12 @@ export const columnMinPx = 24;
 export const shownMax = 60;
 /** How many of the first events may be after the conflict. Its effects explain little. */
 const afterConflictMax = 9;
-/** Room beside the first and the last column, for what was there before and goes on after. */
+/**
+ * Room beside the first and the last column, for what was there before and goes on after. A violation often
+ * is the last column, and what it began needs room for a label.
+ */
 const padLeftPx = 14;
-const padRightPx = 24;
+const padRightPx = 88;
 /** From here on a gap is bold; from there on it is folded, and told in seconds. */
 const boldUs = 100_000;
 const foldUs = 1_000_000;

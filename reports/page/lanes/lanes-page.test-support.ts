@@ -104,6 +104,8 @@ function lanesOf(run: TestRun, untilUs: number): Lanes {
       to: messages.map(({ received, to }) => to ?? hostOf(received)),
       sentUs: messages.map(({ sent }) => events[sent]!.at),
       receivedUs: messages.map(({ received }) => events[received]?.at ?? -1),
+      fate: messages.map(({ received }) => (received < 0 ? ('lost' as const) : ('received' as const))),
+      reachedUs: messages.map(() => -1),
       label: messages.map(() => 0),
       labels: ['append'],
       routine: messages.map(() => 0 as const),

@@ -4,8 +4,9 @@ import { hostName } from '../../../properties/run/hosts.ts';
 import { cut } from '../../words/visible-text.ts';
 import { arrivedBy } from '../../../properties/run/barrier-history.ts';
 import type { EventIndex } from './causal-past.ts';
+import { fateWords } from './fate-words.ts';
 import { html, type Html } from '../html/html.ts';
-import type { RunPage } from '../run-page.ts';
+import type { MessageTable, RunPage } from '../run-page.ts';
 import type { Mark, NamedMark } from './selection.ts';
 
 /** Links shown of what came of an event; a leader's step may have dozens. */
@@ -29,12 +30,10 @@ export function markLine(page: RunPage, mark: Mark): string {
   const { timeline, about } = page;
   if (mark.kind === 'event') return eventLine(page, mark.place);
   if (mark.kind === 'message') {
-    const { from, to, label, labels, sentUs, receivedUs } = timeline.messages;
+    const { from, to, label, labels, sentUs } = timeline.messages;
     const i = mark.place;
-    const arrived =
-      receivedUs[i]! < 0 ? 'lost' : `took ${((receivedUs[i]! - sentUs[i]!) / 1000).toFixed(1)} ms`;
     const ends = `${hostName(from[i]!, about)} → ${hostName(to[i]!, about)}`;
-    return `${labels[label[i]!]!}, ${ends}, sent ${instant(sentUs[i]!)}, ${arrived}`;
+    return `${labels[label[i]!]!}, ${ends}, sent ${instant(sentUs[i]!)}, ${journeyText(timeline.messages, i)}`;
   }
   if (mark.kind === 'operation') {
     const { host, fromUs, toUs, asked, answered, words, outcome } = timeline.operations;
@@ -44,6 +43,15 @@ export function markLine(page: RunPage, mark: Mark): string {
     return `${hostName(host[i]!, about)}: ${words[asked[i]!]!}: ${answer}, ${instant(fromUs[i]!)} ${end}`;
   }
   return `${mark.kind} ${mark.name}`;
+}
+
+function journeyText({ fate, sentUs, reachedUs, receivedUs }: MessageTable, place: number): string {
+  const end = fate[place]!;
+  if (end !== 'received') return fateWords[end].long;
+  const since = (us: number): string => `${((receivedUs[place]! - us) / 1000).toFixed(1)} ms`;
+  const waited =
+    reachedUs[place]! < 0 ? '' : `, of which it waited ${since(reachedUs[place]!)} at a paused host`;
+  return `took ${since(sentUs[place]!)}${waited}`;
 }
 
 function eventLine({ timeline, about }: RunPage, place: number): string {

@@ -100,6 +100,7 @@ function listenersOf({ scenario, options }: Run): Observer[] {
       observe: keeper?.observe.bind(keeper),
       note: recorder?.observe.bind(recorder),
       sent: sentTo(recorder?.sent.bind(recorder)),
+      missed: recorder?.missed.bind(recorder),
       stepped: hasStates ? recorder?.stepped.bind(recorder) : undefined,
       ended: recorder?.event.bind(recorder),
     },

@@ -5,15 +5,20 @@
 import type { Envelope, KnownObservation, Observation, ObservationOf } from '../../../core/observe.ts';
 import type { Codec, Process } from '../../../core/ports.ts';
 import { messageLabel } from '../../../core/text/message-words.ts';
-import { isRecord } from '../../../core/text/plain-data.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
 import { hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
 import { LogRecorder } from '../../../properties/run/log-recorder.ts';
 import { protocolNoteIn } from '../../../properties/run/protocol-notes.ts';
-import type { ObservedStep, RecordedFault, RunRecord } from '../../../properties/run/run-record.ts';
-import { carriedBy, typeOfMessage } from '../../../sim/rounds/message-type.ts';
+import type {
+  MissedCopy,
+  ObservedStep,
+  RecordedFault,
+  RunRecord,
+} from '../../../properties/run/run-record.ts';
+import { carriedBy } from '../../../sim/rounds/message-type.ts';
 import type { Stacks } from '../../../sim/faults/steering.ts';
-import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../../sim/observer.ts';
+import type { DeliveredMessage, MissedMessage, RecordedEvent, SentMessage } from '../../../sim/observer.ts';
+import { labelOf } from './message-label.ts';
 import { stateFieldsOf } from './state-fields.ts';
 import { StateRecorder } from './state-recorder.ts';
 
@@ -42,32 +47,8 @@ const worldWide = new Set(['faultStarted', 'faultEnded', 'healed', 'pauseBegan',
 /** Kinds of events that are not a step of the host with their number. */
 const ofNobody = new Set(['fault', 'fault-end', 'fault-tick', 'heal']);
 
-/**
- * A short label for a message: its type, the type of its content for group messages, or the first word of its
- * description.
- */
-function labelOf(message: unknown, describe: (message: unknown) => string): string {
-  if (typeof message === 'object' && message !== null) {
-    const { type, message: inner } = message as { type?: unknown; message?: unknown };
-    if (type === 'group' && inner !== undefined) return labelOf(inner, describe);
-    if (typeof type === 'string' && type.length <= labelMax) return type;
-  }
-  return /[A-Za-z][\w-]*/.exec(describe(message))?.[0].slice(0, labelMax) ?? 'message';
-}
-
-/** A user's message need not have a `type`. Its first short string is then the likeliest name. */
-function firstWordIn(message: unknown): string | undefined {
-  if (!isRecord(message) || 'type' in message) return undefined;
-  return Object.values(message).find(
-    (one): one is string => typeof one === 'string' && one.length <= labelMax,
-  );
-}
-
 /** The labels of the segments and datagrams that carry data of programs. */
 const withData = new Set(['request', 'response', 'datagram']);
-
-/** Longer types are not used as labels. */
-const labelMax = 32;
 
 /** The label of a message whose earlier copy had already arrived. */
 const repeated = 'repeat';
@@ -114,6 +95,7 @@ export class RunRecorder {
   };
   /** For each link, the places of its messages in order of their numbers. */
   readonly #links: (number[] | undefined)[] = [];
+  readonly #missed: MissedCopy[] = [];
   readonly #labels = new Map<string, string>();
   readonly #faults: { -readonly [K in keyof RecordedFault]: RecordedFault[K] }[] = [];
   readonly #running = new Map<number, number>();
@@ -206,8 +188,7 @@ export class RunRecorder {
     all.push(copies);
     const hasStates = this.#states.states.length > 0;
     const carried = hasStates ? carriedBy(message) : [];
-    const word = hasStates && this.keepsMessages ? firstWordIn(message) : undefined;
-    const plain = carried.length > 0 ? typeOfMessage(message) : (word ?? this.#labelOf(message));
+    const plain = carried.length > 0 ? labelOf(carried.at(-1)) : this.#labelOf(message);
     const label = this.#raftLabelOf(sendingStep, from, to, plain) ?? plain;
     const known = this.#labels.get(label);
     if (known === undefined) this.#labels.set(label, label);
@@ -223,6 +204,13 @@ export class RunRecorder {
     if (copies === 0) this.#keepLost(place, message);
     else if (carried.length === 1) this.#states.sent(place, carried[0]);
     else if (this.keepsMessages) this.#states.sent(place, message);
+  }
+
+  /** Serves as the hook `missed` of an observer. @internal */
+  missed(missed: MissedMessage, envelope: Envelope): void {
+    this.copyTo?.missed(missed, envelope);
+    if (this.#tracedLate !== null) return;
+    this.#missed.push({ message: this.#placeOf(missed, envelope.node), atUs: envelope.at, why: missed.why });
   }
 
   /** Serves as the hook `stepped` of an observer. @internal */
@@ -251,7 +239,7 @@ export class RunRecorder {
     kinds[step] = kind;
     this.#keep(step, text);
     if (delivered === null) return;
-    const place = this.#links[delivered.from * this.#hosts + host]?.[delivered.number - 1] ?? -1;
+    const place = this.#placeOf(delivered, host);
     message[step] = place;
     this.#states.received(step, place);
     const first = this.#copyOf.get(place);
@@ -288,9 +276,15 @@ export class RunRecorder {
       texts: this.#texts,
       lostTexts: this.#lostTexts,
       firstCopies: this.#copyOf,
+      missed: this.#missed,
       ...(this.#states.states.length > 0 && { states: this.#states.states }),
       ...(this.inSource !== undefined && { sourceLines: sourceLinesIn(this.#observations, this.inSource) }),
     };
+  }
+
+  /** The index of a message that has reached a host. */
+  #placeOf({ from, number }: DeliveredMessage, to: number): number {
+    return this.#links[from * this.#hosts + to]?.[number - 1] ?? -1;
   }
 
   #numberOf(group: string | null): number {

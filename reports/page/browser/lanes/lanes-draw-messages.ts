@@ -1,15 +1,17 @@
 /**
- * Messages between lanes: arrows, those that were lost, and where there are too many to tell apart nothing:
- * the lane of density has them.
+ * Messages between lanes, as arrows. Where there are too many to tell apart, only the lane of density has
+ * them.
  */
 import { group } from 'd3-array';
 import { isMessageLabel } from '../../../../core/text/message-words.ts';
+import type { MessageFate } from '../../../../properties/run/message-fates.ts';
 import { isOfOwnProtocol, isOfPrograms, type RunPage } from '../../run-page.ts';
 import { laneOfHost, wallOf, type Lane } from '../../lanes/lane-layout.ts';
-import { oneLine } from '../../../words/visible-text.ts';
+import { parts } from '../../lanes/node-order.ts';
 import { bandHalf } from './lanes-draw-hosts.ts';
+import { drawUnreceived } from './lanes-draw-unreceived.ts';
 import type { Pen } from './lanes-pen.ts';
-import { messageStrength, type Scene } from './lanes-scene.ts';
+import { messageStrength, type Arrow, type Scene } from './lanes-scene.ts';
 
 /**
  * More messages in view than these are not drawn one by one; nor more than two a px, which are a blot over
@@ -17,24 +19,16 @@ import { messageStrength, type Scene } from './lanes-scene.ts';
  */
 const messagesMax = 2500;
 const perPxMax = 2;
-/** A lost message without a receiver in view goes so far sideways. */
-const lostPx = 44;
+/** A message that never reached its host goes so far sideways. */
+const stubPx = 44;
+/** The part of its way that is drawn of a message which is still on it. */
+const partOfWay = 0.7;
 /** With more arrows in view, only those of the current step have labels. */
 const labelledMax = 120;
 const labelDistancePx = 14;
 const headPx = 10;
 
-export interface Arrow {
-  readonly place: number;
-  readonly x0: number;
-  readonly y0: number;
-  readonly x1: number;
-  readonly y1: number;
-  readonly lost: boolean;
-  readonly walled: boolean;
-}
-
-/** The messages in view, with the places that the lost ones take; null where they are too many. */
+/** The messages in view, with the places that the signs of unreceived ones take; null where they are too many. */
 export function messagesInView(scene: Scene): readonly Arrow[] | null {
   const { index, scale, taken } = scene;
   const arrows: Arrow[] = [];
@@ -49,18 +43,20 @@ export function messagesInView(scene: Scene): readonly Arrow[] | null {
   } else {
     for (const place of messagesOfColumns(scene)) add(place);
   }
-  for (const { lost, x1, y1 } of arrows) if (lost) taken.push({ from: x1 - 6, y: y1, to: x1 + 6 });
+  for (const { fate, x1, y1 } of arrows)
+    if (fate !== 'received') taken.push({ from: x1 - 6, y: y1, to: x1 + 6 });
   return arrows;
 }
 
 export function drawMessages(pen: Pen, scene: Scene, arrows: readonly Arrow[]): void {
   const { labels, hits } = scene;
   const current = currentMessages(scene);
-  const plain = arrows.filter(({ place, lost }) => !lost && !current.has(place));
+  const received = arrows.filter(({ fate }) => fate === 'received');
+  const plain = received.filter(({ place }) => !current.has(place));
   drawPlain(pen, scene, plain);
-  for (const arrow of arrows) if (arrow.lost) drawLost(pen, scene, arrow);
-  for (const arrow of arrows) if (!arrow.lost && current.has(arrow.place)) drawCurrent(pen, scene, arrow);
-  drawArrowLabels(pen, scene, arrows, current);
+  drawUnreceived(pen, scene, arrows);
+  for (const arrow of received) if (current.has(arrow.place)) drawCurrent(pen, scene, arrow);
+  drawArrowLabels(pen, scene, received, current);
   for (const { place, x0, y0, x1, y1 } of arrows)
     hits.push({ id: `m:${place}`, x0: labels + x0, y0, x1: labels + x1, y1, line: true });
 }
@@ -78,9 +74,7 @@ function drawArrowLabels(
   current: ReadonlySet<number>,
 ): void {
   const { label: labelOf, labels } = scene.page.timeline.messages;
-  const arrived = arrows.filter(
-    ({ lost, place }) => !lost && isLabelled(scene.page, labels[labelOf[place]!]!),
-  );
+  const arrived = arrows.filter(({ place }) => isLabelled(scene.page, labels[labelOf[place]!]!));
   const shown = arrived.length <= labelledMax ? arrived : arrived.filter(({ place }) => current.has(place));
   const isCurrent = ({ place }: Arrow): number => Number(current.has(place));
   for (const arrow of shown.toSorted((a, b) => isCurrent(b) - isCurrent(a))) {
@@ -106,18 +100,19 @@ function drawArrowLabels(
 }
 
 /**
- * Messages of the causal slice: those between columns, those of the cursor's event, and the lost ones.
- * Heartbeats are hidden.
+ * Messages of the causal slice: those between columns, those of the cursor's event, and those that nobody
+ * received. Of a user's protocol, also all that the steps of the timeline sent.
  */
 function messagesOfColumns({ page, columns, index, view }: Scene): Set<number> {
   const { events, messages } = page.timeline;
   const shown = new Set(columns.events);
+  const senders = new Set([view.event, ...(isOfOwnProtocol(page) ? page.stepEvents : [])]);
   const found = new Set<number>();
   for (const event of columns.events) {
     const received = events.message[event]!;
     if (received >= 0 && shown.has(messages.sent[received]!)) found.add(received);
     for (const sent of index.events.sentBy(event))
-      if (messages.routine[sent] === 0 && (messages.receivedUs[sent]! < 0 || event === view.event))
+      if (messages.routine[sent] === 0 && (messages.receivedUs[sent]! < 0 || senders.has(event)))
         found.add(sent);
   }
   return found;
@@ -151,25 +146,32 @@ function currentMessages({ page, view, index, focus }: Scene): ReadonlySet<numbe
 /** Where a message begins and ends; null where it has no lane or is out of view. */
 function arrowOf(scene: Scene, place: number): Arrow | null {
   const { page, layout, scale } = scene;
-  const { from, to, sent, received, sentUs, receivedUs } = page.timeline.messages;
+  const { from, to, sent, sentUs } = page.timeline.messages;
   const { servers } = page.about;
   const source = laneOfHost(layout, from[place]!, servers);
   const target = laneOfHost(layout, to[place]!, servers);
   if (source === null || target === null || source === target) return null;
   const down = source.middle < target.middle;
-  const lost = receivedUs[place]! < 0;
+  const fate = page.timeline.messages.fate[place]!;
   const x0 = scale.xEvent(sent[place]!, sentUs[place]!, from[place]!);
   const y0 = source.middle + (down ? 1 : -1) * bandHalf(source);
   const far = target.middle + (down ? -1 : 1) * bandHalf(target);
-  const x1 = lost
-    ? x0 + (scale.kind === 'causal' ? lostPx : Math.min(lostPx, Math.max(8, 5000 / scale.stepUs)))
-    : scale.xEvent(received[place]!, receivedUs[place]!, to[place]!);
+  const x1 = endOf(scene, place, fate, x0);
   if (Math.max(x0, x1) < 0 || Math.min(x0, x1) > scale.width) return null;
-  const wall = lost
-    ? (wallBetween(scene, place, source.middle, target.middle) ?? cutBetween(scene, place, source, target))
-    : null;
-  const y1 = lost ? (wall ?? source.middle + (down ? 15 : -15)) : far;
-  return { place, x0, y0, x1, y1, lost, walled: lost && wall !== null };
+  const arrow = { place, fate, x0, y0, x1, walled: false };
+  if (fate === 'on-its-way') return { ...arrow, y1: y0 + (far - y0) * partOfWay };
+  if (fate !== 'lost') return { ...arrow, y1: far };
+  const wall =
+    wallBetween(scene, place, source.middle, target.middle) ?? cutBetween(scene, place, source, target);
+  return { ...arrow, y1: wall ?? source.middle + (down ? 15 : -15), walled: wall !== null };
+}
+
+/** How far to the right a message ends. @param x0 where it begins */
+function endOf({ page, scale }: Scene, place: number, fate: MessageFate, x0: number): number {
+  const { to, received, receivedUs, reachedUs } = page.timeline.messages;
+  if (fate === 'received') return scale.xEvent(received[place]!, receivedUs[place]!, to[place]!);
+  if (reachedUs[place]! >= 0) return Math.max(x0, scale.x(reachedUs[place]!, to[place]));
+  return x0 + (scale.kind === 'causal' ? stubPx : Math.min(stubPx, Math.max(8, 5000 / scale.stepUs)));
 }
 
 /**
@@ -182,13 +184,14 @@ function wallBetween(
   from: number,
   to: number,
 ): number | null {
-  const at = page.timeline.messages.sentUs[place]!;
+  const { messages } = page.timeline;
+  const at = messages.sentUs[place]!;
   const [low, high] = from < to ? [from, to] : [to, from];
   for (const one of choice.partitions) {
     const { sides, fromUs, toUs } = page.timeline.faults[one]!;
-    // A message that was on its way when the wall went up ends at it too: a quarter of a second is more than
-    // any network here takes.
-    if (sides === null || at < fromUs - 250_000 || at > toUs) continue;
+    // A partition loses only what is sent across it while it lasts.
+    if (sides === null || at < fromUs || at > toUs) continue;
+    if (!parts(sides, messages.from[place]!, messages.to[place]!)) continue;
     for (const { y } of wallOf(layout, sides)) if (y > low && y < high) return y + (from < to ? -8 : 8);
   }
   return null;
@@ -274,43 +277,6 @@ function drawCurrent(pen: Pen, scene: Scene, arrow: Arrow): void {
   ctx.beginPath();
   head(ctx, arrow);
   ctx.fill();
-  ctx.globalAlpha = 1;
-}
-
-/** A lost message: dashed up to where it was lost, with what it was where no other label stands. */
-function drawLost(pen: Pen, scene: Scene, arrow: Arrow): void {
-  const { page, scale } = scene;
-  const { ctx, palette } = pen;
-  const { label: labelOf, labels } = page.timeline.messages;
-  const { x0, y0, x1, y1, place } = arrow;
-  ctx.globalAlpha = messageStrength(scene, place);
-  pen.line(x0, y0, x1, y1, palette.ink, 1.4, [3.5, 3]);
-  ctx.fillStyle = palette.ink;
-  ctx.beginPath();
-  ctx.arc(x0, y0, 2, 0, 2 * Math.PI);
-  ctx.fill();
-  const dense = scale.kind === 'time' && scale.stepUs > 2000;
-  if (!dense) pen.ring(x1, y1, 5.5, palette.bg, palette.ink, 1.3);
-  pen.cross(x1, y1, 2.6, palette.ink, 1.3);
-  // Only at a wall, or where it is looked at, is there room to say what it was; the others say so when they
-  // are pointed at.
-  const isReported =
-    arrow.walled || scene.view.hovered === `m:${place}` || scene.view.selected === `m:${place}`;
-  if (!isReported) {
-    ctx.globalAlpha = 1;
-    return;
-  }
-  const text = `${oneLine(labels[labelOf[place]!]!, 40)} lost`;
-  const style = { colour: palette.ink } as const;
-  const width = pen.width(text, style);
-  const label = { from: x1 + 8, y: y1, to: x1 + 12 + width };
-  const busy = scene.taken.some(
-    ({ from, y, to }) => Math.abs(y - y1) < 16 && from < label.to && to > label.from,
-  );
-  if (!busy && !dense) {
-    pen.text(text, x1 + 9, y1, style);
-    scene.taken.push(label);
-  }
   ctx.globalAlpha = 1;
 }
 

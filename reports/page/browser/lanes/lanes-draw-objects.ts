@@ -59,9 +59,13 @@ function drawLock(pen: Pen, scene: Scene, lane: Lane, lock: LockLane): void {
     const begin = Math.max(0, from) + 8;
     const style = { colour: colours.on, mono: true, size: 12 } as const;
     const token = held.token === 0 ? '' : `◆${held.token}`;
-    const whole = pen.label(`${token} ${held.holder}`.trimStart(), begin, to - 4, y, style);
+    const name = `${token} ${held.holder}`.trimStart();
+    const whole = pen.label(name, begin, to - 4, y, style);
+    if (whole === begin && held.fromUs <= scene.cursorUs && scene.cursorUs < held.toUs)
+      drawNameBefore(pen, `${oneLine(name, 40)} →`, from, y, colours.edge);
     if (whole === begin) pen.label(token, begin, to - 4, y, style);
     else drawQueue(pen, scene, lane, { ...held, labelEnd: whole }, colours.on);
+    if (!lock.violating) return;
     drawVerdictGap(
       pen,
       scene,
@@ -70,6 +74,12 @@ function drawLock(pen: Pen, scene: Scene, lane: Lane, lock: LockLane): void {
       colours.on,
     );
   });
+}
+
+/** Names the holding at the cursor if its band is too short, as when its grant has ended the run. */
+function drawNameBefore(pen: Pen, name: string, x: number, y: number, edge: string): void {
+  const style = { colour: pen.palette.ink, mono: true };
+  pen.boxed(name, x - 8 - pen.width(name, style) / 2, y, x - 2, style, edge);
 }
 
 /** Requests that joined the queue during a holding: a line with the client's name. */
@@ -115,7 +125,7 @@ function drawVerdictGap(
   const begin = pair.expected.atUs;
   const end = pair.observed.atUs;
   if (end <= begin || begin < band.from || end > band.to) return;
-  const length = `${((end - begin) / 1e6).toFixed(3)} s`;
+  const length = instant(end - begin);
   const from = Math.max(scale.x(begin) + 4, band.labelEnd + 10);
   const to = scale.x(end) - 3;
   if (to - from > 24) pen.dimension(from, to, y, length, { colour, mono: true }, 'middle');

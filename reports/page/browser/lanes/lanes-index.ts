@@ -75,7 +75,12 @@ export function indexOf(page: RunPage, choice: LaneChoice, before: LaneIndex | n
   const ends = before?.ends ?? endsOf(operations, until);
   return {
     events: before?.events ?? new EventIndex(timeline, about.hosts),
-    messages: before?.messages ?? new SpanIndex(messages.sentUs, messages.receivedUs),
+    messages:
+      before?.messages ??
+      new SpanIndex(
+        messages.sentUs,
+        messages.receivedUs.map((us, i) => Math.max(us, messages.reachedUs[i]!)),
+      ),
     density: before?.density ?? new MessageDensity(timeline),
     operations: mapped(
       grouped(operations.host, (host, i) => `${host}/${operationRow(operations.lane[i]!)}`),

@@ -3,6 +3,7 @@
  * at.
  */
 import { group } from 'd3-array';
+import type { MessageFate } from '../../../../properties/run/message-fates.ts';
 import { pastOf, frontierOf } from '../../lanes/causal-past.ts';
 import type { CausalColumns } from '../../lanes/causal-columns.ts';
 import { findsMessage, findsOperation, hasHost, hasTexts, type LaneFilter } from '../../lanes/lane-filter.ts';
@@ -69,6 +70,18 @@ export function dotsOf(
   });
   const cursor = view.step === 0 ? [{ event: view.event, x: cursorX, half: dotPx }] : [];
   return group([...steps, ...cursor], ({ event }) => host[event] ?? -1);
+}
+
+/** A message, from where it leaves its lane to where it ends. */
+export interface Arrow {
+  readonly place: number;
+  readonly x0: number;
+  readonly y0: number;
+  readonly x1: number;
+  readonly y1: number;
+  readonly fate: MessageFate;
+  /** It was lost at the wall of a partition, or at a cut link. */
+  readonly walled: boolean;
 }
 
 export interface Taken {
