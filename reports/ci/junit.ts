@@ -12,6 +12,7 @@ import { countsOf, junitFile, lines, maxMessage, seconds, testCase } from './jun
 import type { Case, Outcome } from './junit-cases.ts';
 import { cellsByKind, coverageOf, type Cell } from '../result/matrix.ts';
 import { isPartial } from '../result/selection.ts';
+import { summaryOf } from '../result/summary.ts';
 import { campaignHash, shownRun } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble } from '../result/tally.ts';
 import { formatSelection } from '../terminal/selection-lines.ts';
@@ -47,12 +48,18 @@ export function formatJunit(campaign: CampaignTally, inRepository: InRepository 
 
 function suite(campaign: CampaignTally, tally: ScenarioTally, cases: readonly Case[]): string {
   const name = cut(tally.about.name, maxMessage);
+  const { events, operations, crashes, partitions, messagesLost } = summaryOf([tally]);
   const about = {
     stormglass: campaign.version,
     commit: campaign.commit,
     node: campaign.node,
     seeds: `${tally.seeds} of ${tally.planned}, from ${tally.firstSeed} on`,
     'checked runs': String(checkedRunsIn(tally)),
+    events: String(events),
+    operations: String(operations),
+    crashes: String(crashes),
+    partitions: String(partitions),
+    'messages lost': String(messagesLost),
     hash: tally.hash,
     'campaign hash': campaignHash(campaign),
   };

@@ -8,6 +8,7 @@ import { storedSmallest, withoutKnownSmallest } from './known-smallest.ts';
 import { measures } from './counts/measures.ts';
 import type { RunDocument, Unwritten } from './result.ts';
 import { resultSchemaVersion } from './schema-versions.ts';
+import { summaryOf } from './summary.ts';
 import type { CampaignTally, ExplainedViolation, ScenarioTally, Trouble, ViolationKind } from './tally.ts';
 import { campaignHash, shownRun } from './tally.ts';
 import { uncheckedIn } from './unchecked.ts';
@@ -33,6 +34,7 @@ export function toRunDocument(campaign: CampaignTally): Unwritten<RunDocument> {
     workers,
     verdict: verdictOf(campaign),
     covered: isCovered(campaign),
+    summary: summaryOf(campaign.scenarios),
     findings: findingsOf(campaign).map(toListed),
     unseen: campaign.unseen,
     complete,

@@ -364,6 +364,21 @@ const unseen = z.strictObject({
   state: z.enum(['gone', 'still-fails', 'not-seen']),
 });
 
+/** It follows from the scenarios, so readers do not use it. */
+const summary = z.strictObject({
+  runs: count,
+  violatingRuns: count,
+  virtualUs: z.number().nonnegative(),
+  events: count,
+  observations: count,
+  operations: count,
+  operationsChecked: count,
+  crashes: count,
+  crashesInFsync: count,
+  partitions: count,
+  messagesLost: count,
+});
+
 export const runDocument = z.strictObject({
   schema: z.literal(resultSchemaVersion),
   version: z.string(),
@@ -373,6 +388,7 @@ export const runDocument = z.strictObject({
   verdict: z.enum(Object.keys(exitCodes) as [Verdict, ...Verdict[]]),
   /** Whether each scenario ran, all pairs were tried, each function succeeded, and no write was dropped. */
   covered: z.boolean().optional(),
+  summary: summary.optional(),
   /** The worst first. */
   findings: z.array(listed).optional(),
   /** The known findings that no run has shown. */

@@ -13,6 +13,7 @@ import type { Style } from '../words/style.ts';
 import { idleIn, unservedReason, whyNotBegun } from '../result/idle-runs.ts';
 import { campaignHash } from '../result/tally.ts';
 import type { CampaignTally, ScenarioTally, Trouble, ViolationKind } from '../result/tally.ts';
+import { summaryOf } from '../result/summary.ts';
 import { isPartial } from '../result/selection.ts';
 import { unexpectedlyUnchecked, uncheckedGroups } from '../result/unchecked.ts';
 import {
@@ -54,9 +55,6 @@ export function formatHeader(campaign: CampaignTally, untilCovered = false, isCh
   return `stormglass ${version} · node ${node} · ${counted(workers, 'worker')} · ${counted(scenarios.length, 'scenario')} × ${range}${part}`;
 }
 
-const endedOperations = ({ counts }: ScenarioTally): number =>
-  counts.operationsOk + counts.operationsFail + counts.operationsInfo;
-
 function formatSeedsOf(
   { property, seeds }: Pick<ViolationKind, 'property' | 'seeds'>,
   { violations }: ScenarioTally,
@@ -78,10 +76,11 @@ function formatSeedsOf(
 
 /** One line a scenario, once it is done: what was run and whether it held. */
 export function formatScenario(tally: ScenarioTally, style: Style): string[] {
-  const seeds = `${exact(tally.seeds)} ${tally.seeds === 1 ? 'seed ' : 'seeds'}`;
+  const { runs, virtualUs, operations } = summaryOf([tally]);
+  const seeds = `${exact(runs)} ${runs === 1 ? 'seed ' : 'seeds'}`;
   const { name, ofPrograms } = tally.about;
   const nameWidth = 25;
-  const figures = `${seeds.padStart(12)}${duration(tally.virtualUs).padStart(13)} simulated${exact(endedOperations(tally)).padStart(11)} ops`;
+  const figures = `${seeds.padStart(12)}${duration(virtualUs).padStart(13)} simulated${exact(operations).padStart(11)} ops`;
   const { warnings } = tally;
   const notes = [
     ...groups(tally.kinds, ({ property }) => property).flatMap(([property, kinds]) =>
@@ -292,8 +291,8 @@ export function verdictSentence(campaign: CampaignTally): string {
 }
 
 function verdictOfRuns(campaign: CampaignTally): string {
-  const runs = sum(campaign, (s) => s.seeds);
-  const times = `${duration(sum(campaign, (s) => s.virtualUs))} of virtual time in ${duration(campaign.wallMs * 1000)} of real time.`;
+  const { runs, violatingRuns, virtualUs } = summaryOf(campaign.scenarios);
+  const times = `${duration(virtualUs)} of virtual time in ${duration(campaign.wallMs * 1000)} of real time.`;
   const did = `${counted(runs, 'run')}, ${times}`;
   const cut = campaign.complete
     ? ''
@@ -306,7 +305,7 @@ function verdictOfRuns(campaign: CampaignTally): string {
       if (runs === 0) return `${noFailureTitle(campaign)}: the changes select no test.`;
       return `${noFailureTitle(campaign)}: ${counted(sum(campaign, checkedRunsIn), 'run')}, ${times}${cut}${whatWeakens(campaign)}${whatIsLeft(campaign)}${whatIsUnchecked(campaign) ?? seeWarnings(campaign)}`;
     case 'violated':
-      return `Violated: ${counted(violations, 'kind')} of violation in ${exact(failingSeeds(campaign))} of ${did}${cut}`;
+      return `Violated: ${counted(violations, 'kind')} of violation in ${exact(violatingRuns)} of ${did}${cut}`;
     case 'interrupted':
       return `Interrupted: ${resultSoFar(campaign)}; ${did}${cut}`;
     case 'coverage-not-met':
@@ -375,10 +374,6 @@ function seeWarnings(campaign: CampaignTally): string {
   return warnings === 0 ? '' : ` See the ${warnings === 1 ? 'warning' : `${exact(warnings)} warnings`}.`;
 }
 
-function failingSeeds(campaign: CampaignTally): number {
-  return sum(campaign, (s) => new Set(s.violations.map((v) => v.seed)).size);
-}
-
 /** `progress (3 of 10 runs)`, of the scenarios that have the property. */
 function skippedShare(campaign: CampaignTally, property: string): string {
   const skipped = sum(campaign, (s) => s.switchedOff.find((off) => off.property === property)?.seeds ?? 0);
@@ -392,19 +387,16 @@ function propertiesSentence(campaign: CampaignTally): string {
   const broken = campaign.scenarios.some(
     (s) => s.kinds.length + s.undecided.length + unexpectedlyUnchecked(s).length > 0 || idleIn(s) !== null,
   );
-  // Models check ends of sessions besides, and one operation may be known to several.
-  const checked = sum(campaign, (s) => Math.min(s.counts.operationsChecked, endedOperations(s)));
+  const { operations: ended, operationsChecked: checked, observations } = summaryOf(campaign.scenarios);
   const operations =
-    checked > 0 && !broken
-      ? `${counted(checked, 'operation')} linearizable`
-      : counted(sum(campaign, endedOperations), 'operation');
+    checked > 0 && !broken ? `${counted(checked, 'operation')} linearizable` : counted(ended, 'operation');
   const off =
     switchedOff.size === 0
       ? ''
       : campaign.scenarios.every(hasTrials)
         ? '; seeds that run the tests of atomicCalls() check no other property'
         : `; skipped in seeds that break their assumptions: ${[...switchedOff].map((one) => skippedShare(campaign, one)).join(', ')}`;
-  return `${exact(watched.size)} monitored over ${short(sum(campaign, (s) => s.counts.observations))} observations (facts that the runs recorded); ${operations}${off}`;
+  return `${exact(watched.size)} monitored over ${short(observations)} observations (facts that the runs recorded); ${operations}${off}`;
 }
 
 function faultsSentence(campaign: CampaignTally): string {
@@ -423,10 +415,7 @@ function faultsSentence(campaign: CampaignTally): string {
         : `${exact(classes.size - silent.length)} of ${counted(classes.size, 'kind of fault', 'kinds of fault')} ${did} (missing: ${silent.slice(0, maxSilentNamed).join(', ')}${silent.length > maxSilentNamed ? ', …' : ''})`;
   if (campaign.scenarios.every(({ about }) => about.ofPrograms === true))
     return `${injectedFaults(campaign, Infinity)}${silent.length === 0 ? '' : `; ${fired}`}`;
-  const crashes = sum(campaign, (s) => s.counts.crashes);
-  const inFsync = sum(campaign, (s) => s.counts.crashesInFsync);
-  const partitions = sum(campaign, (s) => s.counts.partitions);
-  const lost = sum(campaign, (s) => s.counts.messagesLost);
+  const { crashes, crashesInFsync: inFsync, partitions, messagesLost: lost } = summaryOf(campaign.scenarios);
   const aimed = inFsync === 0 ? '' : ` (${exact(inFsync)} during an fsync)`;
   return `${counted(crashes, 'crash', 'crashes')}${aimed}, ${counted(partitions, 'partition')}, ${short(lost)} ${lost === 1 ? 'message' : 'messages'} lost; ${fired}`;
 }

@@ -52,7 +52,8 @@ export function linearizable(model: ModelName | AnyModel): LinearizabilityProper
     needs: 'nothing',
     model: check,
     watch(context) {
-      const checked = checkedCount(context, 'operations');
+      // These are more than the operations that ended: open ones and the ends of sessions are among them.
+      const checked = checkedCount(context, 'history entries');
       const run = context.shared('history', () => new RecordedRun());
       return {
         on: {},

@@ -117,9 +117,11 @@ export function campaignFiguresHtml(
 
 export function faultsHtml(faults: readonly FaultTotal[]): Html {
   return html`<section class="faults" aria-labelledby="faults-title">
-    <h2 id="faults-title">
-      Faults fired <span class="note">every kind that was enabled; bars on a log scale</span>
-    </h2>
+    <h2 id="faults-title">Episodes of faults <span class="note">bars on a log scale</span></h2>
+    <p class="note">
+      How often each enabled kind began. Several kinds crash hosts or partition the network, and one episode
+      may crash several hosts.
+    </p>
     <ul class="${faults.length > longList ? 'long' : ''}">
       ${faults.map(faultHtml)}
     </ul>
@@ -139,7 +141,11 @@ function faultHtml({ name, fired, missed, length }: FaultTotal): Html {
 
 function goalsHtml(goals: readonly GoalTotal[]): Html {
   return html`<section class="goals" aria-labelledby="goals-title">
-    <h2 id="goals-title">Coverage goals <span class="note">how often each was reached, unmet first</span></h2>
+    <h2 id="goals-title">Hits of coverage goals <span class="note">unmet first</span></h2>
+    <p class="note">
+      Each report of a host is a hit. So a change that all replicas apply, and apply again after restarts,
+      makes many hits.
+    </p>
     <ul class="${goals.length > longList ? 'long' : ''}">
       ${goals.map(goalHtml)}
     </ul>

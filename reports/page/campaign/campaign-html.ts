@@ -9,7 +9,7 @@ import { kindsHtml } from './campaign-kinds-html.ts';
 import { cardHtml, comparisonHtml } from './card-html.ts';
 import { matrixHtml } from './campaign-matrix-html.ts';
 import { campaignPageOf, type CampaignPageOptions } from './campaign-page-of.ts';
-import type { CampaignPage, CampaignVerdict, ShownTrouble } from './campaign-page.ts';
+import type { CampaignCount, CampaignPage, CampaignVerdict, ShownTrouble } from './campaign-page.ts';
 import { commandHtml } from '../html/command-html.ts';
 import { frameHtml, type PageAssets } from '../html/frame.ts';
 import { nameText } from '../html/name-text.ts';
@@ -49,7 +49,8 @@ function bodyHtml(page: CampaignPage): Html {
   return html`${campaignBarHtml(page)}
     <main id="campaign">
       <section class="campaign-top" aria-label="Verdict">
-        ${verdictHtml(page)}${commandHtml(page.command, 'command')}${countsHtml(page)}
+        ${verdictHtml(page)}${commandHtml(page.command, 'command')}${countsHtml('Counts', page.counts)}
+        ${countsHtml('Totals', page.totals)}
       </section>
       ${troublesHtml(page)} ${page.advice.map((text) => html`<pre class="advice">${cut(text, 2_000)}</pre>`)}
       ${page.comparisons.map(comparisonHtml)} ${page.cards.map(cardHtml)}
@@ -91,7 +92,10 @@ function checkedHtml({ checked }: CampaignPage): Html | null {
       </li>`,
   );
   return html`<section class="checked" aria-labelledby="checked-title">
-    <h2 id="checked-title">What each property checked</h2>
+    <h2 id="checked-title">
+      What each property checked
+      <span class="note">each counts for itself, so these do not add up to the totals</span>
+    </h2>
     <ul>
       ${items}
     </ul>
@@ -145,8 +149,9 @@ function verdictHtml({ verdict }: CampaignPage): Html {
   </div>`;
 }
 
-function countsHtml({ counts }: CampaignPage): Html {
-  return html`<ul class="counts" aria-label="Counts">
+function countsHtml(name: string, counts: readonly CampaignCount[]): Html | null {
+  if (counts.length === 0) return null;
+  return html`<ul class="counts" aria-label="${name}">
     ${counts.map(({ value, words, tone }) => html`<li class="${tone}"><b>${value}</b> ${words}</li> `)}
   </ul>`;
 }

@@ -5,6 +5,7 @@
 import { groups, sum } from 'd3-array';
 import { counted, exact } from '../../words/figures.ts';
 import { cellsOf, hasOwnColumn, type Cell } from '../../result/matrix.ts';
+import { summaryOf } from '../../result/summary.ts';
 import type { CampaignTally, ScenarioTally } from '../../result/tally.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import type { CampaignKinds } from './campaign-kinds.ts';
@@ -54,6 +55,7 @@ export function matrixOf(
   const violating = columns.map((column) =>
     sum(scenarios, (tally) => violatingSeeds(tally, column.properties)),
   );
+  const { runs, violatingRuns } = summaryOf(scenarios);
   return {
     families,
     rows: rows.map(({ tally, cells }): MatrixRow => ({
@@ -64,8 +66,8 @@ export function matrixOf(
       violatingRuns: violatingSeeds(tally, null),
     })),
     violating,
-    runs: sum(scenarios, (tally) => tally.seeds),
-    violatingRuns: sum(scenarios, (tally) => violatingSeeds(tally, null)),
+    runs,
+    violatingRuns,
   };
 }
 

@@ -5,6 +5,7 @@ import { comparisonsOf } from '../../result/card/comparison.ts';
 import { shownCard } from '../../result/card/shown-card.ts';
 import { seedCommand, shellWord } from '../../words/commands.ts';
 import { counted, duration, exact, short } from '../../words/figures.ts';
+import { summaryOf } from '../../result/summary.ts';
 import { campaignHash, slowestOf } from '../../result/tally.ts';
 import { coverageChecked, missedNotes } from '../../result/untested.ts';
 import type { CampaignTally, ScenarioTally, Trouble } from '../../result/tally.ts';
@@ -55,7 +56,8 @@ export function campaignPageOf(
     about: { hash: campaignHash(tally), commit, version, node },
     verdict: { ...verdict, notes: [...verdict.notes, ...notes] },
     command: command ?? commandOf(tally),
-    counts: countsOf(tally, matrix.violatingRuns, faults, goals),
+    counts: countsOf(tally, faults, goals),
+    totals: totalsOf(scenarios),
     troubles: troubles.slice(0, maxTroubles),
     troublesLeft: Math.max(0, troubles.length - maxTroubles),
     cards: scenarios.flatMap((one) => shownCard(one) ?? []),
@@ -116,12 +118,11 @@ function commandOf({ scenarios, first, seeds, shard }: CampaignTally): string {
 
 function countsOf(
   tally: CampaignTally,
-  violating: number,
   faults: readonly FaultTotal[],
   goals: readonly GoalTotal[],
 ): readonly CampaignCount[] {
   const { scenarios, complete, wallMs } = tally;
-  const runs = sum(scenarios, (one) => one.seeds);
+  const { runs, violatingRuns, virtualUs, events } = summaryOf(scenarios);
   const troubled = tally.nondeterminism.length + tally.failures.length;
   const searches = sum(scenarios, (one) => one.undecided.length);
   const unmet = goals.filter(({ missedIn }) => missedIn.length > 0).length;
@@ -140,7 +141,7 @@ function countsOf(
     ...always(exact(scenarios.length), noun(scenarios.length, 'scenario')),
     ...always(exact(runs), done, complete ? 'plain' : 'undecided'),
     ...ifAny(troubled, 'not to be trusted', 'violation'),
-    ...ifAny(violating, 'violating', 'violation'),
+    ...ifAny(violatingRuns, 'violating', 'violation'),
     ...ifAny(searches, 'undecided', 'undecided'),
     ...ifAny(unmet, `of ${counted(goals.length, 'coverage goal')} unmet`, 'undecided'),
     ...ifAny(
@@ -149,8 +150,32 @@ function countsOf(
       'undecided',
     ),
     ...ifAny(off, `${noun(off, 'check')} skipped because of a broken assumption`, 'plain'),
-    ...always(duration(sum(scenarios, (one) => one.virtualUs)), `virtual in ${duration(wallMs * 1000)}`),
-    ...always(short(sum(scenarios, (one) => one.events)), 'events'),
+    ...always(duration(virtualUs), `virtual in ${duration(wallMs * 1000)}`),
+    ...always(short(events), 'events'),
+  ];
+}
+
+/** What the runs did, in the words of the terminal. */
+function totalsOf(scenarios: readonly ScenarioTally[]): readonly CampaignCount[] {
+  if (scenarios.length === 0) return [];
+  const { operations, operationsChecked, crashes, partitions, messagesLost } = summaryOf(scenarios);
+  const total = (count: number, one: string, many: string): CampaignCount => ({
+    value: exact(count),
+    words: count === 1 ? one : many,
+    tone: 'plain',
+  });
+  const checked = 'of them checked for linearizability';
+  const ofOperations = [
+    total(operations, 'operation', 'operations'),
+    ...(operationsChecked === 0 ? [] : [total(operationsChecked, checked, checked)]),
+  ];
+  // For programs, the terminal lists the episodes of each fault instead, as the table of faults does.
+  if (scenarios.every(({ about }) => about.ofPrograms === true)) return ofOperations;
+  return [
+    ...ofOperations,
+    total(crashes, 'crash', 'crashes'),
+    total(partitions, 'partition', 'partitions'),
+    total(messagesLost, 'message lost', 'messages lost'),
   ];
 }
 

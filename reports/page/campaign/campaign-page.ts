@@ -16,6 +16,8 @@ export interface CampaignPage {
   readonly advice: readonly string[];
   readonly command: string;
   readonly counts: readonly CampaignCount[];
+  /** Operations, and what the faults did. */
+  readonly totals: readonly CampaignCount[];
   readonly troubles: readonly ShownTrouble[];
   readonly troublesLeft: number;
   readonly cards: readonly ShownCard[];

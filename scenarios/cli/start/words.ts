@@ -1,6 +1,7 @@
 /** What `npm start` prints. Each step names the command with which a user can repeat it. */
 import { sum } from 'd3-array';
 import type { CampaignTally, ExplainedViolation } from '../../../reports/result/tally.ts';
+import { summaryOf } from '../../../reports/result/summary.ts';
 import { checkedIn } from '../../../reports/result/unchecked.ts';
 import { columns, exact, wrap } from '../../../reports/words/figures.ts';
 import type { Style } from '../../../reports/words/style.ts';
@@ -40,11 +41,10 @@ export function formatChecked({ scenarios }: CampaignTally): string[] {
     const counts = checked.filter((one) => one.property === property);
     return `${exact(sum(counts, ({ count }) => count))} ${counts[0]?.things ?? 'runs'}`;
   };
-  const total = (name: 'crashes' | 'partitions' | 'messagesLost'): string =>
-    exact(sum(scenarios, ({ counts }) => counts[name]));
+  const { crashes, partitions, messagesLost } = summaryOf(scenarios);
   return [
     '',
-    `  Faults: ${total('crashes')} crashes, ${total('partitions')} partitions, ${total('messagesLost')} lost messages.`,
+    `  Faults: ${exact(crashes)} crashes, ${exact(partitions)} partitions, ${exact(messagesLost)} lost messages.`,
     '  No checker found a violation. Four of them checked:',
     ...CHECKERS.map(({ name, properties }) => `    ${name.padEnd(17)}${properties.map(amountOf).join(', ')}`),
   ];
