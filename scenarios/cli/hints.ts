@@ -6,7 +6,7 @@
 import type { NamedOp } from '../../properties/history/formats/meaning.ts';
 import type { ParsedHistory } from '../../properties/history/formats/parse-history.ts';
 import type { CheckOptions, NotLinearizable } from '../../properties/history/linearizability/check.ts';
-import type { HistoryFault } from '../../properties/history/history-fault.ts';
+import { faultsInForce, type HistoryFault } from '../../properties/history/history-fault.ts';
 import { forPeople } from '../../properties/history/linearizability/explain/for-people.ts';
 import type { AnyModel } from '../../properties/history/linearizability/model.ts';
 import { typedValue } from './check/choose-model.ts';
@@ -52,13 +52,19 @@ export function untestedWarning(model: AnyModel, { ok }: { readonly ok: number }
   return `${why}. Any system would pass this history. Record one in which reads succeed.`;
 }
 
-/** Says between which actions of the nemesis the wrong response came. Empty if there was none before it. */
+/**
+ * Says between which actions of the nemesis the wrong response came, and which earlier faults were still in
+ * force. Empty if there was no action before it.
+ */
 export function faultSentence(faults: readonly HistoryFault[], { operation }: NotLinearizable): string {
   const before = faults.findLast(({ after }) => after < operation.completedAt);
   if (before === undefined) return '';
   const next = faults.find(({ after }) => after >= operation.completedAt);
   const until = next === undefined ? '' : `, and before its “${forPeople(next.name)}”`;
-  return ` The response came after the nemesis’s “${forPeople(before.name)}”${until}.`;
+  const earlier = faultsInForce(faults, operation.completedAt).filter(({ name }) => name !== before.name);
+  const names = [...new Set(earlier.map(({ name }) => `“${forPeople(name)}”`))];
+  const inForce = names.length === 0 ? '' : ` Still in force: ${names.join(', ')}.`;
+  return ` The response came after the nemesis’s “${forPeople(before.name)}”${until}.${inForce}`;
 }
 
 /** Joins the warnings that apply to one history; `null` if none does. */

@@ -7,7 +7,7 @@
 import { counted, instant } from '../../words/figures.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
 import { oneLine } from '../../words/visible-text.ts';
-import { faultLaneHtml, type DrawnFault } from './fault-lane.ts';
+import { faultLaneHtml, faultRows, type DrawnFault } from './fault-lane.ts';
 import { html, type Html } from './html.ts';
 import type { PlacedHistory, PlacedOperation } from '../run-page.ts';
 
@@ -52,8 +52,8 @@ export function placedLanesHtml(placed: DrawnHistory, run: RunHosts, name = 'The
   const { bars, lanes, columns, columnOf } = layOut(placed, run);
   const step = Math.max(columnMin, drawnWidth / columns);
   const width = Math.round(2 * margin + step * columns);
-  const height = (lanes.length + Math.sign(faults.length)) * pitch + 10;
-  const faultsAt = faults.map((fault) => ({ ...fault, x: margin + (columnOf.get(fault.at) ?? 0) * step }));
+  const height = (lanes.length + new Set(faultRows(faults)).size) * pitch + 10;
+  const xOf = (at: number): number => margin + (columnOf.get(at) ?? 0) * step;
   const labels = labelsOf(bars, step, width);
   // The names stand still where the drawing scrolls.
   return html`<div class="placed-drawing">
@@ -70,7 +70,7 @@ export function placedLanesHtml(placed: DrawnHistory, run: RunHosts, name = 'The
         aria-label="${`${counted(bars.length, 'operation')} of ${counted(clientsOf(lanes), 'client')}`}"
       >
         ${lanes.map((_, row) => html`<path class="lane-line" d="M0 ${middleOf(row)}H${width}" />`)}
-        ${faultLaneHtml(faultsAt, middleOf(lanes.length), width)}
+        ${faultLaneHtml(faults, xOf, (row) => middleOf(lanes.length + row), width)}
         ${bars.map((bar, i) => barHtml(bar, step, labels[i] ?? null))}
       </svg>
     </div>

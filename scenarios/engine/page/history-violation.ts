@@ -106,9 +106,11 @@ export function drawnFaults(
 ): readonly DrawnFault[] {
   const instants = shown.flatMap((one) => [one.invokedAt, one.completedAt]).filter(Number.isFinite);
   const near = faultsAround(faults, Math.min(...instants), Math.max(...instants), faultsMax);
+  // Between two events of clients, and in their own order.
+  const atOf = (i: number): number => near[i]!.after + (i + 1) / (near.length + 1);
   return near.map((fault, i) => ({
-    // Between two events of clients, and in their own order.
-    at: fault.after + (i + 1) / (near.length + 1),
+    at: atOf(i),
+    until: fault.endedBy === null ? null : atOf(fault.endedBy),
     name: fault.name,
     text: faultText(fault, faultTextMax),
     when: timeOfFault(fault, times),
