@@ -6,7 +6,7 @@ export function hostNamer(context: WatchContext): (host: number) => string {
   return (host) => hostNames?.[host] ?? (host < firstClient ? `n${host}` : `c${host - firstClient}`);
 }
 
-/** Formats a virtual duration: `1.250 s`. */
+/** Formats a virtual duration: `1.250 s`. Halves of a millisecond round up, as they do in timelines. */
 export function seconds(us: number): string {
-  return `${(us / 1_000_000).toFixed(3)} s`;
+  return `${(Math.round(us / 1_000) / 1_000).toFixed(3)} s`;
 }

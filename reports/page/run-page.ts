@@ -170,6 +170,8 @@ export interface ConflictPair {
   readonly who: string | null;
   readonly expected: ConflictSide;
   readonly observed: ConflictSide;
+  /** The property names no expected value, so the two sides are its first and its last evidence. */
+  readonly isOfEvidence?: true;
   /** For a wrong response of a lock or a barrier: both sides, field by field. */
   readonly fields?: readonly ComparedField[];
 }
@@ -433,9 +435,9 @@ export interface PlacedHistory {
   readonly possible: readonly string[];
   /** Which operation cannot be placed, and why; '' where all fit. */
   readonly reason: string;
-  /** In a passing run: all that the model has checked. The page shows one of these objects. */
+  /** In a passing run: all that the model has checked. The page lists only so many of these objects. */
   readonly whole?: { readonly objects: number; readonly operations: number };
-  /** In a passing run: an object of each further model. */
+  /** In a passing run: the further objects of all models. The first of each model has `whole`. */
   readonly others?: readonly PlacedHistory[];
 }
 

@@ -25,8 +25,13 @@ export function counted(value: number, one: string, many = `${one}s`): string {
 
 /** An instant of virtual time, from microseconds: `4.182 s`. */
 export function instant(us: number): string {
+  return `${bareInstant(us)} s`;
+}
+
+/** The same for a column of times, which needs no unit: `4.182`. `toFixed` would round some halves down. */
+export function bareInstant(us: number): string {
   const ms = Math.round(us / 1000);
-  return `${exact(Math.floor(ms / 1000))}.${String(ms % 1000).padStart(3, '0')} s`;
+  return `${exact(Math.floor(ms / 1000))}.${String(ms % 1000).padStart(3, '0')}`;
 }
 
 /** A length of time, from microseconds, in at most two units: `850 ms`, `41 s`, `5 h 20 min`. */

@@ -1,4 +1,5 @@
 /** Buttons that copy, and what they say afterwards. */
+import { reproCommand } from '../../words/commands.ts';
 import type { ViewStore } from './view.ts';
 
 /** How long a button says that it copied, in milliseconds. */
@@ -9,10 +10,23 @@ export function mountCopy(root: HTMLElement, { page }: ViewStore): void {
     ['command', page.about.command],
     ['test', page.about.vitestTest],
   ]);
+  nameOwnFile();
   for (const button of root.querySelectorAll<HTMLButtonElement>('button[data-copy]')) {
     const text = texts.get(button.dataset['copy'] ?? '') ?? '';
     if (text === '') button.hidden = true;
     button.addEventListener('click', () => void copyAndSay(text, button));
+  }
+}
+
+/** Mail and downloads rename files, so the command that replays this page takes the name that it has now. */
+function nameOwnFile(): void {
+  const command = document.getElementById('replay-page');
+  const name = location.pathname.split('/').at(-1) ?? '';
+  if (command === null || location.protocol !== 'file:') return;
+  try {
+    command.textContent = reproCommand(decodeURIComponent(name));
+  } catch {
+    // A name that is not UTF-8 cannot be shown, so the written one stays.
   }
 }
 

@@ -8,6 +8,7 @@ import './linearizability.css';
 import './history.css';
 import './print.css';
 import './contrast.css';
+import { keepLabelsInView } from './bar-labels.ts';
 import { mountCopyButtons } from './copy-buttons.ts';
 
 /** Room that is left behind the operation, in pixels. */
@@ -23,6 +24,7 @@ function showViolation(scroll: HTMLElement): void {
 
 for (const element of document.querySelectorAll<HTMLElement>('[data-scripts]')) element.hidden = false;
 mountCopyButtons('#top button[data-copies]');
+keepLabelsInView(document);
 for (const scroll of document.querySelectorAll<HTMLElement>('.placed-drawing .placed-scroll')) {
   showViolation(scroll);
 }

@@ -11,15 +11,18 @@ import './explanation.css';
 import { decodePage } from '../decode-page.ts';
 import type { RunPage } from '../run-page.ts';
 import { openingMoment } from '../lanes/moment.ts';
+import { openingSight } from '../lanes/sight.ts';
 import { mountCopy } from './copy.ts';
+import { mountInView } from './in-view.ts';
 import { mountKeys } from './keys.ts';
 import { mountLanes } from './lanes/lanes.ts';
-import { mountLinearizability, mountObject, mountReplicas, mountState } from './panels.ts';
+import { mountLinearizability } from './orders.ts';
+import { mountObject, mountReplicas, mountState } from './panels.ts';
 import { mountSliceHead } from './slice-head.ts';
 import { mountTimeline } from './timeline.ts';
 import { mountUrl } from './url.ts';
 import { mountWhatIf } from './what-if.ts';
-import { hasSlice, ViewStore } from './view.ts';
+import { ViewStore } from './view.ts';
 // After the styles of all parts: these change them.
 import './contrast.css';
 import './print.css';
@@ -43,7 +46,7 @@ function open(page: RunPage): void {
     event,
     step,
     selected,
-    scale: hasSlice(page) ? 'causal' : 'time',
+    ...openingSight(page),
     past: false,
     filter: '',
     hovered: null,
@@ -56,6 +59,7 @@ function open(page: RunPage): void {
     const root = document.getElementById(id);
     if (root !== null) mount(root, store);
   }
+  mountInView(store);
   mountKeys(store);
   document.documentElement.dataset['ready'] = 'true';
 }

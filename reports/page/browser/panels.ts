@@ -1,14 +1,12 @@
 /**
- * State, object and linearizability in the browser: what the file already holds, drawn again for where the
+ * State and object in the browser: what the file already holds, drawn again for where the
  * cursor is.
  */
 import './panels.css';
 import './node-table.css';
 import './replicas.css';
 import './object.css';
-import './linearizability.css';
 import { objectHtml } from '../html/object-html.ts';
-import { placedHtml } from '../html/placed-html.ts';
 import { replicasHtml } from '../html/replicas-html.ts';
 import { selectionOf } from '../lanes/selection.ts';
 import { stateAt, stopBefore } from '../state/state-at.ts';
@@ -79,9 +77,9 @@ export function mountReplicas(root: HTMLElement, store: ViewStore): void {
   const scroller = (): Element | null => root.querySelector('.state-scroll');
   const draw = (): void => {
     const { page, view } = store;
-    const left = scroller()?.scrollLeft ?? 0;
+    const { scrollLeft: left = 0, scrollTop: top = 0 } = scroller() ?? {};
     redraw(root, replicasHtml(page, view.event, view.step).text);
-    scroller()?.scrollTo({ left });
+    scroller()?.scrollTo({ left, top });
   };
   draw();
   store.listen((view, before) => {
@@ -113,18 +111,5 @@ export function mountObject(root: HTMLElement, store: ViewStore): void {
   });
   store.listen((view, before) => {
     if (view.event !== before.event || view.step !== before.step || view.selected !== before.selected) draw();
-  });
-}
-
-/** The order is the same wherever the cursor stands. Opened, it shows its end: there is what has no place. */
-export function mountLinearizability(root: HTMLElement, store: ViewStore): void {
-  if (root.childElementCount === 0) root.innerHTML = placedHtml(store.page).text;
-  const details = root.querySelector<HTMLDetailsElement>('details.placed');
-  details?.addEventListener('toggle', () => {
-    if (!details.open) return;
-    for (const scroll of details.querySelectorAll<HTMLElement>('.placed-scroll')) {
-      if (scroll.querySelector('.placed-lanes') === null) scroll.scrollTop = scroll.scrollHeight;
-      else scroll.scrollLeft = scroll.scrollWidth;
-    }
   });
 }

@@ -1,5 +1,6 @@
 /** The moment that is shown, in the address: a link to it opens it, and moving the cursor writes it. */
 import { fragmentOf, momentOf, openingMoment } from '../lanes/moment.ts';
+import { sightOf, sightText } from '../lanes/sight.ts';
 import type { ViewStore } from './view.ts';
 
 /**
@@ -8,6 +9,8 @@ import type { ViewStore } from './view.ts';
  */
 const atOnce = 20;
 const everyMs = 400;
+
+const inAddress = ['event', 'step', 'selected', 'scale', 'window'] as const;
 
 /**
  * Opens what the address names, and keeps the address up with the cursor from then on. The history of the
@@ -18,12 +21,12 @@ export function mountUrl(store: ViewStore): void {
   const read = (): void => {
     // An address without a moment is that of the page as it opens.
     const moment = location.hash === '' ? openingMoment(page) : momentOf(page, location.hash.slice(1));
-    if (moment !== null) store.set(moment);
+    if (moment !== null) store.set({ ...moment, ...sightOf(location.hash.slice(1)) });
   };
   read();
   window.addEventListener('hashchange', read);
   const write = paced(() => {
-    const fragment = `#${fragmentOf(page, store.view)}`;
+    const fragment = `#${fragmentOf(page, store.view)}${sightText(page, store.view)}`;
     if (fragment === location.hash) return;
     try {
       history.replaceState(null, '', fragment);
@@ -32,8 +35,7 @@ export function mountUrl(store: ViewStore): void {
     }
   });
   store.listen((view, before) => {
-    if (view.event === before.event && view.step === before.step && view.selected === before.selected) return;
-    write();
+    if (inAddress.some((key) => view[key] !== before[key])) write();
   });
 }
 

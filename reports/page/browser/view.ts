@@ -3,14 +3,14 @@
  * and are called after each change.
  */
 import { eventOfStep } from '../lanes/moment.ts';
+import type { Sight } from '../lanes/sight.ts';
 import type { RunPage } from '../run-page.ts';
 
-export interface View {
+export interface View extends Sight {
   /** Where the cursor is: a place in `timeline.events`. */
   readonly event: number;
   /** The step of the timeline at the cursor, from 1; 0 where the cursor is on none. */
   readonly step: number;
-  readonly scale: 'causal' | 'time';
   /** Only the causal past of the cursor at full strength. */
   readonly past: boolean;
   /** The text in the search field: a node, a key, a kind. */

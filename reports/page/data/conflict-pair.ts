@@ -122,13 +122,9 @@ function ofEvidence(known: PairSources, finding: Finding): ConflictPair | null {
   const last = finding.evidence.at(-1);
   const first = finding.evidence.length > 1 ? finding.evidence[0] : heardEarlier(known.sources);
   if (first === undefined || last === undefined) return null;
-  const whole = ({ node, text }: Evidence): string => `${nameOf(known, node)} ${text}.`;
-  const expected = sideOf(known, first.text, whole(first), { ...placeOf(finding, first), entry: null });
-  return {
-    ...subjectOf(known, finding),
-    expected,
-    observed: sideOf(known, last.text, whole(last), { ...placeOf(finding, last), entry: null }),
-  };
+  const side = (one: Evidence): ConflictSide =>
+    sideOf(known, `${nameOf(known, one.node)} ${one.text}`, '', { ...placeOf(finding, one), entry: null });
+  return { ...subjectOf(known, finding), isOfEvidence: true, expected: side(first), observed: side(last) };
 }
 
 function placeOf(

@@ -2,7 +2,7 @@
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { Explanation, Wait } from '../../timeline/explanation.ts';
 import { placesOf, type Timeline, type TimelineStep } from '../../timeline/step.ts';
-import { counted, exact } from '../../words/figures.ts';
+import { bareInstant, counted, exact } from '../../words/figures.ts';
 import { cut } from '../../words/visible-text.ts';
 import type { RunPage } from '../run-page.ts';
 import { html, type Html } from './html.ts';
@@ -82,7 +82,7 @@ function stepHtml(page: RunPage, step: TimelineStep, others: Timeline): Html {
         >`;
   const text = markedHtml(page, step, others);
   return html`<li class="${differs === true ? 'differs' : ''}">
-    <time>${(at / 1e6).toFixed(3)}</time>${link}
+    <time>${bareInstant(at)}</time>${link}
     <span>
       ${differs === true ? html`<span class="unseen">Differs: </span>` : null}
       ${stepTextHtml(text, strand, placesOf(step).slice(0, 1), markOf(inTimeline ?? {}))}

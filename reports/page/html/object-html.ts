@@ -2,7 +2,7 @@
  * The object in question at the cursor: a lock with what clients believe of it, a barrier, or a key; and the
  * way to the others.
  */
-import { exact } from '../../words/figures.ts';
+import { exact, instant } from '../../words/figures.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
 import { html, type Html, type HtmlValue } from './html.ts';
 import type {
@@ -170,7 +170,7 @@ function leaseHtml(leftUs: number | null, ttlUs: number | null, held: HeldToken 
           ><i class="token-${held.nth < 0 ? 2 : held.nth % 3}" style="width: ${(part * 100).toFixed(1)}%"></i
         ></i>`;
   const over = leftUs < 0;
-  const text = `${(Math.abs(leftUs) / 1e6).toFixed(3)} s`;
+  const text = instant(Math.abs(leftUs));
   return row('lease left', html`<code>${over ? html`over for ${text}` : text}</code>${bar}`, 'lease');
 }
 

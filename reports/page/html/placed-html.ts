@@ -6,6 +6,7 @@
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
 import { counted, exact, instant } from '../../words/figures.ts';
 import { oneLine } from '../../words/visible-text.ts';
+import { selectionText } from '../lanes/selection.ts';
 import type { PlacedHistory, PlacedOperation, RunPage } from '../run-page.ts';
 import { html, type Html } from './html.ts';
 import { tableHtml } from './parts-html.ts';
@@ -19,12 +20,17 @@ const textMax = 90;
 /** So many operations of a passing run are drawn. More would leave no room for their labels. */
 const drawnMax = 12;
 
-/** The whole part. Nothing where the run was not checked by a model. */
-export function placedHtml({ linearizability: placed, about, verdict }: RunPage): Html {
+/**
+ * The whole part. Nothing where the run was not checked by a model.
+ * @param room the width that its drawings have, if a browser has measured it
+ */
+export function placedHtml({ linearizability: placed, about, verdict }: RunPage, room?: number): Html {
   if (placed === null) return html``;
   const heading = html`<h2>Linearizability</h2>`;
-  if (verdict.state === 'held' && placed.verdict === 'ok')
-    return html`${heading}${[placed, ...(placed.others ?? [])].map((one) => passedHtml(one, about))}`;
+  if (verdict.state === 'held' && placed.verdict === 'ok') {
+    const byModel = Map.groupBy([placed, ...(placed.others ?? [])], ({ model }) => model);
+    return html`${heading}${[...byModel.values()].map((objects) => passedHtml(objects, about, room))}`;
+  }
   if (placed.placed.length === 0 && placed.history.length === 0)
     return html`${heading}
       <p class="placed-short">${shortForm(placed)}</p>`;
@@ -33,34 +39,61 @@ export function placedHtml({ linearizability: placed, about, verdict }: RunPage)
       <span class="placed-head">${heading}<span class="placed-more">the order</span></span>
       <span class="placed-short">${shortForm(placed)}</span>
     </summary>
-    <div class="placed-long">${smallerHtml(placed, about)}${orderHtml(placed, about)}</div>
+    <div class="placed-long">${smallerHtml(placed, about, room)}${orderHtml(placed, about)}</div>
   </details>`;
 }
 
-/** One model in a passing run. */
-function passedHtml(placed: PlacedHistory, run: RunHosts): Html {
-  const { model, operations, whole = { objects: 1, operations } } = placed;
-  const objects = whole.objects > 1 ? ` on ${exact(whole.objects)} objects` : '';
-  const verdict = html`<p class="placed-short">
-    The history of ${counted(whole.operations, 'operation')}${objects} is linearizable by the ${model} model.
-  </p>`;
+/** One model in a passing run. The order of its first object is open. */
+function passedHtml(objects: readonly PlacedHistory[], run: RunHosts, room?: number): Html {
+  const { model, operations, whole = { objects: 1, operations } } = objects[0]!;
+  const on = whole.objects > 1 ? ` on ${exact(whole.objects)} objects` : '';
+  const leftOut = whole.objects - objects.length;
+  return html`<p class="placed-short">
+      The history of ${counted(whole.operations, 'operation')}${on} is linearizable by the ${model} model.
+    </p>
+    ${objects.map(
+      (one, i) =>
+        html`<details
+          class="placed-object"
+          data-order="${selectionText(orderName(one))}"
+          ${i === 0 ? html`open` : null}
+        >
+          <summary>
+            <h3>The history${onKey(one)}</h3>
+            <span class="note">${counted(one.operations, 'operation')}</span>
+          </summary>
+          ${objectOrderHtml(one, run, room)}
+        </details>`,
+    )}
+    ${leftOut > 0 ? html`<p class="note">This page has no room for ${counted(leftOut, 'more object')}.</p>` : null}`;
+}
+
+/** The name under which the rest of the page selects the object of an order: `l:l0`. */
+function orderName({ model, key }: PlacedHistory): string {
+  return `${/lock|mutex/.test(model) ? 'l' : model === 'barrier' ? 'b' : 'k'}:${key ?? ''}`;
+}
+
+function objectOrderHtml(placed: PlacedHistory, run: RunHosts, room?: number): Html {
+  const { operations } = placed;
   const history = placed.placed.slice(0, drawnMax);
   if (history.length === 0)
-    return html`${verdict}
-      <p class="note">The shorter search for this page found no order to list.</p>`;
-  return html`${verdict}
-    <div class="placed-long">
-      <section>
-        <h3>The history${onKey(placed)}</h3>
-        <p class="note">
-          The first ${counted(history.length, 'operation')} of the list below, equally spaced. Numbers say the
-          place in the order.
-        </p>
-        ${placedLanesHtml({ ...placed, history }, run, `The history of the ${model} model`)}
-      </section>
-      ${orderHtml(placed, run)}
-      ${placed.fit < operations ? html`<p class="note">The order leaves out ${counted(operations - placed.fit, 'operation')} whose outcome is unknown.</p>` : null}
-    </div>`;
+    return html`<p class="note">The shorter search for this page found no order to list.</p>`;
+  return html`<div class="placed-long">
+    <section>
+      <p class="note">
+        The first ${counted(history.length, 'operation')} of the list below, equally spaced. Numbers say the
+        place in the order.
+      </p>
+      ${placedLanesHtml({ ...placed, history }, run, `The history of the ${ofModel(placed)}`, room)}
+    </section>
+    ${orderHtml(placed, run)}
+    ${placed.fit < operations ? html`<p class="note">The order leaves out ${counted(operations - placed.fit, 'operation')} whose outcome is unknown.</p>` : null}
+  </div>`;
+}
+
+/** Tells the regions of a page apart for screen readers: `lock model, l0`. */
+function ofModel({ model, key }: PlacedHistory): string {
+  return `${model} model${key === null ? '' : `, ${oneLine(key, 40)}`}`;
 }
 
 function shortForm(placed: PlacedHistory): Html {
@@ -89,7 +122,7 @@ function formatPossible(possible: readonly string[]): string {
 }
 
 /** The operations that are not linearizable by themselves, as lanes. */
-function smallerHtml(placed: PlacedHistory, run: RunHosts): Html | null {
+function smallerHtml(placed: PlacedHistory, run: RunHosts, room?: number): Html | null {
   const { history, smaller, operations, unplaced, reason } = placed;
   const [odd] = unplaced;
   if (history.length === 0 || odd === undefined) return null;
@@ -100,7 +133,7 @@ function smallerHtml(placed: PlacedHistory, run: RunHosts): Html | null {
       ${counted(smaller, 'operation')} of the ${exact(operations)}${onKey(placed)} suffice to show it${cut}.
       Equally spaced; numbers say the place in the order.
     </p>
-    ${placedLanesHtml(placed, run)}
+    ${placedLanesHtml(placed, run, 'The smaller history', room)}
     <p class="placed-reason">What has no place, by ${whoHtml(odd, run)}: ${oneLine(reason, 900)}.</p>
   </section>`;
 }
@@ -120,7 +153,7 @@ function orderHtml(placed: PlacedHistory, run: RunHosts): Html | null {
     <div
       class="placed-scroll"
       role="region"
-      aria-label="${`The order of the ${placed.model} model`}"
+      aria-label="${`The order of the ${ofModel(placed)}`}"
       tabindex="0"
     >
       ${tableHtml(

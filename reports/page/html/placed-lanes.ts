@@ -14,7 +14,11 @@ import type { PlacedHistory, PlacedOperation } from '../run-page.ts';
 /** CSS pixels. */
 const namesWidth = 56;
 const margin = 6;
-const drawnWidth = 1000;
+/** The room for a drawing, unless the browser has measured it. */
+const usualRoom = 1068;
+/** In less room than this, a drawing scrolls before its columns get too narrow for labels. */
+const roomMin = 640;
+const labelledColumn = 60;
 const columnMin = 22;
 const pitch = 30;
 const barHeight = 18;
@@ -46,10 +50,20 @@ export type DrawnHistory = Pick<PlacedHistory, 'history' | 'placed' | 'fit' | 'u
   readonly faults?: readonly DrawnFault[];
 };
 
-/** The drawing, which scrolls sideways where it is wide. @param name for who hears the page */
-export function placedLanesHtml(placed: DrawnHistory, run: RunHosts, name = 'The smaller history'): Html {
+/**
+ * The drawing, which scrolls sideways where it is wide.
+ * @param name for who hears the page
+ * @param room the width of its place
+ */
+export function placedLanesHtml(
+  placed: DrawnHistory,
+  run: RunHosts,
+  name = 'The smaller history',
+  room = usualRoom,
+): Html {
   const { faults = [] } = placed;
   const { bars, lanes, columns, columnOf } = layOut(placed, run);
+  const drawnWidth = Math.max(room - namesWidth - 2 * margin, Math.min(roomMin, columns * labelledColumn));
   const step = Math.max(columnMin, drawnWidth / columns);
   const width = Math.round(2 * margin + step * columns);
   const height = (lanes.length + new Set(faultRows(faults)).size) * pitch + 10;

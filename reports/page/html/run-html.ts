@@ -27,12 +27,17 @@ export interface RunFile {
   readonly data: Omit<DataBlock, 'id'>;
   /** The repro, for `stormglass replay`; null where the run cannot be replayed from a file. */
   readonly repro: string | null;
+  /** The name under which the file is written. */
+  readonly name?: string;
   /** Address of the campaign's page, relative to this file; null where there is none. */
   readonly campaign: string | null;
 }
 
 /** The whole file. It opens on the violation. */
-export function runHtml(page: RunPage, { assets, data, repro, campaign }: RunFile): string {
+export function runHtml(
+  page: RunPage,
+  { assets, data, repro, campaign, name = 'page.html' }: RunFile,
+): string {
   const { verdict, about } = page;
   const heading =
     verdict.isAssertion === true
@@ -40,7 +45,7 @@ export function runHtml(page: RunPage, { assets, data, repro, campaign }: RunFil
       : (verdict.property ?? (verdict.isUnchecked === true ? 'not checked' : 'passed'));
   return frameHtml({
     title: `${oneLine(heading, 60)} · ${oneLine(about.scenario, 60)} seed ${about.seed} · Stormglass`,
-    body: bodyHtml(page, campaign),
+    body: bodyHtml(page, campaign, repro === null ? null : name),
     data: [
       ...(repro === null ? [] : [{ id: 'repro', type: 'application/json', text: repro }]),
       { id: 'data', ...data },
@@ -49,7 +54,7 @@ export function runHtml(page: RunPage, { assets, data, repro, campaign }: RunFil
   });
 }
 
-function bodyHtml(page: RunPage, campaign: string | null): Html {
+function bodyHtml(page: RunPage, campaign: string | null, replayable: string | null): Html {
   const { event, step } = openingMoment(page);
   const state = stateAt(page, event, stopBefore(page, event, step));
   const timeline = page.steps.length > 0;
@@ -66,7 +71,7 @@ function bodyHtml(page: RunPage, campaign: string | null): Html {
   const hasLogs = isOfPrograms(page) && page.timeline.log.change.length > 0;
   return html`${runBarHtml(page, campaign)}
     <main>
-      <section id="top" aria-label="Verdict">${topHtml(page)}</section>
+      <section id="top" aria-label="Verdict">${topHtml(page, replayable)}</section>
       <div
         class="below${timeline ? '' : ' no-timeline'}${timeline && isOfPrograms(page) ? ' of-programs' : ''}"
       >

@@ -2,7 +2,7 @@
  * The timeline of a violation as a list of numbered sentences, and for narrow pages as one sentence with a
  * stepper.
  */
-import { counted, exact } from '../../words/figures.ts';
+import { bareInstant, counted, exact } from '../../words/figures.ts';
 import { hostName, type RunHosts } from '../../../properties/run/hosts.ts';
 import { placesOf, type TimelineStep } from '../../timeline/step.ts';
 import { html, type Html } from './html.ts';
@@ -50,7 +50,7 @@ function stepHtml(page: RunPage, step: TimelineStep, { links, colours, current }
     ${step.skipped === undefined ? null : html`<p class="gap">${counted(step.skipped, 'step')} not shown</p>`}
     <a class="told" href="${linkOf(page, step.number)}" ${current ? html`aria-current="step"` : null}>
       ${ring(step.number, last)}
-      <time>${(step.at / 1e6).toFixed(3)}</time>
+      <time>${bareInstant(step.at)}</time>
       <span class="sentence"
         >${stepTextHtml(sentence(step, page.about, colours), step.strand, placesOf(step), mark)}</span
       >

@@ -2,6 +2,7 @@
  * The top of the page of a run: what broke, in ten seconds. Bar, verdict, the two observations that do not
  * fit, the command, which build it was.
  */
+import { reproCommand } from '../../words/commands.ts';
 import { exact, instant } from '../../words/figures.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { cut, oneLine } from '../../words/visible-text.ts';
@@ -39,10 +40,13 @@ function shortName(name: string): Html {
   return html`<span title="${name.length > nameMax ? cut(name, 1000) : ''}">${oneLine(name, nameMax)}</span>`;
 }
 
-/** Verdict, condition, pair, command, build: in this order, which is theirs where no style is allowed. */
-export function topHtml(page: RunPage): Html {
+/**
+ * Verdict, condition, pair, command, build: in this order, which is theirs where no style is allowed.
+ * @param replayable the name of the page's file, if that contains a repro
+ */
+export function topHtml(page: RunPage, replayable: string | null): Html {
   const colours = tokenColours(page);
-  return html`${verdictHtml(page, colours)}${conditionHtml(page)}${pairHtml(page, colours)}${commandHtml(page)}${buildHtml(page)}`;
+  return html`${verdictHtml(page, colours)}${conditionHtml(page)}${pairHtml(page, colours)}${commandHtml(page)}${sentHtml(replayable)}${buildHtml(page)}`;
 }
 
 function verdictHtml({ verdict, about }: RunPage, colours: TokenColours): Html {
@@ -110,11 +114,11 @@ function pairHtml(page: RunPage, colours: TokenColours): Html | null {
   return html`<div class="pair${head === null ? '' : ' headed'}">
     ${head}
     <div class="side expected">
-      <h2>Expected</h2>
+      <h2>${pair.isOfEvidence ? 'Earlier' : 'Expected'}</h2>
       ${sideHtml(page, pair.expected, colours)}
     </div>
     <div class="side observed">
-      <h2>Observed</h2>
+      <h2>${pair.isOfEvidence ? 'At the violation' : 'Observed'}</h2>
       ${sideHtml(page, pair.observed, colours)}
     </div>
     ${fieldsHtml(pair.fields)}
@@ -124,11 +128,13 @@ function pairHtml(page: RunPage, colours: TokenColours): Html | null {
 function sideHtml(page: RunPage, side: ConflictSide, colours: TokenColours): Html {
   const observed = side === page.pair?.observed;
   const answer = wordsUpTo(side.answer, answerMax);
+  // Evidence has no reason, so a long one may use that room.
+  const reason = side.reason === '' && side.answer.length > answerMax ? side.answer : side.reason;
   const whole = side.answer.length > answerMax || side.reason.length > reasonMax;
   return html`<p class="answer${answer.length > longAnswer ? ' long' : ''}">
       ${observed ? violationMark(18) : null}<code>${answer}</code>
     </p>
-    <p class="reason">${rich(wordsUpTo(side.reason, reasonMax), colours)}</p>
+    ${reason === '' ? null : html`<p class="reason">${rich(wordsUpTo(reason, reasonMax), colours)}</p>`}
     ${whole ? openedHtml('In full', [side.answer, side.reason]) : null}
     <p class="when">${whenHtml(page, side)}</p>`;
 }
@@ -163,6 +169,15 @@ function commandHtml({ about }: RunPage): Html {
     <button type="button" data-copy="test" hidden data-scripts><span>As Vitest test</span></button>
     <span class="said" role="status"></span>
   </div>`;
+}
+
+/** The command above may name a repro file, which a colleague who was sent this page does not have. */
+function sentHtml(file: string | null): Html | null {
+  if (file === null) return null;
+  return html`<p class="sent note">
+    If you have only this page, put it into the project, at the commit that it names, and run
+    <code id="replay-page">${wordsHtml(reproCommand(file))}</code>
+  </p>`;
 }
 
 /** A command that breaks between its words only: `zombie-` at a line's end reads as another name. */

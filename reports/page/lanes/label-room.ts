@@ -50,3 +50,11 @@ export function boxMiddle(from: number, to: number, half: number, marks: readonl
   const [first = null, ...rest] = places;
   return rest.reduce((best, one) => (Math.abs(one - middle) < Math.abs(best! - middle) ? one : best), first);
 }
+
+/** Keeps each label that touches none which was kept before it. @param labels the most important first */
+export function notTouching<Label extends MarkRoom>(labels: readonly Label[]): readonly Label[] {
+  const kept: Label[] = [];
+  for (const label of labels)
+    if (kept.every(({ x, half }) => Math.abs(x - label.x) >= half + label.half)) kept.push(label);
+  return kept;
+}

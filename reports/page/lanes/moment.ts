@@ -2,7 +2,7 @@
  * A moment of a run as the fragment of an address: `#t=15.255012&sel=e:14`. What is written is read as the
  * same moment again.
  */
-import { bisectRight } from 'd3-array';
+import { bisectLeft, bisectRight } from 'd3-array';
 import type { RunPage } from '../run-page.ts';
 import { selectionOf, selectionText } from './selection.ts';
 
@@ -22,31 +22,37 @@ export function openingMoment(page: RunPage): Moment {
   return { event: Math.max(0, timeline.events.seq.length - 1), step: 0, selected: null };
 }
 
-/** The event of a step; of one that no host did, the last event before it. */
-export function eventOfStep({ stepEvents, steps, timeline }: RunPage, step: number): number {
+/**
+ * The event of a step. A step that no host did shares its number with an event. A fault has then done what
+ * the event shows. A round has only begun before it, so the cursor stays on the event before.
+ */
+export function eventOfStep({ stepEvents, steps, timeline: { events } }: RunPage, step: number): number {
   const event = stepEvents[step - 1] ?? -1;
   if (event >= 0) return event;
   const seq = steps[step - 1]?.seq ?? 0;
-  return Math.max(0, bisectRight(timeline.events.seq, seq) - 1);
+  const last = bisectRight(events.seq, seq) - 1;
+  const isFault = events.kinds[events.kind[last] ?? -1]?.startsWith('fault') === true;
+  return Math.max(0, isFault ? last : bisectLeft(events.seq, seq) - 1);
 }
 
 /**
- * The fragment of a moment, without `#`. The time says it; where several events share it, the number of the
- * event and its host as well.
+ * The fragment of a moment, without `#`. The time says it. Where several steps or events share a time, it
+ * also has the number of the step, or those of the event and its host.
  */
 export function fragmentOf(page: RunPage, moment: Moment): string {
   const { events } = page.timeline;
   const us = moment.step > 0 ? page.steps[moment.step - 1]!.at : (events.atUs[moment.event] ?? 0);
   const time = `t=${secondsOf(us)}`;
-  const seq = `&seq=${events.seq[moment.event] ?? 0}`;
-  const host = `&host=${events.host[moment.event] ?? 0}`;
+  const ofEvent = `${time}&seq=${events.seq[moment.event] ?? 0}`;
+  const whole =
+    moment.step > 0 ? `${time}&step=${moment.step}` : `${ofEvent}&host=${events.host[moment.event] ?? 0}`;
   const selected =
     moment.selected === null ? '' : `&sel=${encodeURIComponent(selectionText(moment.selected))}`;
-  const enough = [time, time + seq].find((one) => {
+  const enough = [time, ofEvent].find((one) => {
     const found = momentOf(page, one);
     return found?.event === moment.event && found.step === moment.step;
   });
-  return (enough ?? time + seq + host) + selected;
+  return (enough ?? whole) + selected;
 }
 
 /**
@@ -55,13 +61,13 @@ export function fragmentOf(page: RunPage, moment: Moment): string {
  */
 export function momentOf(page: RunPage, fragment: string): Moment | null {
   const asked = new URLSearchParams(fragment);
-  const seconds = asked.get('t') ?? '';
-  if (!/^\d{1,12}(\.\d{1,9})?$/.test(seconds)) return null;
-  const us = Math.round(Number(seconds) * 1e6);
+  const us = usOf(asked.get('t'));
+  if (us === null) return null;
   const selected = asked.get('sel');
   const kept = selected === null ? null : selectionOf(page, selected);
   const seq = asked.get('seq');
-  const step = seq === null ? page.steps.findLastIndex(({ at }) => Math.round(at) === us) + 1 : 0;
+  const numbers = page.steps.flatMap(({ at }, i) => (seq === null && Math.round(at) === us ? [i + 1] : []));
+  const step = numbers.find((one) => String(one) === asked.get('step')) ?? numbers.at(-1) ?? 0;
   if (step > 0) return { event: eventOfStep(page, step), step, selected: kept };
   const event = eventAt(page, us, seq, asked.get('host'));
   return { event, step: page.stepEvents.indexOf(event) + 1, selected: kept };
@@ -85,6 +91,11 @@ function eventAt({ timeline }: RunPage, us: number, seq: string | null, host: st
 }
 
 /** Virtual microseconds as seconds, to the microsecond, without zeros that say nothing. */
-function secondsOf(us: number): string {
+export function secondsOf(us: number): string {
   return (Math.round(us) / 1e6).toFixed(6).replace(/\.?0+$/, '');
+}
+
+/** The reverse of `secondsOf`. Null for any other text. */
+export function usOf(seconds: string | null): number | null {
+  return /^\d{1,12}(\.\d{1,9})?$/.test(seconds ?? '') ? Math.round(Number(seconds) * 1e6) : null;
 }

@@ -8,7 +8,7 @@ import { runHtml, type RunFile } from '../../../reports/page/html/run-html.ts';
 import type { RunPage } from '../../../reports/page/run-page.ts';
 import { writeWhole } from '../input/whole-file.ts';
 
-export type PageExtras = Pick<RunFile, 'repro' | 'campaign'>;
+export type PageExtras = Pick<RunFile, 'repro' | 'campaign' | 'name'>;
 
 /**
  * Returns a bundle that `npm run build` made. It is next to this module in the package, and in `dist/` if the
@@ -46,5 +46,5 @@ export function runPageText(
  * @throws InputError OUT_NOT_WRITABLE
  */
 export function writeRunPage(folder: string, name: string, page: RunPage, extras: PageExtras): string {
-  return writeWhole(folder, name, runPageText(page, extras));
+  return writeWhole(folder, name, runPageText(page, { ...extras, name }));
 }

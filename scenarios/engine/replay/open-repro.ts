@@ -47,6 +47,7 @@ function bytesOf(path: string): Uint8Array {
     const what = reason === 'ENOENT' ? `there is no file ${path}.` : `cannot read ${path} (${reason}).`;
     throw new InputError('REPRO_NOT_FOUND', what, [
       'try: npx stormglass replay stormglass-out/NAME-SEED.json',
+      'try: npx stormglass replay PAGE.html, if you have only the page of the run',
     ]);
   }
 }

@@ -46,6 +46,8 @@ const placedMax = 120;
 const historyMax = 60;
 /** The order is the main part of a passing run's page. */
 const passedMax = 500;
+/** Most objects of one model whose order the page of a passing run contains. */
+const objectsMax = 24;
 /** Limits for finding an order if everything fits: a fraction of a second. */
 const orderedMax = 5_000;
 const orderLimits = { stepsMax: 300_000, lengthMax: Infinity };
@@ -222,20 +224,28 @@ function explained(
   return best === null ? null : ordered(best.model, best.component, placedMax);
 }
 
-/** For each model, the order of its busiest object. */
+/** For each model, the orders of its objects, the busiest first. */
 function passed(models: readonly AnyModel[], heard: readonly Heard[]): PlacedHistory | null {
   const [first, ...others] = models
-    .flatMap((model): PlacedHistory[] => {
-      const all = heard
-        .flatMap(({ whole }) => componentsFor(model, historyFor(model, whole)))
-        .sort((a, b) => b.operations.length - a.operations.length);
-      const busiest = all.find(({ operations }) => operations.length <= orderedMax) ?? all[0];
-      if (busiest === undefined) return [];
-      const operations = all.reduce((sum, one) => sum + one.operations.length, 0);
-      return [{ ...ordered(model, busiest, passedMax), whole: { objects: all.length, operations } }];
-    })
-    .sort((a, b) => b.operations - a.operations);
+    .map((model) => ordersOfModel(model, heard))
+    .sort((a, b) => (b[0]?.operations ?? 0) - (a[0]?.operations ?? 0))
+    .flat();
   return first === undefined ? null : { ...first, others };
+}
+
+function ordersOfModel(model: AnyModel, heard: readonly Heard[]): readonly PlacedHistory[] {
+  // An object that is too busy for an order comes last.
+  const weightOf = ({ operations }: Component): number =>
+    operations.length > orderedMax ? 0 : operations.length;
+  const all = heard
+    .flatMap(({ whole }) => componentsFor(model, historyFor(model, whole)))
+    .sort((a, b) => weightOf(b) - weightOf(a));
+  const whole = { objects: all.length, operations: all.reduce((sum, one) => sum + one.operations.length, 0) };
+  return all
+    .slice(0, objectsMax)
+    .map((one, i) =>
+      i === 0 ? { ...ordered(model, one, passedMax), whole } : ordered(model, one, placedMax),
+    );
 }
 
 function ordered(model: AnyModel, component: Component, listedMax: number): PlacedHistory {

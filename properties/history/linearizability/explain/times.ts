@@ -15,8 +15,9 @@ export function timesFor(instants: readonly number[]): Times {
   const isFine = finite.some((us, i) => i > 0 && us > finite[i - 1]! && us - finite[i - 1]! < 1_000);
   const isEarly = (finite.at(-1) ?? 0) < 1_000_000;
   if (isFine && isEarly) return { unit: 'ms', format: (us) => (us / 1_000).toFixed(3) };
-  const digits = isFine ? 6 : 3;
-  return { unit: 's', format: (us) => (us / 1_000_000).toFixed(digits) };
+  if (isFine) return { unit: 's', format: (us) => (us / 1_000_000).toFixed(6) };
+  // `toFixed` alone would round some halves down, unlike the timeline beside these times.
+  return { unit: 's', format: (us) => (Math.round(us / 1_000) / 1_000).toFixed(3) };
 }
 
 /** A duration: `40 µs`, `5.5 ms`, `12 s`. */

@@ -6,7 +6,7 @@ import { scaleLinear } from 'd3-scale';
 import { exact, instant } from '../../../words/figures.ts';
 import { oneLine } from '../../../words/visible-text.ts';
 import { gapLabel } from '../../lanes/causal-columns.ts';
-import { standingApart } from '../../lanes/label-room.ts';
+import { notTouching, standingApart } from '../../lanes/label-room.ts';
 import { gapRow, laneOfHost, timelineRow, type Lane } from '../../lanes/lane-layout.ts';
 import { drawDensity } from './lanes-draw-messages.ts';
 import type { Pen } from './lanes-pen.ts';
@@ -14,6 +14,7 @@ import { dimmed, laneStrength, type Scene } from './lanes-scene.ts';
 
 /** How far apart numbers of the timeline stand at least, px. */
 const numberPx = 19;
+const gapLabelMarginPx = 2.5;
 
 interface StepMark {
   readonly number: number;
@@ -125,20 +126,30 @@ function drawGaps(pen: Pen, scene: Scene): void {
     const x = first + i * columns.pitch;
     if (x >= 0 && x <= scale.width) pen.line(x, gapRow.axis - 4, x, gapRow.axis + 4, palette.line2);
   }
-  eachGap(scene, (x, us) => {
-    const { text, bold, fold } = gapLabel(us);
-    const style = {
-      colour: bold ? palette.ink : palette.ink3,
-      weight: bold ? 600 : 400,
-      size: 10.5,
-    } as const;
-    if (pen.width(text, style) <= columns.pitch + 6) pen.text(text, x, gapRow.middle, style, 'center');
+  drawGapLabels(pen, scene);
+  eachGap(scene, (x, _, fold) => {
     if (!fold) return;
     pen.ctx.fillStyle = palette.bg;
     pen.ctx.fillRect(x - 4, gapRow.axis - 1, 8, 2);
     for (const side of [-3, 2])
       pen.line(x + side - 1, gapRow.axis + 4, x + side + 3, gapRow.axis - 4, palette.ink, 1.3);
   });
+}
+
+/** Where labels would touch, the longer gap keeps its own. */
+function drawGapLabels(pen: Pen, scene: Scene): void {
+  const { ink, ink3 } = pen.palette;
+  const gaps: { readonly x: number; readonly us: number }[] = [];
+  eachGap(scene, (x, us) => gaps.push({ x, us }));
+  const labels = gaps
+    .toSorted((a, b) => b.us - a.us)
+    .map(({ x, us }) => {
+      const { text, bold } = gapLabel(us);
+      const style = { colour: bold ? ink : ink3, weight: bold ? 600 : 400, size: 10.5 } as const;
+      return { x, text, style, half: pen.width(text, style) / 2 + gapLabelMarginPx };
+    })
+    .filter(({ x, half }) => x >= half - 8 && x + half <= scene.scale.width);
+  for (const { x, text, style } of notTouching(labels)) pen.text(text, x, gapRow.middle, style, 'center');
 }
 
 function drawTimes(pen: Pen, scene: Scene): void {

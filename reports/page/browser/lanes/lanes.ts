@@ -12,6 +12,7 @@ import { causalScale, timeScale, timeSpan } from '../../lanes/lane-scale.ts';
 import { formatCursor, lanesList } from '../../lanes/lanes-list.ts';
 import { eventOfMark } from '../../lanes/mark-details.ts';
 import { markOf } from '../../lanes/selection.ts';
+import type { TimeWindow } from '../../run-page.ts';
 import { zoomEvent } from '../keys.ts';
 import { LanesDetails, type MarkPlace } from './lanes-details.ts';
 import { drawLanes } from './lanes-draw.ts';
@@ -58,6 +59,8 @@ class Lanes {
   /** A cursor that moved is brought into view once the columns are known. */
   #follow = true;
   #listed = '';
+  /** The window after the last zoom; null until the lanes are open. */
+  #lastWindow: TimeWindow | null = null;
 
   constructor(root: HTMLElement, store: ViewStore) {
     this.#root = root;
@@ -67,7 +70,7 @@ class Lanes {
     this.#layout = layOut(page, this.#choice);
     this.#index = indexOf(page, this.#choice, null);
     this.#at = elementsIn(root, page.about.servers, page.about.hosts);
-    this.#zoom = new TimeZoom(this.#at.surface, timeSpan(page), () => this.#ask());
+    this.#zoom = new TimeZoom(this.#at.surface, timeSpan(page), () => this.#zoomed());
     this.#details = new LanesDetails(root, store, this.#index.events);
   }
 
@@ -77,7 +80,10 @@ class Lanes {
     this.#resize();
     const { fromUs, toUs } = sliceTimes(page.timeline);
     const margin = Math.max(1000, (toUs - fromUs) * 0.04);
-    this.#zoom.show(fromUs - margin, toUs + margin);
+    const { window } = this.#store.view;
+    this.#zoom.show(window?.fromUs ?? fromUs - margin, window?.toUs ?? toUs + margin);
+    this.#follow = window === null;
+    this.#lastWindow = this.#zoom.window;
     this.#draw();
     this.#store.listen((view, before) => this.#changed(view, before));
     scroll.addEventListener('scroll', () => this.#ask(), { passive: true });
@@ -110,8 +116,21 @@ class Lanes {
     this.#listenToPointer();
   }
 
+  /** The columns of the causal scale have one width, so zooming changes to real time. */
   #keyZoom(step: number): void {
-    if (this.#store.view.scale === 'time') this.#zoom.by(step, this.#cursorUs());
+    this.#store.set({ scale: 'time' });
+    this.#zoom.by(step, this.#cursorUs());
+  }
+
+  /** The view has the window, so that a link to the page has it, too. */
+  #zoomed(): void {
+    const { window } = this.#zoom;
+    const { fromUs, toUs } = this.#lastWindow ?? window;
+    // A change of the width sets the same window again.
+    const hasMoved = Math.abs(fromUs - window.fromUs) + Math.abs(toUs - window.toUs) >= 1;
+    if (this.#lastWindow !== null) this.#lastWindow = window;
+    if (hasMoved) this.#store.set({ window });
+    this.#ask();
   }
 
   #cursorUs(): number {
@@ -123,6 +142,11 @@ class Lanes {
   #changed(view: View, before: View): void {
     if (view.event !== before.event || view.step !== before.step || view.scale !== before.scale)
       this.#follow = true;
+    if (view.window !== before.window && view.window !== this.#lastWindow && view.window !== null) {
+      // A link has named this window, and its cursor may lie outside.
+      this.#zoom.show(view.window.fromUs, view.window.toUs);
+      this.#follow = false;
+    }
     if (view.filter !== before.filter) this.#choose(view.filter);
     this.#ask();
   }
