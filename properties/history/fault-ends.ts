@@ -56,8 +56,10 @@ function meaningsOf(actions: readonly Action[]): ReadonlyMap<string, Meaning> {
     literal.some((one) => healing.includes(one.verb) && one.subject.join() === subject.join());
   const hasKill = (start: Meaning): boolean =>
     literal.some((one) => killing.includes(one.verb) && isAbout(one, start));
-  // `start` begins a partition beside a `stop`, and restarts processes beside a `kill`.
-  const isRestart = (one: Meaning): boolean => one.verb === 'start' && hasKill(one) && !hasOwnStop(one);
+  const hasRestart = literal.some(({ verb }) => restarting.includes(verb));
+  // `start` begins a partition, unless it is the only action that can follow a `kill`.
+  const isRestart = (one: Meaning): boolean =>
+    one.verb === 'start' && hasKill(one) && !hasOwnStop(one) && !hasRestart;
   return new Map(literal.map((one, i) => [names[i]!, isRestart(one) ? { ...one, verb: 'restart' } : one]));
 }
 

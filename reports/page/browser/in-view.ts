@@ -1,5 +1,5 @@
 /**
- * Keeps the current step, the lanes and the table of states in view together. The list of steps and the
+ * Keeps the current step, the lanes and the table of states in view together. The timeline and the
  * table scroll inside the room that the window leaves them, and the window follows the cursor.
  */
 import './in-view.css';
@@ -52,7 +52,7 @@ function showLanesAndTable(below: HTMLElement): void {
 }
 
 function showCurrentStep(below: HTMLElement): void {
-  const list = below.querySelector('.steps');
+  const list = below.querySelector('#timeline');
   const step = below.querySelector('.step.kept');
   if (list !== null && step !== null) reveal(list, step, { left: 0, top: 0 });
 }

@@ -14,6 +14,9 @@ import { stateHtml } from '../html/state-html.ts';
 import { redraw } from './redraw.ts';
 import type { ViewStore } from './view.ts';
 
+/** On a phone, this is just enough for the role, the term and the commit index. */
+const pinnedPart = 2 / 3;
+
 /**
  * The node table. It is drawn when the cursor moves; the log stays scrolled to its end, or to where somebody
  * left it.
@@ -45,11 +48,12 @@ export function mountState(root: HTMLElement, store: ViewStore): void {
   });
 }
 
-/** The columns before the logs stay in view, as far as they leave half of the room. */
+/** The columns before the logs stay in view, as far as they leave a third of the room. */
 function pinColumns(scroll: HTMLElement): void {
   const cells = [...scroll.querySelectorAll<HTMLElement>('tr > :not(.of-entry)')]
     .filter(
-      (cell) => cell.offsetLeft + cell.offsetWidth <= scroll.clientWidth / 2 && !cell.matches('.of-node'),
+      (cell) =>
+        cell.offsetLeft + cell.offsetWidth <= scroll.clientWidth * pinnedPart && !cell.matches('.of-node'),
     )
     .map((cell) => ({ cell, left: cell.offsetLeft }));
   for (const { cell, left } of cells) {
@@ -62,7 +66,7 @@ function pinColumns(scroll: HTMLElement): void {
 function usualScroll(scroll: HTMLElement): number {
   const end = scroll.scrollWidth - scroll.clientWidth;
   const cell = scroll.querySelector('.violating')?.closest('td');
-  return cell ? Math.max(0, Math.min(end, cell.offsetLeft - scroll.clientWidth / 2)) : end;
+  return cell ? Math.max(0, Math.min(end, cell.offsetLeft - scroll.clientWidth * pinnedPart)) : end;
 }
 
 /** How far the user has scrolled the log; null if it stands where it usually does. */

@@ -19,6 +19,8 @@ const usualRoom = 1068;
 /** In less room than this, a drawing scrolls before its columns get too narrow for labels. */
 const roomMin = 640;
 const labelledColumn = 60;
+/** The action that ends a fault often stands in the last column, which is too narrow for its name. */
+const lastFaultLabel = 70;
 const columnMin = 22;
 const pitch = 30;
 const barHeight = 18;
@@ -63,9 +65,10 @@ export function placedLanesHtml(
 ): Html {
   const { faults = [] } = placed;
   const { bars, lanes, columns, columnOf } = layOut(placed, run);
-  const drawnWidth = Math.max(room - namesWidth - 2 * margin, Math.min(roomMin, columns * labelledColumn));
+  const rest = 2 * margin + (faults.length === 0 ? 0 : lastFaultLabel);
+  const drawnWidth = Math.max(room - namesWidth - rest, Math.min(roomMin, columns * labelledColumn));
   const step = Math.max(columnMin, drawnWidth / columns);
-  const width = Math.round(2 * margin + step * columns);
+  const width = Math.round(rest + step * columns);
   const height = (lanes.length + new Set(faultRows(faults)).size) * pitch + 10;
   const xOf = (at: number): number => margin + (columnOf.get(at) ?? 0) * step;
   const labels = labelsOf(bars, step, width);

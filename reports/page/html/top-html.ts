@@ -175,7 +175,7 @@ function commandHtml({ about }: RunPage): Html {
 function sentHtml(file: string | null): Html | null {
   if (file === null) return null;
   return html`<p class="sent note">
-    If you have only this page, put it into the project, at the commit that it names, and run
+    If you have only this page, run this in the project:
     <code id="replay-page">${wordsHtml(reproCommand(file))}</code>
   </p>`;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { boxMiddle, freeRuns, standingApart } from './label-room.ts';
+import { boxMiddle, freeRuns, notTouching, standingApart } from './label-room.ts';
 
 test('marks split the space; marks outside of it or over one another take no more', () => {
   expect(freeRuns(0, 100, [])).toEqual([[0, 100]]);
@@ -37,4 +37,9 @@ test('a label is centred, or next to the marks in its way', () => {
       { x: 65, half: 5 },
     ]),
   ).toBeNull();
+});
+
+test('of labels that touch, the more important one stays', () => {
+  const labels = [24, 0, 48, 72].map((x) => ({ x, half: x === 24 ? 18 : 8 }));
+  expect(notTouching(labels).map(({ x }) => x)).toEqual([24, 72]);
 });

@@ -84,3 +84,11 @@ test('an invalid moment is ignored, and so is a selection that the page does not
     expect(momentOf(picture, `t=1&sel=${encodeURIComponent(bad)}`)).toMatchObject({ selected: null });
   expect(momentOf(picture, 't=1&sel=l%3AL')).toMatchObject({ selected: 'l:L' });
 });
+
+test('a round that begins with the event of the next step has a link and a state of its own', () => {
+  const page = pageOf([1_000, 1_000, 2_000], [-1, 2]);
+  const rounds = { ...page, steps: page.steps.map((step) => ({ ...step, seq: 1, at: 2_000 })) };
+  const moment = { event: 1, step: 1, selected: null };
+  expect(fragmentOf(rounds, moment)).toBe('t=0.002&step=1');
+  expect(momentOf(rounds, 't=0.002&step=1')).toEqual(moment);
+});

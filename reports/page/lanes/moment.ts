@@ -2,7 +2,7 @@
  * A moment of a run as the fragment of an address: `#t=15.255012&sel=e:14`. What is written is read as the
  * same moment again.
  */
-import { bisectLeft, bisectRight } from 'd3-array';
+import { bisectRight } from 'd3-array';
 import type { RunPage } from '../run-page.ts';
 import { selectionOf, selectionText } from './selection.ts';
 
@@ -23,16 +23,15 @@ export function openingMoment(page: RunPage): Moment {
 }
 
 /**
- * The event of a step. A step that no host did shares its number with an event. A fault has then done what
- * the event shows. A round has only begun before it, so the cursor stays on the event before.
+ * The event of a step. Of one that no host did, it is the last event that is neither after it nor a later
+ * step: "A round began" shares its number with the crash that follows, whose state must not show yet.
  */
-export function eventOfStep({ stepEvents, steps, timeline: { events } }: RunPage, step: number): number {
+export function eventOfStep({ stepEvents, steps, timeline }: RunPage, step: number): number {
   const event = stepEvents[step - 1] ?? -1;
   if (event >= 0) return event;
-  const seq = steps[step - 1]?.seq ?? 0;
-  const last = bisectRight(events.seq, seq) - 1;
-  const isFault = events.kinds[events.kind[last] ?? -1]?.startsWith('fault') === true;
-  return Math.max(0, isFault ? last : bisectLeft(events.seq, seq) - 1);
+  const after = bisectRight(timeline.events.seq, steps[step - 1]?.seq ?? 0);
+  const next = stepEvents.slice(step).find((one) => one >= 0) ?? Infinity;
+  return Math.max(0, Math.min(after, next) - 1);
 }
 
 /**

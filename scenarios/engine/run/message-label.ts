@@ -17,7 +17,8 @@ export function labelOf(message: unknown, describe: (message: unknown) => string
 }
 
 function firstWordOf(text: string): string | undefined {
-  return /^[A-Za-z][\w-]*/.exec(text)?.[0];
+  // The first word of JSON is only the name of its first field.
+  return /^[{["]/.test(text) ? undefined : /[A-Za-z][\w-]*/.exec(text)?.[0];
 }
 
 function plainLabel(message: unknown): string {

@@ -19,8 +19,9 @@ import { messageStrength, type Arrow, type Scene } from './lanes-scene.ts';
  */
 const messagesMax = 2500;
 const perPxMax = 2;
-/** A message that never reached its host goes so far sideways. */
-const stubPx = 44;
+/** A message that never reached its host goes so far sideways: if it was lost, and if it is on its way. */
+const lostPx = 44;
+const onItsWayPx = 20;
 /** The part of its way that is drawn of a message which is still on it. */
 const partOfWay = 0.7;
 /** With more arrows in view, only those of the current step have labels. */
@@ -171,6 +172,7 @@ function endOf({ page, scale }: Scene, place: number, fate: MessageFate, x0: num
   const { to, received, receivedUs, reachedUs } = page.timeline.messages;
   if (fate === 'received') return scale.xEvent(received[place]!, receivedUs[place]!, to[place]!);
   if (reachedUs[place]! >= 0) return Math.max(x0, scale.x(reachedUs[place]!, to[place]));
+  const stubPx = fate === 'lost' ? lostPx : onItsWayPx;
   return x0 + (scale.kind === 'causal' ? stubPx : Math.min(stubPx, Math.max(8, 5000 / scale.stepUs)));
 }
 

@@ -25,7 +25,7 @@ export function drawUnreceived(pen: Pen, scene: Scene, arrows: readonly Arrow[])
     // A run may lose thousands of messages, so most of them are named only when they are pointed at.
     const isNamed = !isLost || arrow.walled || [view.hovered, view.selected].includes(`m:${place}`);
     if (isNamed && !isDense)
-      drawName(pen, scene, arrow, `${oneLine(labels[label[place]!]!, 40)} ${fateWords[fate].short}`);
+      drawName(pen, scene, arrow, oneLine(labels[label[place]!]!, 40), fateWords[fate].short);
   }
   pen.ctx.globalAlpha = 1;
 }
@@ -53,14 +53,14 @@ function drawHollowHead({ ctx, palette }: Pen, { x0, y0, x1, y1 }: Arrow): void 
   ctx.restore();
 }
 
-/** Behind the end of the arrow. At the right edge, where runs end, it stands before the arrow instead. */
-function drawName(pen: Pen, { scale, taken }: Scene, { x0, x1, y1 }: Arrow, text: string): void {
+/** Behind the end of the arrow. At the right edge, where runs end, there may be room only for its fate. */
+function drawName(pen: Pen, { scale, taken }: Scene, { x1, y1 }: Arrow, label: string, fate: string): void {
   const style = { colour: pen.palette.ink };
-  const width = pen.width(text, style);
-  const from = x1 + 9 + width <= scale.width ? x1 + 9 : x0 - 18 - width;
-  const to = from + width;
-  if (from < 0 || taken.some((one) => Math.abs(one.y - y1) < 14 && one.from < to + 2 && one.to > from - 2))
-    return;
+  const from = x1 + 9;
+  const text = [`${label} ${fate}`, fate].find((one) => from + pen.width(one, style) <= scale.width);
+  if (text === undefined) return;
+  const to = from + pen.width(text, style);
+  if (taken.some((one) => Math.abs(one.y - y1) < 14 && one.from < to + 2 && one.to > from - 2)) return;
   pen.band(from - 2, to + 2, y1, 13, { fill: pen.palette.bg });
   pen.text(text, from, y1, style);
   taken.push({ from, y: y1, to });
