@@ -7,7 +7,7 @@ import type { ViewStore } from './view.ts';
 
 /** Call it after the other parts are mounted, so that it measures what they have drawn for a cursor. */
 export function mountInView(store: ViewStore): void {
-  const below = document.querySelector<HTMLElement>('.below:has(> #timeline)');
+  const below = document.querySelector<HTMLElement>('.below');
   if (below === null) return;
   const follow = (movesWindow: boolean): void => {
     fitTable(below);

@@ -117,11 +117,9 @@ export function campaignFiguresHtml(
 
 export function faultsHtml(faults: readonly FaultTotal[]): Html {
   return html`<section class="faults" aria-labelledby="faults-title">
-    <h2 id="faults-title">Episodes of faults <span class="note">bars on a log scale</span></h2>
-    <p class="note">
-      How often each enabled kind began. Several kinds crash hosts or partition the network, and one episode
-      may crash several hosts.
-    </p>
+    <h2 id="faults-title">
+      Episodes of faults <span class="note">one may crash several hosts; log scale</span>
+    </h2>
     <ul class="${faults.length > longList ? 'long' : ''}">
       ${faults.map(faultHtml)}
     </ul>
@@ -141,11 +139,9 @@ function faultHtml({ name, fired, missed, length }: FaultTotal): Html {
 
 function goalsHtml(goals: readonly GoalTotal[]): Html {
   return html`<section class="goals" aria-labelledby="goals-title">
-    <h2 id="goals-title">Hits of coverage goals <span class="note">unmet first</span></h2>
-    <p class="note">
-      Each report of a host is a hit. So a change that all replicas apply, and apply again after restarts,
-      makes many hits.
-    </p>
+    <h2 id="goals-title">
+      Hits of coverage goals <span class="note">one for each replica that reports it; unmet first</span>
+    </h2>
     <ul class="${goals.length > longList ? 'long' : ''}">
       ${goals.map(goalHtml)}
     </ul>

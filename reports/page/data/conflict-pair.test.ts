@@ -56,8 +56,8 @@ function pageOf(finding: Partial<Finding>): RunPage {
 test('the page shows the expected and observed values of a property in its own words', () => {
   const { pair } = pageOf({
     about: { entry: 7 },
-    expected: { answer: 'got 5', reason: '', entry: 6 },
-    observed: { answer: 'n1 got 7', reason: 'That is what n1 stored.' },
+    expected: { answer: 'got 5', reason: 'n0 sent 5.', entry: 6 },
+    observed: { answer: 'got 7', reason: 'That is what n1 stored.' },
   });
   expect(pair).toEqual({
     subject: 'entry 7',
@@ -80,8 +80,8 @@ describe('a custom property', () => {
       subject: null,
       who: null,
       isOfEvidence: true,
-      expected: { answer: 'n0 sent 5', reason: 'n0 sent 5.', atUs: 1_000, node: 0, step: 1, entry: null },
-      observed: { answer: 'got 7', reason: '', atUs: 2_000, node: 1, step: 2, entry: null },
+      expected: { answer: 'n0 sent 5', reason: '', atUs: 1_000, node: 0, step: 1, entry: null },
+      observed: { answer: 'n1 got 7', reason: '', atUs: 2_000, node: 1, step: 2, entry: null },
     });
   });
 

@@ -80,7 +80,7 @@ test('a long run keeps only the last frequent observations, and all others', () 
 });
 
 test('the label of a message is its type, or the first word of its description', () => {
-  const recorder = new RunRecorder(2, { describe: (message) => `"${String(message)}" and more` });
+  const recorder = new RunRecorder(2, { describe: (message) => `${String(message)} and more` });
   const sent = { from: 0, to: 1, number: 1, copies: 1, delayUs: 0, seq: 1, at: 0 };
   recorder.sent({ ...sent, message: { type: 'append', term: 1 } });
   recorder.sent({ ...sent, message: { type: 'group', group: 2, message: { type: 'vote' } } });

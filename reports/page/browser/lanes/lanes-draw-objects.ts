@@ -61,11 +61,11 @@ function drawLock(pen: Pen, scene: Scene, lane: Lane, lock: LockLane): void {
     const token = held.token === 0 ? '' : `◆${held.token}`;
     const name = `${token} ${held.holder}`.trimStart();
     const whole = pen.label(name, begin, to - 4, y, style);
-    if (whole === begin && held.fromUs <= scene.cursorUs && scene.cursorUs < held.toUs)
-      drawNameBefore(pen, `${oneLine(name, 40)} →`, from, y, colours.edge);
     if (whole === begin) pen.label(token, begin, to - 4, y, style);
     else drawQueue(pen, scene, lane, { ...held, labelEnd: whole }, colours.on);
     if (!lock.violating) return;
+    if (whole === begin && held.fromUs <= scene.cursorUs && scene.cursorUs < held.toUs)
+      drawNameBefore(pen, `${oneLine(name, 40)} →`, from, y, colours.edge);
     drawVerdictGap(
       pen,
       scene,
