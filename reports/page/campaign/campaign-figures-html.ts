@@ -117,9 +117,7 @@ export function campaignFiguresHtml(
 
 export function faultsHtml(faults: readonly FaultTotal[]): Html {
   return html`<section class="faults" aria-labelledby="faults-title">
-    <h2 id="faults-title">
-      Episodes of faults <span class="note">one may crash several hosts; log scale</span>
-    </h2>
+    <h2 id="faults-title">Episodes of faults <span class="note">of one or more hosts; log scale</span></h2>
     <ul class="${faults.length > longList ? 'long' : ''}">
       ${faults.map(faultHtml)}
     </ul>
@@ -140,7 +138,7 @@ function faultHtml({ name, fired, missed, length }: FaultTotal): Html {
 function goalsHtml(goals: readonly GoalTotal[]): Html {
   return html`<section class="goals" aria-labelledby="goals-title">
     <h2 id="goals-title">
-      Hits of coverage goals <span class="note">one for each replica that reports it; unmet first</span>
+      Hits of coverage goals <span class="note">one per replica’s report; unmet first</span>
     </h2>
     <ul class="${goals.length > longList ? 'long' : ''}">
       ${goals.map(goalHtml)}

@@ -64,3 +64,15 @@ test('a step links exactly to the steps of its causal past without another step 
     { numRuns: 200 },
   );
 });
+
+test('the links of a timeline with more than 32 steps do not wrap around', () => {
+  const page = picturePage();
+  const places = Array.from({ length: 40 }, (_, i) => i);
+  const chain = { seq: places, previous: places.map((i) => i - 1), message: places.map(() => -1) };
+  const timeline = { ...page.timeline, events: { ...page.timeline.events, ...chain } };
+  const links = timelineLinks({ ...page, stepEvents: places, timeline });
+  expect(links.slice(-2)).toEqual([
+    { causes: [38], effects: [40] },
+    { causes: [39], effects: [] },
+  ]);
+});

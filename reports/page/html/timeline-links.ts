@@ -17,32 +17,36 @@ export function timelineLinks({ stepEvents, timeline }: RunPage): StepLinks[] {
   stepEvents.forEach((event, i) => {
     if (event >= 0) stepOf.set(event, i);
   });
-  // A bit a step. `near`: the steps from which an event was reached without another between; a timeline has
-  // at most 25.
-  const near = new Uint32Array(events.seq.length);
-  const causes = stepEvents.map(() => 0);
-  const past = stepEvents.map(() => 0);
+  // A bit a step, in numbers of any length, because a timeline with rounds has more than 32 steps.
+  // `near`: the steps from which an event was reached without another between.
+  const near = events.seq.map(() => 0n);
+  const causes = stepEvents.map(() => 0n);
+  const past = stepEvents.map(() => 0n);
   for (let event = 0; event < near.length; event += 1) {
     const previous = events.previous[event]!;
     const message = events.message[event]!;
     const sent = message < 0 ? -1 : messages.sent[message]!;
-    const reached = (previous < 0 ? 0 : near[previous]!) | (sent < 0 ? 0 : near[sent]!);
+    const reached = (near[previous] ?? 0n) | (near[sent] ?? 0n);
     const step = stepOf.get(event);
-    near[event] = step === undefined ? reached : 1 << step;
+    near[event] = step === undefined ? reached : bitOf(step);
     if (step === undefined) continue;
     past[step] = bits(reached).reduce((all, one) => all | past[one]!, reached);
     causes[step] = bits(reached)
-      .filter((one) => !bits(reached).some((other) => (past[other]! & (1 << one)) !== 0))
-      .reduce((all, one) => all | (1 << one), 0);
+      .filter((one) => !bits(reached).some((other) => (past[other]! & bitOf(one)) !== 0n))
+      .reduce((all, one) => all | bitOf(one), 0n);
   }
   return causes.map((mask, step) => ({
     causes: bits(mask).map((one) => one + 1),
-    effects: causes.flatMap((other, i) => ((other & (1 << step)) === 0 ? [] : [i + 1])),
+    effects: causes.flatMap((other, i) => ((other & bitOf(step)) === 0n ? [] : [i + 1])),
   }));
 }
 
-function bits(mask: number): number[] {
+function bitOf(step: number): bigint {
+  return 1n << BigInt(step);
+}
+
+function bits(mask: bigint): number[] {
   const set: number[] = [];
-  for (let i = 0; i < 32; i += 1) if ((mask & (1 << i)) !== 0) set.push(i);
+  for (let i = 0; bitOf(i) <= mask; i += 1) if ((mask & bitOf(i)) !== 0n) set.push(i);
   return set;
 }

@@ -46,8 +46,7 @@ function bytesOf(path: string): Uint8Array {
     const reason = error instanceof Error && 'code' in error ? String(error.code) : String(error);
     const what = reason === 'ENOENT' ? `there is no file ${path}.` : `cannot read ${path} (${reason}).`;
     throw new InputError('REPRO_NOT_FOUND', what, [
-      'try: npx stormglass replay stormglass-out/NAME-SEED.json',
-      'try: npx stormglass replay PAGE.html, if you have only the page of the run',
+      'try: npx stormglass replay stormglass-out/NAME-SEED.json, or the .html file of its page',
     ]);
   }
 }

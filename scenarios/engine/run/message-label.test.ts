@@ -11,7 +11,7 @@ test.each([
   [{ type: 'group', message: { type: 'append' } }, 'append'],
   [{ ask: 5, ticket: 2 }, '{ask, ticket}'],
   [{ term: 2, is: 'vote' }, '{is: vote, term}'],
-  [5, 'number 5'],
+  [5, '5'],
   ['hello', 'hello'],
   [['put', 1], 'put'],
   [new Uint8Array(2), 'bytes'],

@@ -22,7 +22,6 @@ function firstWordOf(text: string): string | undefined {
 }
 
 function plainLabel(message: unknown): string {
-  if (typeof message === 'number' || typeof message === 'bigint') return `number ${message}`;
   if (ArrayBuffer.isView(message)) return 'bytes';
   if (Array.isArray(message)) return typeof message[0] === 'string' ? message[0] : 'array';
   if (!isRecord(message)) return String(message);
