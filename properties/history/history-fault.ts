@@ -39,7 +39,8 @@ export function faultsAround(
   to: number,
   most: number,
 ): readonly LastingFault[] {
-  const [first, next] = [countBefore(faults, from), countBefore(faults, to)];
+  const first = countBefore(faults, from);
+  const next = countBefore(faults, to);
   // Several actions in a row often belong together, such as a kill and a partition.
   const nearFrom = first === 0 ? 0 : countBefore(faults, faults[first - 1]!.after);
   const ends = faultEnds(faults);

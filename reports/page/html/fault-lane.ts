@@ -24,7 +24,10 @@ const indent = 10;
 const drop = 10;
 const lettersMin = 3;
 
-/** The row of each fault. An action that ends a fault follows it in its row. @param faults in order of time */
+/**
+ * The row of each fault. An action that ends a fault follows it in its row.
+ * @param faults in order of time
+ */
 export function faultRows(faults: readonly DrawnFault[]): number[] {
   const busyUntil: number[] = [];
   return faults.map(({ at, until }) => {

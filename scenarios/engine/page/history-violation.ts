@@ -107,10 +107,10 @@ export function drawnFaults(
   const instants = shown.flatMap((one) => [one.invokedAt, one.completedAt]).filter(Number.isFinite);
   const near = faultsAround(faults, Math.min(...instants), Math.max(...instants), faultsMax);
   // Between two events of clients, and in their own order.
-  const atOf = (i: number): number => near[i]!.after + (i + 1) / (near.length + 1);
-  return near.map((fault, i) => ({
-    at: atOf(i),
-    until: fault.endedBy === null ? null : atOf(fault.endedBy),
+  const placed = near.map((fault, i) => ({ fault, at: fault.after + (i + 1) / (near.length + 1) }));
+  return placed.map(({ fault, at }) => ({
+    at,
+    until: placed[fault.endedBy ?? Infinity]?.at ?? null,
     name: fault.name,
     text: faultText(fault, faultTextMax),
     when: timeOfFault(fault, times),

@@ -19,7 +19,7 @@ import { messageStrength, type Arrow, type Scene } from './lanes-scene.ts';
  */
 const messagesMax = 2500;
 const perPxMax = 2;
-/** A message that never reached its host goes so far sideways: if it was lost, and if it is on its way. */
+/** How far sideways a message goes that has not reached its host. */
 const lostPx = 44;
 const onItsWayPx = 20;
 /** The part of its way that is drawn of a message which is still on it. */
@@ -29,7 +29,7 @@ const labelledMax = 120;
 const labelDistancePx = 14;
 const headPx = 10;
 
-/** The messages in view, with the places that the signs of unreceived ones take; null where they are too many. */
+/** The messages in view; null where they are too many. The signs of unreceived ones reserve their places. */
 export function messagesInView(scene: Scene): readonly Arrow[] | null {
   const { index, scale, taken } = scene;
   const arrows: Arrow[] = [];
@@ -173,7 +173,9 @@ function endOf({ page, scale }: Scene, place: number, fate: MessageFate, x0: num
   if (fate === 'received') return scale.xEvent(received[place]!, receivedUs[place]!, to[place]!);
   if (reachedUs[place]! >= 0) return Math.max(x0, scale.x(reachedUs[place]!, to[place]));
   const stubPx = fate === 'lost' ? lostPx : onItsWayPx;
-  return x0 + (scale.kind === 'causal' ? stubPx : Math.min(stubPx, Math.max(8, 5000 / scale.stepUs)));
+  if (scale.kind === 'causal') return x0 + stubPx;
+  // A run ends close to the right edge, where the sign of a last message must still be visible.
+  return x0 + Math.min(stubPx, Math.max(8, Math.min(5000 / scale.stepUs, scale.width - x0 - 6)));
 }
 
 /**

@@ -54,14 +54,16 @@ function drawHollowHead({ ctx, palette }: Pen, { x0, y0, x1, y1 }: Arrow): void 
 }
 
 /** Behind the end of the arrow. At the right edge, where runs end, there may be room only for its fate. */
-function drawName(pen: Pen, { scale, taken }: Scene, { x1, y1 }: Arrow, label: string, fate: string): void {
+function drawName(pen: Pen, { scale, taken }: Scene, arrow: Arrow, label: string, fate: string): void {
   const style = { colour: pen.palette.ink };
-  const from = x1 + 9;
+  const from = arrow.x1 + 9;
+  // The band of a paused host has a label of its own.
+  const y = arrow.y1 + (arrow.fate === 'paused' ? 7 * Math.sign(arrow.y0 - arrow.y1) : 0);
   const text = [`${label} ${fate}`, fate].find((one) => from + pen.width(one, style) <= scale.width);
   if (text === undefined) return;
   const to = from + pen.width(text, style);
-  if (taken.some((one) => Math.abs(one.y - y1) < 14 && one.from < to + 2 && one.to > from - 2)) return;
-  pen.band(from - 2, to + 2, y1, 13, { fill: pen.palette.bg });
-  pen.text(text, from, y1, style);
-  taken.push({ from, y: y1, to });
+  if (taken.some((one) => Math.abs(one.y - y) < 14 && one.from < to + 2 && one.to > from - 2)) return;
+  pen.band(from - 2, to + 2, y, 13, { fill: pen.palette.bg });
+  pen.text(text, from, y, style);
+  taken.push({ from, y, to });
 }
