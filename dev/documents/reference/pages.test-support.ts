@@ -65,7 +65,7 @@ function commandLine(): string {
 
 /** The functions whose last parameter is an object of options, and the types of further such objects. */
 export const withOptions = {
-  Scenarios: ['scenario', 'exactly', 'mix', 'WorkloadContext'],
+  Scenarios: ['scenario', 'exactly', 'mix', 'WorkloadContext', 'ReplicaDraws'],
   'Services and their requests': [
     'services',
     'Service',
