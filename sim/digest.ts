@@ -5,7 +5,7 @@
  */
 import type { Codec } from '../core/ports.ts';
 import { isDate, isMapOrSet } from '../core/text/realms.ts';
-import { jsonText } from './json-text.ts';
+import { jsonText } from './plain-copy.ts';
 
 const hasOwn = Object.prototype.hasOwnProperty;
 

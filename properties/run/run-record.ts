@@ -9,7 +9,7 @@
 import type { Observation } from '../../core/observe.ts';
 import { countWhile } from '../../core/text/count-while.ts';
 import type { RunHosts } from './hosts.ts';
-import type { RecordedState } from './states.ts';
+import type { RecordedState, StateSpan } from './states.ts';
 
 /** Steps in the order of the run. All columns have the same length. */
 export interface StepColumns {
@@ -123,6 +123,8 @@ export interface RunRecord extends RunHosts {
    * In the order of their steps. Absent unless processes of a user's protocol have `describe()`. @internal
    */
   readonly states?: readonly RecordedState[] | undefined;
+  /** Large states are recorded only for a part of the run. Absent: for all of it. @internal */
+  readonly stateSpan?: StateSpan | undefined;
   /** By the lines of compiled files that its notes name: those of their sources. @internal */
   readonly sourceLines?: ReadonlyMap<string, string> | undefined;
   /** If this record is only the beginning of a run: the record of all of it. @internal */

@@ -27,6 +27,7 @@ test('so does a timeline, with advice and all that its steps can have', () => {
     wrapper: 'p-retry/index.js:57',
     differs: true,
     isMinor: true,
+    statesFromUs: 5,
     states: [{ node: 0, text: 'view 3' }],
     strand: 'A',
     mistake: { places: ['a.ts:2'], lines: ['a.ts:1', 'a.ts:2'], data: ['orders'], way: [], caller: 'pay' },

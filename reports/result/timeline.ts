@@ -33,6 +33,7 @@ const step = z.strictObject({
     .array(z.strictObject({ node: count, text: z.string() }))
     .readonly()
     .exactOptional(),
+  statesFromUs: us.exactOptional(),
   message: z.strictObject({ from: count, label: z.string(), seq: count }).exactOptional(),
   arrow: z
     .strictObject({ from: count, to: count, kind: z.enum(['request', 'response', 'lost']), text: z.string() })

@@ -138,9 +138,13 @@ export function secondRunLines({ secondRun }: ExplainedViolation): readonly stri
 
 /** The state of each server at the violation, if the processes have `describe()`. */
 export function stateLines(violation: ExplainedViolation): readonly string[] {
-  return statesIn(violation.timeline).flatMap(({ node, text }, i) =>
+  const lines = statesIn(violation.timeline).flatMap(({ node, text }, i) =>
     hanging(`${label(i === 0 ? 'states' : '')}${hostName(node, violation)}: `, text),
   );
+  const fromUs = violation.timeline?.at(-1)?.statesFromUs;
+  if (fromUs === undefined) return lines;
+  const limit = `These states are large, so the timeline has their changes only from ${instant(fromUs)} on.`;
+  return [...lines, ...hanging(label(''), limit)];
 }
 
 export function detailLine(line: string): string {

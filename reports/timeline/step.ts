@@ -70,6 +70,8 @@ export interface TimelineStep {
   readonly mistake?: PlacedMistake;
   /** Only the last step may have it: each server's `describe()` at the violation. @internal */
   readonly states?: readonly ServerState[];
+  /** Only beside `states`, if those were too large to record throughout: since when they were. @internal */
+  readonly statesFromUs?: number;
   /** The message that it received in this step: its sender, its label, and the event that sent it. */
   readonly message?: { readonly from: number; readonly label: string; readonly seq: number };
   /** A sequence diagram draws this arrow for the step. A step without one is drawn as a note. @internal */

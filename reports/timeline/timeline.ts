@@ -84,7 +84,9 @@ export function buildTimeline(record: RunRecord, finding: Finding): Timeline {
     const chosen = stateSteps(sources, finding, reported, strongest(found), faults.length);
     const timeline = inOrder(record, chosen, faults);
     const states = serverStates(record, lastStepOf(sources, finding));
-    return timeline.with(-1, { ...timeline.at(-1)!, states });
+    const from = record.stateSpan?.from ?? 0;
+    const late = from > 0 && { statesFromUs: record.steps.at[from]! };
+    return timeline.with(-1, { ...timeline.at(-1)!, states, ...late });
   }
   const before = reported.length + faults.length;
   const room = (isOwn ? ownStepsMax : timelineStepsMax) - before;

@@ -9,8 +9,10 @@ import { reportName } from '../engine/page/page-names.ts';
 import { runPageText } from '../engine/page/write-page.ts';
 import type { SeedResult } from '../engine/run/run-contract.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
+import { recordAgain } from '../engine/run/record-again.ts';
 import { recorderOf } from '../engine/run/what-led-to.ts';
 import { masked } from '../engine/secrets/mask.ts';
+import { isOwnProtocol } from '../engine/author/traits.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { pageOfAnyRun } from '../programs/jobs/page-of-any-run.ts';
 import { shownPlan } from '../programs/runtime/run-programs.ts';
@@ -31,15 +33,18 @@ export function testPage(
   const second = secondRun && { plan: secondRun.plan, decisions: [], resolutions: [] };
   const pinned = shrunk?.smallest.run ?? second ?? null;
   const plan = pinned?.plan ?? shownPlan(scenario, seed);
-  const recorder = recorderOf(scenario, plan);
+  // Only the result says where the page needs the states of a user's protocol.
+  const recorder = isOwnProtocol(scenario.system) ? undefined : recorderOf(scenario, plan);
   const checked = shrunk === undefined ? scenario : watching(scenario, shrunk.result.findings[0]!.property);
   const result = {
-    ...runSeed(checked, plan.world.seed, { ...pinned, plan, recorder }),
+    ...runSeed(checked, plan.world.seed, { ...pinned, plan, ...(recorder && { recorder }) }),
     ...shrunk?.explained,
   };
   const property = result.findings[0]?.property ?? result.undecided[0]?.property;
   if (property === undefined) return null;
-  const record = recorder.record(scenario.name, plan.world.seed, plan.world);
+  const record =
+    recorder?.record(scenario.name, plan.world.seed, plan.world) ??
+    recordAgain({ scenario: checked, seed: plan.world.seed, plan, options: { ...pinned } }, result);
   const ref = { from: 'catalogue', name: scenario.name, file: '', exportName: 'default' } as const;
   const { page } = pageOfAnyRun(
     { scenario, ref, seed: plan.world.seed, pinned, plan, result, record, onProgress: () => {} },

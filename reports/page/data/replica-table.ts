@@ -54,9 +54,11 @@ export function replicaTable(record: RunRecord, focus: ReplicaFocus, limits = us
       const field = name === null ? conditionField : fields.indexOf(name);
       return { step, host, field, text, cell: field * record.hosts + host };
     });
+  const { from, to } = record.stateSpan ?? { from: 0, to: Infinity };
+  const isRecorded = (event: number): boolean => focus.steps[event]! >= from && focus.steps[event]! <= to;
   let extent: Extent = { radius: focus.steps.length / afterPart, valueLength: valueMax };
   for (;;) {
-    const known = knownEvents(focus, extent.radius);
+    const known = knownEvents(focus, extent.radius).map((one, event) => (isRecorded(event) ? one : 0));
     const room = extent.valueLength > valueMin ? limits.characters : Infinity;
     const rows = rowsOf(changes, { steps: focus.steps, known, valueLength: extent.valueLength, room });
     if (rows !== null) return { fields, fieldsLeftOut: names.length - fields.length, known, ...rows };

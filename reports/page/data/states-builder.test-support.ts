@@ -1,4 +1,5 @@
 /** Builds records and pages of a user's protocol for tests. */
+import { isDeepStrictEqual } from 'node:util';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { RecordBuilder, type StepSpec } from '../../../properties/run/run-record.test-support.ts';
 import type { RecordedState } from '../../../properties/run/states.ts';
@@ -13,7 +14,11 @@ export class StatesBuilder extends RecordBuilder {
   /** Adds a step after which `describe()` returns this. @returns its index */
   state(host: number, described: Readonly<Record<string, unknown>>, spec: StepSpec = {}): number {
     const step = this.step(host, spec);
-    const fields = Object.entries(described).map(([name, value]) => [name, JSON.stringify(value)] as const);
+    const last = this.#states.findLast((state) => state.host === host)?.fields ?? {};
+    // As in a real record, a field that has not changed is the same object as before.
+    const fields = Object.entries(described).map(
+      ([name, value]) => [name, isDeepStrictEqual(value, last[name]) ? last[name] : value] as const,
+    );
     this.#states.push({ step, host, boot: 1, fields: Object.fromEntries(fields) });
     return step;
   }

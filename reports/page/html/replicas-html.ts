@@ -55,7 +55,7 @@ function leftOutSentences({ known, fieldsLeftOut, values }: ReplicaTable): strin
   const missing = known.filter((one) => one === 0).length;
   const sentences = [
     missing > 0 &&
-      `To stay small, this page leaves out the states at ${counted(missing, 'event')}. It has those of the timeline and the causal slice.`,
+      `To stay small, this page leaves out the states at ${counted(missing, 'event')}. It has those around the violation.`,
     fieldsLeftOut > 0 && `This page has no room for ${counted(fieldsLeftOut, 'more field')}.`,
     values.some((value) => value.endsWith(cutMark)) &&
       'This page has only the beginning of very long values.',

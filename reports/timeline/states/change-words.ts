@@ -3,7 +3,7 @@ import { median } from 'd3-array';
 import { isRecord } from '../../../core/text/plain-data.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
-import { valuesOf, type StateFields } from '../../../properties/run/states.ts';
+import type { StateFields } from '../../../properties/run/states.ts';
 import { instant } from '../../words/figures.ts';
 import { messageText } from '../../words/step-words.ts';
 import { senderOf } from '../messages.ts';
@@ -34,9 +34,10 @@ export class ChangeWords {
     this.#lateUs = lateFactor * (usualUs ?? 0);
   }
 
-  of(change: StateChange): StepWords {
+  /** @param most the number of differences to name */
+  of(change: StateChange, most?: number): StepWords {
     const { step, host, differences } = change;
-    const action = differences.length === 0 ? 'its state is as before' : differenceWords(differences);
+    const action = differences.length === 0 ? 'its state is as before' : differenceWords(differences, most);
     const from = senderOf(this.#record, step);
     if (from === undefined) return { text: `${this.#otherInput(change)}: ${action}` };
     const { name, content } = this.#message(change);
@@ -74,5 +75,5 @@ export class ChangeWords {
 
 /** `status normal, view 3, log [e1]` */
 export function stateWords(fields: StateFields): string {
-  return fieldWords(valuesOf(fields), stateRoom);
+  return fieldWords(fields, stateRoom);
 }

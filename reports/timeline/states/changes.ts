@@ -1,21 +1,20 @@
-/** The steps of a run that changed the state of a process, without the values that change all the time. */
+/** The steps of a run that changed the state of a process. */
 import { countWhile } from '../../../core/text/count-while.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { RecordedState } from '../../../properties/run/states.ts';
 import { differencesOf, type StateChange } from './differences.ts';
-import { withoutRestless } from './restless.ts';
 
 /** @param until the last step that counts */
 export function changesIn(record: RunRecord, until = Infinity): readonly StateChange[] {
   const last = new Map<number, RecordedState>();
-  const all = statesUntil(record, until).flatMap((state) => {
+  return statesUntil(record, until).flatMap((state) => {
     const before = last.get(state.host);
     last.set(state.host, state);
     if (before === undefined) return [];
     const differences = differencesOf(before.fields, state.fields);
-    return [{ ...state, isRestart: state.boot !== before.boot, differences }];
+    const isRestart = state.boot !== before.boot;
+    return isRestart || differences.length > 0 ? [{ ...state, isRestart, differences }] : [];
   });
-  return withoutRestless(record, all, until).filter((one) => one.isRestart || one.differences.length > 0);
 }
 
 export function statesUntil({ states = [] }: RunRecord, step: number): readonly RecordedState[] {

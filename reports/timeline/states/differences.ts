@@ -1,6 +1,12 @@
 /** Compares two states of a process, down to the values in them that differ. */
+import { leftOut } from '../../../core/text/left-out.ts';
 import { isRecord } from '../../../core/text/plain-data.ts';
-import { changedFields, type RecordedState, type StateFields } from '../../../properties/run/states.ts';
+import {
+  changedFields,
+  fieldOf,
+  type RecordedState,
+  type StateFields,
+} from '../../../properties/run/states.ts';
 
 /**
  * How a value changed. A list `grew` if its items kept their places, is `trimmed` if it lost its first
@@ -40,22 +46,21 @@ export function isLoss({ movement }: Difference): boolean {
 }
 
 export function differencesOf(before: StateFields, after: StateFields): Difference[] {
-  const parsed = (fields: StateFields, name: string): unknown =>
-    Object.hasOwn(fields, name) ? JSON.parse(fields[name]!) : undefined;
   return changedFields(before, after).flatMap((name) =>
-    between(parsed(before, name), parsed(after, name), [name]),
+    between(fieldOf(before, name), fieldOf(after, name), [name]),
   );
 }
 
 function between(before: unknown, after: unknown, path: Difference['path']): Difference[] {
   if (isSame(before, after)) return [];
   if (isRecord(before) && isRecord(after)) {
-    const [old, now] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
-    const keys = new Set([...now.keys(), ...old.keys()]);
-    return [...keys].flatMap((key) => between(old.get(key), now.get(key), [...path, key]));
+    const keys = [...Object.keys(after), ...Object.keys(before).filter((key) => !Object.hasOwn(after, key))];
+    return keys
+      .filter((key) => before[key] !== after[key])
+      .flatMap((key) => between(fieldOf(before, key), fieldOf(after, key), [...path, key]));
   }
   if (Array.isArray(before) && Array.isArray(after) && isUpdatedInPlace(before, after))
-    return after.flatMap((item, i) => between(before[i], item, [...path, i]));
+    return after.flatMap((item, i) => (item === before[i] ? [] : between(before[i], item, [...path, i])));
   const movement = movementOf(before, after);
   // A field of its own is a status or a role. Within a table, a text is data.
   const isOverwrite = movement === 'replaced' && path.length > 1 && typeof before === 'string';
@@ -65,6 +70,7 @@ function between(before: unknown, after: unknown, path: Difference['path']): Dif
 /** True of a table, such as a number for each server, and of a log in which entries change their status. */
 function isUpdatedInPlace(before: readonly unknown[], after: readonly unknown[]): boolean {
   const isUpdate = (old: unknown, now: unknown): boolean => {
+    if (old === now) return true;
     if (isRecord(old) && isRecord(now))
       return (
         2 * Object.keys(old).filter((key) => !isSame(old[key], now[key])).length <= Object.keys(old).length
@@ -100,8 +106,15 @@ export function sharedEnds(a: readonly unknown[], b: readonly unknown[]): { head
   return { head, tail };
 }
 
+/** Nothing is known of a value that the copy of a large state has left out, so it shows no change. */
 function isSame(a: unknown, b: unknown): boolean {
-  return a === b || (typeof a === 'object' && JSON.stringify(a) === JSON.stringify(b));
+  if (a === b) return true;
+  if (a === leftOut || b === leftOut) return a !== undefined && b !== undefined;
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((item, i) => isSame(item, b[i]));
+  if (!isRecord(a) || !isRecord(b)) return false;
+  const keys = Object.keys(a);
+  return keys.length === Object.keys(b).length && keys.every((key) => isSame(a[key], b[key]));
 }
 
 /** The numbers, strings and booleans in a value, at any depth. */

@@ -3,7 +3,7 @@
  * are the numbers that nearly every input of some routine changes. A routine is what servers do without a
  * client: a timer, the messages that it sends, and their responses.
  */
-import { groups, rollup } from 'd3-array';
+import { groups, range, rollup } from 'd3-array';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { senderOf } from '../messages.ts';
 import { scalarsIn, type Difference, type StateChange } from './differences.ts';
@@ -24,7 +24,7 @@ export function withoutRestless(
   changes: readonly StateChange[],
   until: number,
 ): StateChange[] {
-  const inputs = countByRoutine(record, [...record.steps.seq.keys()].slice(0, until + 1));
+  const inputs = countByRoutine(record, range(record.stateSpan?.from ?? 0, until + 1));
   const moves = changes
     .filter(({ isRestart }) => !isRestart)
     .flatMap((change) => change.differences.map((one) => ({ ...one, change })))
@@ -39,10 +39,9 @@ export function withoutRestless(
     // A number that always rises, such as a clock, is news if it falls for once.
     return falls === undefined || (falls === 1 && movement === 'fell' && !isRestart);
   };
-  return changes.map((one) => ({
-    ...one,
-    differences: one.differences.filter((each) => matters(each, one)),
-  }));
+  return changes
+    .map((one) => ({ ...one, differences: one.differences.filter((each) => matters(each, one)) }))
+    .filter(({ isRestart, differences }) => isRestart || differences.length > 0);
 }
 
 /** Equal for all rows of a table by host or by number, such as `peers.n1.heardAt` and `peers.n2.heardAt`. */

@@ -23,9 +23,7 @@ class Run {
     const step = this.builder.step(host, { text: 'timer 0', ...spec });
     if (spec.observed?.[0]?.kind === 'started') this.#boots[host]! += 1;
     this.#now[host] = { ...this.#now[host], ...changed };
-    const fields = Object.fromEntries(
-      Object.entries(this.#now[host]).map(([k, v]) => [k, JSON.stringify(v)]),
-    );
+    const fields = { ...this.#now[host] };
     const boot = this.#boots[host]!;
     this.#states.push({ step, host, boot, fields, ...(message && { message: JSON.stringify(message) }) });
     return step;

@@ -3,9 +3,11 @@
  * often long before the violation, and on another host, so all changes of all servers compete.
  */
 import { countWhile } from '../../../core/text/count-while.ts';
+import { valuesMax } from '../../../core/text/left-out.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { hostSpans } from '../../../properties/run/host-states.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
+import { exact } from '../../words/figures.ts';
 import { observationText } from '../../words/step-words.ts';
 import type { TimelineSources } from '../conflict.ts';
 import type { Candidate } from '../rules.ts';
@@ -13,6 +15,7 @@ import { timelineStepsMin, type ServerState } from '../step.ts';
 import { ChangeWords, stateWords } from './change-words.ts';
 import { changesIn, statesUntil } from './changes.ts';
 import type { StateChange } from './differences.ts';
+import { withoutRestless } from './restless.ts';
 import { unanswered } from './unanswered.ts';
 import { essential, weightsOf } from './weights.ts';
 
@@ -50,7 +53,9 @@ export function stateSteps(
 ): Candidate[] {
   const { record } = sources;
   const until = lastStepOf(sources, finding);
-  const changes = changesIn(record, until).filter(({ host }) => host < record.servers);
+  const changes = withoutRestless(record, changesIn(record, until), until).filter(
+    ({ host }) => host < record.servers,
+  );
   const weights = weightsOf(changes, finding);
   const ranked = changes
     .map((change, i) => ({ change, weight: weights[i]! }))
@@ -120,6 +125,7 @@ function context(
 /** A stale read changes nothing. What was wrong is the state in which the server responded. */
 function withStateOfResponder(record: RunRecord, one: Candidate): Candidate {
   if (one.arrow === undefined || one.arrow.to < record.servers) return one;
+  if (one.step < (record.stateSpan?.from ?? 0)) return one;
   const state = statesUntil(record, one.step).findLast(({ host }) => host === record.steps.host[one.step]);
   return state === undefined || state.step === one.step
     ? one
@@ -128,12 +134,13 @@ function withStateOfResponder(record: RunRecord, one: Candidate): Candidate {
 
 /** The state of each server after this step. One that is down has the last state that it had. */
 export function serverStates(record: RunRecord, until: number): ServerState[] {
-  const last = new Map(statesUntil(record, until).map(({ host, fields }) => [host, fields]));
+  const last = new Map(statesUntil(record, until).map((state) => [state.host, state]));
   const observations = record.observations.filter(({ step }) => step <= until);
   const open = hostSpans({ ...record, observations }).filter(({ toUs }) => toUs > record.untilUs);
   return Array.from({ length: record.servers }, (_, node) => {
-    const fields = last.get(node);
-    const state = fields === undefined ? 'unknown' : stateWords(fields);
+    const { fields, isCut = false } = last.get(node) ?? {};
+    const limit = isCut ? ` (only the last ${exact(valuesMax)} values of a field are recorded)` : '';
+    const state = fields === undefined ? 'unknown' : stateWords(fields) + limit;
     const what = open.find(({ host }) => host === node)?.what;
     if (what === 'crashed') return { node, text: `down; its last state: ${state}` };
     return { node, text: what === 'paused' ? `paused; ${state}` : state };

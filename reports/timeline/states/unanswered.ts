@@ -22,7 +22,9 @@ export function unanswered(
   const effective = new Set([...changes.map(({ step }) => step), ...messages.step]);
   const waiting = new Set(conflict.map(({ step }) => steps.host[step]));
   const received = [...steps.seq.keys()]
-    .slice(conflict[0]!.step, until + 1)
+
+    // Before the states are known, nothing says that a message has changed nothing.
+    .slice(Math.max(conflict[0]!.step, record.stateSpan?.from ?? 0), until + 1)
     .filter((step) => steps.message[step]! >= 0 && steps.host[step]! < servers);
   const inputOf = (step: number): string =>
     `${steps.host[step]} ${senderOf(record, step)} ${messages.label[steps.message[step]!]}`;

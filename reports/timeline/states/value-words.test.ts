@@ -2,8 +2,7 @@ import { expect, test } from 'vitest';
 import { differencesOf, isLoss } from './differences.ts';
 import { differenceWords, fieldWords } from './value-words.ts';
 
-const compare = (before: unknown, after: unknown) =>
-  differencesOf({ x: JSON.stringify(before) }, { x: JSON.stringify(after) });
+const compare = (before: unknown, after: unknown) => differencesOf({ x: before }, { x: after });
 const long = Array.from({ length: 50 }, (_, i) => `e${i}`);
 
 test.each<[unknown, unknown, string, boolean]>([

@@ -37,8 +37,8 @@ export function fieldWords(fields: object, room: number): string {
 function itemWords(items: readonly unknown[], room: number): string[] {
   const shown: string[] = [];
   let left = room;
-  for (const item of items.toReversed()) {
-    const text = valueWords(item, room);
+  for (let i = items.length - 1; i >= 0; i -= 1) {
+    const text = valueWords(items[i], room);
     left -= text.length + 2;
     if (left < 0 && shown.length > 0) return [`…${items.length - shown.length} more`, ...shown];
     shown.unshift(text);
@@ -47,12 +47,11 @@ function itemWords(items: readonly unknown[], room: number): string[] {
 }
 
 /** If there are too many, the losses stay. */
-export function differenceWords(differences: readonly Difference[]): string {
-  const first = differences
-    .toSorted((a, b) => Number(isLoss(b)) - Number(isLoss(a)))
-    .slice(0, differencesMax);
+export function differenceWords(differences: readonly Difference[], most = differencesMax): string {
+  const first = differences.toSorted((a, b) => Number(isLoss(b)) - Number(isLoss(a))).slice(0, most);
   const more = differences.length - first.length;
-  const shown = differences.filter((one) => first.includes(one)).map(oneDifference);
+  const kept = new Set(first);
+  const shown = differences.filter((one) => kept.has(one)).map(oneDifference);
   return [...shown, ...(more > 0 ? [`and ${more} more`] : [])].join(', ');
 }
 

@@ -4,7 +4,7 @@
  */
 import { rollup } from 'd3-array';
 import type { Finding } from '../../../properties/finding.ts';
-import { isLoss, scalarsIn, type Difference, type StateChange } from './differences.ts';
+import { isLoss, scalarsIn, sharedEnds, type Difference, type StateChange } from './differences.ts';
 
 /** A step with this weight is shown even if the timeline is full. */
 export const essential = 100;
@@ -29,7 +29,7 @@ export function weightsOf(changes: readonly StateChange[], finding: Finding): nu
     if (isRestart) return essential + 20 + 10 * recency;
     if (isKeptLoss) return essential + 10 * rarity + 10 * recency;
     // The steps that brought a value show how far it had come.
-    const isNamed = differences.flatMap(newStrings).some((value) => sought.has(value));
+    const isNamed = differences.some((one) => newStrings(one, (value) => sought.has(value)).length > 0);
     return (isNamed ? 30 : 0) + (10 + 25 * rarity + 30 * recency) / (1 + timesSeen(`${host} ${kind}`) / 2);
   };
   return changes.toReversed().map(weigh).toReversed();
@@ -60,8 +60,19 @@ function lostStrings({ differences, isRestart }: StateChange): string[] {
 }
 
 /** Those of a list or a table. Small numbers, and the words of a status, are everywhere. */
-function newStrings({ path, before, after }: Difference): string[] {
+function newStrings({ path, before, after }: Difference, isWanted = (_: string) => true): string[] {
   if (path.length === 1 && typeof after !== 'object') return [];
+  const strings = scalarsIn(changedPart(before, after)).filter(
+    (value): value is string => typeof value === 'string' && isWanted(value),
+  );
+  if (strings.length === 0) return [];
   const old = new Set(scalarsIn(before));
-  return scalarsIn(after).filter((value): value is string => typeof value === 'string' && !old.has(value));
+  return strings.filter((value) => !old.has(value));
+}
+
+/** A log may have thousands of entries, and a step changes few of them. */
+function changedPart(before: unknown, after: unknown): unknown {
+  if (!Array.isArray(before) || !Array.isArray(after)) return after;
+  const { head, tail } = sharedEnds(before, after);
+  return after.slice(head, after.length - tail);
 }

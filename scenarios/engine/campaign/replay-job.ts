@@ -18,6 +18,7 @@ import type { pageOfRun } from '../replay/page-of-run.ts';
 import { ProtocolTrace } from '../replay/protocol-trace.ts';
 import type { TraceLine, TraceLines } from '../replay/trace-lines.ts';
 import { printAsText } from '../run/print-as-text.ts';
+import { recordAgain } from '../run/record-again.ts';
 import type { RunOptions, SeedResult } from '../run/run-contract.ts';
 import { explainSeed, runSeed } from '../run/run-seed.ts';
 import type { Run } from '../run/system-runtime.ts';
@@ -37,9 +38,9 @@ export interface Replaying {
   readonly plan?: Run['plan'];
   readonly lines?: TraceLines;
   readonly run?: typeof runSeed;
-  /** Makes the record after the run, which then needs no recorder. */
+  /** Makes the record after the run, which then needs no recorder. It may reuse that of the timeline. */
   readonly recordAfter?:
-    | ((options: RunOptions & Pick<Run, 'plan'>, result: SeedResult) => RunRecord)
+    | ((options: RunOptions & Pick<Run, 'plan'>, result: SeedResult, ofTimeline?: RunRecord) => RunRecord)
     | undefined;
 }
 
@@ -51,7 +52,14 @@ export function replayJob(
 ): Reply & { type: 'ran' } {
   const { ref, seed, pinned, page } = request;
   const { plan = pinned?.plan ?? scenario.plan(seed) } = how;
-  const { lines = new ProtocolTrace(scenario.system.codec), run = runSeed, recordAfter } = how;
+  const { lines = new ProtocolTrace(scenario.system.codec), run = runSeed } = how;
+  let ofTimeline: RunRecord | undefined;
+  const recordOwn: Replaying['recordAfter'] = (same, result) =>
+    recordAgain({ scenario, seed, plan, options: same }, result, ofTimeline);
+  // Only the result says where a page needs the states of a user's protocol. `--changes` needs all of them.
+  const recordsLater =
+    isOwnProtocol(scenario.system) && page !== undefined && !request.trace && request.until === undefined;
+  const recordAfter = how.recordAfter ?? (recordsLater ? recordOwn : undefined);
   let batch: TraceLine[] = [];
   const flush = (): void => {
     if (batch.length > 0) worker.send({ type: 'traced', events: batch });
@@ -72,6 +80,7 @@ export function replayJob(
     ...(request.dump !== undefined && { dump: request.dump }),
     dumpData: request.dumpData,
     onStep: lastStates.stepped,
+    onTimelineRecord: (record) => (ofTimeline = record),
     ...(worker.onBeforeLast !== undefined && { onBeforeLast: worker.onBeforeLast }),
     onProgress: (us) => {
       worker.beat(us);
@@ -115,7 +124,7 @@ export function replayJob(
   worker.beginReports();
   flush();
   const record =
-    recordAfter?.({ ...pinned, plan, onProgress: worker.beat }, result) ??
+    recordAfter?.({ ...pinned, plan, onProgress: worker.beat }, result, ofTimeline) ??
     runRecorder?.record(scenario.name, seed, plan.world);
   const wholeRecord = (): RunRecord => defined(record, 'a run with exports, changes or a page is recorded');
   batch = [...(showsChanges ? changeLines(wholeRecord(), amongChanges) : []), ...linesAfter];

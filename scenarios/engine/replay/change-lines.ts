@@ -11,7 +11,8 @@ export function standsAmongChanges({ kind, hits }: TraceLine): boolean {
 }
 
 /**
- * Only the whole run tells which values change all the time, so these lines come after it.
+ * Unlike a timeline, these lines leave out no change, not even that of a count of ticks. They come after the
+ * run, because only all of it tells which messages were late.
  * @param others the lines of the trace that stand among the changes
  * @throws InputError BAD_OPTION if the run has no states
  */
@@ -35,7 +36,7 @@ export function changeLines(record: RunRecord, others: readonly TraceLine[]): Tr
       const how = steps.kind[step] === 'start' ? 'started' : 'its earlier states were not recorded';
       return lineOf(step, `${how}: ${stateWords(fields)}`);
     }),
-    ...changesIn(record).map((change) => lineOf(change.step, words.of(change).text)),
+    ...changesIn(record).map((change) => lineOf(change.step, words.of(change, Infinity).text)),
   ];
   return [...others, ...lines].sort((a, b) => a.seq - b.seq);
 }

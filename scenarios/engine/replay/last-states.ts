@@ -1,8 +1,8 @@
 /** Keeps the states for `replay --dump`, because the world forgets a process that has crashed or thrown. */
 import type { HostView } from '../../../sim/inspect.ts';
-import { valuesOf, type StateFields } from '../../../properties/run/states.ts';
+import type { StateFields } from '../../../properties/run/states.ts';
 import type { RunOptions } from '../run/run-contract.ts';
-import { stateFieldsOf } from '../run/state-fields.ts';
+import { copyState } from '../run/state-fields.ts';
 
 export class LastStates {
   readonly #byHost: Map<number, StateFields | null>;
@@ -12,12 +12,13 @@ export class LastStates {
   }
 
   readonly stepped: NonNullable<RunOptions['onStep']> = (process, { node }) => {
-    if (this.#byHost.has(node)) this.#byHost.set(node, stateFieldsOf(process));
+    if (this.#byHost.has(node))
+      this.#byHost.set(node, copyState(process, this.#byHost.get(node) ?? {})?.fields ?? null);
   };
 
   /** The copy also serves for a host that is up, because it shows maps and sets, and has no cycle. */
   readonly addTo = (view: HostView): HostView => {
     const fields = this.#byHost.get(view.host) ?? null;
-    return fields === null ? view : { ...view, state: valuesOf(fields) };
+    return fields === null ? view : { ...view, state: fields };
   };
 }

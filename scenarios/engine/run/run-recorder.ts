@@ -19,7 +19,7 @@ import { carriedBy } from '../../../sim/rounds/message-type.ts';
 import type { Stacks } from '../../../sim/faults/steering.ts';
 import type { DeliveredMessage, MissedMessage, RecordedEvent, SentMessage } from '../../../sim/observer.ts';
 import { labelOf } from './message-label.ts';
-import { stateFieldsOf } from './state-fields.ts';
+import { allStates, type AffordsStates } from './state-focus.ts';
 import { StateRecorder } from './state-recorder.ts';
 
 /** Kinds that occur several times for every entry or fsync. */
@@ -73,6 +73,8 @@ export class RunRecorder {
   stacks: Stacks = 'all';
   /** Whether a recorded state has the whole message that led to it. @internal */
   keepsMessages = false;
+  /** At which events it records the states of a user's protocol. @internal */
+  affordsStates: AffordsStates = allStates;
   /** Follows the source map of a line. @internal */
   inSource: ((place: string) => string) | undefined;
   /** Another recorder that hears all that this one hears. @internal */
@@ -110,7 +112,7 @@ export class RunRecorder {
   readonly #notesLog = new Set<number>();
   /** By link: the labels of the messages of Raft that were written in a step, and have not left yet. */
   readonly #raftLabels = new Map<string, { readonly step: number; readonly labels: string[] }>();
-  readonly #states = new StateRecorder();
+  readonly #states = new StateRecorder((size, seq, atUs) => this.affordsStates(size, seq, atUs));
   #observations: ObservedStep[] = [];
   #frequent = 0;
   #events = 0;
@@ -214,19 +216,24 @@ export class RunRecorder {
   }
 
   /** Serves as the hook `stepped` of an observer. @internal */
-  stepped(process: Process, { seq, at, node, boot }: Envelope): void {
-    const fields = stateFieldsOf(process);
-    if (fields !== null)
-      this.#states.stepped({ step: this.#stepOf(seq, at, node), host: node, boot, fields });
+  stepped(process: Process, envelope: Envelope): void {
+    if (process.describe === undefined) return;
+    this.#states.stepped(process, this.#stepOf(envelope.seq, envelope.at, envelope.node), envelope);
   }
 
   /** Serves as the hook `ended` of an observer. */
   event(event: RecordedEvent, delivered: DeliveredMessage | null): void {
     this.copyTo?.event(event, delivered);
-    const { seq, at, host, kind, text } = event;
+    const { seq, at } = event;
     if (this.#tracedLate !== null) return;
     this.#events = seq;
     this.#untilUs = at;
+    this.#completeStep(event, delivered);
+    this.#states.ended(this.#steps.seq.length - 1, seq, at);
+  }
+
+  /** Only the end of an event says of which kind it was, and which message it has delivered. */
+  #completeStep({ seq, at, host, kind, text }: RecordedEvent, delivered: DeliveredMessage | null): void {
     const { seq: seqs, kind: kinds, message } = this.#steps;
     if (ofNobody.has(kind)) {
       for (let step = seqs.length - 1; step >= 0 && seqs[step] === seq; step -= 1) {
@@ -277,7 +284,7 @@ export class RunRecorder {
       lostTexts: this.#lostTexts,
       firstCopies: this.#copyOf,
       missed: this.#missed,
-      ...(this.#states.states.length > 0 && { states: this.#states.states }),
+      ...(this.#states.states.length > 0 && { states: this.#states.states, stateSpan: this.#states.span }),
       ...(this.inSource !== undefined && { sourceLines: sourceLinesIn(this.#observations, this.inSource) }),
     };
   }

@@ -15,6 +15,7 @@ import { makeWorld } from './make-world.ts';
 import type { TracedEvent } from './run-contract.ts';
 import { RunRecorder } from './run-recorder.ts';
 import { stepWhile } from './run-to-end.ts';
+import { allStates, statesAround, type StateFocus } from './state-focus.ts';
 import type { Run } from './system-runtime.ts';
 
 /** Number of last events shown for each host involved. */
@@ -32,7 +33,7 @@ export interface LedTo {
 
 export function whatLedTo(run: Run, finding: Finding): LedTo {
   const { scenario, plan, options } = run;
-  const recorder = recorderOf(scenario, plan);
+  const recorder = recorderOf(scenario, plan, statesAround(focusOf(finding)));
   const last = new LastEvents(plan, finding);
   const { world } = makeWorld({ ...run, options: { ...options, recorder, onEvent: last.hear } }, () => {});
   stepWhile(world, () => !last.isAtFinding, options.onProgress);
@@ -68,7 +69,11 @@ export class LastEvents {
   }
 }
 
-export function recorderOf(scenario: Scenario, { world }: ScenarioPlan): RunRecorder {
+export function recorderOf(
+  scenario: Scenario,
+  { world }: ScenarioPlan,
+  affordsStates = allStates,
+): RunRecorder {
   const codec = scenario.system.codec ?? plainCodec;
   const hosts = world.servers + world.clients;
   const episodes = new Map(world.episodes.map((episode) => [episode.id, episode]));
@@ -85,10 +90,17 @@ export function recorderOf(scenario: Scenario, { world }: ScenarioPlan): RunReco
     tracesRequests,
     (id) => episodes.get(id)?.args,
   );
+  recorder.affordsStates = affordsStates;
   recorder.keepsMessages = isOwnProtocol(scenario.system) && codec === plainCodec;
   const sources = new SourceFiles(scenario.system.folders);
   if (tracesRequests) recorder.inSource = (place) => sources.inSource(place);
   return recorder;
+}
+
+/** Where in a run the states matter to its finding. */
+export function focusOf(finding: Finding): StateFocus {
+  const atUs = happenedAtUs(finding);
+  return { seq: finding.seq, ...(atUs < finding.at && { atUs }) };
 }
 
 /** When the finding happened. For one that is made after the run, that is usually its last evidence. */

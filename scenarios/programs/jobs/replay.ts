@@ -34,21 +34,19 @@ export async function replayOfPrograms(
       request.page !== undefined &&
       !request.trace &&
       [request.exports, request.until, request.print, plan.trials].every((one) => one === undefined);
-    let ofTimeline: RunRecord | undefined;
     let notPrinted: readonly string[] | undefined;
     const reply = replayJob(request, scenario, worker, {
       makePage,
       plan,
       lines,
       run(_, seed, options) {
-        const run = (): SeedResult =>
-          runSeed(scenario, seed, { ...options, onTimelineRecord: (record) => (ofTimeline = record) });
+        const run = (): SeedResult => runSeed(scenario, seed, options);
         const result = request.trace ? watchingTimers((timer) => trace?.timerRan(timer), run) : run();
         notPrinted = printing?.end();
         return result;
       },
       recordAfter: recordsLater
-        ? (options, result) => recordForPage(scenario, options, result, ofTimeline)
+        ? (options, result, ofTimeline) => recordForPage(scenario, options, result, ofTimeline)
         : undefined,
     });
     return { ...reply, ...(notPrinted !== undefined && { notPrinted }) };
