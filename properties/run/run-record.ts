@@ -110,6 +110,8 @@ export interface RunRecord extends RunHosts {
    */
   readonly observations: readonly ObservedStep[];
   readonly faults: readonly RecordedFault[];
+  /** The number of faults in the plan, of which the last ones may not have begun. @internal */
+  readonly plannedFaults?: number | undefined;
   readonly log: LogColumns;
   /** The text of each step in a trace. A long run keeps only the last ones. */
   readonly texts: ReadonlyMap<number, string>;

@@ -23,7 +23,7 @@ const mermaidArrows = { request: '->>', response: '-->>', lost: '-x' } as const;
 /** What a diagram uses of a timeline's step. */
 type DiagramStep = Pick<
   TimelineStep,
-  'number' | 'at' | 'node' | 'text' | 'decides' | 'isMistake' | 'arrow' | 'isMinor' | 'states'
+  'number' | 'at' | 'node' | 'text' | 'decides' | 'isMistake' | 'isRequired' | 'arrow' | 'isMinor' | 'states'
 >;
 
 /** An arrow between two hosts, or a note. */
@@ -64,15 +64,17 @@ export function sequenceDiagram(
  */
 function lastSteps(timeline: readonly DiagramStep[]): readonly DiagramStep[] {
   if (timeline.at(-1)?.states !== undefined) {
-    const rank = ({ isMinor, node }: DiagramStep): number => (isMinor === true ? 0 : node === null ? 1 : 2);
+    const rank = ({ isMinor, isRequired, node }: DiagramStep): number =>
+      isRequired === true ? 3 : isMinor === true ? 0 : node === null ? 1 : 2;
     const kept = timeline
       .slice(0, -1)
       .toSorted((a, b) => rank(a) - rank(b))
       .slice(1 - maxMessages);
     return [...timeline.filter((step) => kept.includes(step)), timeline.at(-1)!];
   }
-  const early = timeline.slice(0, -maxMessages).filter(({ decides }) => decides === true);
-  return [...early, ...timeline.slice(early.length - maxMessages)];
+  const rank = ({ decides, isRequired }: DiagramStep): number => Number(decides ?? isRequired ?? false);
+  const kept = timeline.toSorted((a, b) => rank(a) - rank(b)).slice(-maxMessages);
+  return timeline.filter((step) => kept.includes(step));
 }
 
 function draw(lines: readonly Line[], run: RunHosts, length: number): string {

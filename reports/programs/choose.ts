@@ -10,6 +10,7 @@ import { fileAndLine } from '../timeline/step.ts';
 const points = {
   pinned: 1_000,
   evidence: 100,
+  required: 700,
   crash: 500,
   landmark: 100,
   onCitedData: 15,
@@ -48,6 +49,8 @@ export interface Interest {
   readonly focus: Focus;
   readonly isPinned: IsPinned;
   readonly landmarks?: Landmarks;
+  /** Whether every timeline must have this row. */
+  readonly isRequired?: IsPinned;
   /** Whether the nearest run that holds lacks this row. */
   readonly differs: (row: Row) => boolean;
   /** The sentences about what still waits. They name lines of code. */
@@ -116,8 +119,9 @@ function pointsInShort({ kind, strand, request, place, error }: Row, rows: reado
   return request.causedBy.kind !== 'call' && changesData(request) ? points.outsideEffect : 0;
 }
 
-function scoreOf(row: Row, { focus, isPinned, differs, landmarks }: Interest): number {
+function scoreOf(row: Row, { focus, isPinned, differs, landmarks, isRequired }: Interest): number {
   if (isPinned(row)) return row.isEvidence === true ? points.pinned + points.evidence : points.pinned;
+  if (isRequired?.(row) === true) return points.required;
   const { kind, strand, request, place, isBad, folded } = row;
   const bonuses: readonly (readonly [boolean, number])[] = [
     [landmarks?.crashes.has(row.id) === true, points.crash],

@@ -28,6 +28,7 @@ import { silencesMet } from './log/network-faults.ts';
 import { withNewLines } from './log/package-lines.ts';
 import { mistakeIn } from './mistake.ts';
 import { isOfRaft } from './protocol-notes.ts';
+import { requiredLines } from './required-lines.ts';
 import type { IsPinned, Row } from './rows.ts';
 import { lettersFor, stepOf, type Letters } from './steps.ts';
 import { stuckEditRows } from './sync/stuck-edit-timeline.ts';
@@ -64,9 +65,10 @@ export function programTimeline(
   finding: Finding,
   findings: Findings | null = null,
 ): ProgramTimeline {
-  if (isOfCard(finding)) return wholeTimeline(cardRows(record, all, finding));
+  const required = requiredLines(record, all, finding);
+  if (isOfCard(finding)) return wholeTimeline(cardRows(record, all, finding), required);
   if (finding.stuck !== undefined)
-    return wholeTimeline(stuckEditRows(record, all, finding, findings?.decides), findings?.decides);
+    return wholeTimeline(stuckEditRows(record, all, finding, findings?.decides), required, findings?.decides);
   const { log, aftermath } = untilEnd(
     finding.subject === undefined ? all : ofTrial(all, finding),
     finding,
@@ -83,6 +85,7 @@ export function programTimeline(
     callsIn(log).length <= (findings === null ? callsMax : 3 * callsMax) && record.faults.length <= faultsMax;
   const landmarks = landmarksOf(log, finding);
   const isLandmark: IsPinned = ({ id }) => landmarks.crashes.has(id) || landmarks.near.has(id);
+  const isRequired = among(required);
   const needed = log.filter((line) => isCited(line) || isLandmark(line)).length + faultsMax;
   const room = log.some(isLandmark) ? Math.max(timelineStepsMax, needed) : timelineStepsMax;
   const usual = isSmall || findings !== null ? programStepsMax : Math.min(programStepsMax, room);
@@ -95,25 +98,31 @@ export function programTimeline(
   const hasResponder = log.some(({ isResponder }) => isResponder === true);
   const tells = (line: Line): boolean => !saysNothing(line) && !(hasResponder && line.kind === 'timer');
   const telling = whole.filter(
-    (line) => isPinned(line) || (line.raft !== undefined && isLandmark(line)) || tells(line),
+    (line) =>
+      isPinned(line) || isRequired(line) || (line.raft !== undefined && isLandmark(line)) || tells(line),
   );
   const focused = new Set(
     ofRaft(record, telling, isPinned) ?? (isSmall ? telling : inFocus(record, telling, focus, isPinned)),
   );
-  const wanted = telling.filter((line) => focused.has(line) || isLandmark(line));
+  const wanted = telling.filter((line) => focused.has(line) || isLandmark(line) || isRequired(line));
   const rows = folded(
     wanted,
     count,
     focus,
-    (line) => isPinned(line) || isLandmark(line) || line.kind === 'fault' || line.hasRaced === true,
+    (line) =>
+      isPinned(line) ||
+      isLandmark(line) ||
+      isRequired(line) ||
+      line.kind === 'fault' ||
+      line.hasRaced === true,
   );
   const differs = differsFrom(findings?.holding ?? null);
-  const interest = { focus, isPinned, landmarks, differs, pending: findings?.pending ?? [] };
+  const interest = { focus, isPinned, isRequired, landmarks, differs, pending: findings?.pending ?? [] };
   const chosen = mostTelling(rows, count, interest);
-  const shown = rows.filter((row) => chosen.has(row));
+  const shown = rows.filter((row) => chosen.has(row) || isRequired(row));
   const key = keySteps(shown, interest, citesRaftMessages(finding) ? raftKeyStepsMax : keyStepsMax);
   const letters = lettersFor(shown);
-  const [isWanted, isCut] = [new Set(wanted), rows.filter((row) => !chosen.has(row))];
+  const [isWanted, isCut] = [new Set(wanted), rows.filter((row) => !shown.includes(row))];
   const leftOut = [...telling.filter((line) => !isWanted.has(line)), ...isCut];
   const mistake = mistakeIn(record, finding);
   const timeline = shown.map((row, i) => {
@@ -123,7 +132,8 @@ export function programTimeline(
     return {
       ...stepOf(withNewLines(row, shown.slice(0, i)), i + 1, letters),
       ...(row.id === findings?.decides && { decides: true as const }),
-      ...(!key.has(row) && { isMinor: true as const }),
+      ...(isRequired(row) && { isRequired: true as const }),
+      ...(!key.has(row) && !isRequired(row) && { isMinor: true as const }),
       ...(mistake !== undefined && i === shown.length - 1 && { mistake }),
       ...(skipped.length > 0 && { skipped: skipped.length }),
     };
@@ -131,13 +141,31 @@ export function programTimeline(
   return { timeline, letters, numbers: new Map(shown.map(({ id }, i) => [id, i + 1])) };
 }
 
-/** Shows each row, also in the short form. */
-function wholeTimeline(rows: readonly Row[], decides?: string | null): ProgramTimeline {
+function among(lines: readonly Line[]): IsPinned {
+  const ids = new Set(lines.map(({ id }) => id));
+  return ({ id }) => ids.has(id);
+}
+
+/** Shows each row, also in the short form, and adds the required lines that these rows lack. */
+function wholeTimeline(
+  chosen: readonly Row[],
+  required: readonly Line[],
+  decides?: string | null,
+): ProgramTimeline {
+  const isChosen = among(chosen);
+  const isRequired = among(required);
+  const rows = [...chosen];
+  // The last rows of a sync engine's timeline sum up the run, and stay in their order.
+  for (const line of required.filter((one) => !isChosen(one))) {
+    const next = rows.findIndex((row) => isBefore(line, row));
+    rows.splice(next < 0 ? rows.length : next, 0, line);
+  }
   const letters: Letters = new Map();
   return {
     timeline: rows.map((row, i) => ({
       ...stepOf(withNewLines(row, rows.slice(0, i)), i + 1, letters),
       ...(row.id === decides && { decides: true as const }),
+      ...(isRequired(row) && { isRequired: true as const }),
     })),
     letters,
     numbers: new Map(rows.map(({ id }, i) => [id, i + 1])),

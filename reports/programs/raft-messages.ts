@@ -1,11 +1,10 @@
 /** Picks the messages of Raft that a timeline shows besides those that its finding cites. */
 import type { Finding } from '../../properties/finding.ts';
+import { reactsUs } from '../timeline/handled-by.ts';
 import { inOrderOfRun, type Line } from './log/line.ts';
 
 /** A wrong response often comes from a leader that another has replaced. */
 const ELECTIONS_MAX = 2;
-/** A replica may wait for its disk before it acts on a message. */
-const REACTS_US = 100_000;
 
 /** @param shown the evidence, and the notes near it */
 export function raftMessagesNear(
@@ -21,7 +20,7 @@ export function raftMessagesNear(
       (line) =>
         messages.findLast(
           ({ raft, seq, host, at }) =>
-            raft!.way === 'got' && host === line.host && seq <= line.seq && at >= line.at - REACTS_US,
+            raft!.way === 'got' && host === line.host && seq <= line.seq && at >= line.at - reactsUs,
         ) ?? [],
     );
   const last = shown.findLast(({ isEvidence }) => isEvidence === true);

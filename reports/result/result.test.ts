@@ -27,6 +27,7 @@ test('so does a timeline, with advice and all that its steps can have', () => {
     wrapper: 'p-retry/index.js:57',
     differs: true,
     isMinor: true,
+    isRequired: true,
     statesFromUs: 5,
     states: [{ node: 0, text: 'view 3' }],
     strand: 'A',

@@ -23,6 +23,7 @@ const step = z.strictObject({
   within: z.string().exactOptional(),
   wrapper: z.string().exactOptional(),
   strand: z.string().exactOptional(),
+  isRequired: z.literal(true).exactOptional(),
   isMinor: z.literal(true).exactOptional(),
   differs: z.literal(true).exactOptional(),
   skipped: count.exactOptional(),

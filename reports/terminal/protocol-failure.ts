@@ -6,7 +6,7 @@
 import type { DetailRole } from '../../properties/finding.ts';
 import { faultsByState } from '../result/finding-faults.ts';
 import type { ExplainedViolation } from '../result/tally.ts';
-import { isDeciding, statesIn, timelineSentence, type TimelineStep } from '../timeline/step.ts';
+import { mustStay, statesIn, timelineSentence, type TimelineStep } from '../timeline/step.ts';
 import { sidesOf } from '../words/about-words.ts';
 import { faultList } from '../words/fault-words.ts';
 import { columns, counted, hanging, instant, label, wrap } from '../words/figures.ts';
@@ -77,7 +77,7 @@ export function formatProtocolFailure(violation: ExplainedViolation, room: numbe
     finding.fields === undefined &&
     statesIn(timeline).length === 0 &&
     steps.length > stepsMin &&
-    !steps.every(isDeciding);
+    !steps.every(mustStay);
   while (canShorten() && format(proofMax, steps).length > room) steps = withoutOne(steps);
   return format(proofMax, steps);
 }
@@ -121,7 +121,7 @@ function timelineLines(steps: readonly TimelineStep[], violation: ExplainedViola
  * always stay.
  */
 function withoutOne(steps: readonly TimelineStep[]): readonly TimelineStep[] {
-  const spares = steps.filter((step) => !isDeciding(step));
+  const spares = steps.filter((step) => !mustStay(step));
   const spare =
     spares.find(({ rule }) => rule === 'near') ??
     spares.find(({ rule }) => rule !== 'fault' && rule !== 'host') ??

@@ -155,7 +155,8 @@ export function subjectOf(record: RunRecord, conflict: readonly ConflictStep[], 
   };
 }
 
-const machineKinds = /^(lock|barrier|session|siblings|fence|answered|invoked|queued|completed)/;
+const machineKinds =
+  /^(lock|barrier|session|siblings|fence|keyChanged|watchHeard|answered|invoked|queued|completed)/;
 
 const electionKinds = /^(voted|leaderElected|campaigned|recovered|termChanged|steppedDown)$/;
 

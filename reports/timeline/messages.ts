@@ -23,7 +23,7 @@ export function isRoutine(label: string): boolean {
 export function eventWords(record: RunRecord, step: number): StepWords {
   const text = stepText(record, step);
   const from = senderOf(record, step);
-  if (from === undefined) return { text };
+  if (from === undefined) return { text, namesInput: true };
   const to = record.steps.host[step]!;
   return { text, arrow: { from, to, kind: 'request', text: messageText(record, step) } };
 }
@@ -60,7 +60,7 @@ export function heard(sources: TimelineSources): Candidate[] {
  */
 function countsAnswers({ observation }: ConflictStep, subject: Subject): boolean {
   const rule = observation === null ? undefined : weigh(observation, true, subject)?.rule;
-  return rule !== 'entry' && rule !== 'object';
+  return rule !== 'entry' && rule !== 'object' && observation?.kind !== 'keyChanged';
 }
 
 /**
@@ -127,7 +127,7 @@ function lastHeard({ record, causes, conflict, subject }: TimelineSources): Cand
 }
 
 /** The observation of a sending step that explains its message best; null if there is none. */
-function senderText(record: RunRecord, step: number, subject: Subject): string | null {
+export function senderText(record: RunRecord, step: number, subject: Subject): string | null {
   let best: Observation | null = null;
   let weight = 0;
   for (const { observation } of observationsOf(record, step)) {
@@ -145,7 +145,7 @@ function senderText(record: RunRecord, step: number, subject: Subject): string |
 }
 
 /** The message that a step received, in the words of its sender. */
-function sentWords(record: RunRecord, sent: number, received: number): StepWords {
+export function sentWords(record: RunRecord, sent: number, received: number): StepWords {
   const from = record.steps.host[sent]!;
   const to = record.steps.host[received]!;
   const text = messageText(record, received);

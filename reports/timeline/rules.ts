@@ -3,11 +3,14 @@
  * weight. If several rules select a step, the greatest weight counts. Steps without a rule are noise:
  * heartbeats, operations of other clients, unrelated entries.
  *
+ * The steps of `deciding-steps.ts` need no weight, because every timeline has them.
+ *
  * The rules, the strongest first:
  * - `conflict`: the steps that the finding's evidence names.
  * - `operation`: requests and answers of the operations of the conflict.
  * - `entry`: changes of the log entries that the conflict is about: appended, removed, durable, committed, in
  *   a snapshot, applied. Changes of the members by such an entry, or on a host of the conflict.
+ *   The last snapshot, truncation or transfer of the hosts involved (`turning-points.ts`).
  * - `election`: elections in the terms of the conflict, and the last one before it; leaders that stepped
  *   down. If the conflict is about an election, also votes and candidacies of these terms.
  * - `host`: crashes, restarts, pauses, damage and stops of the hosts of the conflict.
@@ -39,12 +42,15 @@ export interface StepWords {
   readonly arrow?: StepArrow;
   /** Set if the text ends by naming the message that caused the step: the text without that clause. */
   readonly action?: string;
+  /** Set if the text begins by naming the timer or the fsync that caused the step. */
+  readonly namesInput?: true;
 }
 
 export interface Candidate extends Weighed, StepWords {
   readonly step: number;
-  /** As in `TimelineStep`. */
+  /** These two are as in `TimelineStep`. */
   readonly isMinor?: boolean;
+  readonly isRequired?: true;
 }
 
 type Weigh = {
@@ -222,7 +228,9 @@ const betweenGain = 26;
  *   negative, and the observation gains weight
  */
 export function faded({ kind }: Observation, beforeUs: number): number {
-  if (!fading.has(kind) || beforeUs === 0) return 0;
+  // Each power cut loses some files, so a long conflict has many such steps, and they gain nothing.
+  const fades = fading.has(kind) || (kind === 'filesLost' && beforeUs > 0);
+  if (!fades || beforeUs === 0) return 0;
   return beforeUs < 0 ? -betweenGain : Math.min(fadingMax, (fadingPerSecond * beforeUs) / 1_000_000);
 }
 

@@ -60,6 +60,8 @@ export interface TimelineStep {
   readonly wrapper?: string;
   /** A letter for the call or request that it belongs to, if the timeline has several. */
   readonly strand?: string;
+  /** No report may leave it out: see `deciding-steps.ts`. @internal */
+  readonly isRequired?: true;
   /** The short form of a failure leaves it out. */
   readonly isMinor?: true;
   /** Beside another run: that run lacks this step, or the cause names it. */
@@ -120,8 +122,17 @@ export interface PlacedMistake extends Mistake {
 export type Timeline = readonly TimelineStep[];
 
 /** Whether the finding rests on this step. A report that lacks room may only shorten or drop other steps. */
-export function isDeciding({ rule, decides, isMistake }: TimelineStep): boolean {
+export function isDeciding({
+  rule,
+  decides,
+  isMistake,
+}: Pick<TimelineStep, 'rule' | 'decides' | 'isMistake'>): boolean {
   return rule === 'conflict' || decides === true || isMistake === true;
+}
+
+/** Whether a report that lacks room must keep this step. It may still shorten one that is not deciding. */
+export function mustStay(step: Pick<TimelineStep, 'rule' | 'decides' | 'isMistake' | 'isRequired'>): boolean {
+  return isDeciding(step) || step.isRequired === true;
 }
 
 /** Empty unless the processes of a user's protocol have `describe()`. */

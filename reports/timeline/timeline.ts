@@ -11,11 +11,15 @@ import { countWhile } from '../../core/text/count-while.ts';
 import { ellipsized } from '../../core/text/cut-apart.ts';
 import type { Observation } from '../../core/observe.ts';
 import { causalPast, causesOf } from '../../properties/run/causality.ts';
+import { firstOfEach } from '../../properties/map-entries.ts';
+import { ofGroup } from '../../properties/run/of-group.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import { oneLine, formatObservation, responseWords } from '../words/observation-words.ts';
 import { observationText } from '../words/step-words.ts';
 import { observationsOf, type RunRecord } from '../../properties/run/run-record.ts';
 import { deciders } from './deciders.ts';
+import { decidingSteps, type Deciding } from './deciding-steps.ts';
+import { decidingCandidate, withRoles } from './deciding-words.ts';
 import { conflictOf, subjectOf, type ConflictStep, type TimelineSources } from './conflict.ts';
 import { followValue } from './follow-value.ts';
 import { eventWords, heard, isRoutine, senderOf, sentInVain } from './messages.ts';
@@ -35,7 +39,9 @@ import {
   type Timeline,
   type TimelineRule,
 } from './step.ts';
+import { strikes, strikeText } from './strikes.ts';
 import { timersBetween } from './timers.ts';
+import { turningPoints } from './turning-points.ts';
 import { describe, type Evidence, type Finding } from '../../properties/finding.ts';
 import { faultOnHosts } from '../words/fault-words.ts';
 import { instant } from '../words/figures.ts';
@@ -45,9 +51,11 @@ const faultLingersUs = 2_000_000;
 
 /**
  * Tells the timeline of a finding of synchronous processes. It is empty only if nothing was recorded.
- * @param record the run up to the violation, or beyond it
+ * @param whole the run up to the violation, or beyond it
  */
-export function buildTimeline(record: RunRecord, finding: Finding): Timeline {
+export function buildTimeline(whole: RunRecord, finding: Finding): Timeline {
+  const group = finding.about?.group;
+  const record = group === undefined ? whole : ofGroup(whole, group);
   const conflict = conflictOf(record, finding);
   if (conflict.length === 0) return [];
   const causes = causesOf(record);
@@ -60,7 +68,7 @@ export function buildTimeline(record: RunRecord, finding: Finding): Timeline {
   const inVain = standstill(sources, finding);
   const hasStates = record.states !== undefined;
   const conflicts = conflictCandidates(record, conflict, inVain.length > 0 || hasStates ? finding : null);
-  const reported = [...didBefore(sources), ...conflicts, ...inVain];
+  const cited = [...didBefore(sources), ...conflicts, ...inVain];
   // Where all stand still, it does not matter what else clients do.
   const matters = ({ step }: Candidate): boolean =>
     inVain.length === 0 || record.steps.host[step]! < record.servers;
@@ -69,20 +77,24 @@ export function buildTimeline(record: RunRecord, finding: Finding): Timeline {
   const messages = heard(sources);
   // No rule knows the roles in a user's protocol. A crash of whoever sent a message may explain that message.
   const senders = isOwn ? [...conflict, ...messages].flatMap(({ step }) => senderOf(record, step) ?? []) : [];
-  const found = [
+  const deciding = decidingSteps(record, finding, conflict);
+  const all = strongest([
     ...[...observed(sources, new Set(senders)), ...sentInVain(sources)].filter(matters),
     ...messages,
     ...followValue(sources, finding),
     ...(isOwn ? outOfOrder(sources) : []),
     ...since(sources),
+    ...(isOwn ? [] : rareSteps(sources, [...cited, ...deciding.steps])),
     ...timersBetween(sources),
     ...(isWaiting(conflict) && inVain.length === 0 ? refusedCandidacy(record, conflict.at(-1)!.step) : []),
-  ].filter(({ step }) => !reported.some((one) => one.step === step));
+  ]);
+  const reported = [...cited, ...required(sources, deciding, cited, all)];
+  const found = all.filter(({ step }) => !reported.some((one) => one.step === step));
   // Steps that belong to no host. They are always shown, and take their room from the others.
-  const faults = faultSteps(sources, finding);
+  const faults = faultSteps(sources, finding, deciding);
   if (hasStates) {
-    const chosen = stateSteps(sources, finding, reported, strongest(found), faults.length);
-    const timeline = inOrder(record, chosen, faults);
+    const chosen = stateSteps(sources, finding, reported, found, faults.length);
+    const timeline = inOrder(record, chosen, faults, deciding);
     const states = serverStates(record, lastStepOf(sources, finding));
     const from = record.stateSpan?.from ?? 0;
     const late = from > 0 && { statesFromUs: record.steps.at[from]! };
@@ -90,9 +102,38 @@ export function buildTimeline(record: RunRecord, finding: Finding): Timeline {
   }
   const before = reported.length + faults.length;
   const room = (isOwn ? ownStepsMax : timelineStepsMax) - before;
-  const chosen = [...reported, ...choose(record, strongest(found), before, room)];
+  const chosen = [...reported, ...choose(record, found, before, room)];
   const filled = [...chosen, ...near(sources, chosen)];
-  return inOrder(record, filled, faults);
+  return inOrder(record, filled, faults, deciding);
+}
+
+function rareSteps(sources: TimelineSources, shown: readonly { readonly step: number }[]): Candidate[] {
+  const steps = shown.map(({ step }) => step);
+  return turningPoints(sources, steps).map(({ step, observation, weight }) => ({
+    step,
+    weight,
+    rule: 'entry',
+    ...sentence(sources.record, step, observation, 'entry'),
+  }));
+}
+
+/** The deciding steps that the evidence lacks. They keep the words that other rules have found for them. */
+function required(
+  { record, subject }: TimelineSources,
+  { steps }: Deciding,
+  cited: readonly Candidate[],
+  found: readonly Candidate[],
+): Candidate[] {
+  return firstOfEach(steps, ({ step }) => step)
+    .filter(({ step }) => !cited.some((one) => one.step === step))
+    .map((one) =>
+      decidingCandidate(
+        record,
+        subject,
+        one,
+        found.find(({ step }) => step === one.step),
+      ),
+    );
 }
 
 /**
@@ -210,8 +251,8 @@ function operationWords(
 }
 
 /**
- * Applies the rules about observations. Every replica reports a transition when it applies the entry, and
- * only the first report counts.
+ * Applies the rules about observations. Every replica reports the same entries and transitions, and only
+ * the first report counts, besides what the hosts of the evidence do with their logs.
  * @param senders further hosts that count as those of the conflict do
  */
 function observed(
@@ -221,6 +262,7 @@ function observed(
   const { steps, observations } = record;
   const from = steps.at[conflict[0]!.step]!;
   const last = steps.host[conflict.at(-1)!.step]!;
+  const citedHosts = new Set(conflict.map(({ step }) => steps.host[step]!));
   const first = new Set<string>();
   const found: Candidate[] = [];
   const leaders = new Map<number, Candidate>();
@@ -232,9 +274,9 @@ function observed(
     const weighed = weigh(observation, mine, subject);
     // The first boot of a host does not matter.
     if (weighed === null || (observation.kind === 'started' && causes.previous[step]! < 0)) continue;
-    if (weighed.rule === 'object') {
+    if (weighed.rule === 'object' || weighed.rule === 'entry') {
       const same = JSON.stringify(observation);
-      if (first.has(same)) continue;
+      if (first.has(same) && (weighed.rule === 'object' || !citedHosts.has(steps.host[step]!))) continue;
       first.add(same);
     }
     const { rule } = weighed;
@@ -277,6 +319,7 @@ function raised(candidate: Candidate, weight: number): Candidate {
 /** An observation in words, with the message that caused it. */
 function sentence(record: RunRecord, step: number, observation: Observation, rule: TimelineRule): StepWords {
   const { steps, messages } = record;
+  if (strikes.has(observation.kind)) return { text: strikeText(record, step) };
   const text = observationText(record, step, observation);
   const message = steps.message[step]!;
   const leading = (observation as { leading?: unknown }).leading === true;
@@ -343,11 +386,15 @@ function near({ record, past, conflict }: TimelineSources, chosen: readonly Cand
 }
 
 /** A scenario in rounds has no other faults. */
-function faultSteps(sources: TimelineSources, finding: Finding): readonly TimelineFault[] {
+function faultSteps(
+  sources: TimelineSources,
+  finding: Finding,
+  deciding: Deciding,
+): readonly TimelineFault[] {
   const { record } = sources;
   const until = lastStepOf(sources, finding);
   if (hasRounds(record)) return roundsUntil(record, until);
-  return record.states === undefined ? faultsInForce(sources, finding) : faultsUntil(record, until);
+  return record.states === undefined ? faultsInForce(sources, finding, deciding) : faultsUntil(record, until);
 }
 
 /**
@@ -357,6 +404,7 @@ function faultSteps(sources: TimelineSources, finding: Finding): readonly Timeli
 function faultsInForce(
   { record, conflict, subject }: TimelineSources,
   { lastsToEnd, at }: Finding,
+  deciding: Deciding,
 ): TimelineFault[] {
   const { steps, faults } = record;
   const from = steps.at[conflict[0]!.step]!;
@@ -369,8 +417,9 @@ function faultsInForce(
   // No step after the conflict is shown, so a later fault needs a step of its own.
   const outside = around.filter(({ seq }) => !isStep(seq) || seq > steps.seq[conflict.at(-1)!.step]!);
   const concerned = outside.filter((fault) => fault.hosts.some((one) => subject.hosts.has(one)));
-  return (concerned.length > 0 ? concerned : outside)
-    .slice(-ruleMax.fault)
+  const last = (concerned.length > 0 ? concerned : outside).slice(-ruleMax.fault);
+  return faults
+    .filter((fault) => last.includes(fault) || (deciding.faults.has(fault.seq) && !isStep(fault.seq)))
     .map(({ fault, hosts, seq, fromUs }) => ({
       seq,
       at: fromUs,
@@ -404,9 +453,13 @@ function inOrder(
   record: RunRecord,
   chosen: readonly Candidate[],
   faults: readonly TimelineFault[],
+  deciding: Deciding,
 ): Timeline {
   const { steps, messages } = record;
-  const reported = chosen.map((candidate) => {
+  const reported = chosen.map((one) => {
+    // A step may have several sentences, and only its last one says what the step handled or sent.
+    const isLast = chosen.findLast(({ step }) => step === one.step) === one;
+    const candidate = isLast ? withRoles(record, one, deciding.steps) : one;
     const { step, text, rule } = candidate;
     const node = steps.host[step]!;
     const message = steps.message[step]!;
@@ -422,6 +475,7 @@ function inOrder(
         message: { from: steps.host[sent]!, label: messages.label[message]!, seq: steps.seq[sent]! },
       }),
       ...(arrow !== undefined && { arrow }),
+      ...(candidate.isRequired && { isRequired: true as const }),
       ...(candidate.isMinor === true && { isMinor: true as const }),
     };
   });
@@ -430,6 +484,7 @@ function inOrder(
     text: plain(fault.text),
     node: null,
     rule: 'fault' as const,
+    ...(deciding.faults.has(fault.seq) && { isRequired: true as const }),
   }));
   return [...reported, ...outside]
     .sort((a, b) => a.seq - b.seq || (a.node ?? -1) - (b.node ?? -1))

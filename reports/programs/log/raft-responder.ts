@@ -6,13 +6,11 @@ import type { ObservationOf } from '../../../core/observe.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
+import { readsUs } from '../../timeline/handled-by.ts';
 import type { Entry } from './entry.ts';
 import { notedIn } from './noted.ts';
 
 type Sent = ObservationOf<'raftSent'> & { readonly host: number };
-
-/** A program reads a message a moment after its host has got it. */
-const READS_US = 300;
 
 export function responderEntries(record: RunRecord, finding: Finding | null): readonly Entry[] {
   const { steps } = record;
@@ -36,7 +34,7 @@ export function responderEntries(record: RunRecord, finding: Finding | null): re
 /** Undefined unless a single server's messages have reached the client right before its call ended. */
 function respondingStep({ steps, messages, servers }: RunRecord, completed: number): number | undefined {
   const sending: number[] = [];
-  for (let step = completed; step >= 0 && steps.at[step]! >= steps.at[completed]! - READS_US; step -= 1) {
+  for (let step = completed; step >= 0 && steps.at[step]! >= steps.at[completed]! - readsUs; step -= 1) {
     const sent = messages.step[steps.message[step]!];
     if (steps.host[step] === steps.host[completed] && sent !== undefined) sending.push(sent);
   }

@@ -150,7 +150,9 @@ function whatHappened(run: ExplainedViolation, room: number): readonly string[] 
       .map((line) => `  ${line}`);
   const limits = limitsOf(run);
   const last = timeline.filter(({ isMinor }) => isMinor !== true).slice(-Math.min(limits.steps, room));
-  const steps = timeline.filter((step) => last.includes(step) || (step.decides ?? step.isMistake) === true);
+  const steps = timeline.filter(
+    (step) => last.includes(step) || (step.decides ?? step.isMistake ?? step.isRequired) === true,
+  );
   const widest = Math.max(...steps.map(({ at }) => instant(at).length));
   const headOf = ({ at, decides, isMistake }: TimelineStep): string =>
     `  ${(decides ?? isMistake) === true ? '>' : ' '} ${instant(at).padStart(widest)}  `;

@@ -39,7 +39,7 @@ export class ChangeWords {
     const { step, host, differences } = change;
     const action = differences.length === 0 ? 'its state is as before' : differenceWords(differences, most);
     const from = senderOf(this.#record, step);
-    if (from === undefined) return { text: `${this.#otherInput(change)}: ${action}` };
+    if (from === undefined) return { text: `${this.#otherInput(change)}: ${action}`, namesInput: true };
     const { name, content } = this.#message(change);
     const got = `got ${name} from ${hostName(from, this.#record)}${content === '' ? '' : ` (${content})`}`;
     const arrow = { from, to: host, kind: 'request', text: `${name}: ${action}` } as const;

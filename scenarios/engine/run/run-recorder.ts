@@ -75,6 +75,8 @@ export class RunRecorder {
   keepsMessages = false;
   /** At which events it records the states of a user's protocol. @internal */
   affordsStates: AffordsStates = allStates;
+  /** As in `RunRecord`. @internal */
+  plannedFaults: number | undefined;
   /** Follows the source map of a line. @internal */
   inSource: ((place: string) => string) | undefined;
   /** Another recorder that hears all that this one hears. @internal */
@@ -279,6 +281,7 @@ export class RunRecorder {
       messages: this.#messages,
       observations: this.#observations,
       faults: this.#faults,
+      plannedFaults: this.plannedFaults,
       log: this.#log.columns,
       texts: this.#texts,
       lostTexts: this.#lostTexts,

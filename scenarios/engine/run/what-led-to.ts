@@ -91,6 +91,7 @@ export function recorderOf(
     (id) => episodes.get(id)?.args,
   );
   recorder.affordsStates = affordsStates;
+  recorder.plannedFaults = episodes.size;
   recorder.keepsMessages = isOwnProtocol(scenario.system) && codec === plainCodec;
   const sources = new SourceFiles(scenario.system.folders);
   if (tracesRequests) recorder.inSource = (place) => sources.inSource(place);
