@@ -116,9 +116,9 @@ const host: Weigh = {
   snapshotRewritten: (_, mine) => (mine ? as('host', 40) : null),
   rejoined: (_, mine) => (mine ? as('host', 62) : null),
   // The step of the power cut says if only the content of files was lost.
-  filesLost: ({ losses }, mine) =>
+  filesLost: ({ losses }, mine, s) =>
     mine && Array.isArray(losses) && losses.some(({ how }) => how !== 'shortened' && how !== 'reverted')
-      ? as('host', 70)
+      ? as('host', s.ofMachine ? 55 : 70)
       : null,
   diskRefused: (_, mine) => (mine ? as('host', 71) : null),
   threw: () => as('host', 79),

@@ -159,7 +159,12 @@ describe('a timeline', () => {
     const { run, finding } = lostEntry();
     const own = { at: 3_000, node: 1, text: 'lost what it had promised' };
     const timeline = buildTimeline(run.record(), { ...finding, evidence: [own] });
-    expect(timeline.at(-1)).toMatchObject({ seq: 3, node: 1, rule: 'conflict', text: own.text });
+    expect(timeline.at(-1)).toMatchObject({
+      seq: 3,
+      node: 1,
+      rule: 'conflict',
+      text: `${own.text}, on append from n0`,
+    });
   });
 
   test('does not use the text of evidence for a step at another time', () => {

@@ -13,6 +13,7 @@ import { runSeed } from '../engine/run/run-seed.ts';
 import { bugs } from './all.ts';
 import { catalogued } from './catch.ts';
 import { decidingEvents } from './deciding-events.test-support.ts';
+import { expectDecidingSteps } from './deciding-steps.test-support.ts';
 import { proofs, wrongAnswers } from './known-seeds.ts';
 
 type KnownRun = readonly [property: string, bug: string, scenario: string, seed: number];
@@ -43,6 +44,7 @@ export function testPlantedRuns(runs: readonly KnownRun[]): void {
       expect(planted.finding.property).toBe(property);
       expectNamed(planted);
       expectDecidingEvent(planted, decidingEvents.get(name));
+      expectDecidingSteps(planted);
       if (answering.has(name)) expectOneOperation(planted);
       if (!proving.has(name)) return;
       const bug = bugs.find((one) => one.id === bugId)!;

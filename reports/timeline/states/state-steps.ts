@@ -62,7 +62,8 @@ export function stateSteps(
     .sort((a, b) => b.weight - a.weight);
   const isStuck = finding.property === 'progress' || finding.lastsToEnd === true;
   const waiting = isStuck ? unanswered(sources, changes, until) : [];
-  const others = [...reported, ...outages(record, until), ...waiting, ...context(sources, found, changes)];
+  const cited = reported.map((one) => (one.rule === 'message' ? withStateOfResponder(record, one) : one));
+  const others = [...cited, ...outages(record, until), ...waiting, ...context(sources, found, changes)];
   const essentials = ranked.filter(({ weight }) => weight >= essential).slice(0, essentialMax);
   const room = Math.max(ordinaryMin, stepsMax - faults - others.length - essentials.length);
   const chosen = new Set([
