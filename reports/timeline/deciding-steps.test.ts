@@ -85,6 +85,16 @@ describe('the timeline of a protocol keeps', () => {
     expect(stayingOf({ ...run.record(), plannedFaults: 30 }, last)).toHaveLength(1);
   });
 
+  test('a request of the evidence that another replica has ignored, as far as there is room', () => {
+    const run = new RecordBuilder(2);
+    run.step(0, saw('entryAppended', { index: 1, term: 1, sum: 0, entry: 'noop', leading: true }));
+    const first = run.step(1, saw('readArrived'));
+    run.step(0, { message: run.send(first, 0, 'readIndex') });
+    const last = run.step(1, { message: run.send(run.step(0), 1, 'append'), ...saw('stillOwed') });
+    const timeline = buildTimeline(run.record(), findingAt(run.record(), [first, last]));
+    expect(timeline.map(({ text }) => text)).toContain('heard from n1: readIndex, and sent nothing then');
+  });
+
   test('only what has happened in the group of the finding', () => {
     const run = new RecordBuilder(1);
     const appended = { index: 5, sum: 0, entry: 'command', leading: true };

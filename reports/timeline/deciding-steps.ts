@@ -21,7 +21,7 @@ import { strikes } from './strikes.ts';
 const fewFaults = 4;
 
 /** The kinds of observation with which a process ends. */
-const endings: ReadonlySet<string> = new Set(['crashed', 'threw', 'exited', 'workerDied']);
+const endings: ReadonlySet<string> = new Set(['crashed', 'threw', 'exited', 'workerDied', 'childKilled']);
 
 export type DecidingStep = Moment &
   (
@@ -60,14 +60,19 @@ export function decidingSteps(
 
 /**
  * The last step of the evidence, and the message of Raft that broke a rule before it. Evidence such as "still
- * waited" is later than its host's last step, so no step has violated anything then.
+ * waited" is about what has not happened, so no step has violated anything then.
  */
-function violatingSteps(record: RunRecord, { breach }: Finding, conflict: readonly ConflictStep[]): Moment[] {
+function violatingSteps(
+  record: RunRecord,
+  { breach, property }: Finding,
+  conflict: readonly ConflictStep[],
+): Moment[] {
   const broken = record.observations.filter(
     ({ observation }) => observation.kind === 'raftSent' && observation.number === breach?.number,
   );
   const { step, evidence, observation } = conflict.at(-1)!;
-  const hasActed = observation !== null || evidence === null || evidence.at === record.steps.at[step];
+  const isAtStep = evidence === null || evidence.at === record.steps.at[step];
+  const hasActed = observation !== null || (isAtStep && property !== 'progress');
   const last = hasActed ? [{ step, observation: observation ?? undefined }] : [];
   return firstOfEach<Moment>([...broken, ...last], (one) => one.step);
 }

@@ -20,7 +20,7 @@
  *   token, session and generation.
  * - `message`: the senders of the messages that the conflict's steps received; other answers that such a step
  *   counted; the last messages between the hosts of the conflict, except heartbeats; lost messages
- *   (`messages.ts`).
+ *   (`messages.ts`); a request that a server has ignored (`ignored.ts`).
  * - `near`: the last steps before the conflict, to fill up a timeline of fewer than five; the last
  * observations
  *   of a property that gave no evidence (`follow-value.ts`).

@@ -23,6 +23,7 @@ import { decidingCandidate, withRoles } from './deciding-words.ts';
 import { conflictOf, subjectOf, type ConflictStep, type TimelineSources } from './conflict.ts';
 import { followValue } from './follow-value.ts';
 import { eventWords, heard, isRoutine, senderOf, sentInVain } from './messages.ts';
+import { ignoredRequest } from './ignored.ts';
 import { outOfOrder } from './out-of-order.ts';
 import { hasRounds, roundsUntil } from './round-steps.ts';
 import { faded, ruleMax, weigh, weightMin, type Candidate, type StepWords } from './rules.ts';
@@ -73,7 +74,8 @@ export function buildTimeline(whole: RunRecord, finding: Finding): Timeline {
   const matters = ({ step }: Candidate): boolean =>
     inVain.length === 0 || record.steps.host[step]! < record.servers;
   // The messages of the built-in Raft have short words of their own, so its timelines need no more room.
-  const isOwn = finding.heardKinds !== undefined && record.log.step.length === 0;
+  const isCore = record.log.step.length > 0;
+  const isOwn = finding.heardKinds !== undefined && !isCore;
   const messages = heard(sources);
   // No rule knows the roles in a user's protocol. A crash of whoever sent a message may explain that message.
   const senders = isOwn ? [...conflict, ...messages].flatMap(({ step }) => senderOf(record, step) ?? []) : [];
@@ -84,7 +86,7 @@ export function buildTimeline(whole: RunRecord, finding: Finding): Timeline {
     ...followValue(sources, finding),
     ...(isOwn ? outOfOrder(sources) : []),
     ...since(sources),
-    ...(isOwn ? [] : rareSteps(sources, [...cited, ...deciding.steps])),
+    ...(isCore ? [...rareSteps(sources, [...cited, ...deciding.steps]), ...ignoredRequest(sources)] : []),
     ...timersBetween(sources),
     ...(isWaiting(conflict) && inVain.length === 0 ? refusedCandidacy(record, conflict.at(-1)!.step) : []),
   ]);

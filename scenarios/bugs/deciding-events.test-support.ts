@@ -27,7 +27,7 @@ export const decidingEvents = new Map([
   ],
   [
     'no-stale-write no-fence zombie-holder 1',
-    /^n0 let through a write under token 45 of l0, whose token was 78$/,
+    /^n0 let through a write under token 45 of l0, whose token was 78, on /,
   ],
   [
     'barrier-not-early barrier-generation-ignored barrier-resets 1',

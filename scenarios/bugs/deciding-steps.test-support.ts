@@ -23,8 +23,9 @@ export function expectDecidingSteps({ page, record, finding }: PlantedPage): voi
   const last = cited.at(-1)!;
   expectShown(last, 'the violating step');
   const sender = messages.step[steps.message[last]!];
-  if (sender !== undefined && steps.at[last] === finding.evidence.at(-1)?.at)
-    expectShown(sender, 'the sender of its input');
+  // A lack of progress has no violating step.
+  const hasActed = finding.property !== 'progress' && steps.at[last] === finding.evidence.at(-1)?.at;
+  if (sender !== undefined && hasActed) expectShown(sender, 'the sender of its input');
 
   const crash = observations.findLast(
     ({ step, observation }) =>
