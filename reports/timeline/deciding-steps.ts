@@ -10,6 +10,7 @@
  * these steps, and `../programs/required-lines.ts` finds their lines in the log of programs.
  */
 import type { KnownObservation, Observation } from '../../core/observe.ts';
+import { countWhile } from '../../core/text/count-while.ts';
 import type { Finding } from '../../properties/finding.ts';
 import { firstOfEach } from '../../properties/map-entries.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
@@ -68,7 +69,8 @@ function violatingSteps(
   conflict: readonly ConflictStep[],
 ): Moment[] {
   const broken = record.observations.filter(
-    ({ observation }) => observation.kind === 'raftSent' && observation.number === breach?.number,
+    ({ observation }) =>
+      breach !== undefined && observation.kind === 'raftSent' && observation.number === breach.number,
   );
   const { step, evidence, observation } = conflict.at(-1)!;
   const isAtStep = evidence === null || evidence.at === record.steps.at[step];
@@ -117,14 +119,15 @@ function termOf(observation: Observation): number | undefined {
  */
 function involvedHosts(
   { steps }: RunRecord,
-  { lastsToEnd, stuck, nodes }: Finding,
+  { lastsToEnd, stuck, nodes, seq }: Finding,
   parts: readonly { readonly step: number }[],
 ): ReadonlyMap<number, number> {
   const inOrder = parts.toSorted((a, b) => a.step - b.step);
   const untilByHost = new Map(inOrder.map(({ step }) => [steps.host[step]!, step]));
+  const end = countWhile(steps.seq.length, (step) => steps.seq[step]! <= seq) - 1;
   if (lastsToEnd === true || stuck !== undefined)
     for (const host of [...nodes, stuck?.replica, stuck?.edit?.author])
-      if (host !== undefined) untilByHost.set(host, steps.seq.length - 1);
+      if (host !== undefined) untilByHost.set(host, end);
   return untilByHost;
 }
 

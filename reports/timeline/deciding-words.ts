@@ -27,11 +27,8 @@ export function decidingCandidate(
   if (struck !== '') return { ...base, text: struck };
   if (role === 'snapshot') return { ...base, text: formatObservation(observation!, record) };
   if (found !== undefined) return { ...found, weight: essential };
-  if (role === 'outage')
-    return {
-      ...base,
-      text: observation!.kind === 'started' ? 'restarted' : formatObservation(observation!, record),
-    };
+  if (observation?.kind === 'started') return { ...base, text: 'restarted', namesInput: true };
+  if (role === 'outage') return { ...base, text: formatObservation(observation!, record) };
   if (deciding.role !== 'sender') return { ...base, ...eventWords(record, step) };
   const text = senderText(record, step, subject);
   if (text !== null) return { ...base, text };
@@ -53,10 +50,9 @@ export function withRoles(record: RunRecord, candidate: Candidate, all: readonly
 }
 
 /** A client's step is about its response, and the step before it says who has sent that. */
-function inputClause(record: RunRecord, { step, arrow, action, namesInput }: Candidate): string {
+function inputClause(record: RunRecord, { step, action, namesInput }: Candidate): string {
   const { steps, messages, servers } = record;
-  const host = steps.host[step]!;
-  if (host >= servers || arrow?.to === host || action !== undefined || namesInput === true) return '';
+  if (steps.host[step]! >= servers || action !== undefined || namesInput === true) return '';
   const from = senderOf(record, step);
   if (from !== undefined)
     return `, on ${messages.label[steps.message[step]!]!} from ${hostName(from, record)}`;
@@ -64,11 +60,11 @@ function inputClause(record: RunRecord, { step, arrow, action, namesInput }: Can
   return steps.kind[step] === 'fsynced' ? ', at the end of an fsync' : '';
 }
 
-function sentClause(record: RunRecord, { step, arrow }: Candidate, receiver: number): string {
+function sentClause(record: RunRecord, { namesOutput }: Candidate, receiver: number): string {
   const { steps, servers } = record;
+  if (namesOutput === true) return '';
   if (senderOf(record, receiver) === undefined) return ', and began an fsync';
   const to = steps.host[receiver]!;
-  if (arrow?.kind === 'request' && arrow.from === steps.host[step] && arrow.to === to) return '';
   const name = hostName(to, record);
   return to >= servers ? `, and replied to ${name}` : `, and sent ${name}: ${messageText(record, receiver)}`;
 }

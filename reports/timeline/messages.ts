@@ -25,7 +25,7 @@ export function eventWords(record: RunRecord, step: number): StepWords {
   const from = senderOf(record, step);
   if (from === undefined) return { text, namesInput: true };
   const to = record.steps.host[step]!;
-  return { text, arrow: { from, to, kind: 'request', text: messageText(record, step) } };
+  return { text, namesInput: true, arrow: { from, to, kind: 'request', text: messageText(record, step) } };
 }
 
 /** The host that sent the message which a step received. Undefined if the step received none. */
@@ -149,7 +149,8 @@ export function sentWords(record: RunRecord, sent: number, received: number): St
   const from = record.steps.host[sent]!;
   const to = record.steps.host[received]!;
   const text = messageText(record, received);
-  return { text: `sent ${hostName(to, record)}: ${text}`, arrow: { from, to, kind: 'request', text } };
+  const arrow = { from, to, kind: 'request', text } as const;
+  return { text: `sent ${hostName(to, record)}: ${text}`, namesOutput: true, arrow };
 }
 
 /** Further kinds that explain a message, the best one last. */

@@ -42,8 +42,10 @@ export interface StepWords {
   readonly arrow?: StepArrow;
   /** Set if the text ends by naming the message that caused the step: the text without that clause. */
   readonly action?: string;
-  /** Set if the text begins by naming the timer or the fsync that caused the step. */
+  /** Set if the text says which message, timer or other event caused the step. */
   readonly namesInput?: true;
+  /** Set if the text says which message the step sent. */
+  readonly namesOutput?: true;
 }
 
 export interface Candidate extends Weighed, StepWords {

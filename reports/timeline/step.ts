@@ -2,7 +2,7 @@
 import type { Mistake } from '../../properties/data/mistake.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 
-/** The number of steps of a timeline. It has fewer if the causal past has fewer. */
+/** The number of steps of a timeline. It has fewer if the causal past has, and more if more must stay. */
 export const timelineStepsMin = 5;
 export const timelineStepsMax = 12;
 /** The same for a property without evidence, whose timeline also follows a value through the messages. */
@@ -115,7 +115,7 @@ export interface PlacedMistake extends Mistake {
 }
 
 /**
- * The steps that led to a violation: at most twelve, or 16 if its property gave no evidence, or 25 in a small
+ * The steps that led to a violation: about twelve, or 16 if its property gave no evidence, or 25 in a small
  * run of programs. If processes have `describe()`, there are about 25. If a lock was granted twice, the
  * writes to its key are added to these.
  */

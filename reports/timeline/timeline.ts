@@ -1,11 +1,11 @@
 /**
- * The timeline of a violation: five to twelve steps from the causal past of the observations that conflict,
+ * The timeline of a violation: about twelve steps from the causal past of the observations that conflict,
  * each as a sentence, in the order of the run. Terminal, JUnit, Markdown and pages show the same steps with
  * the same numbers.
  *
  * All steps happened before the conflict in the sense of `causality.ts`, so they may have led to it. Faults
- * of the plan come from outside, and are added. `rules.ts` decides which steps matter. If the processes of a
- * user's protocol have `describe()`, `states/` does.
+ * of the plan come from outside, and are added. `deciding-steps.ts` names the steps that it must have, and
+ * `rules.ts` weighs the others. If the processes of a user's protocol have `describe()`, `states/` does.
  */
 import { countWhile } from '../../core/text/count-while.ts';
 import { ellipsized } from '../../core/text/cut-apart.ts';
@@ -56,7 +56,9 @@ const faultLingersUs = 2_000_000;
  */
 export function buildTimeline(whole: RunRecord, finding: Finding): Timeline {
   const group = finding.about?.group;
-  const record = group === undefined ? whole : ofGroup(whole, group);
+  // A user's property may mean something else by a group.
+  const isOfGroup = group !== undefined && whole.observations.some((one) => one.group !== 0);
+  const record = isOfGroup ? ofGroup(whole, group) : whole;
   const conflict = conflictOf(record, finding);
   if (conflict.length === 0) return [];
   const causes = causesOf(record);
@@ -323,6 +325,7 @@ function sentence(record: RunRecord, step: number, observation: Observation, rul
   const { steps, messages } = record;
   if (strikes.has(observation.kind)) return { text: strikeText(record, step) };
   const text = observationText(record, step, observation);
+  if (observation.kind === 'started') return { text, namesInput: true };
   const message = steps.message[step]!;
   const leading = (observation as { leading?: unknown }).leading === true;
   if (message < 0 || leading || (rule !== 'entry' && rule !== 'election'))

@@ -104,8 +104,9 @@ test('the requests of two processes of a host have their names, and are not fold
   );
   const names = finding.message.match(/box \(pid \d+\)/g)!;
   expect(new Set(names).size).toBe(2);
+  // The last response of the second holder led to the violation, so it has a step of its own.
   const polls = steps.flatMap(
-    (step) => /^redis answered (.*): GET stock → nil\. Again 3 times/.exec(step)?.[1] ?? [],
+    (step) => /^redis answered (.*): GET stock → nil\. Again [23] times/.exec(step)?.[1] ?? [],
   );
   expect(polls.toSorted()).toEqual(names.toSorted());
 });

@@ -43,7 +43,7 @@ export class ChangeWords {
     const { name, content } = this.#message(change);
     const got = `got ${name} from ${hostName(from, this.#record)}${content === '' ? '' : ` (${content})`}`;
     const arrow = { from, to: host, kind: 'request', text: `${name}: ${action}` } as const;
-    return { text: `${got}${this.#delay(step)}: ${action}`, arrow };
+    return { text: `${got}${this.#delay(step)}: ${action}`, namesInput: true, arrow };
   }
 
   #otherInput({ step, isRestart }: StateChange): string {

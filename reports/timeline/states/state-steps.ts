@@ -79,9 +79,9 @@ export function stateSteps(
     const weight = Math.max(one.weight, other?.weight ?? 0);
     const change = { step, weight, ...words.of(one.change) };
     // Other rules name the input of a step, which the change does, too.
-    const saysMore = other !== undefined && !/^(heard from|woke up|started|handled an)/.test(other.text);
+    const saysMore = other !== undefined && other.namesInput !== true;
     const text = saysMore ? `${change.text}; ${other.text}` : change.text;
-    byStep.set(step, { ...change, text, rule: other?.rule ?? (isRestart ? 'host' : 'object') });
+    byStep.set(step, { ...other, ...change, text, rule: other?.rule ?? (isRestart ? 'host' : 'object') });
   }
   const missing = Math.max(0, timelineStepsMin - byStep.size - faults);
   const filling = found.filter(({ step }) => !byStep.has(step)).sort((a, b) => b.weight - a.weight);
