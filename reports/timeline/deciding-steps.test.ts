@@ -60,6 +60,15 @@ describe('the timeline of a protocol keeps', () => {
     ]);
   });
 
+  test('the append that cut a log, though the loss shows only later', () => {
+    const run = new RecordBuilder(2);
+    const first = run.step(0, saw('acknowledged'));
+    run.step(1, { message: run.send(first, 1, 'append'), ...saw('logTruncated', { from: 1, last: 3 }) });
+    expect(stayingOf(run.record(), first, run.step(1, saw('lacks')))).toContain(
+      'n1 removed entries 1–3 from its log, on append from n0',
+    );
+  });
+
   test('the message that brought the term, and the step that began an fsync', () => {
     const run = new RecordBuilder(2);
     run.step(1, { message: run.send(run.step(0), 1, 'vote'), ...saw('termChanged', { term: 4 }) });

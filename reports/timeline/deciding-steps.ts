@@ -2,8 +2,9 @@
  * The steps that every timeline has, whichever system has run and however much else is left out:
  *
  * - the input that the violating step handled, and the step that sent it;
- * - whatever has replaced the state of the hosts involved: a crash with its restart or a snapshot from
- *   another host since the first evidence, and the message that brought the term of the violating step;
+ * - whatever has replaced the state of the hosts involved: since the first evidence, a crash with its
+ *   restart, or a snapshot or a truncation with the message that caused it; and the message that brought
+ *   the term of the violating step;
  * - each fault of a shrunk run.
  *
  * The rule reads only the record and the typed fields of the finding. `deciding-words.ts` has the words for
@@ -13,6 +14,8 @@ import type { KnownObservation, Observation } from '../../core/observe.ts';
 import { countWhile } from '../../core/text/count-while.ts';
 import type { Finding } from '../../properties/finding.ts';
 import { firstOfEach } from '../../properties/map-entries.ts';
+import { numberOf } from '../../properties/run/fields.ts';
+import { protocolNoteIn } from '../../properties/run/protocol-notes.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import type { ConflictStep } from './conflict.ts';
 import { handledBy, type Moment } from './handled-by.ts';
@@ -26,7 +29,7 @@ const endings: ReadonlySet<string> = new Set(['crashed', 'threw', 'exited', 'wor
 
 export type DecidingStep = Moment &
   (
-    | { readonly role: 'violation' | 'input' | 'outage' | 'snapshot' }
+    | { readonly role: 'violation' | 'input' | 'outage' | 'reset' }
     /** `receiver`: the step that got the input. */
     | { readonly role: 'sender'; readonly receiver: number }
   );
@@ -46,17 +49,22 @@ export function decidingSteps(
 ): Deciding {
   const { steps, observations } = record;
   if (conflict.length === 0) return { steps: [], faults: new Set() };
-  const causes = violatingSteps(record, finding, conflict).flatMap((one) => withCauses(record, one));
+  const violations = violatingSteps(record, finding, conflict);
+  const causes = violations.flatMap((one) => withCauses(record, one));
   const untilByHost = involvedHosts(record, finding, [...conflict, ...causes]);
   const fromUs = finding.stuck?.edit?.at ?? steps.at[conflict[0]!.step]!;
-  const replaced = [...untilByHost].flatMap(([host, until]) => replacedState(record, host, fromUs, until));
+  // A replica that has broken a rule of Raft may go on for long, so we also look back from that step.
+  const ends = [...violations.map(({ step }) => [steps.host[step]!, step] as const), ...untilByHost];
+  const replaced = ends.flatMap(([host, until]) => replacedState(record, host, fromUs, until));
   const faults = neededFaults(record, steps.seq[Math.max(...untilByHost.values())]!);
   // A fault such as a crash or a pause is a step of the hosts that it hits. One of them stands for it.
   const struck = observations
     .filter(({ step, observation }) => faults.has(steps.seq[step]!) && strikes.has(observation.kind))
     .map(({ step, observation }): DecidingStep => ({ step, observation, role: 'outage' }));
-  const hits = firstOfEach([...replaced, ...struck], ({ step }) => steps.seq[step]);
-  return { steps: [...causes, ...new Set([...replaced, ...hits])], faults };
+  const hits = firstOfEach(struck, ({ step }) => steps.seq[step]).filter(
+    (hit) => !replaced.some(({ step }) => steps.seq[step] === steps.seq[hit.step]),
+  );
+  return { steps: [...causes, ...replaced, ...hits], faults };
 }
 
 /**
@@ -107,7 +115,8 @@ function sourceOfTerm({ steps, observations }: RunRecord, acted: Moment): Moment
 /** The term of an election or of a message of Raft. */
 function termOf(observation: Observation): number | undefined {
   const one = observation as KnownObservation;
-  if (one.kind === 'raftSent' || one.kind === 'raftGot') return one.message.term;
+  // A user's protocol may emit a kind of the same name, without a message.
+  if (one.kind === 'raftSent' || one.kind === 'raftGot') return numberOf(one.message, 'term');
   return one.kind === 'termChanged' || one.kind === 'voted' || one.kind === 'leaderElected'
     ? one.term
     : undefined;
@@ -131,23 +140,33 @@ function involvedHosts(
   return untilByHost;
 }
 
-/** The last restart of a host and the last snapshot that it has installed, from an instant up to a step. */
+/** The last restart, installed snapshot and truncation of a host, from an instant up to a step. */
 function replacedState(record: RunRecord, host: number, fromUs: number, until: number): DecidingStep[] {
   const { steps } = record;
   const own = record.observations.filter(({ step }) => step <= until && steps.host[step] === host);
   const down = own.findLast(({ observation }) => endings.has(observation.kind));
   const up = down && own.find(({ step, observation }) => step > down.step && observation.kind === 'started');
-  const installed = own.findLast(
-    ({ observation }) => observation.kind === 'snapshotRestored' && observation.from === 'leader',
-  );
   const isRecent = (one: Moment | undefined): boolean => one !== undefined && steps.at[one.step]! >= fromUs;
-  const as = (role: 'outage' | 'snapshot', one: Moment | undefined): DecidingStep[] =>
-    one === undefined ? [] : [{ step: one.step, observation: one.observation, role }];
+  // A restart belongs to its crash, even if that came before the first evidence.
+  const outage = isRecent(up ?? down) ? [down, up].filter((one) => one !== undefined) : [];
+  const resets = [installsSnapshot, truncatesLog]
+    .flatMap((does) => own.findLast(({ observation }) => does(observation)) ?? [])
+    .filter(isRecent);
   return [
-    // A restart belongs to its crash, even if that came before the first evidence.
-    ...(isRecent(up ?? down) ? [...as('outage', down), ...as('outage', up)] : []),
-    ...(isRecent(installed) ? as('snapshot', installed) : []),
+    ...outage.map((one): DecidingStep => ({ ...one, role: 'outage' })),
+    ...resets.map((one): DecidingStep => ({ ...one, role: 'reset' })),
+    ...resets
+      .flatMap((one) => handledBy(record, one).input ?? [])
+      .map((one): DecidingStep => ({ ...one, role: 'input' })),
   ];
+}
+
+function installsSnapshot(observation: Observation): boolean {
+  return observation.kind === 'snapshotRestored' && observation.from === 'leader';
+}
+
+function truncatesLog(observation: Observation): boolean {
+  return observation.kind === 'logTruncated' || protocolNoteIn(observation)?.name === 'raft.truncated';
 }
 
 /**

@@ -21,11 +21,11 @@ export function decidingCandidate(
   const base = {
     step,
     weight: essential,
-    rule: role === 'outage' ? 'host' : role === 'snapshot' ? 'entry' : 'message',
+    rule: role === 'outage' ? 'host' : role === 'reset' ? 'entry' : 'message',
   } as const;
   const struck = strikeText(record, step);
   if (struck !== '') return { ...base, text: struck };
-  if (role === 'snapshot') return { ...base, text: formatObservation(observation!, record) };
+  if (role === 'reset') return { ...base, text: formatObservation(observation!, record) };
   if (found !== undefined) return { ...found, weight: essential };
   if (observation?.kind === 'started') return { ...base, text: 'restarted', namesInput: true };
   if (role === 'outage') return { ...base, text: formatObservation(observation!, record) };

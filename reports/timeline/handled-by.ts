@@ -21,7 +21,8 @@ export interface Handled {
 }
 
 export function handledBy(record: RunRecord, moment: Moment): Handled {
-  return messageOfRaft(record, moment) ?? delivery(record, moment.step) ?? fsync(record, moment.step) ?? {};
+  const ofRaft = record.ofPrograms === true ? messageOfRaft(record, moment) : undefined;
+  return ofRaft ?? delivery(record, moment.step) ?? fsync(record, moment.step) ?? {};
 }
 
 /** A replica that is a program acts on the message that it has read last, and replies to that of its peer. */

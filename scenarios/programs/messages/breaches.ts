@@ -79,7 +79,12 @@ export class Breaches {
     if (held?.shownBy.message.type !== 'AppendReply') return null;
     this.#held.delete(request.from);
     const words = `it had acknowledged entry ${held.index} (term ${held.term}), and no leader has replaced that${sinceThen(held, request)}`;
-    return { rule: 'lost-entries', words, entries: [0, held.index], because: [held.shownBy.number] };
+    return {
+      rule: 'lost-entries',
+      words,
+      entries: [0, held.index],
+      because: [held.shownBy.number, ...lateRequest(held)],
+    };
   }
 
   grants(vote: Heard<'VoteReply'>, request: Heard<'RequestVote'> | null): Breach | null {
@@ -91,7 +96,9 @@ export class Breaches {
     const words = `the candidate's log ends at index ${lastIndex} (term ${lastTerm}), and the voter's own is newer: it has ${held.shownBy.message.type === 'AppendReply' ? 'acknowledged' : 'sent'} entry ${held.index} (term ${held.term})${sinceThen(held, vote)}`;
     const mayHaveLost = held.olderRequest !== undefined || vote.boot !== held.shownBy.boot;
     const suggestsLoss = mayHaveLost && (lastIndex ?? 0) < held.index;
-    return { rule: 'older-log', words, entries: [0, Number.MAX_SAFE_INTEGER], because: [], suggestsLoss };
+    // The words name what has happened since the voter had the entry, so the timeline must begin there.
+    const because = mayHaveLost ? [held.shownBy.number, ...lateRequest(held)] : [];
+    return { rule: 'older-log', words, entries: [0, Number.MAX_SAFE_INTEGER], because, suggestsLoss };
   }
 
   /** Call it for the first message of a leader. */
@@ -169,6 +176,10 @@ export class Breaches {
     const last = this.#countsAlike ? lastIndex : lastIndex + 1;
     return lastTerm < held.term || (lastTerm === held.term && last < held.index) ? held : undefined;
   }
+}
+
+function lateRequest({ olderRequest }: Held): number[] {
+  return olderRequest === undefined ? [] : [olderRequest.number];
 }
 
 /** Names the events since then that might have cost the holder of an entry that entry. */
