@@ -64,7 +64,8 @@ describe('the timeline of a protocol keeps', () => {
     const run = new RecordBuilder(2);
     const first = run.step(0, saw('acknowledged'));
     run.step(1, { message: run.send(first, 1, 'append'), ...saw('logTruncated', { from: 1, last: 3 }) });
-    expect(stayingOf(run.record(), first, run.step(1, saw('lacks')))).toContain(
+    const last = run.step(1, saw('lacks'));
+    expect(stayingOf(run.record(), first, last)).toContain(
       'n1 removed entries 1–3 from its log, on append from n0',
     );
   });

@@ -15,7 +15,7 @@ const valuesKept = 16_000_000;
 const overhead = 100;
 /** A message that arrives after so many others is shown by its text in the trace. */
 const messagesKept = 4_096;
-/** A span begins only if states of this many times the size are affordable, so that growth does not end it. */
+/** A span begins only if states this much larger are affordable, so that their growth does not end it. */
 const headroom = 1.5;
 
 /** A host after its latest step. */
