@@ -69,7 +69,9 @@ describe('a stale vote that is counted', () => {
         ({ seq, atUs }, i) => i === 0 || (instants[i - 1]!.seq < seq && instants[i - 1]!.atUs <= atUs),
       ),
     ).toBe(true);
-    expect(instants.filter(({ step }) => step > 0).map(({ step }) => step)).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
+    expect(instants.filter(({ step }) => step > 0).map(({ step }) => step)).toEqual([
+      1, 2, 3, 4, 5, 6, 7, 8, 9,
+    ]);
     expect(question.runs).toBe(20);
   });
 

@@ -90,7 +90,8 @@ export class Search {
   #present: Smaller;
   /** The smallest run of the earlier attempts. */
   #earlier: Smaller | undefined;
-  #workLeft: number;
+  readonly #workMax: number;
+  #work = 0;
   #limit: ShrinkLimit | null;
   #runs = 0;
   /** The work of all steps since the last gain. */
@@ -110,8 +111,8 @@ export class Search {
     this.options = options;
     this.original = original;
     this.#present = { shown: original, otherSeed: undefined };
-    this.#workLeft = workLimitFor(scenario, original, options.eventsMax ?? standardEventsMax);
-    this.#limit = this.#workLeft > 0 ? null : 'work';
+    this.#workMax = workLimitFor(scenario, original, options.eventsMax ?? standardEventsMax);
+    this.#limit = this.#workMax > 0 ? null : 'work';
   }
 
   /** The smallest run of the present attempt. */
@@ -142,6 +143,11 @@ export class Search {
   get hasPatience(): boolean {
     const { eventsMax = standardEventsMax } = this.options;
     return this.#wasted < patienceFor(runSize(this.best), this.runCost, eventsMax);
+  }
+
+  /** Whether so little work is done that another attempt is likely to end in time. */
+  get canStartOver(): boolean {
+    return !this.isOver && this.#work < (this.options.eventsMax ?? standardEventsMax) / 2;
   }
 
   /** Whether `keeps` refuses all further plans of this turn, so that a step need not make them. */
@@ -238,11 +244,11 @@ export class Search {
     const tried = tryRun(this.scenario, this.sought, run, onProgress, secondRuns);
     const work = workOf(this.scenario, run.plan, isShown(tried) ? tried.result.events : tried.events);
     this.#runs += 1;
-    this.#workLeft -= work;
+    this.#work += work;
     this.#wasted += work;
     this.#outcome.wasted += work;
     this.#outcome.runCost = work;
-    if (this.#workLeft <= 0) this.#limit = 'work';
+    if (this.#work >= this.#workMax) this.#limit = 'work';
     return tried;
   }
 

@@ -18,7 +18,7 @@ class Account {
   wasted = 0;
   gains = 0;
   turns: number;
-  /** How often it has proposed all its plans for the present run in vain. */
+  /** How often it has proposed all its plans since the last gain of any step. */
   effort = 0;
   /** It has nothing more to propose for the present run. */
   isDone = false;
@@ -42,7 +42,7 @@ export function takeTurns(search: Search, steps: readonly Step[]): void {
   let accounts = steps.map((step) => new Account(step));
   for (let attempt = 1; ; attempt += 1) {
     untilNothingGains(search, accounts);
-    if (attempt === ATTEMPTS || search.isOver || isSmall(runSize(search.result.shown))) break;
+    if (attempt === ATTEMPTS || !search.canStartOver || isSmall(runSize(search.result.shown))) break;
     search.startOver();
     accounts = accounts.map(({ step, turns }) => new Account(step, turns));
   }
@@ -53,17 +53,18 @@ function untilNothingGains(search: Search, accounts: readonly Account[]): void {
   const debtOf = ({ step: { weight = 1 }, wasted, gains, runCost = search.runCost }: Account): number =>
     (wasted + Math.min(runCost, search.runCost)) / (weight * (1 + Math.min(gains, 2)));
   while (!search.isOver) {
-    // However little the last turns have gained, each step must have seen the final run.
+    // However little the last turns have gained, each step must have had a whole turn since the last gain.
     const waiting = accounts.filter(({ isDone, effort }) => !isDone && (effort === 0 || search.hasPatience));
     const next = least(waiting, debtOf);
     if (next === undefined) return;
     const { best, runCost } = search;
-    takeTurn(search, next);
+    const hasGained = takeTurn(search, next);
     if (search.best === best) continue;
+    for (const account of accounts) account.isDone = false;
+    if (!hasGained) continue;
     for (const account of accounts) {
       account.wasted *= Math.min(1, search.runCost / runCost) / 2;
       account.effort = 0;
-      account.isDone = false;
     }
   }
 }
@@ -71,7 +72,8 @@ function untilNothingGains(search: Search, accounts: readonly Account[]): void {
 /** With more effort than this, a step that makes no run has nothing left. Before, it may need more seeds. */
 const EFFORT_OF_ALL_PLANS = 2;
 
-function takeTurn(search: Search, account: Account): void {
+/** @returns whether the step has gained */
+function takeTurn(search: Search, account: Account): boolean {
   const { step, effort, turns } = account;
   // A step proposes its first plans again in each turn, so the turns grow.
   const outcome = search.giveTurn(step, { number: turns, effort, work: account.wasted / 2 });
@@ -79,7 +81,7 @@ function takeTurn(search: Search, account: Account): void {
   account.runCost = outcome.runCost ?? account.runCost;
   if (outcome.hasGained) account.gains += 1;
   account.wasted = outcome.wasted + (outcome.hasGained ? 0 : account.wasted);
-  if (outcome.wasCut) return;
-  account.effort += 1;
+  if (!outcome.wasCut) account.effort += 1;
   account.isDone = outcome.runCost === undefined && effort >= EFFORT_OF_ALL_PLANS;
+  return outcome.hasGained;
 }

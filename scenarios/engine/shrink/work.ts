@@ -1,6 +1,6 @@
 /**
- * How much work a run is, and how much a search may do. Limits count work, not time, so that a search ends at the same run on every
- * machine.
+ * How much work a run is, and how much a search may do. Limits count work, not time, so that a search ends
+ * at the same run on every machine.
  */
 import type { RunSize } from '../../../reports/words/shrunk-words.ts';
 import { runsPrograms, traitsOf } from '../author/traits.ts';
@@ -14,9 +14,9 @@ export function workOf({ system }: Scenario, { world }: ScenarioPlan, events: nu
 }
 
 /** The standard limit of work is never less than that of so many runs like the original. */
-const RUNS_MIN = 60;
+const RUNS_MIN = 40;
 /** A chain of elections is found again only after about 200 short runs, however short the original run is. */
-const FACTOR_OF_RAFT = 12;
+const FACTOR_OF_RAFT = 7;
 
 /** The work after which a search ends in any case. */
 export function workLimitFor(scenario: Scenario, original: Shown, eventsMax: number): number {

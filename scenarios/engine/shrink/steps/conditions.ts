@@ -1,4 +1,5 @@
 /** The steps that make the conditions of a run ordinary: its network, disks, clocks and options. */
+import type { Decision } from '../../../../sim/plan.ts';
 import { calmNetwork } from '../../author/exactly.ts';
 import { withWorld } from '../../author/plan-parts.ts';
 import { drawnOptions, withOnlyOptions } from '../drawn-options.ts';
@@ -33,21 +34,31 @@ export const defaultOptions: Step = {
 const MESSAGES_MAX = 4_000;
 /** A longer list of messages explains less than the rates of a noisy network. */
 const MESSAGES_KEPT = 12;
+/** This step only makes a run easier to read, so it gets little work. */
+const SINGLE_MESSAGES_WORK = 2_000_000;
+/** With work for fewer runs than these, it would not get down to a few messages. */
+const SINGLE_MESSAGES_RUNS_MIN = 16;
 
 /** If the violation needs a noisy network, finds the few messages whose loss, copy or delay it needs. */
 export const singleOutMessages: Step = {
   name: 'single messages',
   propose(search) {
     const noisy = search.best;
-    if (search.isOver || noisy.result.counts.messagesSent > MESSAGES_MAX) return;
+    let runsLeft = SINGLE_MESSAGES_WORK / search.runCost;
+    if (
+      search.isOver ||
+      runsLeft < SINGLE_MESSAGES_RUNS_MIN ||
+      noisy.result.counts.messagesSent > MESSAGES_MAX
+    )
+      return;
     const { network } = search.plan.world;
     if (JSON.stringify(network) === JSON.stringify(calmNetwork(network))) return;
     if (!search.keepsExactly(frozen(search.scenario, noisy.run))) return;
-    fewest(
-      search.best.run.decisions,
-      (decisions) => search.takeIfNoLarger(search.run({ ...search.best.run, decisions, resolutions: [] })),
-      () => search.isOver,
-    );
+    const isEnough = (decisions: readonly Decision[]): boolean => {
+      runsLeft -= 1;
+      return search.takeIfNoLarger(search.run({ ...search.best.run, decisions, resolutions: [] }));
+    };
+    fewest(search.best.run.decisions, isEnough, () => search.isOver || runsLeft <= 0);
     if (search.best.run.decisions.length > MESSAGES_KEPT) search.take(noisy);
   },
 };
