@@ -81,7 +81,7 @@ export function shrunkSentence(from: ShrunkFrom): string {
 /** Says where a run came from, and what the original violation was. Empty if it came from the original. */
 export function otherSeedSentence({ seed, otherSeed }: ShrunkFrom): string {
   if (otherSeed === undefined) return '';
-  return `This run was made from seed ${otherSeed.seed}, which breaks the same rule sooner, perhaps for another reason. Seed ${seed} itself failed with: ${otherSeed.original}`;
+  return `This run was made from seed ${otherSeed.seed}, which breaks the same rule, but perhaps for another reason. Seed ${seed} itself failed with: ${otherSeed.original}`;
 }
 
 /** @param why why the search has ended, as the rest of a sentence */

@@ -221,6 +221,14 @@ export function configure(draws: ReplicaDraws, random: Random): ReplicaConfigura
   };
 }
 
+/** A follower that misses a few entries then needs a snapshot, and may be asked to read right after it. */
+const restoringOften: ReplicaDraws = { snapshotEvery: [1, 3], keptBehind: 0, readsAt: 'any' };
+
+/** A user's machine has its own code for snapshots, which the usual intervals would hardly ever run. */
+export function configureForOwnMachine(draws: ReplicaDraws, random: Random): ReplicaConfiguration {
+  return configure(random.below(2) === 0 ? { ...restoringOften, ...draws } : draws, random);
+}
+
 /** The configuration that holds for replicas with these parts. */
 export function configurationFor(
   configuration: ReplicaConfiguration,

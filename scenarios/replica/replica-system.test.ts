@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { createMachine } from '../../core/index.ts';
 import { raftRules } from '../../core/raft/rules.ts';
 import { streamOf } from '../../sim/random/random.ts';
 import { configure, optionsOf } from './replica-configuration.ts';
@@ -8,6 +9,17 @@ import type { ReplicaDraws } from './replica-configuration.ts';
 const drawn = (draws: ReplicaDraws, seed = 1) => configure(draws, streamOf(seed, 'test/replica'));
 const leases = (draws: ReplicaDraws) =>
   Array.from({ length: 20 }, (_, seed) => drawn(draws, seed + 1).leaseReads === true);
+
+test('with a machine of the user, about half of the seeds read at followers that have just restored it', () => {
+  const parts = { options: { machine: (group?: number) => createMachine(undefined, group) } };
+  const restoring = (system: ReturnType<typeof replica>) =>
+    Array.from({ length: 40 }, (_, seed) => system.configure!(streamOf(seed, 'test/replica'), 3)).filter(
+      (one) => one.snapshotEveryEntries <= 3 && one.entriesKeptBehindSnapshot === 0 && one.readsAt === 'any',
+    ).length;
+  expect(restoring(replica({}, parts))).toBeGreaterThan(12);
+  expect(restoring(replica({ readsAt: 'leader' }, parts))).toBe(0);
+  expect(restoring(replica().planted(parts))).toBe(0);
+});
 
 test('lease reads are off, on, or drawn by the seed', () => {
   expect(new Set(leases({}))).toEqual(new Set([false]));

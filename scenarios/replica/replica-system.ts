@@ -42,6 +42,7 @@ import {
   clientOptionsOf,
   configurationFor,
   configure,
+  configureForOwnMachine,
   optionsAt,
   optionsOf,
   rhoOf,
@@ -314,10 +315,18 @@ export interface ReplicaSystem extends System<ReplicaConfiguration> {
 /**
  * The built-in replica with its client.
  * @param draws fixes or narrows the configuration that each seed draws
- * @param parts replaced parts, to plant a bug
+ * @param parts replaced parts, to plant a bug. With your own machine, half of the seeds restore snapshots often
  * @throws ScenarioError for an unknown option in `draws`, a wrong number or a misspelt rule
  */
 export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): ReplicaSystem {
+  return replicaSystem(
+    draws,
+    parts,
+    parts.options?.machine === undefined ? configure : configureForOwnMachine,
+  );
+}
+
+function replicaSystem(draws: ReplicaDraws, parts: ReplicaParts, draw: typeof configure): ReplicaSystem {
   checkDraws('replica()', draws);
   checkRules('replica()', parts);
   [draws, parts] = checkLimits('replica()', draws, parts);
@@ -326,7 +335,7 @@ export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): Rep
     name: 'replica',
     traits: traitsOfReplica,
     serversMax: limits.clusterSize,
-    configure: (random) => configure(draws, random),
+    configure: (random) => draw(draws, random),
     timings(configuration) {
       const client = withDefaults({ servers: [], node: 0, boot: 1, ...clientOptionsOf(configuration) });
       return {
@@ -355,6 +364,6 @@ export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): Rep
     ...(parts.options?.machine === undefined && { probes }),
     rotsAtOnce: 'snapshot-',
     selectors: () => new CoordinationSelectors(),
-    planted: (replaced) => replica(draws, replaced),
+    planted: (replaced) => replicaSystem(draws, replaced, draw),
   };
 }

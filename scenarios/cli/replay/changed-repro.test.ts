@@ -14,18 +14,22 @@ async function stormglass(line: string) {
 }
 
 /**
- * Two mistakes break one rule: any restart loses the state of n0 if it comes late, and a restart within the
- * first 400 ms does so, too. Each version mends some of them.
+ * Several mistakes break one rule: the fourth boot of a server, a restart within the first 400 ms, and one of
+ * the settings that seeds draw. Each version has some of them.
  */
 const counter = (mistakes: string) => `
 import { crashes, pauses, property, scenario } from 'stormglass';
 export default scenario({
   name: 'counter', nodes: 2, durationMs: 20_000,
-  process: ({ emit }) => ({ start: () => emit({ kind: 'began' }), wake() {}, receive() {} }),
+  process: {
+    name: 'counter',
+    configure: (random) => random.between(0, 3),
+    process: ({ emit }, setting) => ({ start: () => emit({ kind: 'began', setting }), wake() {}, receive() {} }),
+  },
   faults: [crashes({ everyMs: [100, 3_000], downMs: [10, 20] }), pauses({ everyMs: [1_000, 2_000] })],
-  properties: [property('keeps-state', { start: () => 0, on: { began(boots, _, fail, { at }) {
+  properties: [property('keeps-state', { scope: 'node', start: () => 0, on: { began(boots, { setting }, fail, { at }) {
     const isEarly = boots === 1 && at < 400_000;
-    if (${mistakes}) fail(isEarly ? 'Lost at the start.' : 'Lost in the fourth boot.');
+    if (${mistakes}) fail(boots < 3 ? 'Lost at the start.' : 'Lost in the fourth boot.');
     return boots + 1;
   } } })],
 });`;
@@ -33,21 +37,25 @@ export default scenario({
 beforeAll(() => {
   writeFileSync(join(folder, 'package.json'), '{}');
   writeFileSync(join(folder, 'both.mjs'), counter('isEarly || boots === 3'));
+  // Only another seed's plan has the setting with which the first boot fails.
+  writeFileSync(join(folder, 'sized.mjs'), counter('boots === 3 || (boots === 0 && setting === 0)'));
   writeFileSync(join(folder, 'late.mjs'), counter('boots === 3'));
   writeFileSync(join(folder, 'mended.mjs'), counter('false'));
   installPackage(folder);
 });
 
-describe('a short run from another seed', () => {
+describe('a shrunk run with another cause', () => {
   const shrunk = 'stormglass-out/counter-1.shrunk.json';
 
-  test('says where it came from, and keeps the original violation', async () => {
-    const { text } = await stormglass('run --scenario both.mjs --seed 1 --workers 1');
-    expect(text).toMatch(/Lost at the start\..* shrunk to 1 of \d+ faults/);
+  test('says which seed it came from, and keeps the original violation', async () => {
+    const { text } = await stormglass('run --scenario sized.mjs --seed 1 --workers 1 --out sized');
+    expect(text).toMatch(/Lost at the start\..* shrunk to 0 of \d+ faults/);
     expect(text).toMatch(/made from seed \d+,.* Seed 1 itself failed with: Lost in the fourth boot\./);
   });
 
   test('passes only if the original run passes, too, even without its repro', async () => {
+    const { text } = await stormglass('run --scenario both.mjs --seed 1 --workers 1');
+    expect(text).toMatch(/Lost at the start\..* shrunk to 1 of \d+ faults/);
     const half = await stormglass(`replay ${shrunk} --scenario late.mjs`);
     expect(half).toMatchObject({
       code: 1,

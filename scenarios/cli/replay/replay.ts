@@ -337,7 +337,7 @@ function printOriginal(
   verbose: boolean,
 ): number {
   const { seed, findings, undecided } = replayed.result;
-  const start = `This repro was made from another seed. The run of seed ${seed}, in which the violation was found,`;
+  const start = `The whole run of seed ${seed}, in which the violation was found,`;
   const end = findings.length > 0 ? 'still fails:' : undecided.length > 0 ? 'is undecided.' : 'passes, too.';
   outlet.say(wrap(`${start} ${end}`, columns));
   if (findings.length === 0) return undecided.length > 0 ? exitCodes.undecided : exitCodes.held;

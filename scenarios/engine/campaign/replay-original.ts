@@ -1,6 +1,6 @@
 /**
- * A shrunk run that was made from another seed breaks the same rule as the run that was found, but it may have
- * another cause. So a fix must pass both.
+ * A shrunk run breaks the same rule as the run that was found, but it may have another cause, above all if it
+ * was made from another seed. So a fix must pass both.
  */
 import type { Repro } from '../../../reports/result/repro.ts';
 import { InputError } from '../input/input-error.ts';
@@ -14,13 +14,13 @@ export interface OriginalRun {
   readonly path: string | null;
 }
 
-/** @returns null unless the repro was made from another seed */
+/** @returns null unless the repro is of a shrunk run */
 export async function replayOriginal(
   { shrunkFrom: from, scenario, plan }: Repro,
   { ref, watchdogMs }: Pick<ReplayOptions, 'ref' | 'watchdogMs'>,
   acquire: AcquireWorker,
 ): Promise<OriginalRun | null> {
-  if (from?.otherSeed === undefined) return null;
+  if (from === undefined) return null;
   const stored = reproAt(from.repro);
   const repro = stored?.seed === from.seed && stored.scenario.name === scenario.name ? stored : null;
   const what = { ref: { ...ref, ignore: plan.ignore ?? [] }, seed: from.seed, repro, watchdogMs };

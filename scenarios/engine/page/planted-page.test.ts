@@ -145,8 +145,8 @@ describe('a lock that passed on while its holder stood still', () => {
     expect(state.columns.at(-1)).toEqual({ index: 86, label: '3000012' });
     expect(state.nodes.map((node) => node.log.at(-1))).toMatchObject([
       { term: 1, state: 'committed', violating: true, fresh: true },
-      { term: 1, state: 'uncommitted', violating: true, fresh: true },
-      { term: 1, state: 'uncommitted', violating: true, fresh: true },
+      { term: 1, state: 'uncommitted', violating: true, fresh: false },
+      { term: 1, state: 'uncommitted', violating: true, fresh: false },
     ]);
     expect(state.nodes.map((node) => node.commit)).toEqual([
       { now: 86, before: 85 },

@@ -41,11 +41,11 @@ export function rerun(
 }
 
 /**
- * A changed run may lead a program to something that is not simulated. Any other refusal is a mistake in the
- * scenario, such as a stub that throws, and the user must see it.
+ * A changed run may lead to something that Stormglass cannot simulate, which must not cost the user the
+ * finding. But a mistake in the scenario, such as a stub that throws, is something that the user must see.
  */
-export function throwUnlessUnsupported(error: CannotRun): void {
-  if (error.code !== 'UNSUPPORTED') throw error;
+export function throwIfUsersMistake(error: CannotRun): void {
+  if (error.code.startsWith('BAD_')) throw error;
 }
 
 function checked(result: SeedResult, isSought: (finding: Finding) => boolean): Rerun {

@@ -30,7 +30,7 @@ import { calmFrom, faultsOf } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { faultOnHosts } from '../../../reports/words/fault-words.ts';
-import { rerun, throwUnlessUnsupported, withoutFaults, type Rerun, type RunInputs } from './rerun.ts';
+import { rerun, throwIfUsersMistake, withoutFaults, type Rerun, type RunInputs } from './rerun.ts';
 
 /**
  * Virtual time after the violation in which another run may fail too; for `progress`, at least the scenario's
@@ -309,7 +309,7 @@ export function runWhatIf(
       return { outcome: 'undecided', property: first.property, atUs: null };
     }
     case 'refused':
-      throwUnlessUnsupported(again.error);
+      throwIfUsersMistake(again.error);
       return { outcome: 'undecided', property, atUs: null };
   }
 }

@@ -250,7 +250,8 @@ export async function shrinkRandomPlans(
     if (finding === undefined) continue;
     const shown = tryRun(tried, soughtOf(finding), { plan, decisions: [], resolutions: [] }, () => {});
     if (!isShown(shown)) throw new Error('the run holds when it is repeated');
-    shrinkRun(tried, soughtOf(finding), shown, { eventsMax: 60_000 });
+    // The search also tries the beginnings of other seeds. Here all seeds draw the plan that is compared.
+    shrinkRun({ ...tried, plan: () => plan }, soughtOf(finding), shown, { eventsMax: 60_000 });
     const forFastCheck = [...reduce(plan, tried)].map((smaller) => ({ plan: smaller, strikes: [] }));
     runs += all.length;
     for (const made of [...all, ...forFastCheck])

@@ -3,6 +3,7 @@ import { plant } from '../../bugs/bug.ts';
 import { catalogued } from '../../bugs/catch.ts';
 import { truncateOnMatch } from '../../bugs/replication.ts';
 import { sizeOf } from '../replay/reduce.ts';
+import { runSeed } from '../run/run-seed.ts';
 import { fewest } from './fewest.ts';
 import { shrink } from './shrink-run.test-support.ts';
 
@@ -24,11 +25,15 @@ describe('fewest', () => {
 });
 
 describe('shrinkRun', () => {
-  test('finds the one message that matters', () => {
+  test.each([2, 3, 5])('keeps only the messages that matter, from seed %i', (seed) => {
     const planted = plant(duplicatedAndReordered, truncateOnMatch);
-    const { plan, decisions } = shrink(planted, 2).shown.run;
+    const { plan, decisions } = shrink(planted, seed).shown.run;
     expect(plan.world.network).toMatchObject({ lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 });
-    expect(decisions).toHaveLength(1);
+    expect([1, 2]).toContain(decisions.length);
+    for (const needed of decisions) {
+      const rest = decisions.filter((one) => one !== needed);
+      expect(runSeed(planted, plan.world.seed, { plan, decisions: rest }).findings).toEqual([]);
+    }
     expect(sizeOf(plan)).toMatchObject({ servers: 3, episodes: 0, operations: 0 });
   });
 });

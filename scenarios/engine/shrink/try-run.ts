@@ -6,7 +6,7 @@ import type { SentMessage } from '../../../sim/observer.ts';
 import { traitsOf } from '../author/traits.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
-import { rerun, throwUnlessUnsupported } from '../replay/rerun.ts';
+import { rerun, throwIfUsersMistake } from '../replay/rerun.ts';
 import { plannedPosition } from '../run/load-driver.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { isSameViolation, soughtOf, type Sought } from '../run/same-violation.ts';
@@ -121,7 +121,7 @@ export function checkedRun(
     ...(traitsOf(scenario.system).isSlow && { onSend }),
   });
   if (again.verdict === 'refused') {
-    throwUnlessUnsupported(again.error);
+    throwIfUsersMistake(again.error);
     return { events: 0, hasOther: true };
   }
   const { result } = again;

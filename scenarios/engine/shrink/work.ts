@@ -28,9 +28,9 @@ export function workLimitFor(scenario: Scenario, original: Shown, eventsMax: num
 }
 
 /** Even if runs are very short, each fault or operation that is left is worth this much work. */
-const WORK_PER_PART = 10_000;
+const WORK_PER_PART = 50_000;
 /** A run that is not small yet counts as so many parts, and as so many runs. */
-const PARTS_OF_LARGE_RUN = { work: 100, runs: 60 };
+const PARTS_OF_LARGE_RUN = { work: 25, runs: 60 };
 
 /**
  * The work without a gain after which the search stops. The more is left of the run, the more a gain is worth.

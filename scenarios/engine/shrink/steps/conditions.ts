@@ -1,11 +1,11 @@
 /** The steps that make the conditions of a run ordinary: its network, disks, clocks and options. */
-import type { Decision } from '../../../../sim/plan.ts';
 import { calmNetwork } from '../../author/exactly.ts';
 import { withWorld } from '../../author/plan-parts.ts';
+import type { Pinned } from '../../replay/repro-fit.ts';
 import { drawnOptions, withOnlyOptions } from '../drawn-options.ts';
 import { fewest } from '../fewest.ts';
-import { frozen } from '../frozen-messages.ts';
-import { calm, calmer } from '../smaller-plans.ts';
+import { frozen, withSameDecisions } from '../frozen-messages.ts';
+import { calm, calmer, operationsOf, withOperations, type BegunOperation } from '../smaller-plans.ts';
 import type { Step } from '../step.ts';
 
 /** Removes random delays, losses and the drift of clocks: all at once, or else one by one. */
@@ -54,11 +54,29 @@ export const singleOutMessages: Step = {
     const { network } = search.plan.world;
     if (JSON.stringify(network) === JSON.stringify(calmNetwork(network))) return;
     if (!search.keepsExactly(frozen(search.scenario, noisy.run))) return;
-    const isEnough = (decisions: readonly Decision[]): boolean => {
-      runsLeft -= 1;
-      return search.takeIfNoLarger(search.run({ ...search.best.run, decisions, resolutions: [] }));
+    const isOver = (): boolean => search.isOver || runsLeft <= 0;
+    const keeps = (run: Pinned, runs = 1): boolean => {
+      runsLeft -= runs;
+      return search.takeIfNoLarger(search.run(run));
     };
-    fewest(search.best.run.decisions, isEnough, () => search.isOver || runsLeft <= 0);
-    if (search.best.run.decisions.length > MESSAGES_KEPT) search.take(noisy);
+    const calmMessages = (): unknown =>
+      fewest(
+        search.best.run.decisions,
+        (decisions) => keeps({ ...search.best.run, decisions, resolutions: [] }),
+        isOver,
+      );
+    calmMessages();
+    if (search.best.run.decisions.length > MESSAGES_KEPT) {
+      search.take(noisy);
+      return;
+    }
+    // With the lucky messages written down, an operation that only shifted the random numbers can go.
+    const from = search.best;
+    const keepsOnly = (rest: readonly BegunOperation[]): boolean => {
+      const plan = withOperations(from.run.plan, from, rest);
+      return keeps(withSameDecisions(search.scenario, from.run, plan), 2 + from.run.decisions.length);
+    };
+    fewest(operationsOf(from), keepsOnly, isOver);
+    if (search.best !== from) calmMessages();
   },
 };
