@@ -252,6 +252,7 @@ export const repro = z.looseObject({
       after: runSize,
       isSmallest: z.boolean(),
       without: z.array(z.string()).optional(),
+      messages: z.array(z.string()).optional(),
       otherSeed: z.looseObject({ seed: z.int().positive(), original: z.string() }).optional(),
     })
     .optional(),

@@ -159,6 +159,7 @@ const reported = violationRun.extend({
         after: runSize,
         isSmallest: z.boolean(),
         without: z.array(z.string()).optional(),
+        messages: z.array(z.string()).optional(),
         otherSeed: z.strictObject({ seed, original: z.string() }).optional(),
       }),
     })

@@ -26,9 +26,7 @@ export function formatOtherSeeds({ property, before, now, isEdited = false }: Ot
     before === null ? '' : `; before the change, ${exact(before.violated)} of ${exact(before.runs)} did`;
   if (now.violated > 0) {
     const verb = now.violated === 1 ? 'violates' : 'violate';
-    const verdict = isEdited
-      ? 'The change has only moved the violation'
-      : 'The violation is hidden, not fixed';
+    const verdict = isEdited ? 'The rule can still be broken' : 'The violation is hidden, not fixed';
     return `${verdict}: ${exact(now.violated)} of ${runs} still ${verb} ${property}${earlier}.`;
   }
   const none = `None of ${runs} violates ${property}${earlier}.`;

@@ -13,6 +13,7 @@ import { columns, counted, hanging, instant, label, wrap } from '../words/figure
 import {
   drawnOptionsText,
   isWhole,
+  messagesText,
   notShrunkSentence,
   otherSeedSentence,
   shareOf,
@@ -142,6 +143,7 @@ function facts(violation: ExplainedViolation): string[] {
         `${shareOf(from)}${from.isSmallest ? '' : ' (may shrink further)'}`,
       ],
       ['options', drawnOptionsText(from.after)],
+      ['network', messagesText(from)],
       ['origin', otherSeedSentence(from)],
     );
   if (violation.whyNotShrunk !== undefined)

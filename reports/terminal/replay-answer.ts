@@ -105,8 +105,11 @@ export function formatReplay(facts: ReplayFacts): string {
 }
 
 function changed({ recorded, replayed }: ReplayFacts): string {
-  if (recorded.edit !== undefined) return recorded.edit;
   const input = recorded.digest === replayed.digest ? changedInput(recorded, replayed) : null;
+  if (recorded.edit !== undefined)
+    return recorded.digest === replayed.digest && input === null
+      ? recorded.edit
+      : `${recorded.edit}, the code has changed as well`;
   if (input !== null) return `${input} changed since ${MADE}`;
   if (replayed.hadAddons === true && recorded.digest === replayed.digest)
     return 'The run has native addons, and differs from the recorded one';

@@ -28,6 +28,8 @@ export interface ShrunkFrom {
   readonly isSmallest: boolean;
   /** Names of servers that it does not start. */
   readonly without?: readonly string[] | undefined;
+  /** What happens to single messages on its calm network, such as `a message from c2 to n0 is lost`. */
+  readonly messages?: readonly string[] | undefined;
   /** Set if it was made from the plan of another seed. `original` is the message of the violation that was found. */
   readonly otherSeed?: { readonly seed: number; readonly original: string } | undefined;
 }
@@ -52,6 +54,11 @@ export function drawnOptionsText({ options = [] }: RunSize): string {
     .join(', ');
 }
 
+/** Empty if the run needs no single message to be lost, late or copied. */
+export function messagesText({ messages = [] }: ShrunkFrom): string {
+  return new Intl.ListFormat('en').format(messages);
+}
+
 /** Whether the search removed no fault, operation or server. */
 export function isWhole({ before, after }: Pick<ShrunkFrom, 'before' | 'after'>): boolean {
   return (
@@ -68,7 +75,8 @@ export function isWhole({ before, after }: Pick<ShrunkFrom, 'before' | 'after'>)
 export function shrunkSentence(from: ShrunkFrom): string {
   const options = drawnOptionsText(from.after);
   const limit = from.isSmallest ? '' : ' The search ended early, so a smaller one may exist.';
-  const notes = options === '' ? limit : ` It runs with ${options}.${limit}`;
+  const network = from.messages === undefined ? '' : ` In the network, ${messagesText(from)}.`;
+  const notes = `${options === '' ? '' : ` It runs with ${options}.`}${network}${limit}`;
   const { without = [] } = from;
   const missing = without.length === 0 ? '' : `, without ${new Intl.ListFormat('en').format(without)}`;
   const origin = from.otherSeed === undefined ? '' : ` ${otherSeedSentence(from)}`;
@@ -86,7 +94,7 @@ export function otherSeedSentence({ seed, otherSeed }: ShrunkFrom): string {
 
 /** @param why why the search has ended, as the rest of a sentence */
 export function notShrunkSentence(why: string): string {
-  return `This is the whole run, because no smaller one was found: ${why}. So most of its faults and operations may not matter.`;
+  return `This is the whole run, because ${why}. So most of its faults and operations may not matter.`;
 }
 
 /** How far a search is. */

@@ -123,7 +123,7 @@ describe('limits of time', () => {
 
 describe('nothing to shrink', () => {
   test.each([
-    ['mended.mjs', 0, /passes now\. sold-once is no longer violated\./],
+    ['mended.mjs', 0, /passes now\. To check that sold-once is fixed/],
     ['other.mjs', 1, /now violates never-sold, not sold-once as recorded/],
     ['random.mjs', 3, /^Not deterministic: event \d+: .*\. Shrinking needs a run that repeats exactly\./],
   ])('%s: exit code %i', async (version, expected, reason) => {

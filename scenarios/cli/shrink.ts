@@ -181,7 +181,7 @@ function printNotShrunk(
       const [other] = outcome.result.findings;
       if (other === undefined) {
         say(
-          `Nothing to shrink: ${what} passes now. ${property} is no longer violated.${noFix(repro, digestsOf(ref))}`,
+          `Nothing to shrink: ${what} passes now.${noFix(repro, digestsOf(ref))} To check that ${property} is fixed, use replay, which also tries other runs.`,
         );
         return exitCodes.held;
       }

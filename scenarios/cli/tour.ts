@@ -4,6 +4,6 @@ export const tour = [
   '  Replay a failing seed:',
   '    npx stormglass replay planted/read-by-role --seed 2',
   '  Shrink it, and open its linearizability report:',
-  '    npx stormglass run planted/read-by-role --seed 2 --shrink-time 3m',
+  '    npx stormglass run planted/read-by-role --seed 2',
   '    npx stormglass show 1 --open',
 ] as const;

@@ -64,7 +64,10 @@ describe('a shrunk run with another cause', () => {
     rmSync(join(folder, 'stormglass-out/counter-1.json'));
     expect((await stormglass(`replay ${shrunk} --scenario late.mjs`)).code).toBe(1);
     const whole = await stormglass(`replay ${shrunk} --scenario mended.mjs --other-seeds 3`);
-    expect(whole).toMatchObject({ code: 0, text: expect.stringContaining('passes, too') });
+    expect(whole).toMatchObject({
+      code: 0,
+      text: expect.stringMatching(/whole run is missing.* passes, too/),
+    });
   });
 });
 
@@ -112,8 +115,6 @@ test('without time, the finding says that it is not shrunk, and still gets its p
   const { text } = await stormglass(
     'run --scenario late.mjs --seed 1 --workers 1 --shrink-time 1ms --reporter terminal,html',
   );
-  expect(text).toMatch(
-    /not shrunk This is the whole run, because no smaller one was found: shrinking reached its time/,
-  );
+  expect(text).toMatch(/not shrunk This is the whole run, because shrinking reached its time/);
   expect(text).toContain('runs/counter-1-keeps-state.html');
 });

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { hostsOf } from '../../../properties/run/hosts.ts';
 import { goOnCommand, replayCommand, seedCommand, type FailingRun } from '../../../reports/words/commands.ts';
 import { columns, wrap } from '../../../reports/words/figures.ts';
+import { otherSeedSentence } from '../../../reports/words/shrunk-words.ts';
 import { changeOfStormglass, formatReplay, replayAnswer } from '../../../reports/terminal/replay-answer.ts';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
 import { formatProtocolFailure, screenLines } from '../../../reports/terminal/protocol-failure.ts';
@@ -318,9 +319,11 @@ function printRepro(
   const others = `The run also has other findings (${wentPast.join(', ')}). To list them: npx stormglass run`;
   // The seed of a shrunk run draws another plan, so the heading names the seed that was found.
   const { seed } = repro.shrunkFrom ?? repro;
+  const origin =
+    repro.shrunkFrom?.otherSeed === undefined ? [] : wrap(otherSeedSentence(repro.shrunkFrom), columns);
   const lines =
     findings.length > 0
-      ? ['', ...formatFindings(replayed, ref, { ...source, seed }, outlet, verbose)]
+      ? [...origin, '', ...formatFindings(replayed, ref, { ...source, seed }, outlet, verbose)]
       : wentPast.length > 0
         ? wrap(others, columns)
         : [];
@@ -337,7 +340,10 @@ function printOriginal(
   verbose: boolean,
 ): number {
   const { seed, findings, undecided } = replayed.result;
-  const start = `The whole run of seed ${seed}, in which the violation was found,`;
+  const start =
+    path === null
+      ? `The repro of the whole run is missing or was edited. Seed ${seed}, drawn again from today's scenario,`
+      : `The whole run of seed ${seed}, in which the violation was found,`;
   const end = findings.length > 0 ? 'still fails:' : undecided.length > 0 ? 'is undecided.' : 'passes, too.';
   outlet.say(wrap(`${start} ${end}`, columns));
   if (findings.length === 0) return undecided.length > 0 ? exitCodes.undecided : exitCodes.held;

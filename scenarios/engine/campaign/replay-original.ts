@@ -5,6 +5,7 @@
 import type { Repro } from '../../../reports/result/repro.ts';
 import { InputError } from '../input/input-error.ts';
 import { openRepro } from '../replay/open-repro.ts';
+import { isEdited } from '../replay/repro-file.ts';
 import { replayRun, type Replayed, type ReplayOptions } from './replay-run.ts';
 import type { AcquireWorker } from './worker-thread.ts';
 
@@ -27,10 +28,11 @@ export async function replayOriginal(
   return { replayed: await replayRun(what, acquire), path: repro && from.repro };
 }
 
-/** Whoever has only the shrunk repro lacks that file. */
+/** Whoever has only the shrunk repro lacks that file, and an edited one is no longer the run that was found. */
 function reproAt(path: string | null): Repro | null {
   try {
-    return path === null ? null : openRepro(path);
+    const repro = path === null ? null : openRepro(path);
+    return repro === null || isEdited(repro) ? null : repro;
   } catch (error) {
     if (error instanceof InputError) return null;
     throw error;

@@ -4,8 +4,10 @@ import { hostName, hostsOf, type RunHosts } from '../../../properties/run/hosts.
 import type { Repro } from '../../../reports/result/repro.ts';
 import { withoutPlan, type ExplainedViolation } from '../../../reports/result/tally.ts';
 import type { Explained } from '../../../reports/timeline/explanation.ts';
+import { preciseDuration } from '../../../reports/words/figures.ts';
 import type { ShrunkFrom } from '../../../reports/words/shrunk-words.ts';
 import { defined } from '../../../sim/defined.ts';
+import type { Decision } from '../../../sim/plan.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import { withDecisions } from '../author/plan-parts.ts';
 import { writeWhole } from '../input/whole-file.ts';
@@ -35,6 +37,7 @@ export function shrunkFrom({ smallest, isSmallest }: ShrunkRun, { seed, repro }:
   const { before, after, run, otherSeed } = smallest;
   const { absent = [], ...hosts } = run.plan.world;
   const without = absent.map((host) => hostName(host, hosts));
+  const messages = run.decisions.map((decision) => decisionWords(decision, hosts));
   return {
     seed,
     repro,
@@ -42,8 +45,15 @@ export function shrunkFrom({ smallest, isSmallest }: ShrunkRun, { seed, repro }:
     after,
     isSmallest,
     ...(without.length > 0 && { without }),
+    ...(messages.length > 0 && { messages }),
     ...(otherSeed !== undefined && otherSeed.seed !== seed && { otherSeed }),
   };
+}
+
+function decisionWords({ link, drop, copies = 1, delayUs = 0 }: Decision, hosts: RunHosts): string {
+  const [from, to] = link.split('>').map((host) => hostName(Number(host), hosts));
+  const fate = drop === true ? 'is lost' : copies > 1 ? 'is copied' : `takes ${preciseDuration(delayUs)}`;
+  return `a message from ${from} to ${to} ${fate}`;
 }
 
 export function shrunkRepro(ref: ScenarioRef, shrunk: ShrunkRun, found: FoundIn): Repro {

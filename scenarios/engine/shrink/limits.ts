@@ -9,5 +9,3 @@ export const thoroughEventsMax = 60_000_000;
  * events.
  */
 export const IDLE_DISCOUNT = 3;
-/** A reader can follow so many faults, so a run of Raft with no more than these is small enough. */
-export const FEW_FAULTS = 4;

@@ -4,8 +4,10 @@ import { catalogued } from '../../bugs/catch.ts';
 import { truncateOnMatch } from '../../bugs/replication.ts';
 import { sizeOf } from '../replay/reduce.ts';
 import { runSeed } from '../run/run-seed.ts';
+import { soughtOf } from '../run/same-violation.ts';
 import { fewest } from './fewest.ts';
 import { shrink } from './shrink-run.test-support.ts';
+import { shrinkRun } from './shrink-run.ts';
 
 const duplicatedAndReordered = catalogued('duplicated-and-reordered');
 
@@ -25,6 +27,14 @@ describe('fewest', () => {
 });
 
 describe('shrinkRun', () => {
+  test('shrinks a run again whose single messages name a host that could go', () => {
+    const planted = plant(duplicatedAndReordered, truncateOnMatch);
+    const { shown } = shrink(planted, 2);
+    const again = shrinkRun(planted, soughtOf(shown.finding), shown);
+    expect(again.shown.run.decisions).not.toEqual([]);
+    expect(again.shown.run.plan.world.servers).toBe(shown.run.plan.world.servers);
+  });
+
   test.each([2, 3, 5])('keeps only the messages that matter, from seed %i', (seed) => {
     const planted = plant(duplicatedAndReordered, truncateOnMatch);
     const { plan, decisions } = shrink(planted, seed).shown.run;

@@ -46,7 +46,7 @@ export function shrinkRun(
 ): Shrunk {
   const search = new Search(scenario, sought, shown, options);
   takeTurns(search, [...(scenario.system.runtime?.shrinkSteps ?? []), ...steps]);
-  // It names messages by their numbers, which any other step would change.
+  // It comes last, because it names messages by their numbers, which most other steps would change.
   search.giveTurn(singleOutMessages, { number: 0, effort: 0, work: Infinity });
   return search.result;
 }

@@ -235,15 +235,6 @@ export function withOperations(
   return { ...plan, clients };
 }
 
-/** One client has only its first operations. Unlike `withOperations`, this moves none of them at all. */
-export function withFirstOperations(plan: ScenarioPlan, client: number, count: number): ScenarioPlan {
-  const own = defined(plan.clients[client], 'the plan has this client');
-  return {
-    ...plan,
-    clients: plan.clients.with(client, { ...own, operations: own.operations.slice(0, count) }),
-  };
-}
-
 /**
  * When the client of an operation that begins at this instant could have begun it: a closed loop waits for
  * the end of the one before.

@@ -1,11 +1,13 @@
 /** Runs the experiments on a violation in a worker. What is known is kept, whatever ends them. */
 import { isRaftOfProgram } from '../../../reports/result/counts/raft-messages.ts';
 import type { Explained } from '../../../reports/timeline/explanation.ts';
-import { FEW_FAULTS } from '../../engine/shrink/limits.ts';
 import { orLost, unexpected } from '../../engine/campaign/replies.ts';
 import type { ShrunkRun } from '../../engine/replay/shrunk-repro.ts';
 import type { FoundRun } from '../../engine/campaign/worker-messages.ts';
 import { WorkerLost, type AcquireWorker } from '../../engine/campaign/worker-thread.ts';
+
+/** Experiments on a Raft are worth their time if its run has at most so many faults. */
+const FEW_FAULTS = 4;
 
 export interface ExplainTask extends Pick<FoundRun, 'ref'> {
   /** Undefined: a number that suits the size of the run. */

@@ -8,6 +8,8 @@ export const fewerHosts: Step = {
   name: 'fewer hosts',
   weight: 0.25,
   propose(search) {
+    // Decisions about single messages name hosts by numbers that would change.
+    if (search.best.run.decisions.length > 0) return;
     const { nodes, clients } = search.scenario;
     const { world } = search.plan;
     for (let host = world.servers + world.clients - 1; host >= 0; host -= 1) {
