@@ -66,9 +66,9 @@ test('the test that shrink writes fails before the fix, and passes after it', ()
     import { test } from 'vitest';
     import scenario from './early-acks.ts';
 
-    // An acknowledged entry is not safe. Entry 1 (term 1) was committed by n1 although no quorum held it durably:
-    // only n1 holds it on disk, 2 of 3 are needed. The logs of the others are durable only so far: n0's not at
-    // all, n2's not at all. It needs 0 faults, 0 of 7 operations, 3 servers.
+    // An acknowledged entry is not safe. Entry 1 (term 1) was committed by n2 although no quorum held it durably:
+    // only n2 holds it on disk, 2 of 3 are needed. The logs of the others are durable only so far: n0's not at
+    // all, n1's not at all. It needs 0 faults, 0 of 7 operations, 3 servers.
     test('committed-durable: when an entry is committed, a majority of the servers has it on disk, and the entry is never lost afterwards', () =>
       expectHolds(
         exactly(scenario, {

@@ -37,7 +37,10 @@ export const beginningsOfOtherSeeds: Step = {
     const [seed, other] = otherPlanOf(search, failing ?? 1 + SEEDS_PER_TURN * turn.number);
     if (other === null) return;
     const run = { plan: beginningOf(other, lengthUs, search), decisions: [], resolutions: [] };
-    search.takeIfSmaller(search.run(run, true), seed);
+    const tried = search.run(run, true);
+    // A violation long after the beginning is no short run, however few faults it has.
+    if (tried !== null && isShown(tried) && tried.finding.at <= original.finding.at)
+      search.takeIfSmaller(tried, seed);
   },
 };
 
