@@ -20,6 +20,7 @@ export const entries = [
   'scenarios/cli/init/init.ts',
   'scenarios/cli/list/list-all.ts',
   'scenarios/cli/vary.ts',
+  'scenarios/cli/findings/after-violation.ts',
   'scenarios/cli/findings/emit-finding.ts',
   // The build, the benchmarks and the fixtures.
   'dev',

@@ -30,7 +30,7 @@ export interface ShrunkFrom {
   readonly without?: readonly string[] | undefined;
   /** What happens to single messages on its calm network, such as `a message from c2 to n0 is lost`. */
   readonly messages?: readonly string[] | undefined;
-  /** Set if it was made from the plan of another seed. `original` is the message of the violation that was found. */
+  /** Set if it was made from another seed's plan. `original` is the message of the first violation. */
   readonly otherSeed?: { readonly seed: number; readonly original: string } | undefined;
 }
 

@@ -315,7 +315,7 @@ export interface ReplicaSystem extends System<ReplicaConfiguration> {
 /**
  * The built-in replica with its client.
  * @param draws fixes or narrows the configuration that each seed draws
- * @param parts replaced parts, to plant a bug. With your own machine, half of the seeds restore snapshots often
+ * @param parts replaced parts, to plant a bug. With your own machine, many seeds restore it often
  * @throws ScenarioError for an unknown option in `draws`, a wrong number or a misspelt rule
  */
 export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): ReplicaSystem {

@@ -1,7 +1,7 @@
 /**
- * What `run` does after a campaign has found violations: it shrinks them, looks for their causes, tries fixes,
- * and makes their pages. One budget of processor time covers all of that, in this order. The findings and
- * their repros exist before, and the pages are written even if the budget is spent.
+ * What `run` does after a campaign has found violations: it shrinks them, looks for their causes, tries
+ * fixes, and makes their pages. One budget of processor time covers all of that, in this order. The findings
+ * and their repros exist before, and the pages are written even if the budget is spent.
  */
 import type { Repro } from '../../../reports/result/repro.ts';
 import type { CampaignTally, ViolationKind } from '../../../reports/result/tally.ts';

@@ -28,7 +28,7 @@ export async function replayOriginal(
   return { replayed: await replayRun(what, acquire), path: repro && from.repro };
 }
 
-/** Whoever has only the shrunk repro lacks that file, and an edited one is no longer the run that was found. */
+/** Whoever has only the shrunk repro lacks that file, and an edited one is another run. */
 function reproAt(path: string | null): Repro | null {
   try {
     const repro = path === null ? null : openRepro(path);

@@ -113,7 +113,7 @@ export interface WhatIfFacts {
   readonly progressBoundUs: number;
   /** The run's recorded events, in order. */
   readonly steps: Pick<StepColumns, 'seq' | 'at'>;
-  /** The faults as they struck. A round, for example, begins at a step, so its plan does not know its time. */
+  /** The faults as they struck. A round begins at a step, so its plan does not know its time. */
   readonly faults: readonly RecordedFault[];
   readonly decisions?: readonly Decision[];
   /** True for programs: every second reseeded run has no more faults. */

@@ -33,7 +33,7 @@ const WORK_PER_PART = 50_000;
 const PARTS_OF_LARGE_RUN = { work: 25, runs: 60 };
 
 /**
- * The work without a gain after which the search stops. The more is left of the run, the more a gain is worth.
+ * The work without a gain after which the search stops. The larger the run, the more a gain is worth.
  * @param eventsMax a command that allows more than the standard is also more patient
  */
 export function patienceFor(size: RunSize, runCost: number, eventsMax: number): number {

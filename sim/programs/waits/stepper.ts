@@ -3,7 +3,6 @@ import { type Debugger, Session, url as inspectorUrl } from 'node:inspector';
 import { fileURLToPath } from 'node:url';
 import { promiseHooks } from 'node:v8';
 import { runInThisContext } from 'node:vm';
-import { timeCallbacks } from '../kernel/callback-timer.ts';
 import { currentGuest, outside, runAs } from '../program/current.ts';
 import { isProgramFile } from '../trace/lines.ts';
 import { type CodeLine, codeLine } from './frames.ts';
@@ -63,8 +62,6 @@ export class Stepper {
     /** V8 would go through their instructions one by one, even if they are skipped. */
     const webAssembly = new Set<string>();
     let [hasBegun, goesOn] = [from === undefined, true];
-    // Reading the processor time calls Node's own modules, whose statements would use up all stops.
-    timeCallbacks(null);
     session.connect();
     session.on('Debugger.scriptParsed', ({ params: { url, scriptId, isModule } }) => {
       const file = url.startsWith('file:') ? fileURLToPath(url) : url;

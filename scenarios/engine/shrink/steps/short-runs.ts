@@ -70,7 +70,7 @@ function beginningOf(plan: ScenarioPlan, lengthUs: number, { best, model }: Sear
   return withPhases(early, { faultPhaseUs: Math.max(untilUs, model.leastFaultPhaseUs(early)) });
 }
 
-/** Keeps only the likeliest faults and the operations around them (`excerpts.ts`), each turn with a new seed. */
+/** Keeps only the likeliest faults and the operations around them (`excerpts.ts`), with new seeds. */
 export const excerpts: Step = {
   name: 'excerpts of the run',
   weight: 2,
@@ -139,7 +139,7 @@ function wayOf(search: Search, round: number): Way {
   return way !== undefined && strikesOf(way).length > 0 ? way : toViolation;
 }
 
-/** When a run broke the same rule as the best one. A replica that has lost entries shows that in its votes. */
+/** When a run broke the same rule as the best one. A replica that has lost entries shows it in its votes. */
 function breachIn({ course }: Passed, { finding: { raftRule } }: Shown): number | undefined {
   return course?.breaches.find(
     ({ rule }) => rule === raftRule || (rule === 'older-log' && raftRule === 'lost-entries'),

@@ -11,6 +11,7 @@ import {
   PromiseProbe,
   type Statement,
   Stepper,
+  timeCallbacks,
 } from '../../../../sim/programs/index.ts';
 import { functionAt, inFunction } from './candidate.ts';
 import type { HostMoment, Look, Repeat } from './look.ts';
@@ -139,7 +140,11 @@ function stepThrough(
   };
   try {
     probe(search, event.seq, (seq, isLost) => {
-      if (seq === event.seq) stepper.start((statement) => onStatement(statement, isLost), from);
+      if (seq === event.seq) {
+        // Reading the processor time calls Node's own modules, whose statements would use up all stops.
+        timeCallbacks(null);
+        stepper.start((statement) => onStatement(statement, isLost), from);
+      }
       if (seq !== 0) return;
       stepper.stop();
       if (suspects === null && !stepper.hasGivenUp && isLost()) suspects = held === undefined ? [] : [held];
