@@ -48,7 +48,7 @@ export function checksRaft({ properties }: Scenario): boolean {
 }
 
 /** Whether a violation of this property is what the near misses in logs lead to. */
-export function isOfLostEntry(property: string): boolean {
+function isOfLostEntry(property: string): boolean {
   return property === leaderCompleteness.id || property === stateMachineSafety.id;
 }
 
