@@ -27,7 +27,7 @@ export function workLimitFor(scenario: Scenario, original: Shown, eventsMax: num
   return eventsMax * Math.max(isOfRaft && runsPrograms(scenario.system) ? FACTOR_OF_RAFT : ofKind, ofLength);
 }
 
-/** Even if runs are very short, each fault or operation that is left is worth this much work. */
+/** Even if runs are very short, each fault, operation or server that is left is worth this much work. */
 const WORK_PER_PART = 50_000;
 /** A run that is not small yet counts as so many parts, and as so many runs. */
 const PARTS_OF_LARGE_RUN = { work: 25, runs: 60 };
@@ -38,6 +38,6 @@ const PARTS_OF_LARGE_RUN = { work: 25, runs: 60 };
  */
 export function patienceFor(size: RunSize, runCost: number, eventsMax: number): number {
   const parts = 1 + 2 * size.faults + size.operations;
-  const { work, runs } = isSmall(size) ? { work: parts, runs: parts } : PARTS_OF_LARGE_RUN;
+  const { work, runs } = isSmall(size) ? { work: parts + size.servers, runs: parts } : PARTS_OF_LARGE_RUN;
   return Math.max(work * WORK_PER_PART, runs * runCost) * Math.max(1, eventsMax / standardEventsMax);
 }
