@@ -150,8 +150,8 @@ describe('a lock that passed on while its holder stood still', () => {
     ]);
     expect(state.nodes.map((node) => node.commit)).toEqual([
       { now: 86, before: 85 },
-      { now: 85, before: 84 },
-      { now: 85, before: 84 },
+      { now: 85 },
+      { now: 85 },
     ]);
   });
 
