@@ -38,11 +38,12 @@ test('a mended bug shows in none of the runs with other seeds', async () => {
   const { otherSeeds } = JSON.parse(readFileSync(join(folder, shrunk), 'utf8')) as {
     readonly otherSeeds: { readonly runs: number; readonly violated: number };
   };
-  expect(otherSeeds.runs).toBe(200);
-  expect(otherSeeds.violated).toBeGreaterThan(20);
+  // The count ends at ten failures, which are enough to show that other seeds can tell a fix.
+  expect(otherSeeds.violated).toBe(10);
+  expect(otherSeeds.runs).toBeLessThan(100);
   const { code, out } = await replay(shrunk, 'mended.mjs');
   expect(flat(out)).toContain(
-    `it passes now (the runs diverge within the first 1,000 events). None of 200 runs with other random choices violates sold-once; before the change, ${otherSeeds.violated} of 200 did.`,
+    `it passes now (the runs diverge within the first 1,000 events). The whole run of seed ${failingSeed}, in which the violation was found, passes, too. None of 200 runs with other random choices violates sold-once; before the change, 10 of ${otherSeeds.runs} did.`,
   );
   expect(code).toBe(0);
 });
@@ -50,7 +51,7 @@ test('a mended bug shows in none of the runs with other seeds', async () => {
 test('a bug that only has another timing is hidden, and the command that is named shows it', async () => {
   const { code, out } = await replay(shrunk, 'moved.mjs');
   expect(flat(out)).toMatch(
-    /The violation is hidden, not fixed: \d+ of 200 runs with other random choices still violate sold-once; before the change, \d+ of 200 did\./,
+    /The violation is hidden, not fixed: \d+ of 200 runs with other random choices still violate sold-once; before the change, 10 of \d+ did\./,
   );
   expect(code).toBe(1);
   const [, command] = /See one: +npx stormglass (.*)/.exec(out)!;

@@ -96,7 +96,7 @@ test('the set-up is not cached', () => {
 });
 
 test('a repro with a mask in its plan replays the same run, and traces and dumps are masked', () => {
-  expect(contentOf('stormglass-out/app-1.json')).toContain('"password": "${ADMIN_PASSWORD}"');
+  expect(contentOf('stormglass-out/app-1.json')).toContain('"password":"${ADMIN_PASSWORD}"');
   const traced = stormglass('replay stormglass-out/app-1.json --trace --export chrome=trace.json');
   expectMasked(traced, 'Same run', 'process-alive violated again', 'Basic bWU6${PAY_KEY} ${ADMIN_PASSWORD}');
   expect(contentOf('trace.json')).not.toMatch(/ZZ[12h]/);
