@@ -73,7 +73,7 @@ function withoutHtml(page: RunPage, { without, reseeded }: WhatIf): Html {
   const rows = without.map((one) => rowHtml(one, reseeded));
   const rest = rows.slice(faultsShown);
   const hasChance = without.some((one) => one.outcome === 'held' && chanceOf(one, reseeded) !== null);
-  return html`<p>${neededSentence(without)}</p>
+  return html`<p>${neededSentence(without, reseeded)}</p>
     <dl class="without">${rows.slice(0, faultsShown)}</dl>
     ${
       rest.length === 0
@@ -97,17 +97,23 @@ function withoutHtml(page: RunPage, { without, reseeded }: WhatIf): Html {
 }
 
 /** `The violation needs crash (n1) at 3.741 s.` */
-function neededSentence(without: readonly WithoutFault[]): string {
-  const needed = without
+function neededSentence(without: readonly WithoutFault[], reseeded: Reseeded | null): string {
+  const gone = without
     .filter(({ outcome }) => outcome === 'held' || outcome === 'other')
     .sort((a, b) => a.fromUs - b.fromUs);
-  const isOpen = without.some(({ outcome }) => outcome === 'undecided');
-  if (needed.length === 0)
-    return isOpen
+  if (gone.length === 0)
+    return without.some(({ outcome }) => outcome === 'undecided')
       ? 'It is not known which faults the violation needs.'
       : 'The violation needs no single one of these faults.';
-  const names = needed.map(({ fault }) => oneLine(fault, faultMax));
-  return `The violation needs ${new Intl.ListFormat('en').format(names)}.`;
+  const list = (faults: readonly WithoutFault[]): string =>
+    new Intl.ListFormat('en').format(faults.map(({ fault }) => oneLine(fault, faultMax)));
+  const byChance = gone.filter((one) => 2 * heldWith(one, reseeded) > (reseeded?.runs ?? 0));
+  const needed = gone.filter((one) => !byChance.includes(one));
+  const sure = needed.length === 0 ? '' : `The violation needs ${list(needed)}.`;
+  if (byChance.length === 0) return sure;
+  const which = byChance.length > faultsShown ? counted(byChance.length, 'fault') : list(byChance);
+  const doubt = `This run needs ${which}, but it also needs exact timing, so another run may do with less.`;
+  return `${sure} ${doubt}`.trim();
 }
 
 function rowHtml(one: WithoutFault, reseeded: Reseeded | null): Html {
@@ -128,12 +134,15 @@ function answerOf({ outcome, difference = 'in another way', property, atUs }: Wi
   return outcome === 'still' ? 'it still breaks' : `${name} is undecided`;
 }
 
-/** How many of the reseeded runs hold although they have the fault. Shown if some do. */
-function chanceOf({ fromUs }: WithoutFault, reseeded: Reseeded | null): string | null {
+/** How many of the reseeded runs hold although they have the fault. */
+function heldWith({ fromUs }: WithoutFault, reseeded: Reseeded | null): number {
   const before = reseeded?.instants.findLast(({ atUs }) => atUs <= fromUs);
-  if (before === undefined || reseeded === null) return null;
-  const held = reseeded.runs - before.violated - before.undecided;
-  return held === 0 ? null : `so do ${exact(held)} of ${exact(reseeded.runs)} with it`;
+  return before === undefined || reseeded === null ? 0 : reseeded.runs - before.violated - before.undecided;
+}
+
+function chanceOf(one: WithoutFault, reseeded: Reseeded | null): string | null {
+  const held = heldWith(one, reseeded);
+  return held === 0 || reseeded === null ? null : `so do ${exact(held)} of ${exact(reseeded.runs)} with it`;
 }
 
 function instantsOf(page: RunPage, { instants, runs }: Reseeded): readonly Instant[] {

@@ -53,7 +53,9 @@ describe.skipIf(whySkipped !== '')(`the foot of a page${whySkipped}`, () => {
 
   test('tells its sentences without scripts', async () => {
     const { page: opened } = await browser.openPage(file, { scripts: false });
-    expect(await opened.locator('#whatif').textContent()).toMatch(/without lossy \(n2\) at 12\.733\ss/);
+    expect(await opened.locator('#whatif').textContent()).toMatch(
+      /This run needs 11 faults, but it also needs exact timing.*without fault 8, lossy \(n2\) at 12\.733\ss/s,
+    );
     expect(await opened.locator('#inevitable').textContent()).toMatch(
       /Inevitable from step 8\s+With other random choices from 13\.815 s on, \d+ of \d+ runs break/,
     );
