@@ -32,5 +32,12 @@ export type { Words } from './random/distributions.ts';
 export type { HandledEvent, Runtime } from './runtime.ts';
 export type { ConnectionFacts } from './streams/connection-faults.ts';
 export type { Trouble } from './streams/lan.ts';
-export type { DeliveredMessage, Observer, RecordedEvent, SentMessage, Transit } from './observer.ts';
+export type {
+  DeliveredMessage,
+  MissedMessage,
+  Observer,
+  RecordedEvent,
+  SentMessage,
+  Transit,
+} from './observer.ts';
 export type { ReseedAt, WorldStats } from './world-spec.ts';

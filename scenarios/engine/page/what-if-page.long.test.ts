@@ -57,7 +57,7 @@ describe.skipIf(whySkipped !== '')(`the foot of a page${whySkipped}`, () => {
       /This run needs 11 faults, but it also needs exact timing.*without fault 8, lossy \(n2\) at 12\.733\ss/s,
     );
     expect(await opened.locator('#inevitable').textContent()).toMatch(
-      /Inevitable from step 8\s+With other random choices from 13\.815 s on, \d+ of \d+ runs break/,
+      /Inevitable from step 9\s+With other random choices from 13\.815 s on, \d+ of \d+ runs break/,
     );
   });
 

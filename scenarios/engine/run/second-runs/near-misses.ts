@@ -47,11 +47,6 @@ export function checksRaft({ properties }: Scenario): boolean {
   return properties.some(({ id }) => ids.includes(id));
 }
 
-/** Whether a violation of this property is what the near misses in logs lead to. */
-function isOfLostEntry(property: string): boolean {
-  return property === leaderCompleteness.id || property === stateMachineSafety.id;
-}
-
 export const finishingNearMisses: FollowUp = {
   reason: 'near-miss',
   appliesTo: ({ scenario, plan }, isOfSeed) =>
