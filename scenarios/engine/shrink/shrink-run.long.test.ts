@@ -14,10 +14,10 @@ import { shrink } from './shrink-run.test-support.ts';
 const crashDuringFsync = catalogued('crash-during-fsync');
 
 describe('shrinkRun', () => {
-  test('reduces a lost vote to two faults and one operation, at times that the scenario allows', () => {
+  test('reduces a lost vote to two faults and no operation, at times that the scenario allows', () => {
     const planted = plant(crashDuringFsync, voteNotPersisted);
     const { shown } = shrink(planted, 2);
-    expect(runSize(shown)).toMatchObject({ faults: 2, operations: 1 });
+    expect(runSize(shown)).toMatchObject({ faults: 2, operations: 0 });
     expect(Math.min(...faultsOf(shown.run.plan).map(startOf))).toBeGreaterThanOrEqual(500_000);
     // Anybody who runs the smaller plan sees the same violation.
     const { plan } = shown.run;
