@@ -13,7 +13,7 @@ const resuming = ['resume', 'unpause', 'continue', 'thaw', 'unfreeze'];
 const verbs = ['start', ...healing, ...restarting, ...resuming, ...killing, ...pausing];
 /** `stop-node` is a fault, although `stop-partition` ends one. */
 const processes = /^(nodes?|process(es)?|servers?|db)$/;
-/** Of one name, so many actions stay in force at most. A nemesis may bump the clock for hours. */
+/** At most this many actions with one name stay in force. A nemesis may bump the clock for hours. */
 const inForceMax = 5;
 
 interface Action {

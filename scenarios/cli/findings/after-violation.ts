@@ -28,7 +28,7 @@ export interface Asked {
 const STANDARD_MS = { protocols: 20_000, programs: 30_000, cards: 5_000 };
 /** A run of programs takes seconds, and their experiments need more time than the search. */
 const TOTAL_PER_SEARCH = 4;
-/** Of the time for protocols, the rest is for their pages. */
+/** The search gets this share of the time for protocols. The rest is for their pages. */
 const SEARCH_SHARE = 0.75;
 
 function limitsOf({ scenarios }: CampaignTally, { shrinkMs, experiments }: Asked): ShrinkBudget {

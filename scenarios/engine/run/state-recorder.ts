@@ -9,7 +9,7 @@ import { jsonText } from '../../../sim/plain-copy.ts';
 import { copyState } from './state-fields.ts';
 import type { AffordsStates } from './state-focus.ts';
 
-/** Of all states together, at about eight bytes each. A longer run loses its oldest states. */
+/** Limits all states; a value takes about eight bytes. A longer run loses its oldest states. */
 const valuesKept = 16_000_000;
 /** What a state takes besides its values. */
 const overhead = 100;
