@@ -71,7 +71,7 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
       ref,
       pinned: pinnedOf(repro),
       found: repro.violation,
-      timeMs,
+      spent: timeMs === undefined ? undefined : AbortSignal.timeout(timeMs),
       cpuMs,
       watchdogMs,
       eventsMax: thoroughEventsMax,

@@ -29,7 +29,7 @@ const STANDARD_MS = { protocols: 20_000, programs: 30_000, cards: 5_000 };
 /** A run of programs takes seconds, and their experiments need more time than the search. */
 const TOTAL_PER_SEARCH = 4;
 /** The search gets this share of the time for protocols. The rest is for their pages. */
-const SEARCH_SHARE = 0.75;
+const SEARCH_SHARE = 0.9;
 
 function limitsOf({ scenarios }: CampaignTally, { shrinkMs, experiments }: Asked): ShrinkBudget {
   const failed = scenarios.filter(({ kinds }) => kinds.length > 0).map(({ about }) => about);

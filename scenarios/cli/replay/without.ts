@@ -45,6 +45,7 @@ export function reproWithout(repro: Repro, asked: readonly string[]): EditedRepr
   }
   const gone = all.filter((episode) => asked.some((text) => isNamed(episode, text)));
   const isKept = (id: number): boolean => !gone.some((episode) => episode.id === id);
+  // The plan of `pinnedOf` has the values of secrets, so the new repro is made from the stored one.
   const world = { ...repro.plan.world, episodes: repro.plan.world.episodes.filter(({ id }) => isKept(id)) };
   const [only] = gone;
   return {

@@ -66,3 +66,9 @@ export function isHandWritten({ minSeeds }: Scenario): boolean {
 export function usualPlanOf(scenario: Scenario): ScenarioPlan {
   return scenario.usualPlan?.() ?? scenario.plan(1);
 }
+
+/** The plan without its faults, on a network that loses, copies and reorders nothing. */
+export function withoutFaults(plan: ScenarioPlan): ScenarioPlan {
+  const network = { ...plan.world.network, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 };
+  return withWorld({ ...plan, ...(plan.decisions && { decisions: [] }) }, { episodes: [], network });
+}

@@ -1,28 +1,26 @@
 /** A limit of processor time for the whole process, with all its workers. */
+import { processMs } from '../run/thread-time.ts';
 
 const LOOK_MS = 100;
 
 export interface CpuBudget {
-  usedMs(): number;
-  /** Aborted when nothing is left. */
+  /** The processor time of the process when the budget began. */
+  readonly beganMs: number;
+  /** Aborted when nothing is left, or at the deadline. */
   readonly signal: AbortSignal;
+  /** The time limit of the whole command. */
+  readonly deadline: AbortSignal | undefined;
 }
 
 /** It counts from now on. @param deadline ends it sooner */
 export function cpuBudget(cpuMs: number, deadline?: AbortSignal): CpuBudget {
-  const began = process.cpuUsage();
-  const usedMs = (): number => {
-    const { user, system } = process.cpuUsage(began);
-    return (user + system) / 1_000;
-  };
+  const beganMs = processMs();
   const spent = new AbortController();
   const look = setInterval(() => {
-    if (usedMs() < cpuMs) return;
+    if (processMs() - beganMs < cpuMs) return;
     clearInterval(look);
     spent.abort();
   }, LOOK_MS).unref();
-  return {
-    usedMs,
-    signal: deadline === undefined ? spent.signal : AbortSignal.any([spent.signal, deadline]),
-  };
+  const signal = deadline === undefined ? spent.signal : AbortSignal.any([spent.signal, deadline]);
+  return { beganMs, signal, deadline };
 }

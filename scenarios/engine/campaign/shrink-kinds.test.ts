@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
 import { cpuBudget } from './cpu-budget.ts';
 import { shrinkKinds } from './shrink-kinds.ts';
+import { shrinkViolation } from './shrink-violation.ts';
 import { WorkerLost } from './worker-thread.ts';
 import type { RunWorker } from './worker-thread.ts';
 
@@ -82,4 +83,24 @@ test('the total time ends a search in the middle of a run', async () => {
     new AbortController().signal,
   );
   expect([...searches.values()]).toEqual([{ ended: 'time' }]);
+});
+
+test('the smallest run so far is told although the total time has ended its search', async () => {
+  const [before, after] = [5, 1].map((operations) => ({ faults: 0, operations, servers: 1 }));
+  const smaller = { run: { plan: { world: { seed: 1 } } }, before, after };
+  const result = { findings: [{ property: 'p' }], seed: 1 };
+  let isStopped = false;
+  const acquire = (): RunWorker => ({
+    async ask(request, _, onPart) {
+      if (isStopped) return { type: 'shrunk', outcome: { answer: 'shrunk', result, runs: 0 } as never };
+      onPart?.({ type: 'smaller', ...smaller } as never);
+      while (!isStopped) await new Promise(setImmediate);
+      throw new WorkerLost('died', 'it was stopped', 0);
+    },
+    stop: async () => void (isStopped = true),
+    release() {},
+  });
+  const task = { eventsMax: 1, watchdogMs: 1_000, spent: cpuBudget(50).signal };
+  const outcome = await shrinkViolation(task as never, acquire);
+  expect(outcome).toMatchObject({ answer: 'shrunk', smallest: { after }, stopped: 'time' });
 });

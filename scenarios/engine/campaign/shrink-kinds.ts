@@ -11,6 +11,7 @@ import { defined } from '../../../sim/defined.ts';
 import { InputError } from '../input/input-error.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { shrunkRepro, shrunkViolation, type FoundIn, type ShrunkRun } from '../replay/shrunk-repro.ts';
+import { processMs } from '../run/thread-time.ts';
 import { standardEventsMax } from '../shrink/limits.ts';
 import type { CpuBudget } from './cpu-budget.ts';
 import { loadingFactor, orLost, unexpected } from './replies.ts';
@@ -91,14 +92,15 @@ export async function shrinkKinds(
   const tasks = tasksOf(tally);
   const searches = new Map<ViolationKind, Search>();
   const lanes = Math.min(options.workers, tasks.length);
-  const { signal: spent, usedMs } = options.budget;
+  const { signal: spent, beganMs } = options.budget;
+  const untilProcessMs = beganMs + options.cpuMs;
   const smallest = new Map<Task, ShrunkRun>();
   let ended = 0;
   await inLanes(tasks, lanes, async (task) => {
-    const leftMs = options.cpuMs - usedMs();
+    const leftMs = untilProcessMs - processMs();
     if (signal.aborted || spent.aborted || leftMs <= 0) return;
     const cpuMs = leftMs / Math.min(SHARES_MAX, tasks.length - ended);
-    const { search, shrunk } = await shrinkKind(task, { ...options, cpuMs }, acquire, signal, spent);
+    const { search, shrunk } = await shrinkKind(task, { ...options, cpuMs, untilProcessMs }, acquire, signal);
     searches.set(task.kind, search);
     if (shrunk !== undefined) smallest.set(task, shrunk);
     ended += 1;
@@ -137,13 +139,12 @@ async function inLanes<T>(
 
 async function shrinkKind(
   task: Task,
-  options: ShrinkKindsOptions,
+  options: ShrinkKindsOptions & { readonly untilProcessMs: number },
   acquire: AcquireWorker,
   signal: AbortSignal,
-  deadline: AbortSignal,
 ): Promise<{ readonly search: Search; readonly shrunk?: ShrunkRun }> {
   const { kind } = task;
-  const { watchdogMs, cpuMs, onProgress } = options;
+  const { watchdogMs, cpuMs, untilProcessMs, budget, onProgress } = options;
   const { told } = kind;
   const ref = refOf(task, options);
   const { seed, seeks, secondWorld } = told;
@@ -162,7 +163,9 @@ async function shrinkKind(
       found: told.finding,
       eventsMax: standardEventsMax,
       cpuMs,
-      deadline,
+      untilProcessMs,
+      spent: budget.signal,
+      deadline: budget.deadline,
       isNew: true,
       calls: told.calls,
       otherSeeds: kind.seeds.filter((other) => other !== seed),

@@ -20,12 +20,14 @@ const SHOWN_EVERY_MS = 200;
 interface ShrinkTask extends FoundRun {
   /** Most events of all runs together: the same on every machine. */
   readonly eventsMax: number;
-  /** Most wall time. If it ends the search, the result depends on the machine. */
-  readonly timeMs?: number | undefined;
-  /** Most processor time: on a busy machine, wall time says little. */
+  /** Most processor time of the worker: on a busy machine, wall time says little. */
   readonly cpuMs?: number | undefined;
-  /** Ends all at once. Unlike the other limits, it leaves no time to tell the smallest run so far. */
-  readonly deadline?: AbortSignal;
+  /** No run begins after the whole process has used this much processor time. */
+  readonly untilProcessMs?: number;
+  /** Ends the search in the middle of a run. The smallest run so far is still told. */
+  readonly spent?: AbortSignal | undefined;
+  /** Once this is aborted, no time is left to tell that run. */
+  readonly deadline?: AbortSignal | undefined;
   /** The violation has just been found by a campaign. */
   readonly isNew?: boolean;
   /** As in `ShrinkOptions`. */
@@ -55,11 +57,11 @@ export async function shrinkViolation(
   acquire: AcquireWorker,
   signal?: AbortSignal,
 ): Promise<ShrinkOutcome> {
-  const { ref, pinned, found, eventsMax, timeMs, cpuMs, deadline, isNew, calls, watchdogMs, onProgress } =
+  const { ref, pinned, found, eventsMax, cpuMs, spent, deadline, isNew, calls, watchdogMs, onProgress } =
     task;
   const isInterrupted = (): boolean => signal?.aborted === true;
   if (isInterrupted()) return { answer: 'none', reason: 'interrupted' };
-  if (deadline?.aborted === true) return { answer: 'none', reason: 'time' };
+  if (spent?.aborted === true) return { answer: 'none', reason: 'time' };
   const worker = acquire();
   let smallest: SmallerRun | null = null;
   let nextShownMs = 0;
@@ -70,9 +72,8 @@ export async function shrinkViolation(
     isLate = true;
     stop();
   };
-  const limit = timeMs === undefined ? undefined : setTimeout(end, timeMs);
   signal?.addEventListener('abort', stop, { once: true });
-  deadline?.addEventListener('abort', end, { once: true });
+  spent?.addEventListener('abort', end, { once: true });
   try {
     const request = {
       type: 'shrink',
@@ -81,6 +82,7 @@ export async function shrinkViolation(
       found,
       eventsMax,
       cpuMs,
+      untilProcessMs: task.untilProcessMs,
       isNew,
       calls,
       otherSeeds: task.otherSeeds,
@@ -96,8 +98,7 @@ export async function shrinkViolation(
     );
     if (reply instanceof WorkerLost) {
       const reason = isInterrupted() ? 'interrupted' : isLate ? 'time' : 'lost';
-      if (smallest === null || (isLate && deadline !== undefined))
-        return { answer: 'none', reason, lost: reply };
+      if (smallest === null || deadline?.aborted === true) return { answer: 'none', reason, lost: reply };
       const outcome = await reported(task, smallest, acquire);
       return outcome.answer === 'shrunk' ? { ...outcome, stopped: reason } : outcome;
     }
@@ -123,9 +124,8 @@ export async function shrinkViolation(
     if (!isIdle) return outcome;
     return { ...outcome, otherSeeds: { runs: tried.runs, violated: tried.violated } };
   } finally {
-    clearTimeout(limit);
     signal?.removeEventListener('abort', stop);
-    deadline?.removeEventListener('abort', end);
+    spent?.removeEventListener('abort', end);
     if (isIdle) worker.release();
     else await worker.stop();
   }

@@ -8,7 +8,7 @@ import { inPhase } from '../run/phases.ts';
 import { printAsText } from '../run/print-as-text.ts';
 import { explainSeed, runSeed } from '../run/run-seed.ts';
 import { hasSecondRuns, NEAR_MISS } from '../run/second-runs/near-misses.ts';
-import { usedMs } from '../run/thread-time.ts';
+import { processMs, usedMs } from '../run/thread-time.ts';
 import { verifySeed } from '../run/verify-run.ts';
 import type { OtherSeeds } from '../shrink/other-seeds.ts';
 import type { SmallerRun } from '../shrink/shrink-repro.ts';
@@ -57,9 +57,10 @@ export async function testbedJob(
     }
     case 'shrink': {
       const { shrinkRepro } = await import('./after-violation.ts');
-      const { pinned, found, eventsMax, isNew = false, calls, otherSeeds, cpuMs = Infinity } = request;
+      const { pinned, found, eventsMax, isNew = false, calls, otherSeeds } = request;
+      const { cpuMs = Infinity, untilProcessMs = Infinity } = request;
       const beganMs = usedMs();
-      const isLate = (): boolean => usedMs() - beganMs >= cpuMs;
+      const isLate = (): boolean => usedMs() - beganMs >= cpuMs || processMs() >= untilProcessMs;
       // Each of them, because the next run may never end: then the last one sent is the result.
       const onSmaller = (smaller: SmallerRun): void => worker.send({ type: 'smaller', ...smaller });
       const options = {

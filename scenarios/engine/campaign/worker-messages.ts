@@ -150,6 +150,8 @@ type TestbedRequest =
       readonly eventsMax: number;
       /** Most processor time of the worker. */
       readonly cpuMs?: number | undefined;
+      /** No run begins after the whole process has used this much processor time. */
+      readonly untilProcessMs?: number | undefined;
       /** The violation has just been found. */
       readonly isNew?: boolean | undefined;
       readonly otherSeeds?: readonly number[] | undefined;

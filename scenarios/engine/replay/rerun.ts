@@ -57,7 +57,7 @@ function checked(result: SeedResult, isSought: (finding: Finding) => boolean): R
 }
 
 /** The other faults still strike the same hosts at the same time. @param ids of episodes */
-export function withoutFaults<Inputs extends RunInputs>(inputs: Inputs, ids: readonly number[]): Inputs {
+export function withoutEpisodes<Inputs extends RunInputs>(inputs: Inputs, ids: readonly number[]): Inputs {
   const episodes = inputs.plan.world.episodes.filter(({ id }) => !ids.includes(id));
   const resolutions = inputs.resolutions?.filter(({ episode }) => !ids.includes(episode));
   return { ...inputs, plan: withWorld(inputs.plan, { episodes }), ...(resolutions && { resolutions }) };

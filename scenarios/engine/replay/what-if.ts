@@ -30,7 +30,7 @@ import { calmFrom, faultsOf } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { faultOnHosts } from '../../../reports/words/fault-words.ts';
-import { rerun, throwIfUsersMistake, withoutFaults, type Rerun, type RunInputs } from './rerun.ts';
+import { rerun, throwIfUsersMistake, withoutEpisodes, type Rerun, type RunInputs } from './rerun.ts';
 
 /**
  * Virtual time after the violation in which another run may fail too; for `progress`, at least the scenario's
@@ -277,7 +277,9 @@ export function runWhatIf(
   const reseeded = 'reseedAt' in run;
   const cutShort = untilUs < planLengthUs(plan.world);
   const base = { plan, decisions, resolutions, untilUs };
-  const inputs = reseeded ? { ...base, ...reseededInputs(subject, run) } : withoutFaults(base, [run.without]);
+  const inputs = reseeded
+    ? { ...base, ...reseededInputs(subject, run) }
+    : withoutEpisodes(base, [run.without]);
   const checkedBy = (isAsked: (id: string) => boolean): Rerun => {
     const asked = scenario.properties.filter(({ id }) => isAsked(id));
     const watched = { ...scenario, properties: cutShort ? asked.map(ofBeginnings) : asked };

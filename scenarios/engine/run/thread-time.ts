@@ -38,8 +38,11 @@ export function threadTimeMs(thread: number): number | null {
  * process.
  */
 export function usedMs(): number {
-  const own = threadTimeMs(ownThread());
-  if (own !== null) return own;
+  return threadTimeMs(ownThread()) ?? processMs();
+}
+
+/** Processor time of all threads, in milliseconds. Those that compile and collect garbage may use a third. */
+export function processMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
 }

@@ -21,7 +21,7 @@ import { soughtOf } from '../run/same-violation.ts';
 import { operationsOf, plannedOf } from './smaller-plans.ts';
 import { withoutStages } from './stages.ts';
 import type { Shown } from './try-run.ts';
-import { isShown, tryRun, worldEvents } from './try-run.ts';
+import { beforeEnd, checkedRun, isShown, tryRun, worldEvents } from './try-run.ts';
 import type { Pattern } from '../../../sim/plan.ts';
 
 /** How many seeds a test runs: the first of these in which enough seeds show the violation. */
@@ -62,8 +62,10 @@ class Writing {
   /** The plan of the run before it was simplified. */
   #whole: ScenarioPlan | undefined;
   #first = 1;
-  #seeds = 0;
+  #seeds = Infinity;
   #enough = enough;
+  /** By a run and its seed: whether it shows the violation. Rounding gives the same run again and again. */
+  readonly #known = new Map<string, boolean>();
 
   constructor(scenario: Scenario, sought: Sought, eventsMax: number, onProgress: () => void) {
     this.#eventsLeft = eventsMax;
@@ -76,15 +78,17 @@ class Writing {
     const whole = wholeRun(this.#scenario, shown);
     // With other random choices it may take longer until the violation occurs.
     const longer = [0, 500, 2_000].map((ms) => ({ ...whole, untilMs: Math.ceil(whole.untilMs) + ms }));
-    const counted = [whole, ...longer].map((run) => ({ run, seeds: this.#seedsFor(run) }));
-    const best = counted.reduce((fewest, one) => (one.seeds < fewest.seeds ? one : fewest));
-    this.#best = best.run;
-    this.#seeds = best.seeds;
+    for (const run of [whole, ...longer]) {
+      const seeds = this.#seedsFor(run);
+      if (seeds === Infinity) continue;
+      this.#best = run;
+      this.#seeds = seeds;
+    }
     if (this.#seeds === Infinity) {
       // Only few random choices show it, so the test names one.
       this.#best = whole;
       [this.#first, this.#seeds, this.#enough] = [shown.run.plan.world.seed, 1, 1];
-      if (this.#shownIn(whole) < 1) return null;
+      if (!this.#isShownEnough(whole)) return null;
     }
     this.#whole = written(this.#scenario, this.#best)?.plan(1);
     this.#simplify();
@@ -92,10 +96,11 @@ class Writing {
     return { run: this.#best, seeds: this.#seeds, first: this.#first };
   }
 
+  /** The number of seeds that a test of this run needs; Infinity unless that is fewer than so far. */
   #seedsFor(run: ExactRun): number {
     let shown = 0;
     let seed = 1;
-    for (const count of seedCounts) {
+    for (const count of seedCounts.filter((one) => one < this.#seeds)) {
       for (; seed <= count && this.#eventsLeft > 0; seed += 1) {
         if (this.#shows(run, seed)) shown += 1;
         if (shown >= enough) return count;
@@ -104,20 +109,27 @@ class Writing {
     return Infinity;
   }
 
-  /** How many seeds of the test show the violation; stops counting at enough. */
-  #shownIn(run: ExactRun): number {
+  /** Whether enough seeds of the test show the violation. It gives up on a run that falls behind. */
+  #isShownEnough(run: ExactRun): boolean {
+    const seedsForEach = this.#seeds / this.#enough;
     let shown = 0;
-    for (let seed = this.#first; seed < this.#first + this.#seeds && shown < this.#enough; seed += 1) {
-      if (this.#shows(run, seed)) shown += 1;
-    }
-    return shown;
+    for (let tried = 0; shown < this.#enough && tried < (shown + 1) * seedsForEach; tried += 1)
+      if (this.#shows(run, this.#first + tried)) shown += 1;
+    return shown === this.#enough;
   }
 
   #shows(run: ExactRun, seed: number): boolean {
+    const key = JSON.stringify([run, seed]);
+    const shows = this.#known.get(key) ?? this.#tries(run, seed);
+    this.#known.set(key, shows);
+    return shows;
+  }
+
+  #tries(run: ExactRun, seed: number): boolean {
     const scenario = written(this.#scenario, run);
     if (scenario === null) return false;
     const pinned = { plan: scenario.plan(seed), decisions: [], resolutions: [] };
-    const tried = tryRun(scenario, this.#sought, pinned, this.#onProgress);
+    const tried = checkedRun(beforeEnd(scenario, this.#sought), this.#sought, pinned, this.#onProgress);
     this.#eventsLeft -= worldEvents + (isShown(tried) ? tried.result.events : tried.events);
     return isShown(tried);
   }
@@ -130,7 +142,7 @@ class Writing {
   }
 
   #keepsIfShown(run: ExactRun): boolean {
-    if (this.#eventsLeft <= 0 || this.#shownIn(run) < this.#enough) return false;
+    if (this.#eventsLeft <= 0 || !this.#isShownEnough(run)) return false;
     this.#best = run;
     return true;
   }

@@ -77,6 +77,7 @@ export interface TurnOutcome {
 const MISSES_MAX = 12;
 /** A run that is this much shorter counts as a gain, even if it has as many faults and operations. */
 const SHORTER = 0.8;
+const SEEDS_FOR_LUCK = [1, 2, 3, 4];
 
 export class Search {
   readonly scenario: Scenario;
@@ -103,6 +104,7 @@ export class Search {
   #outcome = { hasGained: false, wasted: 0, runCost: undefined as number | undefined, wasCut: false };
   /** Plans in a row that have not shown the violation. */
   #misses = 0;
+  #luck: { readonly of: Shown; readonly share: number } | undefined;
 
   constructor(scenario: Scenario, sought: Sought, original: Shown, options: ShrinkOptions) {
     this.scenario = scenario;
@@ -140,9 +142,22 @@ export class Search {
   }
 
   /** Whether the best run is worth more work than has been wasted since the last gain. */
-  get hasPatience(): boolean {
+  hasPatience(): boolean {
     const { eventsMax = standardEventsMax } = this.options;
-    return this.#wasted < patienceFor(runSize(this.best), this.runCost, eventsMax);
+    const isBelow = (luck: number): boolean =>
+      this.#wasted < patienceFor(runSize(this.best), this.runCost, { eventsMax, luck });
+    // Measuring the luck takes runs, so it waits until the answer depends on it.
+    return isBelow(0) || (isBelow(1) && isBelow(this.#luckOfBest()));
+  }
+
+  /** The share of other seeds with which the plan of the best run passes. */
+  #luckOfBest(): number {
+    if (this.#luck?.of === this.best) return this.#luck.share;
+    const run = { ...this.best.run, resolutions: [] };
+    const others = SEEDS_FOR_LUCK.map((nth) => this.run(withNthSeed(run, nth)));
+    const share = others.filter((tried) => tried === null || !isShown(tried)).length / others.length;
+    this.#luck = { of: this.best, share };
+    return share;
   }
 
   /** Whether so little work is done that another attempt is likely to end in time. */

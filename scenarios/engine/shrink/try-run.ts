@@ -2,6 +2,7 @@
 import type { Finding } from '../../../properties/finding.ts';
 import type { Handlers } from '../../../properties/property.ts';
 import { LOST_FOLDER } from '../../../properties/data/lost-folder.ts';
+import { isLinearizability } from '../../../properties/history/linearizability/linearizable.ts';
 import type { SentMessage } from '../../../sim/observer.ts';
 import { traitsOf } from '../author/traits.ts';
 import type { Scenario } from '../author/scenario.ts';
@@ -67,7 +68,17 @@ export function tryRun(
   // first.
   const tried = checkedRun(watching(scenario, sought.property), sought, run, onProgress, secondRuns);
   if (!isShown(tried)) return tried;
-  return checkedRun(scenario, sought, tried.run, onProgress);
+  return checkedRun(beforeEnd(scenario, sought), sought, tried.run, onProgress);
+}
+
+/**
+ * The scenario without the other checks of linearizability. They come after the run, so they cannot end it
+ * before the violation, and explaining what they find takes longer than a short run.
+ */
+export function beforeEnd(scenario: Scenario, { property }: Sought): Scenario {
+  if (property === LOST_FOLDER) return scenario;
+  const properties = scenario.properties.filter((one) => one.id === property || !isLinearizability(one));
+  return { ...scenario, properties };
 }
 
 /** The scenario with one property. */

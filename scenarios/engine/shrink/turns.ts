@@ -54,7 +54,8 @@ function untilNothingGains(search: Search, accounts: readonly Account[]): void {
     (wasted + Math.min(runCost, search.runCost)) / (weight * (1 + Math.min(gains, 2)));
   while (!search.isOver) {
     // However little the last turns have gained, each step must have had a whole turn since the last gain.
-    const waiting = accounts.filter(({ isDone, effort }) => !isDone && (effort === 0 || search.hasPatience));
+    const hasPatience = search.hasPatience();
+    const waiting = accounts.filter(({ isDone, effort }) => !isDone && (effort === 0 || hasPatience));
     const next = least(waiting, debtOf);
     if (next === undefined) return;
     const { best, runCost } = search;

@@ -29,15 +29,24 @@ export function workLimitFor(scenario: Scenario, original: Shown, eventsMax: num
 
 /** Even if runs are very short, each fault, operation or server that is left is worth this much work. */
 const WORK_PER_PART = 50_000;
+/** It is worth only this share of that in a small run that fails with any seed. */
+const WITHOUT_LUCK = 0.1;
 /** A run that is not small yet counts as so many parts, and as so many runs. */
 const PARTS_OF_LARGE_RUN = { work: 25, runs: 60 };
 
 /**
  * The work without a gain after which the search stops. The larger the run, the more a gain is worth.
  * @param eventsMax a command that allows more than the standard is also more patient
+ * @param luck the share of other seeds with which the plan passes. If it fails with any seed, then a smaller
+ *   plan that has passed with a few is unlikely to fail with the hundredth
  */
-export function patienceFor(size: RunSize, runCost: number, eventsMax: number): number {
+export function patienceFor(
+  size: RunSize,
+  runCost: number,
+  { eventsMax, luck }: { readonly eventsMax: number; readonly luck: number },
+): number {
   const parts = 1 + 2 * size.faults + size.operations;
   const { work, runs } = isSmall(size) ? { work: parts + size.servers, runs: parts } : PARTS_OF_LARGE_RUN;
-  return Math.max(work * WORK_PER_PART, runs * runCost) * Math.max(1, eventsMax / standardEventsMax);
+  const perPart = WORK_PER_PART * (isSmall(size) ? Math.max(WITHOUT_LUCK, luck * luck) : 1);
+  return Math.max(work * perPart, runs * runCost) * Math.max(1, eventsMax / standardEventsMax);
 }

@@ -4,7 +4,7 @@ import type { Line } from '../../../reports/programs/log/line.ts';
 import { formatMoment, type Moment } from '../../../reports/programs/moments.ts';
 import type { Letters } from '../../../reports/programs/steps.ts';
 import { instant, preciseDuration } from '../../../reports/words/figures.ts';
-import { withoutFaults } from '../../engine/replay/rerun.ts';
+import { withoutEpisodes } from '../../engine/replay/rerun.ts';
 import { halfway, narrowed, nearestEdge, type Edge } from './bisect.ts';
 import type { Evidence, Result } from './evidence.ts';
 import { comesBefore, countOf, formatEvidence, isProved, isRefuted, variants } from './evidence.ts';
@@ -41,7 +41,7 @@ interface Escape {
 
 /** Null if the violation does not need this fault, or the runs do not prove it. */
 export function faultWindow(runner: ExperimentRunner, line: Line): Result | null {
-  const free = runner.run(withoutFaults(runner.setup, [line.fault!.episode]));
+  const free = runner.run(withoutEpisodes(runner.setup, [line.fault!.episode]));
   return free.verdict === 'held' ? new FaultWindow(runner, line, free).result() : null;
 }
 
@@ -144,7 +144,7 @@ class FaultWindow {
       otherwise: 'without that fault',
       change: `without the fault (${clause})`,
       experiment: this.#free,
-      apply: (setup) => withoutFaults(setup, [this.#episode]),
+      apply: (setup) => withoutEpisodes(setup, [this.#episode]),
       hasEscaped: () => true,
     };
     // Under other delays, like work may be under way just after the edge.
@@ -196,7 +196,7 @@ class FaultWindow {
       if (variant > 2 && this.#runner.runsLeft < 2 && isProved(evidence())) break;
       const setup = withOtherDelays(this.#runner.setup, variant);
       const isHit = this.#isInWindow(this.#runner.run(setup));
-      const free = isHit ? this.#free : this.#runner.run(withoutFaults(setup, [this.#episode]));
+      const free = isHit ? this.#free : this.#runner.run(withoutEpisodes(setup, [this.#episode]));
       const atUs = this.#aim(free);
       const aimed = isHit ? setup : withFaultAt(setup, this.#episode, atUs, this.#durationUs);
       const experiment = this.#runner.run(aimed);

@@ -2,7 +2,7 @@
 import { callsIn, type CallLines } from '../../../reports/programs/focus.ts';
 import { needsRequest } from '../../../sim/faults/targets.ts';
 import { faultsOf } from '../../engine/author/plan-parts.ts';
-import { withoutFaults } from '../../engine/replay/rerun.ts';
+import { withoutEpisodes } from '../../engine/replay/rerun.ts';
 import type { Result } from './evidence.ts';
 import { countOf, formatCount, variants } from './evidence.ts';
 import { faultWindow } from './fault-window.ts';
@@ -50,7 +50,7 @@ export function search(runner: ExperimentRunner): Result | null {
  */
 function calmSetup(runner: ExperimentRunner): Setup {
   const faults = faultsOf(runner.setup.plan).map(({ id }) => id);
-  const calm = withoutFaults(runner.setup, faults);
+  const calm = withoutEpisodes(runner.setup, faults);
   const calls = callsIn(runner.base.log);
   if (calls.length < 2 || runner.run(calm).verdict === 'failed') return calm;
   const atSameTimes = withCallsAt(calm, new Map(calls.map(({ call, fromUs }) => [call, fromUs])));

@@ -8,7 +8,7 @@ import { requestWords } from '../../../reports/programs/request-words.ts';
 import { fileAndLine } from '../../../reports/timeline/step.ts';
 import { instant, preciseDuration } from '../../../reports/words/figures.ts';
 import { faultsOf } from '../../engine/author/plan-parts.ts';
-import { withoutFaults } from '../../engine/replay/rerun.ts';
+import { withoutEpisodes } from '../../engine/replay/rerun.ts';
 import type { Evidence, Result } from './evidence.ts';
 import {
   countOf,
@@ -53,7 +53,7 @@ export function faultSwitches({ base, setup }: ExperimentRunner): readonly Switc
       line,
       clause: `${line.fault!.clause} at ${instant(line.at)}`,
       otherwise: 'that did not happen',
-      off: (one) => withoutFaults(one, [line.fault!.episode]),
+      off: (one) => withoutEpisodes(one, [line.fault!.episode]),
     }));
 }
 

@@ -15,7 +15,7 @@ import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Refusal } from '../../../sim/programs/index.ts';
 import type { Episode } from '../../../sim/plan.ts';
 import { withOverrides } from '../../../sim/programs/servers/index.ts';
-import { strikeOf, usualPlanOf, withWorld } from '../../engine/author/plan-parts.ts';
+import { strikeOf, usualPlanOf, withWorld, withoutFaults } from '../../engine/author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { RunOptions, SeedResult } from '../../engine/run/run-contract.ts';
 import type { FollowUp, Runs } from '../../engine/run/second-runs/follow-up.ts';
@@ -123,11 +123,6 @@ function faultsOnHostsOf(
     if (strike === null || findings.every(({ at }) => at < strike.fromUs)) return false;
     return refusals.some(({ hosts = strike.hosts }) => hosts.some((host) => strike.hosts.includes(host)));
   });
-}
-
-function withoutFaults(plan: ScenarioPlan): ScenarioPlan {
-  const network = { ...plan.world.network, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 };
-  return withWorld({ ...plan, decisions: [] }, { episodes: [], network });
 }
 
 /** A client that does not look at the status takes an error response for a success. */

@@ -6,12 +6,12 @@ import { madeAt } from '../../../properties/map-entries.ts';
 import { NOT_READY } from '../../../reports/result/idle-runs.ts';
 import { scenario as define } from '../scenario.ts';
 import { experimentsBehind, type Experiments } from '../schedule/experiments.ts';
-import { usualPlanOf } from '../../engine/author/plan-parts.ts';
+import { usualPlanOf, withoutFaults } from '../../engine/author/plan-parts.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Usage } from '../schedule/selection.ts';
 import { showDeath } from '../../engine/run/phases.ts';
 import { learn } from '../schedule/learning.ts';
-import { lasting, startPlanOf, tryStart, withoutFaults } from './start-run.ts';
+import { lasting, startPlanOf, tryStart } from './start-run.ts';
 import { NeverReached } from './unreached.ts';
 import { runsPrograms } from '../../engine/author/traits.ts';
 

@@ -2,7 +2,7 @@
 import { processAlive } from '../../../properties/process-alive.ts';
 import { functionOf } from '../../../properties/programs/services/calls.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
-import { withWorld } from '../../engine/author/plan-parts.ts';
+import { withWorld, withoutFaults } from '../../engine/author/plan-parts.ts';
 import type { ClientPlan, Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { listening } from '../runtime/listening.ts';
 import { leavingRefusals } from '../runtime/refusals.ts';
@@ -27,11 +27,6 @@ const START_US = 180_000_000;
 const AGAIN_US = 30_000_000;
 /** A finding is ignored if it contains a given text, and every finding contains the empty one. */
 const EVERY_FINDING = '';
-
-export function withoutFaults(plan: ScenarioPlan): ScenarioPlan {
-  const network = { ...plan.world.network, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 };
-  return withWorld(plan, { network, episodes: [] });
-}
 
 export function lasting(plan: ScenarioPlan, faultPhaseUs: number): ScenarioPlan {
   return withWorld(plan, { phases: { faultPhaseUs, quorumUs: 0, allUs: 0, quorum: [] } });

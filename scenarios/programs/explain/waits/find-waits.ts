@@ -52,10 +52,12 @@ export function findWaits(
   };
   const look = lookAt(scenario, run, finding, tryRepeat);
   if (look === null) return { waits: [], steps: [], runs, isComplete };
+  // Finding the statement takes seconds in the debugger, and cannot explain what a program has sent.
+  const dropsMax = finding.wrongAnswer === undefined && finding.breach === undefined ? DROPS_MAX : 0;
   const found = mostTelling(candidatesOf(look).filter((one) => !isNoise(look, one))).map(
     (candidate, index) => {
       const { lost } = candidate;
-      if (lost === undefined || index >= DROPS_MAX) return { candidate, drop: undefined };
+      if (lost === undefined || index >= dropsMax) return { candidate, drop: undefined };
       const search = { promise: lost[0]!, repeat: tryRepeat, onProgress };
       return { candidate, drop: findDrop(look, search, lost.length > 1 ? 'the first' : 'it') };
     },
