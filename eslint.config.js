@@ -211,7 +211,7 @@ const orders = {
   ],
   scenarios: [
     ['engine'],
-    ['coverage-goals', 'programs'],
+    ['coverage-goals', 'programs', 'machine'],
     ['replica'],
     ['catalogue'],
     ['bugs'],

@@ -125,6 +125,10 @@ export type CoreErrorCode =
   | 'MEMBER_TOO_OLD'
   /** The leader has never met a member, so it does not know its version. */
   | 'MEMBER_NOT_MET'
+  /** The replica was started with another state machine than the log or the request needs. */
+  | 'OTHER_MACHINE'
+  /** A member does not have the version of the state machine that the group is to run. */
+  | 'MEMBER_LACKS_MACHINE'
   | 'LEARNER_BEHIND'
   | 'NO_QUORUM'
   | 'ENTRY_TOO_LARGE'
@@ -146,12 +150,15 @@ export type CoreErrorCode =
 /** An error of the core, with a code that programs can compare. */
 export class CoreError extends Error {
   readonly code: CoreErrorCode;
+  /** What has happened, without the code. */
+  readonly what: string;
   /** The next step for the operator or caller. */
   readonly next: string;
   constructor(code: CoreErrorCode, message: string, next: string) {
     super(`${code}: ${message} ${next}`);
     this.name = 'CoreError';
     this.code = code;
+    this.what = message;
     this.next = next;
   }
 }

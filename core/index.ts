@@ -52,6 +52,7 @@ export type {
   OpenCommand,
   RaiseTokensCommand,
   RequestCommand,
+  UseMachineCommand,
 } from './machine/commands.ts';
 export type {
   Applied,
@@ -80,6 +81,7 @@ export type {
   PrefixStrategy,
   Strategy,
 } from './machine/siblings/strategies.ts';
+export type { FunctionCall, UserOperation } from './machine/user/operations.ts';
 export type { MemberMessage } from './message-table.ts';
 export type {
   DetailObservation,
@@ -92,6 +94,8 @@ export type {
   ClientObservation,
   CustomObservation,
   EntryKind,
+  FunctionObservation,
+  FunctionOutcome,
   KnownObservation,
   MachineObservation,
   ObservationOf,

@@ -7,8 +7,9 @@
  * | 2 | changes of the members |
  * | 3 | watches, listings, session keys, limits of the group, and the requests of operators |
  * | 4 | requests beyond a session's window, taking over a participant, and looking into barriers |
+ * | 5 | the state machines of users |
  */
-export const levels = { first: 1, memberChanges: 2, fleets: 3, agents: 4 } as const;
+export const levels = { first: 1, memberChanges: 2, fleets: 3, agents: 4, userMachines: 5 } as const;
 
 /** The level of this release. */
-export const ownLevel: number = levels.agents;
+export const ownLevel: number = levels.userMachines;

@@ -180,6 +180,37 @@ export type OfBarrier = {
   creation: number;
 };
 
+/** What a function of a user's state machine has done. Results and values are JSON. */
+export type FunctionOutcome = {
+  /** Missing if it has returned nothing, or has thrown. */
+  result?: string;
+  /** Its error: `RangeError: no such account`. */
+  threw?: string;
+  /** A key that it has removed has no value. */
+  writes: readonly { readonly key: string; readonly value?: string }[];
+  /** The keys that it has asked for, if they were noted. */
+  reads?: readonly string[];
+};
+
+/** What a simulated replica finds out about a function of a user's state machine. `args` is JSON. */
+export type FunctionObservation =
+  /**
+   * It has run twice, with two outcomes. `source` is what it has read besides the store, such as `Date.now()`,
+   * and `place` is the line that did.
+   */
+  | {
+      kind: 'functionVaried';
+      name: string;
+      args?: string;
+      outcomes: readonly [FunctionOutcome, FunctionOutcome];
+      source?: string | undefined;
+      place?: string | undefined;
+    }
+  /** It has left work for later. `work` is the rest of a sentence: `waits for a promise (await, then)`. */
+  | { kind: 'functionLeftWork'; name: string; args?: string; work: string; place?: string | undefined }
+  /** It has met an error that JavaScript or the store has raised. */
+  | { kind: 'functionCrashed'; name: string; args?: string; error: string; place?: string | undefined };
+
 /**
  * Transitions of the replicated machine. Every replica emits each one when it applies the entry at `index`.
  * The first one shows when it happened; the others show when each replica learnt of it.
@@ -202,6 +233,18 @@ export type MachineObservation =
    * Only replicas with the option `emitsKeyChanges` emit it.
    */
   | { kind: 'keyChanged'; index: number; key: string; value: number | string | null; session: number }
+  /**
+   * A command of a user's machine has run, with this time and seed. `args` is JSON. Only replicas with the
+   * option `emitsKeyChanges` emit it.
+   */
+  | (FunctionOutcome & {
+      kind: 'commandRan';
+      index: number;
+      name: string;
+      args?: string;
+      timeMs: number;
+      seed: number;
+    })
   /** A request waits for a lock that another owner holds. */
   | (OfLock & { kind: 'lockQueued'; holder: string; number: number })
   /**
@@ -421,6 +464,7 @@ export interface CustomObservation {
 export type KnownObservation =
   | ReplicaObservation
   | MachineObservation
+  | FunctionObservation
   | ClientObservation
   | ProgramObservation
   | DetailObservation

@@ -22,6 +22,10 @@ const ofAnswers = {
   barrierOutcomes: limits.barrierOutcomes,
   siblings: limits.siblings,
   keyActors: limits.keyActors,
+  /** UTF-16 units in the JSON that a function of a user's machine returns. It must fit into a message. */
+  resultUnits: 1_024 * 1_024,
+  /** What one such command may write. The quota relies on an entry storing no more than `entryBytes`. */
+  commandWriteBytes: limits.entryBytes,
 };
 
 const others = {

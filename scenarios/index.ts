@@ -64,7 +64,7 @@ export { replicaGroups } from './replica/replica-groups-system.ts';
 export type { GroupDraws } from './replica/replica-groups-system.ts';
 export { replica } from './replica/replica-system.ts';
 export type { ReplicaConfiguration, ReplicaDraws } from './replica/replica-configuration.ts';
-export type { ReplicaParts, ReplicaSystem } from './replica/replica-system.ts';
+export type { ReplicaParts, ReplicaSpec, ReplicaSystem } from './replica/replica-system.ts';
 export type { Group } from '../core/groups/host.ts';
 
 /* The testbed: faults. */

@@ -73,6 +73,10 @@ export function hashBuiltIn(trace: Trace, kind: string, observation: Observation
     case 'healed':
     case 'threw':
     // Texts that programs print or throw may come from the engine and change with it.
+    case 'commandRan':
+    case 'functionVaried':
+    case 'functionLeftWork':
+    case 'functionCrashed':
     case 'printed':
     case 'exited':
     case FINAL_CHECK_ENDED:

@@ -44,7 +44,9 @@ export function isFinal(code: string): boolean {
     code === 'ENTRY_TOO_LARGE' ||
     code === 'QUOTA_EXCEEDED' ||
     code === 'NOT_OPERATOR' ||
-    code === 'MEMBER_TOO_OLD'
+    code === 'MEMBER_TOO_OLD' ||
+    code === 'OTHER_MACHINE' ||
+    code === 'MEMBER_LACKS_MACHINE'
   );
 }
 

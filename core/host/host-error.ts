@@ -26,6 +26,8 @@ export type HostErrorCode =
   | 'REMOVED'
   /** The replica's state is not that of the majority. */
   | 'STATE_DIFFERS'
+  /** The replica's log needs another state machine, or another version of it. */
+  | 'OTHER_MACHINE'
   /** No backup was written. */
   | 'BACKUP_FAILED';
 

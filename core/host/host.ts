@@ -9,6 +9,7 @@ import type { Server } from 'node:net';
 import { defined, timings } from '../errors.ts';
 import { forwardedDisk } from '../groups/forwarded-disk.ts';
 import { ownLevel } from '../level.ts';
+import { idOf, versionsOf } from '../machine/user/versions.ts';
 import type { Envelope, Observation, ObservationOf } from '../observe.ts';
 import { DiskError } from '../ports.ts';
 import type { Disk } from '../ports.ts';
@@ -81,6 +82,7 @@ export class Host implements RunningReplica {
   #onStopped: (stopped: Stopped) => void = () => {};
   #ended = false;
   #ending: Promise<void> | null = null;
+  #failure: Stopped | null = null;
 
   constructor(options: StartOptions, origin: Origin, folder: DataFolder, server: Server, network: Network) {
     const { id, cluster, known, founders } = origin;
@@ -151,9 +153,11 @@ export class Host implements RunningReplica {
         memberHosts: this.#membership,
         defaultQuota: () => this.#memory.quotaBytes,
         ...withCheckedMachine(options.replica),
+        stateMachine: options.machine,
       },
     );
-    const report = { founders, starts: folder.starts, ...recovered, level: ownLevel };
+    const machines = versionsOf(options.machine).map(idOf);
+    const report = { founders, starts: folder.starts, ...recovered, level: ownLevel, machines };
     this.#peers = new Peers(
       { id, address: this.address, cluster, report, network },
       folder,
@@ -161,6 +165,7 @@ export class Host implements RunningReplica {
       {
         frame: (from, frame) => this.#router.frameOfPeer(from, frame),
         reached: () => this.#replica.reached,
+        machineInUse: () => this.#replica.userMachine,
         isOldCopy: (text) => this.#ban({ code: 'FOLDER_OLD', text }),
         notice,
       },
@@ -204,6 +209,14 @@ export class Host implements RunningReplica {
       clients: () => this.#router.clients,
       ban: (ban) => this.#ban(ban),
     });
+  }
+
+  /** @throws HostError `OTHER_MACHINE` if that has kept the replica from recovering */
+  async requireMachine(): Promise<void> {
+    if (this.#failure?.code !== 'OTHER_MACHINE') return;
+    await this.stop();
+    const what = this.#failure.message.slice('OTHER_MACHINE: '.length);
+    throw new HostError('OTHER_MACHINE', what, 'The data in its folder is unchanged.');
   }
 
   get term(): number {
@@ -271,6 +284,7 @@ export class Host implements RunningReplica {
   /** Stops the replica, and tells its owner the first reason. */
   #fail(why: Stopped): void {
     if (this.#ended) return;
+    this.#failure = why;
     this.#onStopped(why);
     void this.stop();
   }

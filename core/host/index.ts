@@ -6,6 +6,20 @@
  */
 export { startReplica } from './start.ts';
 export type { HostDisk, HostOptions, StartOptions } from './start.ts';
+export { stateMachine } from './state-machine.ts';
+export type {
+  Commands,
+  Invariants,
+  LastCommand,
+  LogEntry,
+  Queries,
+  ReadStore,
+  StateMachine,
+  StateMachineSpec,
+  Store,
+  Unchecked,
+} from '../machine/user/definition.ts';
+export type { ArgumentOf, CommandOptions, MachineClient } from './client/machine-client.ts';
 export type { ReplicaStatus, RunningReplica, Stopped } from './running-replica.ts';
 export type { NetworkOptions, TlsFiles } from './network/network.ts';
 export { joinGroup } from './join.ts';

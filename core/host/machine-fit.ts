@@ -1,4 +1,4 @@
-/** Decides whether a machine of the application's own can run on a real host. */
+/** Decides whether a machine that replaces the core's own can run on a real host. */
 import { CoreError } from '../errors.ts';
 import { encodeCommand } from '../machine/commands.ts';
 import type { Command } from '../machine/commands.ts';
@@ -14,15 +14,15 @@ const samples: readonly Command[] = [
 ];
 
 /** Messages between hosts are decoded by the package's codec. It would reject every entry in other bytes. */
-function requireOwnEncoding(machine: Machine): Machine {
+export function requireOwnEncoding(machine: Machine): Machine {
   const due = machine.expire([{ kind: 'session', id: 1, version: 1 }]);
   const isSame = (command: unknown): boolean =>
     Buffer.compare(machine.encode(command), encodeCommand(command)) === 0;
   if ([...samples, due].every(isSame)) return machine;
   throw new CoreError(
     'BAD_CONFIGURATION',
-    'The machine in the option replica.machine has an encoding of its own. Real hosts carry only the commands of createMachine().',
-    'Keep encode, decode and expire of createMachine(), and store your data in its keys.',
+    'The machine in the options of the replica has an encoding of its own. Replicas carry only the commands of createMachine().',
+    'Write your machine with stateMachine() from stormglass/host.',
   );
 }
 

@@ -1,6 +1,7 @@
 /** The members of a group as one host sees them: where they are, and what their releases allow. */
 import type { CoreErrorCode } from '../errors.ts';
 import { levels } from '../level.ts';
+import type { MachineId } from '../machine/user/versions.ts';
 import { nobody } from '../raft/members.ts';
 import type { Members, Wish } from '../raft/members.ts';
 import type { MemberHosts } from '../replica/options.ts';
@@ -53,6 +54,11 @@ export class Membership implements MemberHosts {
     const assured = isBeyondOlder ? Math.max(levels.fleets, format) : format;
     const leaving = members.incoming.filter((id) => wish?.voters.includes(id) === false);
     return refusalOfLevel(level, assured, members, (id) => host.peers().levelOf(id), leaving);
+  }
+
+  lacksMachine(wanted: MachineId): boolean {
+    const { incoming, outgoing, learners } = this.#host.members();
+    return [...incoming, ...outgoing, ...learners].some((id) => this.#host.peers().lacksMachine(id, wanted));
   }
 
   /** Connects to the members in force. Before the first change, they are those that the start named. */

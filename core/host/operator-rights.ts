@@ -8,7 +8,9 @@ export function operatorsWorkIn(message: ClientMessage): string | null {
   if (message.type === 'transfer') return 'move the leadership';
   if (message.type !== 'request') return null;
   const command = message.command as DecodedCommand;
-  if (command.kind === 'request') return command.op.f === 'setLimits' ? 'set limits' : null;
+  const asked = command.kind === 'request' ? command.op.f : command.kind;
+  if (asked === 'setLimits') return 'set limits';
+  if (asked === 'upgradeMachine' || asked === 'useMachine') return 'change the state machine';
   // No client of this package sends these two.
   if (command.kind === 'expire') return 'end sessions or leases';
   return command.kind === 'raiseTokens' ? 'raise the fencing tokens' : null;

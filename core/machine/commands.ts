@@ -8,8 +8,9 @@
  * | `keepAlive` | client | renew the session; has no number |
  * | `expire` | leader | end sessions, leases, waits and generations of barriers, each only if its version is still current |
  * | `raiseTokens` | restore | make all later fencing tokens greater by an amount |
+ * | `useMachine` | leader | run this version of a user's machine from here on |
  *
- * A command holds no point in time: every replica counts a time to live from when it applies the entry.
+ * No deadline is a point in time: every replica counts a time to live from when it applies the entry.
  */
 import { BytePool } from '../byte-pool.ts';
 import { ByteReader, ByteWriter } from '../bytes.ts';
@@ -27,7 +28,7 @@ import {
   writeOperation,
 } from './operations.ts';
 import type { Operation } from './operations.ts';
-import { mixPlain, readPlain, writePlain } from './plain-data.ts';
+import { mixPlain, readPlain, readText, writePlain, writeText } from './plain-data.ts';
 
 /** Opens a session. */
 export interface OpenCommand {
@@ -73,8 +74,24 @@ export interface RaiseTokensCommand {
   readonly by: number;
 }
 
+/** Names the user's machine that the following commands call. */
+export interface UseMachineCommand {
+  readonly kind: 'useMachine';
+  readonly name: string;
+  readonly version: number;
+  readonly fingerprint: string;
+  /** It may replace a lower version. Otherwise it counts only in a group that has no machine yet. */
+  readonly isUpgrade: boolean;
+}
+
 /** A command in an entry of the log. */
-export type Command = OpenCommand | RequestCommand | KeepAliveCommand | ExpireCommand | RaiseTokensCommand;
+export type Command =
+  | OpenCommand
+  | RequestCommand
+  | KeepAliveCommand
+  | ExpireCommand
+  | RaiseTokensCommand
+  | UseMachineCommand;
 
 const kindTag = {
   malformed: 0,
@@ -84,6 +101,7 @@ const kindTag = {
   expire: 4,
   raiseTokens: 5,
   requestBeyondWindow: 6,
+  useMachine: 7,
 } as const;
 const tagOfRequest = ({ isBeyondWindow }: RequestCommand): number =>
   isBeyondWindow === true ? kindTag.requestBeyondWindow : kindTag.request;
@@ -117,6 +135,12 @@ export function isCommand(value: unknown): value is Command {
       return Array.isArray(command.due) && command.due.every(isDue);
     case 'raiseTokens':
       return isCount(command.by);
+    case 'useMachine':
+      return (
+        typeof command.name === 'string' &&
+        isCount(command.version) &&
+        typeof command.fingerprint === 'string'
+      );
     default:
       return false;
   }
@@ -132,8 +156,9 @@ function isDue(value: unknown): value is DueDeadline {
 /** The lowest level (core/level.ts) of a replica that can decode this command. */
 export function levelOfCommand(decoded: unknown): number {
   const command = decoded as DecodedCommand | null;
-  if (command?.kind === 'request' && command.isBeyondWindow === true) return levels.agents;
   const f = command?.kind === 'request' ? command.op?.f : command?.kind;
+  if (f === 'command' || f === 'upgradeMachine' || f === 'useMachine') return levels.userMachines;
+  if (command?.kind === 'request' && command.isBeyondWindow === true) return levels.agents;
   if (f === 'takeOver' || f === 'withdraw') return levels.agents;
   return f === 'putEphemeral' || f === 'setLimits' || f === 'raiseTokens' ? levels.fleets : levels.first;
 }
@@ -175,6 +200,13 @@ export function writeCommand(writer: ByteWriter, command: unknown): void {
     case 'raiseTokens':
       writer.u8(kindTag.raiseTokens);
       writer.u53(command.by);
+      return;
+    case 'useMachine':
+      writer.u8(kindTag.useMachine);
+      writeText(writer, command.name);
+      writer.u53(command.version);
+      writeText(writer, command.fingerprint);
+      writer.flag(command.isUpgrade);
       return;
     case 'expire':
       writer.u8(kindTag.expire);
@@ -221,6 +253,14 @@ export function readCommand(reader: ByteReader): DecodedCommand {
     }
     case kindTag.raiseTokens:
       return { kind: 'raiseTokens', by: reader.u53() };
+    case kindTag.useMachine:
+      return {
+        kind: 'useMachine',
+        name: readText(reader),
+        version: reader.u53(),
+        fingerprint: readText(reader),
+        isUpgrade: reader.flag(),
+      };
     case kindTag.expire: {
       const due: DueDeadline[] = [];
       for (let left = reader.u32(); left > 0; left -= 1) {
@@ -272,6 +312,13 @@ export function mixCommand(hash: number, command: unknown): number {
       return mixInteger(mixWord(hash, kindTag.keepAlive), command.session);
     case 'raiseTokens':
       return mixInteger(mixWord(hash, kindTag.raiseTokens), command.by);
+    case 'useMachine':
+      return mixPlain(mixWord(hash, kindTag.useMachine), [
+        command.name,
+        command.version,
+        command.fingerprint,
+        command.isUpgrade,
+      ]);
     case 'expire': {
       let h = mixWord(hash, kindTag.expire);
       for (const due of command.due) {
@@ -294,6 +341,8 @@ export function describeCommand(command: unknown): string {
       return `keepAlive session ${command.session}`;
     case 'raiseTokens':
       return `raise tokens by ${command.by}`;
+    case 'useMachine':
+      return `use version ${command.version} of ${command.name}`;
     case 'expire':
       return `expire ${command.due.map((due) => `${due.kind} ${due.id}@${due.version}`).join(', ')}`;
   }

@@ -4,6 +4,8 @@
  */
 import type { MachineObservation } from '../observe.ts';
 import type { KeyChange } from './change.ts';
+import type { CommandCall, Execution } from './user/execute.ts';
+import type { MachineId } from './user/versions.ts';
 
 /**
  * A durable response to a client's request, the same at every retry. An `ok` one may be a named refusal of
@@ -55,6 +57,8 @@ export interface Effects extends DeadlineSink {
   observe(observation: MachineObservation): void;
   /** A key has changed, which watches must hear. @param session the key ends with this one; 0: with none */
   changed?(change: KeyChange, session: number): void;
+  /** A command of a user's machine has run. Its changes follow. @internal */
+  readonly ran?: ((index: number, call: CommandCall, execution: Execution) => void) | undefined;
 }
 
 /** The replicated state machine as a replica sees it. */
@@ -92,6 +96,10 @@ export interface Machine {
   isReserved(command: unknown): boolean;
   /** The lowest level (core/level.ts) of a replica that can restore the present state. Default: the first. */
   level?(): number;
+  /** The user's machine that the group runs, if any. @internal */
+  userMachine?(): MachineId | null;
+  /** The keys and their values, for debugging. @internal */
+  describeKeys?(): Record<string, unknown>;
   /** The bytes of all keys and values. A machine without this and `growthBy` has no quota. */
   storedBytes?(): number;
   /** What a command from `decode` would add to `storedBytes` now. */

@@ -5,6 +5,7 @@
  */
 import type { ByteReader, ByteWriter } from '../bytes.ts';
 import { defined } from '../errors.ts';
+import { callWords } from '../text/machine-words.ts';
 import { barrierOperations } from './barriers/operations.ts';
 import type { BarrierOperation } from './barriers/operations.ts';
 import { mixInteger, mixText, mixWord } from './digest.ts';
@@ -30,6 +31,8 @@ import { settingsOperations } from './settings/operations.ts';
 import type { SettingsOperation } from './settings/operations.ts';
 import { siblingOperations } from './siblings/operations.ts';
 import type { SiblingOperation } from './siblings/operations.ts';
+import { userOperations } from './user/operations.ts';
+import type { UserOperation } from './user/operations.ts';
 
 /**
  * The operation of a request: on registers, siblings, locks or barriers, or the end of its session. With a
@@ -42,6 +45,7 @@ export type Operation = (
   | LockOperation
   | BarrierOperation
   | SettingsOperation
+  | UserOperation
   | { readonly f: 'close' }
 ) & {
   readonly guard?: Guard | undefined;
@@ -61,6 +65,7 @@ const shapes = shapesOf({
   ...siblingOperations,
   ...ephemeralOperations,
   ...settingsOperations,
+  ...userOperations,
 });
 const shapeOf = (f: string) => defined(shapes.get(f), 'a checked operation is in a table');
 const queryShapeOf = (f: string) => defined(queryShapes.get(f), 'a checked query is in the table');
@@ -242,7 +247,8 @@ export function mixRead(hash: number, op: unknown): number {
 /** A short text for people: `get k7`. */
 export function describeRead(op: unknown): string {
   if (isReadOperation(op)) return describeOperation(op);
-  return isQuery(op) ? describeFields(op.f, queryShapeOf(op.f), op) : 'malformed read';
+  if (!isQuery(op)) return 'malformed read';
+  return op.f === 'query' ? callWords(op) : describeFields(op.f, queryShapeOf(op.f), op);
 }
 
 export function describeOperation(op: Operation): string {
@@ -265,6 +271,8 @@ function describeUnguarded(op: Operation): string {
       return `cas ${op.key} @${op.version} = ${op.value}`;
     case 'close':
       return 'close session';
+    case 'command':
+      return callWords(op);
     default:
       return describeFields(op.f, shapeOf(op.f), op);
   }

@@ -5,13 +5,19 @@ import type { Reply } from './contract.ts';
 import { mixInteger } from './digest.ts';
 import type { Operation } from './operations.ts';
 import { mixPlain, mixVersioned } from './plain-data.ts';
+import type { Thrown } from './user/execute.ts';
 
 function mixClient(session: number, number: number): number {
   return mixInteger(mixInteger(0x7265706c, session), number);
 }
 
 export function replyDigest(session: number, number: number, value: unknown, place: number): number {
-  return mixInteger(mixPlain(mixClient(session, number), value), place);
+  return mixInteger(mixValue(mixClient(session, number), value), place);
+}
+
+/** The text of an error may come from Node, and replicas with different versions of Node must agree. */
+function mixValue(hash: number, value: unknown): number {
+  return mixPlain(hash, (value as Partial<Thrown> | null)?.error === 'THREW' ? 'THREW' : value);
 }
 
 export function replyOf(
@@ -33,7 +39,7 @@ export function replyTo({ session, number, op }: RequestCommand, answer: Answer,
 
 /** Mixes an answer like `mixPlain`. The fields of the most frequent answers are known. */
 function mixAnswer(hash: number, { f }: Operation, answer: unknown): number {
-  if (f !== 'get' && f !== 'put') return mixPlain(hash, answer);
+  if (f !== 'get' && f !== 'put') return mixValue(hash, answer);
   const { value, version } = answer as { readonly value?: unknown; readonly version?: number };
   // A refusal has no version.
   return version === undefined ? mixPlain(hash, answer) : mixVersioned(hash, value, version);

@@ -4,6 +4,9 @@ import type { CoreErrorCode } from '../errors.ts';
 import type { Machine } from '../machine/contract.ts';
 import type { Deadlines } from '../machine/deadlines.ts';
 import type { ConflictConfiguration } from '../machine/siblings/strategies.ts';
+import type { StateMachine } from '../machine/user/definition.ts';
+import type { Execute } from '../machine/user/execute.ts';
+import type { MachineId } from '../machine/user/versions.ts';
 import type { Wish } from '../raft/members.ts';
 import type { RaftRules } from '../raft/rules.ts';
 import type { RaftLimits, RaftTimings } from '../raft/options.ts';
@@ -28,12 +31,21 @@ export interface MemberHosts {
   refusal(wish: Wish): CoreErrorCode | null;
   /** Why the log cannot take an entry of this level (core/level.ts) now, or `null`. */
   refusalOfLevel?(level: number): CoreErrorCode | null;
+  /** Whether a member is known to lack this version of the user's machine. @internal */
+  lacksMachine?(id: MachineId): boolean;
 }
 
 /** All options have defaults. */
 export interface ReplicaOptions {
-  /** On real hosts it must encode commands as `createMachine()` does, because messages carry these bytes. */
+  /**
+   * Replaces the core's own machine of keys, locks and sessions, to plant a bug. It must encode commands as
+   * `createMachine()` does. For a machine of your application, see `stateMachine()`.
+   */
   readonly machine?: (group: number) => Machine;
+  /** The user's machine, which runs inside the core's. @internal */
+  readonly stateMachine?: StateMachine | undefined;
+  /** Simulations replace it to watch the user's functions. @internal */
+  readonly execute?: Execute;
   /**
    * How to treat concurrent values. It must be the same on all replicas. A machine from `machine` ignores it.
    */
@@ -109,6 +121,10 @@ export function requireLimits(options: ReplicaOptions, voters: number): void {
       `A group has 1 to ${limits.clusterSize} voters; got ${voters}.`,
       'Change the number of servers.',
     );
+  }
+  if (options.machine !== undefined && options.stateMachine !== undefined) {
+    const what = 'The option replica.machine replaces the part of the core that runs a state machine.';
+    throw new CoreError('BAD_CONFIGURATION', what, 'Give only one of the two machines.');
   }
   const { leaseReads = false, rhoPpm = 0 } = options;
   if (leaseReads && !(rhoPpm >= 0 && rhoPpm < 1_000_000))

@@ -23,6 +23,7 @@ export const slowSections = allSections.filter(({ name }) =>
     'checker-grid',
     'checker-techniques',
     'shrink',
+    'accounts',
     'etcd',
     'many-keys',
   ].includes(name),

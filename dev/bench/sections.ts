@@ -7,6 +7,7 @@ import * as checker from './sections/checker.ts';
 import * as checkerGrid from './sections/checker-grid.ts';
 import * as checkerTechniques from './sections/checker-techniques.ts';
 import * as coordinationChaos from './sections/coordination-chaos.ts';
+import * as accounts from './sections/accounts.ts';
 import * as etcd from './sections/etcd.ts';
 import * as groups from './sections/groups.ts';
 import * as host from './sections/host.ts';
@@ -34,5 +35,5 @@ export const allSections: readonly Section[] = [
     application,
   ],
   ...coreSections,
-  ...[checkerGrid, checker, checkerTechniques, groups, host, manyKeys, etcd, shrink, profile],
+  ...[checkerGrid, checker, checkerTechniques, groups, host, manyKeys, accounts, etcd, shrink, profile],
 ];

@@ -69,6 +69,7 @@ const devPrograms = [
   ...['golden', 'real-bugs', 'kill', 'machines', 'bench'].map((folder) => `dev/${folder}/main`),
   'dev/kill/replica-process',
   'dev/kill/upgrade-main',
+  'dev/bench/host/bank',
   'dev/bench/host/replica',
   ...inFolder('dev/bench/checker'),
   ...inFolder('dev/bench/sections').filter((name) => !coreSections.includes(name)),

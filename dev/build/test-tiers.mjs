@@ -13,6 +13,7 @@ export const dearTests = [
   'core/host/operator/admin.test.ts',
   'core/host/strangers.test.ts',
   'core/host/tls/tls.test.ts',
+  'core/host/user-machine.test.ts',
   'properties/history/formats/bad-input.test.ts',
   'properties/history/formats/round-trip.test.ts',
   'properties/history/linearizability/explain/cause.test.ts',
@@ -55,6 +56,7 @@ export const alwaysTested = [
   'dev/examples/',
   'scenarios/testing/expect-linearizable.test.ts',
   'scenarios/testing/fast-check.test.ts',
+  'scenarios/testing/machine-scenario.test.ts',
   'scenarios/testing/merge-laws.test.ts',
 ];
 

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { GroupClient } from '../../core/host/index.ts';
 import { groupStatus } from '../../core/host/operator/group-status.ts';
-import { levels, ownLevel } from '../../core/level.ts';
+import { levels } from '../../core/level.ts';
 import { freePorts } from '../bench/host/free-ports.ts';
 import { check } from './check-observations.ts';
 import { Ledger } from './ledger.ts';
@@ -65,7 +65,7 @@ export async function upgradeRun(
     if (lost > 0 || ledger.acknowledged.size === 0)
       problems.push('writes were lost, or none was acknowledged');
     if (!ledger.doTokensRise) problems.push('a fencing token fell');
-    if (oldLevel < ownLevel) problems.push(...(await useNewEntry(operator, replicas, release, say)));
+    if (oldLevel < levels.agents) problems.push(...(await useNewEntry(operator, replicas, release, say)));
     else await Promise.all(replicas.map((replica) => replica.kill('SIGTERM')));
     const recordings = replicas.map(({ observed }) => observed);
     const { findings, undecided, observations } = check(recordings, load.history, peers.length + clients);

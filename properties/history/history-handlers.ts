@@ -16,6 +16,7 @@ export function recordInto(recorder: HistoryRecorder, groups: boolean): Handlers
     completed: (o, envelope) => recorder.completed(groups ? { ...o, place: 0 } : o, envelope),
     ...(!groups && {
       applied: (o) => recorder.applied(o),
+      commandRan: (o) => recorder.commandRan(o),
       lockQueued: (o) => recorder.lockQueued(o),
       lockGranted: (o) => recorder.lockGranted(o),
       barrierArrived: (o) => recorder.barrierArrived(o),

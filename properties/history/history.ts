@@ -14,6 +14,7 @@
  */
 import { madeAt } from '../map-entries.ts';
 import { int32Table, int32With } from '../growing-table.ts';
+import { stampCommands } from './command-stamps.ts';
 import { IdTable } from './id-table.ts';
 import type { Envelope, ObservationOf, Outcome } from '../../core/observe.ts';
 
@@ -105,6 +106,8 @@ export class HistoryRecorder {
   readonly #waits = new Map<string, number>();
   /** Arrivals at barriers, by session and number: the log entry that first reported them. */
   readonly #arrivals = new Map<string, number>();
+  /** The commands of a user's machine that have run, by their log index. */
+  readonly #commands = new Map<number, ObservationOf<'commandRan'>>();
   readonly #ends = new Map<number, RecordedOperation>();
 
   /** @throws Error if an operation with this id is open. */
@@ -194,6 +197,11 @@ export class HistoryRecorder {
     if (!this.#arrivals.has(request)) this.#arrivals.set(request, o.index);
   }
 
+  /** @internal */
+  commandRan(o: ObservationOf<'commandRan'>): void {
+    if (!this.#commands.has(o.index)) this.#commands.set(o.index, o);
+  }
+
   /** The shortest time to live of a session so far. @internal */
   shortestSessionUs = Infinity;
 
@@ -233,6 +241,7 @@ export class HistoryRecorder {
    */
   history(): readonly RecordedOperation[] {
     this.#placeUnknown();
+    if (this.#commands.size > 0) stampCommands(this.#operations, this.#commands);
     if (this.#operations.every((o) => o.queued === null)) return this.#operations;
     return this.#operations.flatMap((o) => (o.queued === null ? [o] : halves(o, o.queued)));
   }

@@ -17,6 +17,7 @@ import { hostName } from '../../properties/run/hosts.ts';
 import { oneLine, formatObservation, responseWords } from '../words/observation-words.ts';
 import { observationText } from '../words/step-words.ts';
 import { observationsOf, type RunRecord } from '../../properties/run/run-record.ts';
+import { commandSteps } from './command-steps.ts';
 import { deciders } from './deciders.ts';
 import { decidingSteps, type Deciding } from './deciding-steps.ts';
 import { decidingCandidate, withRoles } from './deciding-words.ts';
@@ -50,6 +51,8 @@ import { instant } from '../words/figures.ts';
 /** A fault that ended this long before the conflict still counts as in force. */
 const faultLingersUs = 2_000_000;
 
+const noneDeciding: Deciding = { steps: [], faults: new Set() };
+
 /**
  * Tells the timeline of a finding of synchronous processes. It is empty only if nothing was recorded.
  * @param whole the run up to the violation, or beyond it
@@ -68,6 +71,9 @@ export function buildTimeline(whole: RunRecord, finding: Finding): Timeline {
   ]);
   const subject = subjectOf(record, conflict, finding);
   const sources = { record, causes, past, conflict, subject };
+  const commands = commandSteps(record, conflict);
+  if (commands !== null)
+    return inOrder(record, commands, faultsUntil(record, conflict.at(-1)!.step), noneDeciding);
   const inVain = standstill(sources, finding);
   const hasStates = record.states !== undefined;
   const conflicts = conflictCandidates(record, conflict, inVain.length > 0 || hasStates ? finding : null);

@@ -5,6 +5,7 @@
 import type { KnownObservation, Observation, ObservationOf } from '../../core/observe.ts';
 import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../core/final-check.ts';
 import { cutApart, ellipsized } from '../../core/text/cut-apart.ts';
+import { callWords, outcomeWords } from '../../core/text/machine-words.ts';
 import { gotWords, sentWords } from '../../core/text/message-words.ts';
 import { noteWords } from '../../core/text/note-words.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
@@ -163,6 +164,13 @@ const barriers = {
     `${o.operation === 'delete' ? 'deleted' : 'wrote'} ${shortValue(o.key)} as ${o.actor}:${o.counter}${o.value === null ? '' : ` = ${shortValue(o.value)}`}, ${o.kept.length} beside it`,
 } satisfies Partial<Words>;
 
+const userMachine = {
+  commandRan: (o) => oneLine(`ran ${callWords(o)} as entry ${o.index}, which ${outcomeWords(o)}`),
+  functionVaried: (o) => oneLine(`ran ${callWords(o)} twice, with two outcomes`),
+  functionLeftWork: (o) => oneLine(`ran ${callWords(o)}, which ${o.work}`),
+  functionCrashed: (o) => oneLine(`ran ${callWords(o)}, which crashed`),
+} satisfies Partial<Words>;
+
 const clients = {
   invoked: (o) => `asked: ${formatOperation(o.op)}`,
   queued: (o) => `heard that operation ${o.id} waits`,
@@ -300,7 +308,16 @@ const world = {
       : `threw: ${shortValue(o.message)}`,
 } satisfies Partial<Words>;
 
-const words: Words = { ...raft, ...locks, ...barriers, ...clients, ...programs, ...cardEvents, ...world };
+const words: Words = {
+  ...raft,
+  ...locks,
+  ...barriers,
+  ...userMachine,
+  ...clients,
+  ...programs,
+  ...cardEvents,
+  ...world,
+};
 
 /** @forTests The kinds that have words here, without those that only the simulator emits. */
 export const kindsOfProcesses: readonly string[] = Object.keys(words).filter((kind) => !(kind in world));
@@ -350,6 +367,8 @@ export function formatOperation(op: unknown): string {
     string,
     unknown
   >;
+  if ((f === 'command' || f === 'query') && typeof rest['name'] === 'string')
+    return oneLine(callWords({ name: rest['name'], args: JSON.stringify(rest['args']) }));
   if (f === 'cancelOf') return `cancel operation ${shortValue(rest['id'])}`;
   const on = key ?? lock ?? barrier;
   const isOwn = on === undefined && value === undefined && target === undefined;

@@ -68,7 +68,10 @@ const reports = Object.keys({
   barrierAnswered: true,
   siblingsWritten: true,
   limitsSet: true,
-} satisfies Record<Exclude<(ReplicaObservation | MachineObservation)['kind'], 'waitStranded'>, true>);
+} satisfies Record<
+  Exclude<(ReplicaObservation | MachineObservation)['kind'], 'waitStranded' | 'commandRan'>,
+  true
+>);
 
 /** Some steps show only in the message that they send, such as receiving one chunk of a snapshot. */
 const messages = Object.keys({

@@ -263,12 +263,12 @@ export const commands = {
     words: '[example]',
     group: 'protocols',
     about:
-      'write a first scenario for your Raft (init raft), lock (init lock), sync engine (init sync), protocol (init protocol) or backend (init app)',
+      'write a first scenario for your Raft (init raft), lock (init lock), sync engine (init sync), state machine (init machine), protocol (init protocol) or backend (init app)',
     options: {
       example: {
         describe:
-          'what to write. raft: a scenario for your Raft, or without --node or --compose an example Raft with a bug. lock: an example lock with a bug, and a scenario that tests it. sync: an example sync engine with a bug, and a scenario that checks whether its replicas converge. protocol (the default): example processes that exchange messages. app: a scenario for the backend in this folder. services: an example shop that can charge an order twice',
-        choices: ['raft', 'lock', 'sync', 'protocol', 'app', 'services'],
+          'what to write. raft: a scenario for your Raft, or without --node or --compose an example Raft with a bug. lock: an example lock with a bug, and a scenario that tests it. sync: an example sync engine with a bug, and a scenario that checks whether its replicas converge. machine: an example ledger that the built-in Raft replicates, and its scenario. protocol (the default): example processes that exchange messages. app: a scenario for the backend in this folder. services: an example shop that can charge an order twice',
+        choices: ['raft', 'lock', 'sync', 'machine', 'protocol', 'app', 'services'],
       },
       dir: { ...text('folder to write to'), default: 'stormglass' },
       node: repeated(

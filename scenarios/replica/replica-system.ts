@@ -3,6 +3,7 @@
  * adapts their calls to the ports of a host.
  */
 import { BytePool } from '../../core/byte-pool.ts';
+import { errorOf } from '../../core/client/answers.ts';
 import {
   Client,
   type ClientConfig,
@@ -18,8 +19,12 @@ import type { ClientMessage } from '../../core/client-messages.ts';
 import { replicaCodec, writeFrame } from '../../core/codec.ts';
 import { CoreError, limits } from '../../core/errors.ts';
 import type { GroupHost } from '../../core/groups/host.ts';
+import { requireOwnEncoding } from '../../core/host/machine-fit.ts';
+import { requireStateMachine } from '../../core/host/state-machine.ts';
 import { ownLevel } from '../../core/level.ts';
 import type { Operation } from '../../core/machine/operations.ts';
+import type { StateMachine } from '../../core/machine/user/definition.ts';
+import type { FunctionAnswer } from '../../core/machine/user/execute.ts';
 import type { Outcome } from '../../core/observe.ts';
 import type { Codec, Ports, Process, Random } from '../../core/ports.ts';
 import { raftRules } from '../../core/raft/rules.ts';
@@ -29,6 +34,10 @@ import { nearest } from '../../core/text/nearest.ts';
 import { checkNames } from '../engine/author/check-names.ts';
 import { checkNumbers } from '../engine/author/check-numbers.ts';
 import { ScenarioError } from '../engine/input/scenario-error.ts';
+import { withoutOutsideInputs } from '../machine/replaced-machine.ts';
+import { isPlannedCall, operationOf, responseOf } from '../machine/planned-calls.ts';
+import { propertiesOfMachine } from '../machine/properties.ts';
+import { WatchedFunctions } from '../machine/watched-execute.ts';
 import { CancelledWaits } from './cancelled-waits.ts';
 import { withDamagedChunks } from './damaged-chunks.ts';
 import { FencedResource, isStore, ResourceCalls } from './fenced-resource.ts';
@@ -165,6 +174,9 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
   readonly #done: Done;
   readonly #waits: Waits;
   readonly #ask: Ask;
+  /** The name of the user's machine, if any, and the calls of it that have not ended. */
+  readonly #machine: string | undefined;
+  readonly #calls = new Set<number>();
   #armedAt = -1;
 
   constructor(
@@ -179,6 +191,7 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
     this.#done = done;
     this.#waits = waits;
     this.#ask = ask;
+    this.#machine = parts.options?.stateMachine?.name;
     const { servers, node, boot } = ports;
     const make = parts.client ?? ((config, random) => new Client(config, random));
     const founders = servers.slice(0, configuration.founders);
@@ -213,7 +226,10 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
     const nowUs = this.#ports.clock.monotonicUs();
     if (isTurn(operation)) this.#tasks.start(nowUs, id, operation);
     else if (isStore(operation)) this.#resource.start(nowUs, id, operation);
-    else
+    else if (this.#machine !== undefined && isPlannedCall(operation)) {
+      this.#calls.add(id);
+      this.client.submit(nowUs, id, operationOf(operation, this.#machine));
+    } else
       this.client.submit(
         nowUs,
         id,
@@ -278,7 +294,8 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
     number: number,
     sent: Sent,
   ): void {
-    this.#done(id, outcome, value, place, session, number);
+    const hasRun = this.#calls.delete(id) && outcome === 'ok' && (errorOf(value) ?? 'THREW') === 'THREW';
+    this.#done(id, outcome, hasRun ? responseOf(value as FunctionAnswer) : value, place, session, number);
     this.#cancelled.ended(id);
     this.#tasks.completed(this.#ports.clock.monotonicUs(), id, outcome, value, session, sent);
   }
@@ -312,18 +329,57 @@ export interface ReplicaSystem extends System<ReplicaConfiguration> {
   planted(parts: ReplicaParts): ReplicaSystem;
 }
 
+/** The first argument of `replica()`. */
+export interface ReplicaSpec extends ReplicaDraws {
+  /**
+   * The state machine of your application, from `stateMachine()`. The scenario then also checks its invariants,
+   * and that it is deterministic and linearizable. A workload calls it with `{ f: 'command', name, args }` and
+   * `{ f: 'query', name, args }`. Many seeds restore snapshots often, and read at followers.
+   */
+  readonly machine?: StateMachine;
+}
+
 /**
  * The built-in replica with its client.
- * @param draws fixes or narrows the configuration that each seed draws
- * @param parts replaced parts, to plant a bug. With your own machine, many seeds restore it often
- * @throws ScenarioError for an unknown option in `draws`, a wrong number or a misspelt rule
+ * @param spec fixes or narrows the configuration that each seed draws
+ * @param parts replaced parts, to plant a bug
+ * @throws ScenarioError for an unknown option in `spec`, a wrong number or a misspelt rule
  */
-export function replica(draws: ReplicaDraws = {}, parts: ReplicaParts = {}): ReplicaSystem {
-  return replicaSystem(
-    draws,
-    parts,
-    parts.options?.machine === undefined ? configure : configureForOwnMachine,
-  );
+export function replica(spec: ReplicaSpec = {}, parts: ReplicaParts = {}): ReplicaSystem {
+  const { machine, ...draws } = spec;
+  if ('machine' in spec) return withUsersMachine(machine, draws, parts);
+  const replaced = parts.options?.machine;
+  if (replaced === undefined) return replicaSystem(draws, parts, configure);
+  asScenarioError(() => requireOwnEncoding(replaced(0)));
+  const options = { ...parts.options, machine: withoutOutsideInputs(replaced) };
+  return replicaSystem(draws, { ...parts, options }, configureForOwnMachine);
+}
+
+function withUsersMachine(given: unknown, draws: ReplicaDraws, parts: ReplicaParts): ReplicaSystem {
+  asScenarioError(() => requireStateMachine('The machine of a scenario', given));
+  // Its fingerprint would enter the hash of a run, which would then change with each edit of the code.
+  const machine = { ...(given as StateMachine), fingerprint: '', previous: undefined };
+  const functions = new WatchedFunctions(machine);
+  const { make = (ports, options) => new Replica(ports, options) } = parts;
+  const own: ReplicaParts = {
+    ...parts,
+    options: { ...parts.options, stateMachine: machine, emitsKeyChanges: true },
+    make: (ports, options) => make(ports, { ...options, execute: functions.executeAt(ports) }),
+  };
+  return {
+    ...replicaSystem(draws, own, configureForOwnMachine),
+    properties: propertiesOfMachine(machine),
+    planted: (replaced) => withUsersMachine(given, draws, replaced),
+  };
+}
+
+function asScenarioError(check: () => unknown): void {
+  try {
+    check();
+  } catch (error) {
+    if (!(error instanceof CoreError)) throw error;
+    throw new ScenarioError(error.what, error.next);
+  }
 }
 
 function replicaSystem(draws: ReplicaDraws, parts: ReplicaParts, draw: typeof configure): ReplicaSystem {

@@ -51,6 +51,9 @@ const table: { readonly [Name in SizeName]: Values } = {
   barrierOutcomes: { extreme: [2, 3] },
   siblings: { extreme: [1, 2] },
   keyActors: { extreme: [2, 3] },
+  // Only the machines of users meet these two, and their scenarios keep the documented limits.
+  resultUnits: {},
+  commandWriteBytes: {},
 
   unitsPerAnswer: { mild: [0, 128, 400] },
   pageKeys: { mild: [1, 2, 4] },

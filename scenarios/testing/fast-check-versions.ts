@@ -37,3 +37,14 @@ export function checkNow(
   if (checked !== undefined) return checked;
   throw new Error(`fast-check ${fc.__version} did not run a property at once. Use fast-check 4 or 5.0.`);
 }
+
+/**
+ * Generates a value at once, from our own random numbers. `fc.sample` of version 5 returns a promise.
+ * @param bias one in so many choices is small or near a bound
+ */
+export function generate<T>(arbitrary: fc.Arbitrary<T>, next: () => number, bias: number): T {
+  // Early releases of version 4 call `unsafeNext`.
+  const generator = { next, unsafeNext: next, clone: (): unknown => generator };
+  const random = new fc.Random(generator as unknown as ConstructorParameters<typeof fc.Random>[0]);
+  return arbitrary.generate(random, bias).value;
+}

@@ -163,5 +163,8 @@ function hasTestedEnough(scenario: Scenario, result: SeedResult): boolean {
 
 export { reduce, sizeOf } from '../engine/replay/reduce.ts';
 
+export { machineScenario } from './machine-scenario.ts';
+export type { MachineArguments, MachineScenarioOptions } from './machine-scenario.ts';
+
 export { counterexample, triedMerges } from './merge-laws.ts';
 export type { MergeRegistration } from './merge-laws.ts';

@@ -40,6 +40,12 @@ const next: { readonly [code: string]: string } = {
   MEMBER_NOT_MET: 'The leader has never met one of the members, so it does not know its release. Start it.',
   LEARNER_BEHIND:
     'A new replica has not got the log in time. It stays without a vote: start it, and ask again.',
+  OTHER_MACHINE: 'The group does not run this state machine. Start its replicas with it.',
+  MEMBER_LACKS_MACHINE:
+    'A member does not have this version of the state machine. Restart each replica with it.',
+  UNKNOWN_FUNCTION: 'The version that the group runs lacks it. If it is new, call upgradeMachine() first.',
+  RESULT_TOO_LARGE: 'Return less, for example one page of store.list() at a time.',
+  WRITES_TOO_LARGE: 'Spread the writes over several commands.',
   NO_QUORUM: 'Too few of the new voters can be reached. Start them, and ask again.',
 };
 

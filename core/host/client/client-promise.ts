@@ -13,6 +13,8 @@ import type { RegisterValue } from '../../machine/registers/registers.ts';
 import type { GroupLimits } from '../../machine/settings/operations.ts';
 import { limitRanges } from '../../machine/settings/settings.ts';
 import type { Context } from '../../machine/siblings/operations.ts';
+import type { Commands, Queries, StateMachine } from '../../machine/user/definition.ts';
+import { requireStateMachine } from '../state-machine.ts';
 import { Arrivals } from './arrivals.ts';
 import {
   mistakeInOptions,
@@ -32,6 +34,8 @@ import type { GroupMembers } from './group-members.ts';
 import type { Held, WithLockOptions } from './held.ts';
 import { leave } from './leave.ts';
 import type { LeaveOptions } from './leave.ts';
+import { machineClient } from './machine-client.ts';
+import type { MachineClient } from './machine-client.ts';
 import type { MemberChange } from '../member-list.ts';
 import { changeMembers, currentMembers } from './member-requests.ts';
 import { badArgument, refused, requireDone } from './operation-error.ts';
@@ -183,6 +187,28 @@ export class GroupClient {
     this.#driver.requireOpen();
     requireOptions('observe', options);
     return this.#driver.streams.observe(election, options);
+  }
+
+  /**
+   * Returns an object with a method for each command and each query of the group's state machine. A method
+   * throws OperationError `THREW` if the function has thrown. That error is its `cause`.
+   * @throws CoreError `BAD_CONFIGURATION`
+   */
+  machine<C extends Commands, Q extends Queries>(machine: StateMachine<C, Q>): MachineClient<C, Q> {
+    requireStateMachine('The argument of machine()', machine);
+    return machineClient(machine, (operation, name) => this.#answer(operation, name));
+  }
+
+  /**
+   * Lets the group run this version of its state machine from now on. All replicas must have been started
+   * with it. A group never goes back to a lower version. With TLS, it needs an operator's certificate.
+   * @returns the version that the group runs
+   * @throws OperationError
+   */
+  async upgradeMachine(machine: StateMachine): Promise<{ readonly version: number }> {
+    requireStateMachine('The argument of upgradeMachine()', machine);
+    const { name, version } = machine;
+    return (await this.#answer({ f: 'upgradeMachine', machine: name, version })) as { version: number };
   }
 
   /** The limits of the group. @throws OperationError */

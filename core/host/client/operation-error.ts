@@ -1,6 +1,7 @@
 /** Turns the end of an operation into its answer, or into an error that says what to do next. */
 import { errorOf } from '../../client/answers.ts';
 import { defined } from '../../errors.ts';
+import type { Thrown } from '../../machine/user/execute.ts';
 import type { Outcome } from '../../observe.ts';
 import { nextAfter } from './advice.ts';
 
@@ -9,8 +10,8 @@ export class OperationError extends Error {
   /** The name of the refusal (`VALUE_TOO_LARGE`), or `FAILED` | `UNKNOWN` | `CLOSED` | `REFUSED`. */
   readonly code: string;
   readonly outcome: Outcome;
-  constructor(code: string, outcome: Outcome, message: string) {
-    super(`${code}: ${message}`);
+  constructor(code: string, outcome: Outcome, message: string, options?: ErrorOptions) {
+    super(`${code}: ${message}`, options);
     this.name = 'OperationError';
     this.code = code;
     this.outcome = outcome;
@@ -27,12 +28,24 @@ const namedFailures: ReadonlySet<string | null> = new Set([
   'NOT_OPERATOR',
   'MEMBER_TOO_OLD',
   'QUOTA_EXCEEDED',
+  'OTHER_MACHINE',
+  'MEMBER_LACKS_MACHINE',
 ]);
 
 /** @param refusal has an `error`, and the values that led to it */
 export function refused(operation: string, refusal: unknown, outcome: Outcome = 'ok'): OperationError {
   const code = defined(errorOf(refusal), 'a refusal has an error');
+  if (code === 'THREW') return threw(operation, refusal as Thrown);
   return new OperationError(code, outcome, `${operation} was refused${valuesOf(refusal)}.${nextAfter(code)}`);
+}
+
+function threw(operation: string, { error, message, ...fields }: Thrown): OperationError {
+  const cause = Object.assign(new Error(message), fields);
+  // The stack of this process would point at the wrong code.
+  cause.stack = `${cause.name}: ${message}`;
+  return new OperationError(error, 'ok', `${operation} changed nothing, because it threw ${cause.stack}`, {
+    cause,
+  });
 }
 
 export function valuesOf(refusal: unknown): string {

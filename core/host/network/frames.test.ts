@@ -53,7 +53,14 @@ describe('a handshake', () => {
     instance: 'i',
     boot: 3,
     target: 1,
-    report: { founders: 3, starts: [{ boot: 3, mark: 7 }], lastIndex: 9, repairing: true, level: 3 },
+    report: {
+      founders: 3,
+      starts: [{ boot: 3, mark: 7 }],
+      lastIndex: 9,
+      repairing: true,
+      level: 3,
+      machines: [{ name: 'ledger', version: 2, fingerprint: 'f' }],
+    },
   } as const;
 
   test('is decoded as it was encoded', () => {

@@ -8,6 +8,7 @@
  */
 import { ByteReader, ByteWriter, crc32c } from '../../bytes.ts';
 import { levels } from '../../level.ts';
+import type { MachineId } from '../../machine/user/versions.ts';
 
 /** Version of the messages' format. */
 export const protocolVersion = 1;
@@ -36,6 +37,8 @@ export interface FolderReport {
   readonly repairing: boolean;
   /** The level of its release (core/level.ts). */
   readonly level: number;
+  /** The versions of the user's machine that it can run. */
+  readonly machines: readonly MachineId[];
 }
 
 export function levelOf(report: FolderReport | null): number {
@@ -83,6 +86,7 @@ export type RefusalCode =
   | 'OTHER_PROTOCOL'
   | 'OTHER_CLUSTER'
   | 'OTHER_REPLICA'
+  | 'OTHER_MACHINE'
   | 'UNKNOWN_ID'
   | 'CLAIMED_ID'
   | 'OLD_BOOT'
@@ -242,6 +246,12 @@ function writeReport(w: ByteWriter, report: FolderReport | null): void {
   w.u53(report.lastIndex);
   w.flag(report.repairing);
   w.u32(report.level);
+  w.u32(report.machines.length);
+  for (const { name, version, fingerprint } of report.machines) {
+    w.text(name);
+    w.u53(version);
+    w.text(fingerprint);
+  }
 }
 
 function readReport(r: ByteReader): FolderReport | null {
@@ -251,5 +261,9 @@ function readReport(r: ByteReader): FolderReport | null {
   const starts: Start[] = [];
   for (let left = r.u32(); left > 0; left -= 1) starts.push({ boot: r.u53(), mark: r.u32() });
   const [lastIndex, repairing] = [r.u53(), r.flag()];
-  return { founders, starts, lastIndex, repairing, level: r.left === 0 ? levels.memberChanges : r.u32() };
+  const level = r.left === 0 ? levels.memberChanges : r.u32();
+  const machines: MachineId[] = [];
+  for (let left = r.left === 0 ? 0 : r.u32(); left > 0; left -= 1)
+    machines.push({ name: r.text(), version: r.u53(), fingerprint: r.text() });
+  return { founders, starts, lastIndex, repairing, level, machines };
 }

@@ -11,7 +11,7 @@ import { Network } from './network.ts';
 
 async function linkToSilence(level: number): Promise<{ readonly events: string[]; readonly link: Link }> {
   const events: string[] = [];
-  const report = { founders: 1, starts: [], lastIndex: 0, repairing: false, level };
+  const report = { founders: 1, starts: [], lastIndex: 0, repairing: false, level, machines: [] };
   const server = createServer((socket) => {
     const reader = new FrameReader();
     socket.on('error', () => {});

@@ -114,7 +114,9 @@ export class Link {
 
   #accepted(peer: Accepted, queue: OutQueue): void {
     if (this.#events.accepts?.(peer) === false) {
-      return this.#dial.fail('is not the known one: it has another folder, or an old copy');
+      return this.#dial.fail(
+        'is not the known one: it has another folder, an old copy, or another state machine',
+      );
     }
     this.#queue = queue;
     this.level = levelOf(peer.report);

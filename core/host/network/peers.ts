@@ -6,6 +6,8 @@
  * it made itself: for one, to a removed replica that asks for votes.
  */
 import { levels } from '../../level.ts';
+import { findVersion } from '../../machine/user/versions.ts';
+import type { MachineId } from '../../machine/user/versions.ts';
 import { showAddress } from './address.ts';
 import type { Address } from './address.ts';
 import type { DataFolder } from '../folder/data-folder.ts';
@@ -13,6 +15,7 @@ import { encodeHandshake, greetingOf, levelOf, reachedIn } from './handshake.ts'
 import type { FolderReport, Greeting, Refusal } from './handshake.ts';
 import { Link } from './link.ts';
 import { LinkSet } from './link-set.ts';
+import { refusalOfMachines } from './machine-refusal.ts';
 import type { Addresses } from '../member-list.ts';
 import type { Network } from './network.ts';
 import type { OutQueue } from './out-queue.ts';
@@ -21,6 +24,8 @@ import type { PeerMemory } from '../folder/peer-memory.ts';
 export interface PeersEvents {
   /** How far this replica's log is committed and durable. */
   reached(): number;
+  /** The user's machine that the group runs, as far as this replica knows. */
+  machineInUse(): MachineId | null;
   /** A message from a replica. @returns false if it is invalid */
   frame(from: number, frame: Uint8Array): boolean;
   /** A peer knows that this replica's folder was put back from a copy. */
@@ -52,6 +57,8 @@ export class Peers {
   readonly #incoming = new Map<number, Incoming>();
   /** The last start of each replica that has connected. */
   readonly #boots = new Map<number, number>();
+  /** The versions of the user's machine that each of them had then. */
+  readonly #machines = new Map<number, readonly MachineId[]>();
   /** Peers that accepted a link, and whose version knows `reached`. */
   readonly #listening = new Set<number>();
   /** The group's members have changed since it was founded. */
@@ -88,6 +95,16 @@ export class Peers {
     return this.#memory.levelOf(id) ?? (this.#incoming.has(id) ? levels.first : null);
   }
 
+  /** Whether a replica lacked this version when it last connected. */
+  lacksMachine(id: number, wanted: MachineId): boolean {
+    const machines = this.#machines.get(id);
+    return machines !== undefined && findVersion(machines, wanted) === undefined;
+  }
+
+  #refusalOfMachines(report: FolderReport | null): Refusal | null {
+    return refusalOfMachines(report?.machines ?? [], this.#self.report.machines, this.#events.machineInUse());
+  }
+
   /** Tells the peers how far this replica's log has come. */
   sendProgress(): void {
     for (const id of this.#listening) this.#sendProgressTo(id);
@@ -104,7 +121,7 @@ export class Peers {
     const { id, instance, boot } = greeting;
     const claims = (text: string): Refusal => ({ code: 'CLAIMED_ID', text: `it claims id ${id}, ${text}` });
     if (id === this.#self.id) return claims("which is this replica's own");
-    const stranger = this.#strangeness(greeting);
+    const stranger = this.#strangeness(greeting) ?? this.#refusalOfMachines(greeting.report);
     if (stranger !== null) return stranger;
     if (!this.#folder.recognises(id, instance)) {
       return claims(`but its folder is not the one that replica ${id} had`);
@@ -148,6 +165,7 @@ export class Peers {
     this.#incoming.get(id)?.connection.hangUp();
     this.#incoming.set(id, { connection, knowsChanges: report !== null });
     this.#boots.set(id, boot);
+    this.#machines.set(id, report?.machines ?? []);
     this.#memory.met(id, boot, report);
   }
 
@@ -187,10 +205,11 @@ export class Peers {
   }
 
   #accepts(id: number, instance: string, boot: number, report: FolderReport | null): boolean {
-    if (levelOf(report) < this.#folder.format) return false;
+    if (levelOf(report) < this.#folder.format || this.#refusalOfMachines(report) !== null) return false;
     if (!this.#folder.recognises(id, instance)) return false;
     if (this.#memory.objectionTo(id, boot, report) !== null) return false;
     this.#memory.met(id, boot, report);
+    this.#machines.set(id, report?.machines ?? []);
     if (report !== null) this.#listening.add(id);
     return true;
   }

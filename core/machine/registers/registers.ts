@@ -13,6 +13,7 @@
  * old compare-and-set fails after the key was deleted and written again.
  */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
+import type { Refusal } from '../answer.ts';
 import type { Effects } from '../contract.ts';
 import { mixInteger, mixText } from '../digest.ts';
 import type { ValueCodec } from '../map-page.ts';
@@ -63,31 +64,41 @@ export function storedBytes(name: string, value: RegisterValue): number {
   return 40 + textBytes(name) + (typeof value === 'string' ? textBytes(value) : 0);
 }
 
-interface Register {
+/** A user's machine stores objects, fractions and the like as JSON. Clients read them as that text. */
+export interface Stored {
   readonly value: RegisterValue;
+  readonly isJson: boolean;
+}
+
+/** The writes of one command by key. `null` removes the key. */
+export type Writes = ReadonlyMap<string, Stored | null>;
+
+interface Register extends Stored {
   readonly version: number;
   /** The register's part of the digest. */
   readonly hash: number;
 }
 
-function hashOf(key: string, value: RegisterValue, version: number): number {
-  return mixInteger(mixPlain(mixText(0x72656773, key), value), version);
+function hashOf(key: string, value: RegisterValue, isJson: boolean, version: number): number {
+  return mixInteger(mixPlain(mixText(isJson ? 0x6a736f6e : 0x72656773, key), value), version);
 }
 
 /** A register is decoded for each read. Only writes need its hash, which takes long for a large value. */
 class DecodedRegister implements Register {
   readonly #key: string;
   readonly value: RegisterValue;
+  readonly isJson: boolean;
   readonly version: number;
 
-  constructor(key: string, value: RegisterValue, version: number) {
+  constructor(key: string, value: RegisterValue, isJson: boolean, version: number) {
     this.#key = key;
     this.value = value;
+    this.isJson = isJson;
     this.version = version;
   }
 
   get hash(): number {
-    return hashOf(this.#key, this.value, this.version);
+    return hashOf(this.#key, this.value, this.isJson, this.version);
   }
 }
 
@@ -98,14 +109,16 @@ function growth(key: string, before: Register | undefined, value: RegisterValue)
 }
 
 const registerCodec = ({ smallUnitsMax }: Sizes): ValueCodec<Register> => ({
-  write(writer, { value, version }) {
-    writePlain(writer, value);
+  write(writer, { value, isJson, version }) {
+    writePlain(writer, isJson ? [value] : value);
     writer.u53(version);
   },
   read(reader, key) {
-    const value = readPlain(reader);
+    const written = readPlain(reader);
+    const isJson = Array.isArray(written);
+    const value: unknown = isJson ? written[0] : written;
     if (!isRegisterValue(value)) throw new RangeError('a register holds neither an integer nor a text');
-    return new DecodedRegister(key, value, reader.u53());
+    return new DecodedRegister(key, value, isJson, reader.u53());
   },
   isSmall: ({ value }) => unitsOfValue(value) <= smallUnitsMax,
 });
@@ -135,28 +148,85 @@ export class Registers {
   /** @param session the key ends with this session, if it is written; 0: with none */
   apply(index: number, operation: RegisterOperation, effects: Effects, session = 0): RegisterAnswer {
     const { key } = operation;
-    const { keyBytes } = this.#settings.sizes;
-    // A UTF-16 unit takes at most three bytes, so only long keys need counting.
-    if (key.length * 3 > keyBytes && !this.#rules.keyFits(textBytes(key), keyBytes))
-      return { error: 'KEY_TOO_LONG', limit: keyBytes };
+    const tooLong = this.#refusalOfKey(key);
+    if (tooLong !== null) return tooLong;
     const register = this.#keys.get(key);
     if (operation.f === 'get') {
       return register === undefined ? absent : { value: register.value, version: register.version };
     }
     if (operation.f === 'delete') return this.#remove(index, key, effects) ? existed : missing;
     const { value } = operation;
-    const refused = this.#refusal(register, value);
+    const refused = this.#refusalOfValue(value) ?? this.#refusalOfCount(register);
     if (refused !== null) return refused;
     const current = register === undefined ? 0 : register.version;
     if (operation.f === 'cas' && !this.#rules.casHolds(current, operation.version)) {
       return { done: false, value: register === undefined ? null : register.value, version: current };
     }
+    const version = this.#write(index, key, register, { value, isJson: false }, effects, session);
+    return operation.f === 'cas' ? { done: true, version } : { version };
+  }
+
+  /** @returns the new version */
+  #write(
+    index: number,
+    key: string,
+    before: Register | undefined,
+    { value, isJson }: Stored,
+    effects: Effects,
+    session: number,
+  ): number {
     const version = this.#rules.versionOfWrite(index);
-    this.#set(key, register, { value, version, hash: hashOf(key, value, version) });
+    this.#set(key, before, { value, isJson, version, hash: hashOf(key, value, isJson, version) });
     if (session > 0) this.ephemeral.attach(key, session);
     else if (this.#rules.writeDetachesKey()) this.ephemeral.detach(key);
     effects.changed?.({ type: 'put', index, key, value }, session);
-    return operation.f === 'cas' ? { done: true, version } : { version };
+    return version;
+  }
+
+  stored(key: string): Stored | undefined {
+    return this.#keys.get(key);
+  }
+
+  *storedFrom(first: string): Generator<readonly [string, Stored], void> {
+    for (const { key, value } of this.#keys.from(first)) yield [key, value];
+  }
+
+  /** Why the writes of one command exceed a limit, or `null`. */
+  refusalOfAll(writes: Writes): Refusal | null {
+    const { sizes, limits } = this.#settings;
+    let bytes = 0;
+    for (const [key, stored] of writes) {
+      if (stored === null) continue;
+      const refusal = this.#refusalOfKey(key) ?? this.#refusalOfValue(stored.value);
+      if (refusal !== null) return { ...refusal, key: key.slice(0, sizes.keyBytes) };
+      bytes += storedBytes(key, stored.value);
+    }
+    const limit = sizes.commandWriteBytes;
+    if (bytes > limit) return { error: 'WRITES_TOO_LARGE', bytes, limit };
+    if (this.#keys.size + writes.size <= limits.keys) return null;
+    let added = 0;
+    for (const [key, stored] of writes)
+      added += Number(stored !== null) - Number(this.stored(key) !== undefined);
+    return added > 0 && this.#keys.size + added > limits.keys
+      ? { error: 'TOO_MANY_KEYS', limit: limits.keys }
+      : null;
+  }
+
+  /** @param writes of which `refusalOfAll` has refused none */
+  writeAll(index: number, writes: Writes, effects: Effects): void {
+    for (const [key, stored] of writes) {
+      if (stored === null) this.#remove(index, key, effects);
+      else this.#write(index, key, this.#keys.get(key), stored, effects, 0);
+    }
+  }
+
+  /** How much these writes would add to `bytes`. */
+  growthByAll(writes: Writes): number {
+    const bytesOf = (key: string, stored: Stored | null = null): number =>
+      stored === null ? 0 : storedBytes(key, stored.value);
+    let bytes = 0;
+    for (const [key, stored] of writes) bytes += bytesOf(key, stored) - bytesOf(key, this.stored(key));
+    return bytes;
   }
 
   /** How much a write of this value would add to `bytes`. */
@@ -190,12 +260,22 @@ export class Registers {
     }
   }
 
-  #refusal(register: Register | undefined, value: RegisterValue): RegisterRefusal | null {
-    const { valueBytes, keys } = this.#settings.limits;
+  #refusalOfKey(key: string): RegisterRefusal | null {
+    const { keyBytes } = this.#settings.sizes;
+    // A UTF-16 unit takes at most three bytes, so only long keys need counting.
+    const fits = key.length * 3 <= keyBytes || this.#rules.keyFits(textBytes(key), keyBytes);
+    return fits ? null : { error: 'KEY_TOO_LONG', limit: keyBytes };
+  }
+
+  #refusalOfValue(value: RegisterValue): RegisterRefusal | null {
+    const { valueBytes } = this.#settings.limits;
     const isLong = typeof value === 'string' && value.length > Math.min(256, valueBytes / 4);
-    if (isLong && !this.#rules.valueFits(textBytes(value), valueBytes)) {
-      return { error: 'VALUE_TOO_LARGE', limit: valueBytes };
-    }
+    const fits = !isLong || this.#rules.valueFits(textBytes(value), valueBytes);
+    return fits ? null : { error: 'VALUE_TOO_LARGE', limit: valueBytes };
+  }
+
+  #refusalOfCount(register: Register | undefined): RegisterRefusal | null {
+    const { keys } = this.#settings.limits;
     if (register !== undefined || this.#rules.mayAddKey(this.#keys.size, keys)) return null;
     return { error: 'TOO_MANY_KEYS', limit: keys };
   }

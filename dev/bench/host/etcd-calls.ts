@@ -4,9 +4,13 @@ import type { MethodDefinition, ServiceDefinition } from '@grpc/grpc-js';
 import type { TlsFiles } from '../../../core/host/index.ts';
 
 /** A message, from the type and the number of each field. */
-function message(fields: { readonly [name: string]: readonly [type: string, id: number] }): object {
+function message(fields: {
+  readonly [name: string]: readonly [type: string, id: number, rule?: 'repeated'];
+}): object {
   return {
-    fields: Object.fromEntries(Object.entries(fields).map(([name, [type, id]]) => [name, { type, id }])),
+    fields: Object.fromEntries(
+      Object.entries(fields).map(([name, [type, id, rule]]) => [name, { type, id, rule }]),
+    ),
   };
 }
 
@@ -21,12 +25,18 @@ const messages = {
     order: ['int32', 5],
     by: ['int32', 6],
   }),
-  Compare: message({ target: ['int32', 2], key: ['bytes', 3], createRevision: ['int64', 5] }),
+  Compare: message({
+    target: ['int32', 2],
+    key: ['bytes', 3],
+    createRevision: ['int64', 5],
+    modRevision: ['int64', 6],
+  }),
   Step: message({ range: ['Range', 1], put: ['Put', 2] }),
-  Txn: {
-    fields: { compare: { type: 'Compare', id: 1 }, success: { type: 'Step', id: 2, rule: 'repeated' } },
-  },
-  TxnAnswer: message({ succeeded: ['bool', 2] }),
+  Txn: message({ compare: ['Compare', 1, 'repeated'], success: ['Step', 2, 'repeated'] }),
+  TxnAnswer: message({ succeeded: ['bool', 2], steps: ['StepAnswer', 3, 'repeated'] }),
+  StepAnswer: message({ range: ['RangeAnswer', 1] }),
+  RangeAnswer: message({ found: ['Found', 2, 'repeated'] }),
+  Found: message({ modRevision: ['int64', 3], value: ['bytes', 5] }),
   Grant: message({ ttl: ['int64', 1] }),
   Granted: message({ id: ['int64', 2] }),
   Lock: message({ name: ['bytes', 1], lease: ['int64', 2] }),

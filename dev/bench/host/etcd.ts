@@ -52,13 +52,37 @@ async function connectToLeader(addresses: readonly string[], files: TlsFiles): P
 }
 
 /** Values of etcd's enums. */
-const [compareCreation, ascending, byCreation] = [1, 1, 2];
+const [compareCreation, compareChange, ascending, byCreation] = [1, 2, 1, 2];
+
+interface ReadAnswer {
+  readonly steps: readonly {
+    readonly range: { readonly found?: readonly { modRevision: string; value: Buffer }[] };
+  }[];
+}
 
 async function clientOf({ call, close }: EtcdConnection): Promise<RivalClient> {
   const { id: lease } = await call<{ id: string }>('grant', { ttl: 3_600 });
   return {
     put: (key, value) => call('put', { key: Buffer.from(key), value: Buffer.from(value) }),
     get: (key) => call('range', { key: Buffer.from(key) }),
+    // etcd cannot compute, so its clients read both keys, and write them if neither has changed.
+    async transfer(...accounts) {
+      const keys = accounts.map((account) => Buffer.from(account));
+      const { steps } = await call<ReadAnswer>('txn', { success: keys.map((key) => ({ range: { key } })) });
+      const read = keys.map((key, i) => ({
+        key,
+        modRevision: '0',
+        value: '0',
+        ...steps[i]!.range.found?.[0],
+      }));
+      const { succeeded } = await call<{ succeeded?: boolean }>('txn', {
+        compare: read.map(({ key, modRevision }) => ({ target: compareChange, key, modRevision })),
+        success: read.map(({ key, value }, i) => ({
+          put: { key, value: Buffer.from(String(Number(String(value)) + (i === 0 ? -1 : 1))) },
+        })),
+      });
+      if (succeeded !== true) throw new Error(`etcd did not transfer from ${accounts[0]}.`);
+    },
     // The mutex of etcd's Go client makes these two calls. They cost less than the lock service.
     async turnAlone(lock) {
       const key = Buffer.from(`${lock}/${lease}`);
@@ -70,7 +94,7 @@ async function clientOf({ call, close }: EtcdConnection): Promise<RivalClient> {
         by: byCreation,
       };
       const { succeeded } = await call<{ succeeded?: boolean }>('txn', {
-        compare: { target: compareCreation, key, createRevision: 0 },
+        compare: [{ target: compareCreation, key, createRevision: 0 }],
         success: [{ put: { key, lease } }, { range: owner }],
       });
       if (succeeded !== true) throw new Error(`etcd did not give the lock ${lock}.`);

@@ -8,6 +8,8 @@ export interface RivalClient {
   put(key: string, value: string): Promise<unknown>;
   /** A linearizable read. */
   get(key: string): Promise<unknown>;
+  /** Reads two balances, and moves 1 from one to the other, atomically. */
+  transfer(from: string, to: string): Promise<unknown>;
   /** Takes a lock that nobody else wants, and releases it. */
   turnAlone(lock: string): Promise<unknown>;
   /** Waits for a lock, and releases it. */

@@ -29,6 +29,7 @@ const works: readonly Work[] = [
     return [
       { id: 'put', clients, count, run: (client, own) => client.put(own, value) },
       { id: 'get', clients, count, run: (client, own) => client.get(own) },
+      { id: 'transfer', clients, count, run: (client, own) => client.transfer(`from-${own}`, `to-${own}`) },
       { id: 'lock', clients, count: count / 2, run: (client, own) => client.turnAlone(`lock-${own}`) },
     ];
   }),

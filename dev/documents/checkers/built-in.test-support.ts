@@ -1,6 +1,7 @@
 /** Collects the built-in checkers from the code, together with the names that enable them. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { stateMachine } from '../../../core/host/state-machine.ts';
 import * as exported from '../../../properties/index.ts';
 import type { Property } from '../../../properties/property.ts';
 import { atomicCalls } from '../../../scenarios/backends/atomic/atomic-calls.ts';
@@ -13,6 +14,7 @@ import {
   electionScenario,
   lockScenario,
 } from '../../../scenarios/programs/card/card-scenario.ts';
+import { propertiesOfMachine } from '../../../scenarios/machine/properties.ts';
 import { folderWith } from '../../../scenarios/programs/files.test-support.ts';
 import { raftScenario } from '../../../scenarios/programs/own-raft/raft-scenario.ts';
 import { catalogue } from '../../../scenarios/catalogue/index.ts';
@@ -54,6 +56,10 @@ const ownRaft = {
   from,
 };
 
+const ofAnyMachine = propertiesOfMachine(stateMachine({ name: 'any', commands: {} })).filter(
+  ({ family }) => family === 'machine',
+);
+
 export const sources: readonly Source[] = [
   ...Object.entries(exported)
     // This list is `@internal`. The scenarios of the catalogue have its checkers.
@@ -66,6 +72,8 @@ export const sources: readonly Source[] = [
   { name: 'atomicCalls()', checkers: [atomicCalls()] },
   { name: 'healthy()', checkers: healthy() },
   { name: 'warnings()', checkers: warnings() },
+  { name: 'machineScenario()', checkers: ofAnyMachine },
+  { name: 'replica({ machine })', checkers: ofAnyMachine },
   ofScenario('raftScenario()', raftScenario(ownRaft)),
   ofScenario('lockScenario()', lockScenario({ ...card, ttlMs: 2_000 })),
   ofScenario('electionScenario()', electionScenario({ ...card, ttlMs: 2_000 })),

@@ -2,6 +2,7 @@
 import { checkers, raftScenarios, serveCheckers, sources } from './built-in.test-support.ts';
 import { barriers, concurrentWrites, limits, locks, watches } from './coordination.test-support.ts';
 import type { Entry, Section } from './entry.test-support.ts';
+import { userMachine } from './machine.test-support.ts';
 import { cards, health, notes, races, serve, warnings } from './programs.test-support.ts';
 import {
   linearizability,
@@ -16,6 +17,7 @@ export const sections: readonly Section[] = [
   liveness,
   raft,
   linearizability,
+  userMachine,
   locks,
   barriers,
   limits,

@@ -155,6 +155,9 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
       "The data directory is an old copy, or has lost data: replace the replica. `FOLDER_DAMAGED` can also mean that a new replica's directory is not empty, or that a backup is damaged.",
     'LOG_CORRUPT, SNAPSHOT_CORRUPT':
       'Data on the disk is damaged. The other replicas repair it if they form a majority. If a group of one replica has lost data, restore a backup.',
+    BAD_MACHINE: 'The file of `--machine` cannot be imported, or its default export is no state machine.',
+    OTHER_MACHINE:
+      'The log, the group or a request needs [another state machine, or another version of it](../core/machine.md#change-a-machine). The message names both.',
     THREW: 'An unexpected exception. Restart the replica, and report the stack trace as a bug.',
     NOT_JOINED:
       'A new replica was stopped before `members --add` had admitted it. Start it again, and add it.',
@@ -227,6 +230,14 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
       "A session's time to live is outside its allowed range. If you set the client's option `sessionTtlUs` to such a value, you get `BAD_CONFIGURATION` instead.",
     'BAD_COMMAND, BAD_NUMBER':
       'The request is malformed. For example, a value is neither a string nor a safe integer.',
+    THREW:
+      'A function of your state machine threw, and changed nothing. The `cause` of the error has its error.',
+    UNKNOWN_FUNCTION:
+      'The version of the state machine that the group runs has no command or query of this name.',
+    MEMBER_LACKS_MACHINE:
+      'A member was not started with this version of the state machine. Restart it with that.',
+    'RESULT_TOO_LARGE, WRITES_TOO_LARGE':
+      'A function of your state machine returned more than a million characters, or wrote more than 1 MiB. It changed nothing.',
     NOT_OPERATOR: 'The request needs an operator certificate.',
     'WATCH_BEHIND, WATCH_AHEAD':
       'The log index that a watch needs is too old, or lies in the future. List the keys, and watch from the index of that listing.',

@@ -90,7 +90,7 @@ export const withOptions = {
   'Faults and checks': ['raftFaults', 'production', 'healthy', 'atomicCalls', 'lostUpdates', 'atEnd'],
   Notes: ['allDone', 'atMostOnce', 'inOrder', 'inSequence', 'nothingLost', 'atMostHolders', 'checkNotes'],
   Tests: ['expectHolds', 'recordHistory', 'FaultProxyOptions'],
-  'The core on real machines': ['GroupClient', 'startReplica'],
+  'The core on real machines': ['GroupClient', 'startReplica', 'stateMachine'],
 };
 
 export const configuration = {

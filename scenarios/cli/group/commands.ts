@@ -28,6 +28,7 @@ export const groupCommands = {
       listen: text('address of this replica, if it joins with --join or has joined that way before'),
       bind: text('where to listen, if that is not the address that the others know, such as 0.0.0.0:7000'),
       dir: text('folder for its data; created if missing'),
+      machine: text('file whose default export is your state machine, from stateMachine()'),
       cluster: text('name of the cluster; replicas of other clusters are refused (default: stormglass)'),
       ...networkFlags,
       http: text('serve /livez, /readyz and /metrics on this address, in plain HTTP, such as 127.0.0.1:9100'),

@@ -16,6 +16,7 @@ import { wholeNumber } from '../../engine/input/whole-number.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { asInputError } from './connect.ts';
 import type { HttpRoutes } from './http-routes.ts';
+import { machineIn } from './machine-file.ts';
 import { networkOf } from './network-flags.ts';
 import { timingsOf } from './timings.ts';
 
@@ -29,6 +30,7 @@ export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promis
   const options = {
     ...networkOf(given),
     replica: replicaOptionsOf(given),
+    machine: given.machine === undefined ? undefined : await machineIn(given.machine),
     onLog: log,
     onNotice: (line: string) => log('warn', line),
     ...(given.cluster !== undefined && { cluster: given.cluster }),

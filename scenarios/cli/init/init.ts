@@ -9,11 +9,19 @@ import type { Outlet } from '../../engine/output/outlet.ts';
 import { checkedFolder, writeNew } from './init-files.ts';
 import { protocol, type Example } from './init-templates.ts';
 import { lock } from './lock-template.ts';
+import { machine } from './machine-template.ts';
 import { payments } from './payments-template.ts';
 import { raft } from './raft-template.ts';
 import { sync } from './sync-template.ts';
 
-export const examples = { protocol: (): Example => protocol, services: payments, raft, lock, sync } as const;
+export const examples = {
+  protocol: (): Example => protocol,
+  services: payments,
+  raft,
+  lock,
+  sync,
+  machine: (): Example => machine,
+} as const;
 
 interface PackageFile {
   readonly dependencies?: { readonly [name: string]: string };
@@ -40,7 +48,7 @@ export function init(named: keyof typeof examples | undefined, given: string, ou
     ...(configured === undefined
       ? []
       : [`Yours:      ${configured} stays as it is; add '${folder}/*.scenario.ts' to its scenarios`]),
-    ...(kind === 'protocol' ? [] : [aboutNode(node)]),
+    ...(kind === 'protocol' || kind === 'machine' ? [] : [aboutNode(node)]),
     ...installing(example, installed),
     'The test:   npx vitest run',
     `Run seeds:  npx stormglass run${configured === undefined ? '' : ` --scenario ${folder}/${example.scenario}`}`,

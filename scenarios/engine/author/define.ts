@@ -267,7 +267,8 @@ export function scenario(spec: ScenarioSpec): Scenario {
   const listed = spec.properties.filter(
     (one, _, all) => one.isDefault !== true || !all.some(({ id, isDefault }) => id === one.id && !isDefault),
   );
-  const timed = listed.map((one) => withSettleTime(one, progressBoundMs));
+  const ofSystem = (system.properties ?? []).filter((one) => !listed.includes(one));
+  const timed = [...ofSystem, ...listed].map((one) => withSettleTime(one, progressBoundMs));
   const properties = timed.includes(processAlive) ? timed : [...timed, processAlive];
   const ids = new Set<string>();
   for (const property of properties) {

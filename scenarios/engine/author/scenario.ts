@@ -113,6 +113,8 @@ export interface System<C = unknown> extends RuntimeHolder {
   readonly keepsAllHosts?: boolean;
   /** Most servers that it can run; absent: any number. */
   readonly serversMax?: number;
+  /** Each scenario of this system checks these, too. @internal */
+  readonly properties?: readonly Property[];
   /** Draws the system's configuration for a seed (batch limit …). */
   configure?(random: Random, servers: number): C;
   /** @internal */

@@ -91,7 +91,7 @@ test('the smallest run so far is told although the total time has ended its sear
   const result = { findings: [{ property: 'p' }], seed: 1 };
   let isStopped = false;
   const acquire = (): RunWorker => ({
-    async ask(request, _, onPart) {
+    async ask(_request, _, onPart) {
       if (isStopped) return { type: 'shrunk', outcome: { answer: 'shrunk', result, runs: 0 } as never };
       onPart?.({ type: 'smaller', ...smaller } as never);
       while (!isStopped) await new Promise(setImmediate);

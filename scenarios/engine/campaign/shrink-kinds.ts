@@ -121,7 +121,20 @@ export async function shrinkKinds(
   const all = new Map(tasks.map(({ kind }) => [kind, searches.get(kind) ?? untried]));
   for (const [kind, search] of all)
     if (kind.smallest === undefined) kind.told = { ...kind.told, whyNotShrunk: endOf(search) };
+  for (const task of tasks) if (all.get(task.kind)?.ended === 'not-shown') noteNondeterminism(tally, task);
   return all;
+}
+
+/** Programs may load native addons, with which a seed has several runs. All other systems must repeat. */
+function noteNondeterminism({ nondeterminism }: CampaignTally, { scenario: { about }, kind }: Task): void {
+  const { scenario, seed, finding } = kind.told;
+  if (
+    about.ofPrograms === true ||
+    nondeterminism.some((one) => one.scenario === scenario && one.seed === seed)
+  )
+    return;
+  const message = `It violated ${finding.property}, and did not when it was repeated.`;
+  nondeterminism.push({ scenario, file: about.file, seed, message, trace: null });
 }
 
 async function inLanes<T>(

@@ -99,6 +99,12 @@ class LeakDetector implements Runtime {
     return error;
   }
 
+  /** For code that knows better than the world who has just left work. The error has its stack. */
+  takeWork(): { readonly what: string; readonly error: Error } | null {
+    const found = this.pending ? this.#take() : null;
+    return found && { what: found.what, error: Object.assign(new Error(), { stack: found.trace }) };
+  }
+
   /** Cancels the work if possible, and reports it. */
   #take(): Found | null {
     const made = this.#made;

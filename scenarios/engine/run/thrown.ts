@@ -12,6 +12,9 @@ const ownFolder = slashed(fileURLToPath(packageUrl));
 /** The world calls the process, so its frames and all outer ones are skipped. */
 const isWorld = (line: string): boolean => /^(dist(-test)?\/)?sim\//.test(line.split(ownFolder)[1] ?? '');
 
+const isOwnSource = (line: string): boolean =>
+  /^(dist(-test)?|core|sim|properties|scenarios)\/(?!.*\.test\.)/.test(line.split(ownFolder)[1] ?? '');
+
 /** The innermost frames of an error, without those of Node and the world: `at start (/home/me/kv.ts:4:9)`. */
 export function whereThrown(error: unknown): readonly string[] {
   if (!isError(error) || error.stack === undefined) return [];
@@ -45,6 +48,15 @@ export function describeThrown(error: unknown): ThrownError {
   const frames = whereThrown(error);
   const { advice = [] } = (error ?? {}) as { readonly advice?: readonly string[] };
   return { place: frames.map(lineOf)[0], details: [...frames, ...advice], about: valuesOf(error) };
+}
+
+/** The innermost line of an error that belongs neither to Stormglass nor to a package: `stock.ts:3`. */
+export function usersLineIn(error: unknown): string | undefined {
+  const isUsers = (frame: string): boolean =>
+    /^at .*\/.*:\d/.test(frame) && !/node:|\/node_modules\//.test(frame) && !isOwnSource(frame);
+  const frames = isError(error) ? (error.stack?.split('\n') ?? []) : [];
+  const frame = frames.map((line) => withPath(inSource(line.trim()))).find(isUsers);
+  return frame === undefined ? undefined : lineOf(frame);
 }
 
 /** File name and line of a frame: `stock.ts:3`. A frame of the installed package has no line. */

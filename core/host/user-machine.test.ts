@@ -1,0 +1,110 @@
+/** A user's machine on real replicas. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { stateMachine, type StateMachine } from './index.ts';
+import { RealGroup } from './real-group.test-support.ts';
+
+const counter = stateMachine({
+  name: 'counter',
+  commands: {
+    add(store, amount: number) {
+      if (amount < 0) throw Object.assign(new RangeError('too small'), { code: 'NEGATIVE' });
+      store.put('sum', (store.get('sum') ?? 0) + amount);
+    },
+    fill: (store, key: string) => store.put(key, 'x'.repeat(6_000)),
+    remove: (store, key: string) => store.delete(key),
+  },
+  queries: { sum: (store): number => store.get('sum') ?? 0 },
+});
+const doubling = stateMachine({
+  name: 'counter',
+  version: 2,
+  previous: counter,
+  commands: { add: (store, amount: number) => store.put('sum', store.get('sum') + 2 * amount), fresh() {} },
+  queries: counter.queries,
+});
+const edited = stateMachine({ name: 'counter', commands: { add() {} } });
+
+async function groupOf(size: number, machine?: StateMachine, replica = {}): Promise<RealGroup> {
+  const group = await RealGroup.ofSize(size);
+  onTestFinished(() => group.end());
+  await group.startAll({ machine, replica });
+  return group;
+}
+
+async function restart(group: RealGroup, id: number, machine?: StateMachine) {
+  await group.stop(group.running.find((one) => one.id === id)!);
+  return group.start(id, { machine });
+}
+
+test('commands work beside locks and watches, and give their errors to the caller', async () => {
+  const client = (await groupOf(1, counter)).client();
+  const { add, sum } = client.machine(counter);
+  const changes = client.watch({ key: 'sum' });
+  await changes.ready;
+  const stale = await client.withLock('l', async ({ guard }) => (await add(2, { guard }), guard));
+  await expect(add(5, { guard: stale })).rejects.toMatchObject({ code: 'STALE_TOKEN' });
+  await expect(add(-1)).rejects.toMatchObject({
+    code: 'THREW',
+    message: 'THREW: add changed nothing, because it threw RangeError: too small',
+    cause: { name: 'RangeError', message: 'too small', code: 'NEGATIVE' },
+  });
+  await expect(add(NaN)).rejects.toMatchObject({ code: 'BAD_ARGUMENT' });
+  await expect(add(1, stale as never)).rejects.toThrow('add takes one argument, and then { guard }');
+  expect(await sum()).toBe(2);
+  expect((await changes[Symbol.asyncIterator]().next()).value).toMatchObject({ key: 'sum', value: 2 });
+});
+
+test('a full group refuses a command that adds data, and takes one that removes some', async () => {
+  const { fill, remove } = (await groupOf(1, counter, { quotaBytes: 10_000 })).client().machine(counter);
+  await fill('a');
+  await expect(fill('b')).rejects.toMatchObject({ code: 'QUOTA_EXCEEDED', outcome: 'fail' });
+  await remove('a');
+  await fill('b');
+});
+
+test('a running group gets a machine, and then a new version, one replica after the other', async () => {
+  const group = await groupOf(3);
+  const client = group.client();
+  const format = () => JSON.parse(readFileSync(join(group.root, 'n0/identity.json'), 'utf8')).format;
+  await client.put('sum', 10);
+  await expect(client.machine(counter).add(1)).rejects.toMatchObject({ code: 'OTHER_MACHINE' });
+  for (const id of [0, 1, 2]) await restart(group, id, counter);
+  expect(format()).toBe(1);
+  const { add, sum, fresh } = client.machine(doubling);
+  await add(1);
+  for (const id of [0, 1]) await restart(group, id, doubling);
+  await add(1);
+  await client.transfer(0);
+  await expect(client.upgradeMachine(doubling)).rejects.toMatchObject({ code: 'MEMBER_LACKS_MACHINE' });
+  await expect(fresh()).rejects.toMatchObject({ code: 'UNKNOWN_FUNCTION' });
+  await restart(group, 2, doubling);
+  await expect.poll(() => client.upgradeMachine(doubling)).toEqual({ version: 2 });
+  await add(1);
+  await group.caughtUp();
+  // It runs the commands of both versions again.
+  await restart(group, 0, doubling);
+  expect([await sum(), format()]).toEqual([14, 5]);
+  await expect.poll(() => new Set(group.running.map((one) => one.status().digest)).size).toBe(1);
+  await expect(restart(group, 2, counter)).rejects.toThrow(/^OTHER_MACHINE: .*Start it with version 2/);
+});
+
+test.each([
+  [edited, `Its code has changed.*add fingerprint: '${counter.fingerprint}'`],
+  [undefined, 'the replica has no state machine'],
+])('a replica does not start with another machine than its log needs', async (machine, words) => {
+  const group = await groupOf(1, counter);
+  await group.client().machine(counter).add(3);
+  await expect(restart(group, 0, machine)).rejects.toThrow(new RegExp(words));
+  await group.start(0, { machine: counter });
+  expect(await group.client().machine(counter).sum()).toBe(3);
+});
+
+test('new replicas with different machines refuse each other', async () => {
+  const group = await RealGroup.ofSize(2);
+  onTestFinished(() => group.end());
+  await Promise.all([counter, edited].map((machine, id) => group.start(id, { machine })));
+  await group.noticed(new RegExp(`OTHER_MACHINE: .*${edited.fingerprint}.*${counter.fingerprint}`));
+  expect(group.running.map(({ leader }) => leader)).toEqual([-1, -1]);
+});
