@@ -145,12 +145,21 @@ const allowed = {
     statedFacts,
   ],
 };
+/** The built-in server `group` is the core itself, so it may import all of that. */
+const simWithoutGroup = [
+  './sim/*.ts',
+  './sim/!(programs)/**',
+  './sim/programs/*.ts',
+  './sim/programs/!(servers)/**',
+  './sim/programs/servers/*.ts',
+  './sim/programs/servers/!(group)/**',
+];
 const folders = [...Object.keys(allowed), 'scenarios'];
 const folderZones = Object.entries(allowed).flatMap(([folder, exceptions]) =>
   folders
     .filter((other) => other !== folder)
     .map((other) => ({
-      target: `./${folder}`,
+      target: folder === 'sim' && other === 'core' ? simWithoutGroup : `./${folder}`,
       from: `./${other}`,
       except: exceptions
         .filter((e) => e.startsWith(`${other}/`))
@@ -211,9 +220,9 @@ const orders = {
   ],
   scenarios: [
     ['engine'],
-    ['coverage-goals', 'programs', 'machine'],
+    ['coverage-goals', 'machine'],
     ['replica'],
-    ['catalogue'],
+    ['programs', 'catalogue'],
     ['bugs'],
     ['backends'],
     ['worker'],
@@ -237,7 +246,7 @@ const orders = {
     ['schedule', 'project', 'print', 'messages'],
     ['load', 'go'],
     ['runtime'],
-    ['services', 'start', 'explain', 'coverage'],
+    ['services', 'start', 'explain', 'coverage', 'group', 'each-step'],
     ['servers', 'set-up', 'self-test', 'jobs'],
     ['try-start', 'own-raft', 'card'],
     ['init-raft'],

@@ -95,6 +95,7 @@ export type {
   CustomObservation,
   EntryKind,
   FunctionObservation,
+  GroupObservation,
   FunctionOutcome,
   KnownObservation,
   MachineObservation,

@@ -195,7 +195,7 @@ export type FunctionOutcome = {
 /** What a simulated replica finds out about a function of a user's state machine. `args` is JSON. */
 export type FunctionObservation =
   /**
-   * It has run twice, with two outcomes. `source` is what it has read besides the store, such as `Date.now()`,
+   * It has run twice, with two outcomes. `source` is what it read besides the store, such as `Date.now()`,
    * and `place` is the line that did.
    */
   | {
@@ -460,6 +460,9 @@ export interface CustomObservation {
   [field: string]: unknown;
 }
 
+/** A replica of the built-in server `group()` has made this observation. `group` names its service. */
+export type GroupObservation = { kind: 'inGroup'; group: string; observation: Observation };
+
 /** The kinds that this package knows. */
 export type KnownObservation =
   | ReplicaObservation
@@ -469,6 +472,7 @@ export type KnownObservation =
   | ProgramObservation
   | DetailObservation
   | MessageObservation
+  | GroupObservation
   | CardObservation
   | TrafficObservation
   | ProtocolObservation

@@ -257,6 +257,8 @@ export { calls } from './programs/services/clients/calls.ts';
 export type { CallContext, CallFields, CallsOptions } from './programs/services/clients/calls.ts';
 export { combined } from './programs/services/clients/combined.ts';
 export * from './programs/servers/balancer.ts';
+export * from './programs/each-step/at-each-step.ts';
+export * from './programs/servers/group.ts';
 export * from './programs/servers/mongodb.ts';
 export * from './programs/servers/postgres.ts';
 export * from './programs/servers/redis.ts';

@@ -82,6 +82,7 @@ export function hashBuiltIn(trace: Trace, kind: string, observation: Observation
     case FINAL_CHECK_ENDED:
     case 'recorded':
     case 'recorderEnded':
+    case 'inGroup':
     case 'raftSent':
     case 'raftGot':
     case 'sometimes':

@@ -56,9 +56,9 @@ export class Membership implements MemberHosts {
     return refusalOfLevel(level, assured, members, (id) => host.peers().levelOf(id), leaving);
   }
 
-  lacksMachine(wanted: MachineId): boolean {
+  haveMachine(wanted: MachineId): readonly (boolean | null)[] {
     const { incoming, outgoing, learners } = this.#host.members();
-    return [...incoming, ...outgoing, ...learners].some((id) => this.#host.peers().lacksMachine(id, wanted));
+    return [...incoming, ...outgoing, ...learners].map((id) => this.#host.peers().hasMachine(id, wanted));
   }
 
   /** Connects to the members in force. Before the first change, they are those that the start named. */

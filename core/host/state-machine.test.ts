@@ -38,5 +38,5 @@ test('types flow from the functions to the client', () => {
   expectTypeOf<ReturnType<Client['add']>>().toEqualTypeOf<Promise<string>>();
   expectTypeOf<Client['reset']>().toExtend<() => Promise<void>>();
   expectTypeOf<Client['sum']>().toEqualTypeOf<(args: { of: string }) => Promise<number>>();
-  expect(Object.keys(commands)).toEqual(['add', 'reset']);
+  expect(Object.keys({ ...commands, ...queries })).toEqual(['add', 'reset', 'sum']);
 });

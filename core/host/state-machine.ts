@@ -42,7 +42,7 @@ export function stateMachine<C extends Commands, Q extends Queries = Record<neve
   if (!Number.isSafeInteger(version) || version < 1)
     throw wrong(`version must be a whole number from 1; got ${shown(version)}`, 'Write version: 2.');
   if (previous !== undefined) checkPrevious(previous, name, version);
-  const { fingerprint = fingerprintOf(commands, queries) } = spec;
+  const { fingerprint = fingerprintOf(version, commands, queries) } = spec;
   checkName('fingerprint', fingerprint);
   // `...previous` would copy it, and later changes of the code would go unnoticed.
   if (spec.fingerprint !== undefined && fingerprint === previous?.fingerprint)
@@ -105,13 +105,17 @@ function checkPrevious(previous: unknown, name: string, version: number): void {
     throw wrong(`a machine may have ${versionsMax} versions at once`, 'Remove previous from the oldest one.');
 }
 
-function fingerprintOf(commands: Commands, queries: Queries): string {
+/** A new version may differ only in a helper, and must still have its own. */
+function fingerprintOf(version: number, commands: Commands, queries: Queries): string {
   const code = [commands, queries].map((functions) =>
     Object.entries(functions)
       .sort(([a], [b]) => byCodeUnit(a, b))
       .map(([name, one]) => [name, tokensOf(String(one))]),
   );
-  return createHash('sha256').update(JSON.stringify(code)).digest('hex').slice(0, 12);
+  return createHash('sha256')
+    .update(JSON.stringify([version, code]))
+    .digest('hex')
+    .slice(0, 12);
 }
 
 /** The code without what a formatter changes. Node has already replaced the types by spaces. */

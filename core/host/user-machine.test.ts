@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { stateMachine, type StateMachine } from './index.ts';
+import { refusalOfMachines } from './network/machine-refusal.ts';
 import { RealGroup } from './real-group.test-support.ts';
 
 const counter = stateMachine({
@@ -62,6 +63,37 @@ test('a full group refuses a command that adds data, and takes one that removes 
   await expect(fill('b')).rejects.toMatchObject({ code: 'QUOTA_EXCEEDED', outcome: 'fail' });
   await remove('a');
   await fill('b');
+});
+
+test('commands that are in flight together do not overrun the quota', async () => {
+  const large = stateMachine({
+    name: 'large',
+    commands: {
+      fill: (store, n: number) => [...'abcdefg'].forEach((k) => store.put(k + n, 'x'.repeat(128_000))),
+    },
+  });
+  const group = await groupOf(1, large, { quotaBytes: 4_000_000 });
+  const { fill } = group.client().machine(large);
+  await fill(0);
+  await Promise.allSettled(Array.from({ length: 40 }, (_, n) => fill(n + 1)));
+  expect(group.running[0]!.status().storedBytes).toBeLessThanOrEqual(4_000_000);
+});
+
+test('a group takes the newest version that all its replicas have for its first command', async () => {
+  const group = await RealGroup.ofSize(2);
+  onTestFinished(() => group.end());
+  await Promise.all([doubling, counter].map((machine, id) => group.start(id, { machine })));
+  const client = group.client();
+  await client.transfer(0);
+  await client.machine(counter).add(1);
+  expect(await client.machine(counter).sum()).toBe(1);
+});
+
+test('a replica that has missed an upgrade accepts peers that have dropped the old version', () => {
+  expect(refusalOfMachines([doubling], [doubling, counter], counter)).toBeNull();
+  expect(refusalOfMachines([counter], [doubling, counter], doubling)).toMatchObject({
+    code: 'OTHER_MACHINE',
+  });
 });
 
 test('a running group gets a machine, and then a new version, one replica after the other', async () => {

@@ -5,6 +5,7 @@
 import type { MachineObservation } from '../observe.ts';
 import type { KeyChange } from './change.ts';
 import type { CommandCall, Execution } from './user/execute.ts';
+import type { Keys } from './user/store.ts';
 import type { MachineId } from './user/versions.ts';
 
 /**
@@ -98,8 +99,8 @@ export interface Machine {
   level?(): number;
   /** The user's machine that the group runs, if any. @internal */
   userMachine?(): MachineId | null;
-  /** The keys and their values, for debugging. @internal */
-  describeKeys?(): Record<string, unknown>;
+  /** The keys and their values, for people who look into a run. @internal */
+  keys?(): Keys;
   /** The bytes of all keys and values. A machine without this and `growthBy` has no quota. */
   storedBytes?(): number;
   /** What a command from `decode` would add to `storedBytes` now. */

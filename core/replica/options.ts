@@ -31,8 +31,8 @@ export interface MemberHosts {
   refusal(wish: Wish): CoreErrorCode | null;
   /** Why the log cannot take an entry of this level (core/level.ts) now, or `null`. */
   refusalOfLevel?(level: number): CoreErrorCode | null;
-  /** Whether a member is known to lack this version of the user's machine. @internal */
-  lacksMachine?(id: MachineId): boolean;
+  /** For each member, whether it has this version of the user's machine; `null`: unknown. @internal */
+  haveMachine?(id: MachineId): readonly (boolean | null)[];
 }
 
 /** All options have defaults. */

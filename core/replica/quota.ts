@@ -3,6 +3,7 @@
  * machine knows no quota. So replicas with other quotas, or of older releases, apply the log alike.
  */
 import type { CoreErrorCode } from '../errors.ts';
+import type { DecodedCommand, RequestCommand } from '../machine/commands.ts';
 import type { Growth } from '../machine/contract.ts';
 import type { ProposedCommand } from '../raft/replication.ts';
 import type { ReplicaOptions } from './options.ts';
@@ -76,15 +77,29 @@ export class Quota {
     const { raft, applier } = this.#parts;
     let bytes = 0;
     for (let index = raft.lastIndex; index > applier.applied; index -= 1)
-      bytes += this.#accepted.get(index)?.bytes ?? raft.bodyBytesAt(index) + beyondBodyMax;
+      bytes += this.#accepted.get(index)?.bytes ?? this.#mostBytesOf(index);
     return bytes;
   }
 
-  /** Whether an earlier attempt may be among those entries. All attempts have the same bytes. */
-  #isPending({ sum }: ProposedCommand): boolean {
+  /** A short command of a user's machine may write much. */
+  #mostBytesOf(index: number): number {
+    const { raft, sizes } = this.#parts;
+    const isOfUser = requestIn(raft.entryAt(index).command)?.op.f === 'command';
+    return isOfUser ? sizes.commandWriteBytes : raft.bodyBytesAt(index) + beyondBodyMax;
+  }
+
+  /** Whether an earlier attempt may be among those entries. */
+  #isPending({ command }: ProposedCommand): boolean {
     const { raft, applier } = this.#parts;
-    for (let index = raft.lastIndex; index > applier.applied; index -= 1)
-      if (raft.entryAt(index).sum === sum) return true;
+    const own = requestIn(command);
+    for (let index = raft.lastIndex; index > applier.applied; index -= 1) {
+      const earlier = requestIn(raft.entryAt(index).command);
+      if (earlier !== null && earlier.session === own?.session && earlier.number === own.number) return true;
+    }
     return false;
   }
+}
+
+function requestIn(command: unknown): RequestCommand | null {
+  return (command as DecodedCommand | null)?.kind === 'request' ? (command as RequestCommand) : null;
 }

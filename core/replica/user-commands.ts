@@ -47,11 +47,16 @@ export class UserCommands {
       return null;
     if (stateMachine?.name !== op.machine) return 'OTHER_MACHINE';
     const isUpgrade = op.f === 'upgradeMachine';
-    const wanted = isUpgrade
-      ? versionsOf(stateMachine).find((one) => one.version === op.version)
-      : stateMachine;
-    if (wanted === undefined || memberHosts?.lacksMachine?.(wanted) === true) return 'MEMBER_LACKS_MACHINE';
-    return { kind: 'useMachine', ...idOf(wanted), isUpgrade };
+    // There is no way back from an upgrade, so it needs the word of every member.
+    const isShared = (one: MachineId): boolean =>
+      memberHosts?.haveMachine?.(one).every((has) => has ?? !isUpgrade) !== false;
+    const wanted = versionsOf(stateMachine).find(
+      (one) => (!isUpgrade || one.version === op.version) && isShared(one),
+    );
+    if (wanted !== undefined) return { kind: 'useMachine', ...idOf(wanted), isUpgrade };
+    // A leader that has not applied its whole log may not know the version in use. The client asks again.
+    const { raft, applier } = this.#parts;
+    return raft.termAt(applier.applied) === raft.term ? 'MEMBER_LACKS_MACHINE' : 'UNCOMMITTED_FULL';
   }
 }
 

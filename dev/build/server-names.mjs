@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 /** These are also ordinary words of the simulator. */
-const ordinaryWords = ['stub', 'balancer'];
+const ordinaryWords = ['stub', 'balancer', 'group'];
 /** A Sentinel is a mode of Redis, so each may name the other. */
 const partners = { redis: 'sentinel', sentinel: 'redis' };
 

@@ -1,4 +1,4 @@
-/** A command of a user's machine gets its time and its random numbers from the log. A model needs them, too. */
+/** A command of a user's machine gets its time and random numbers from the log. A model needs them, too. */
 import type { ObservationOf, Outcome } from '../../core/observe.ts';
 
 type Ran = ObservationOf<'commandRan'>;

@@ -1,6 +1,6 @@
 /**
- * The steps of a finding about a user's state machine. The core has put the commands into one order, so how it
- * did that explains nothing. The commands themselves do.
+ * The steps of a finding about a user's state machine. The core has put the commands into one order, so how
+ * it did that explains nothing. The commands themselves do.
  */
 import { firstOfEach } from '../../properties/map-entries.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';

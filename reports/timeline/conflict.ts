@@ -105,7 +105,8 @@ function stepOfEvidence(record: RunRecord, evidence: Evidence, finding: Finding)
 }
 
 function isProof({ observation: reference, operation }: Evidence, observation: Observation): boolean {
-  if (reference !== undefined) return isReferredTo(reference, observation);
+  const own = observation.kind === 'inGroup' ? (observation.observation as Observation) : observation;
+  if (reference !== undefined) return isReferredTo(reference, own);
   return ofClient.has(observation.kind) && (observation as { id?: unknown }).id === operation;
 }
 

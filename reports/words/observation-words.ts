@@ -218,6 +218,7 @@ const programs = {
     `still ran ${preciseDuration(o.graceUs)} after SIGTERM${o.peers.length === 0 ? '' : `, connected to ${o.peers.map(name).join(', ')}`}`,
   deployed: (o) => `started anew with ${oneLine(o.file)}`,
   recorded: (o) => oneLine(noteWords(o)),
+  inGroup: (o, _, run) => formatObservation(o.observation, run),
   raftSent: (o, name) => oneLine(sentWords(o.message, name(o.to))),
   raftGot: (o, name) => oneLine(gotWords(o.message, name(o.from))),
   fileCalled: ({ call, path, dest, flags, error }) =>

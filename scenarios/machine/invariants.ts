@@ -54,16 +54,23 @@ function whyBroken(
   const [args, result] = [ran.args, ran.result].map(fromOptionalJson);
   let verdict: unknown;
   try {
-    verdict = holds(storeOf(after, null), { name: ran.name, args, result, before: storeOf(before, null) });
+    verdict = holds(storeOf(after, null), {
+      name: ran.name,
+      args,
+      result,
+      now: ran.timeMs,
+      before: storeOf(before, null),
+    });
   } catch (error) {
     return isError(error) ? error.message.replaceAll(/\s+/g, ' ').trim() : shown(error);
   }
-  if (verdict === true || verdict === undefined) return null;
+  if (verdict === true) return null;
   if (verdict === false) return '';
+  // With `undefined` allowed, an invariant that forgets its `return` would always hold.
   throw badProperty(
     name,
     `this invariant returned ${shown(verdict)}`,
-    'Return true or false, or throw an error.',
+    'Return true if it holds, also after assertions. Otherwise return false, or throw an error.',
   );
 }
 

@@ -53,6 +53,8 @@ export function machineLinearizable(machine: StateMachine): Property {
   const property = linearizable(modelOf(machine) as AnyModel);
   return {
     ...property,
+    // A machine without queries and results has no responses to check.
+    mayNeverRun: true,
     watch: (context) => property.watch({ ...context, searchAnyway: false, maxStates: STATES_MAX }),
   };
 }

@@ -6,7 +6,7 @@ import type { Property } from '../../properties/property.ts';
 export const machineNoCrash: Property = {
   id: 'machine-no-crash',
   sentence:
-    'A command or a query throws only errors that its own code makes. It meets no TypeError or ReferenceError of JavaScript, and stores and returns only what JSON can hold.',
+    'A command or a query throws only errors that its own code makes. It meets no TypeError, RangeError or ReferenceError of JavaScript, and stores and returns only what JSON can hold.',
   family: 'machine',
   assumes: ['damage<=f'],
   needs: 'virtual-time',

@@ -1,9 +1,12 @@
 /**
- * Gives a user's function a simulated clock, time zone, `Math.random()` and environment, and notes which of
- * them it reads. Reading one is no mistake yet, because a line of a log may have the time. So each can be
- * set to two extremes, to see whether the function then does something else.
+ * Gives a user's function a simulated clock, time zone, locale, `Math.random()` and environment, and notes
+ * which of them it reads. Reading one is no mistake yet, because a line of a log may have the time. So each
+ * can be set to two extremes, to see whether the function then does something else.
  */
-import { noticingSecureRandom } from './secure-random.ts';
+import { localeSwaps } from './default-locale.ts';
+import { noticingSecureRandom, wrapSecureRandom } from './secure-random.ts';
+import { withSwapped, type Swap } from './swaps.ts';
+import { clockSwaps, zoneName } from './simulated-dates.ts';
 
 export type Extreme = 'low' | 'high';
 
@@ -22,18 +25,8 @@ export interface Observed<T> {
 }
 
 export const TIME_ZONE = 'the time zone';
-const HOUR_MS = 3_600_000;
 /** A time in 2262, with another weekday and hour than 1970 began with. */
 const LATE_MS = 9_223_372_036_854;
-
-/** A property of a global object, and what takes its place. */
-type Swap = readonly [owner: object, name: string, simulated: unknown];
-type Realm = typeof globalThis & {
-  readonly Temporal?: { readonly Now: object; readonly Instant: TemporalInstant };
-};
-interface TemporalInstant {
-  fromEpochMilliseconds(ms: number): unknown;
-}
 
 export class OutsideInputs {
   readonly #swaps: readonly Swap[];
@@ -43,14 +36,18 @@ export class OutsideInputs {
   #reads = 0;
 
   /** @param realm the globals that the user's code sees. Jest gives each test file its own */
-  constructor(realm: Realm) {
-    const { Temporal } = realm;
+  constructor(realm: typeof globalThis) {
+    wrapSecureRandom();
     this.#swaps = [
-      [realm, 'Date', this.#simulatedDate(realm.Date)],
+      ...clockSwaps(realm, { timeMs: (source) => this.#time(source), zoneHours: () => this.#zoneHours() }),
+      ...localeSwaps(
+        realm,
+        () => this.#locale(),
+        () => zoneName(this.#zoneHours()),
+      ),
       [realm.Math, 'random', () => this.#random()],
       [realm.performance, 'now', () => this.#time('performance.now()')],
       [realm.process, 'env', this.#simulatedEnvironment(realm.process.env)],
-      ...(Temporal === undefined ? [] : [this.#simulatedInstant(Temporal.Now, Temporal.Instant)]),
     ];
   }
 
@@ -87,9 +84,12 @@ export class OutsideInputs {
     return (this.#reads * 0.618_033_988_749 + { usual: 0, low: 0.3, high: 0.7 }[to ?? 'usual']) % 1;
   }
 
-  #zoneMs(): number {
-    const to = this.#read(TIME_ZONE);
-    return to === undefined ? 0 : { low: -11 * HOUR_MS, high: 14 * HOUR_MS }[to];
+  #zoneHours(): number {
+    return { usual: 0, low: -11, high: 14 }[this.#read(TIME_ZONE) ?? 'usual'];
+  }
+
+  #locale(): string {
+    return { usual: 'en-US', low: 'de-DE', high: 'sv-SE' }[this.#read('the locale') ?? 'usual'];
   }
 
   #simulatedEnvironment(real: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
@@ -100,58 +100,5 @@ export class OutsideInputs {
       },
       set: (_, name, value) => Reflect.set(real, name, value),
     });
-  }
-
-  #simulatedInstant(now: object, instant: TemporalInstant): Swap {
-    return [now, 'instant', () => instant.fromEpochMilliseconds(this.#time('Temporal.Now.instant()'))];
-  }
-
-  /** Simulations run in UTC, so a local method only has to shift its date. */
-  #simulatedDate(Real: DateConstructor): unknown {
-    const zoneMs = (): number => this.#zoneMs();
-    class Local extends Real {
-      override getTimezoneOffset(): number {
-        return -zoneMs() / 60_000;
-      }
-    }
-    for (const name of Object.getOwnPropertyNames(Real.prototype).filter(isLocalMethod))
-      Object.defineProperty(Local.prototype, name, { value: shifting(Real, name, zoneMs) });
-    const timeOf = (args: readonly unknown[]): unknown => {
-      if (args.length === 0) return this.#time('new Date()');
-      return args.length === 1 ? args[0] : Real.UTC(...(args as [number, number])) - zoneMs();
-    };
-    const now = (): number => this.#time('Date.now()');
-    return new Proxy(Real, {
-      construct: (_, args) => new Local(timeOf(args) as number),
-      apply: () => String(new Local(this.#time('Date()'))),
-      get: (_, name) => (name === 'now' ? now : Reflect.get(Real, name)),
-    });
-  }
-}
-
-function isLocalMethod(name: string): boolean {
-  return /^([gs]et(?!UTC|Time)|to(Locale)?(Date|Time)?String$)/.test(name);
-}
-
-function shifting(Real: DateConstructor, name: string, zoneMs: () => number): unknown {
-  const method = Reflect.get(Real.prototype, name) as (...args: unknown[]) => unknown;
-  return function (this: Date, ...args: unknown[]): unknown {
-    if ((args[1] as Intl.DateTimeFormatOptions | undefined)?.timeZone !== undefined)
-      return method.apply(this, args);
-    const shiftMs = zoneMs();
-    const shifted = new Real(this.getTime() + shiftMs);
-    const result = method.apply(shifted, args);
-    return name.startsWith('set') ? this.setTime(shifted.getTime() - shiftMs) : result;
-  };
-}
-
-/** Restacks properties of global objects for as long as the work takes. */
-export function withSwapped<T>(swaps: readonly Swap[], work: () => T): T {
-  const real = swaps.map(([owner, name]) => Reflect.get(owner, name) as unknown);
-  for (const [owner, name, simulated] of swaps) Reflect.set(owner, name, simulated);
-  try {
-    return work();
-  } finally {
-    swaps.forEach(([owner, name], i) => Reflect.set(owner, name, real[i]));
   }
 }

@@ -3,14 +3,13 @@ import type { StateMachine } from '../../core/machine/user/definition.ts';
 import type { Property } from '../../properties/property.ts';
 import { machineDeterministic } from './deterministic.ts';
 import { machineInvariant } from './invariants.ts';
-import { machineLinearizable } from './model.ts';
 import { machineNoCrash } from './no-crash.ts';
 
+/** They need only the observations of replicas. */
 export function propertiesOfMachine(machine: StateMachine): readonly Property[] {
   return [
     machineDeterministic(machine),
     machineNoCrash,
     ...Object.entries(machine.invariants).map(([name, holds]) => machineInvariant(name, holds)),
-    machineLinearizable(machine),
   ];
 }

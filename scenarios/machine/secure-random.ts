@@ -10,7 +10,9 @@ import { syncBuiltinESMExports } from 'node:module';
 let listener: ((source: string) => void) | null = null;
 let isWrapped = false;
 
-function wrap(): void {
+/** Call it before a run. In a run of programs, the change would look like a program's monkey patch. */
+export function wrapSecureRandom(): void {
+  if (isWrapped) return;
   for (const owner of [crypto, Object.getPrototypeOf(crypto.webcrypto) as object]) {
     for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(owner))) {
       if (typeof value !== 'function' || !/random/i.test(name)) continue;
@@ -26,7 +28,6 @@ function wrap(): void {
 }
 
 export function noticingSecureRandom<T>(onCall: (source: string) => void, work: () => T): T {
-  if (!isWrapped) wrap();
   listener = onCall;
   try {
     return work();

@@ -16,7 +16,8 @@ import type { Ports } from '../../core/ports.ts';
 import { silently } from '../engine/run/console-lines.ts';
 import { leakDetector } from '../engine/run/leak-detector.ts';
 import { usersLineIn } from '../engine/run/thrown.ts';
-import { OutsideInputs, withSwapped, type Conditions, type Observed } from './outside-inputs.ts';
+import { OutsideInputs, type Conditions, type Observed } from './outside-inputs.ts';
+import { withSwapped } from './swaps.ts';
 
 type Variation = Pick<ObservationOf<'functionVaried'>, 'outcomes' | 'source' | 'place'>;
 type Flaw = WithoutCall<FunctionObservation>;
@@ -45,8 +46,11 @@ export class WatchedFunctions {
     return (machine, call, keys) => {
       const timeMs = call.stamp?.timeMs ?? Math.floor(ports.clock.wallUs() / 1_000);
       const run: Again = (varied) => this.#run(machine, call, keys, { timeMs, varied });
-      const first = run();
-      const flaw = silently(() => this.#flawOf(first, run));
+      // A run of programs does not look for work that is left to the runtime, so this must.
+      const { first, flaw } = leakDetector.during(() => {
+        const first = run();
+        return { first, flaw: silently(() => this.#flawOf(first, run)) };
+      });
       if (flaw === null) return first.execution;
       ports.emit({ ...flaw, name: call.name, ...(call.args !== undefined && { args: call.args }) });
       return refused;
@@ -92,18 +96,16 @@ export class WatchedFunctions {
       readonly constructor?: unknown;
     };
     if (code === MISUSE || constructor === realm.ReferenceError) return true;
-    if (constructor !== realm.TypeError) return false;
+    const name = (['TypeError', 'RangeError'] as const).find((one) => constructor === realm[one]);
+    if (name === undefined) return false;
     const made = new Set<unknown>();
-    const make = (Real: TypeErrorConstructor, args: readonly unknown[]): TypeError => {
+    const make = (Real: ErrorConstructor, args: readonly unknown[]): Error => {
       const error = new Real(...(args as [string]));
       made.add(error);
       return error;
     };
-    const noting = new Proxy(realm.TypeError, {
-      construct: make,
-      apply: (Real, _, args) => make(Real, args),
-    });
-    return !made.has(withSwapped([[realm, 'TypeError', noting]], throwAgain));
+    const noting = new Proxy(realm[name], { construct: make, apply: (Real, _, args) => make(Real, args) });
+    return !made.has(withSwapped([[realm, name, noting]], throwAgain));
   }
 }
 

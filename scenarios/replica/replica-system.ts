@@ -20,7 +20,6 @@ import { replicaCodec, writeFrame } from '../../core/codec.ts';
 import { CoreError, limits } from '../../core/errors.ts';
 import type { GroupHost } from '../../core/groups/host.ts';
 import { requireOwnEncoding } from '../../core/host/machine-fit.ts';
-import { requireStateMachine } from '../../core/host/state-machine.ts';
 import { ownLevel } from '../../core/level.ts';
 import type { Operation } from '../../core/machine/operations.ts';
 import type { StateMachine } from '../../core/machine/user/definition.ts';
@@ -34,10 +33,12 @@ import { nearest } from '../../core/text/nearest.ts';
 import { checkNames } from '../engine/author/check-names.ts';
 import { checkNumbers } from '../engine/author/check-numbers.ts';
 import { ScenarioError } from '../engine/input/scenario-error.ts';
+import { asScenarioError } from '../machine/as-scenario-error.ts';
 import { withoutOutsideInputs } from '../machine/replaced-machine.ts';
+import { machineLinearizable } from '../machine/model.ts';
 import { isPlannedCall, operationOf, responseOf } from '../machine/planned-calls.ts';
 import { propertiesOfMachine } from '../machine/properties.ts';
-import { WatchedFunctions } from '../machine/watched-execute.ts';
+import { simulatedMachine } from '../machine/simulated-machine.ts';
 import { CancelledWaits } from './cancelled-waits.ts';
 import { withDamagedChunks } from './damaged-chunks.ts';
 import { FencedResource, isStore, ResourceCalls } from './fenced-resource.ts';
@@ -332,9 +333,10 @@ export interface ReplicaSystem extends System<ReplicaConfiguration> {
 /** The first argument of `replica()`. */
 export interface ReplicaSpec extends ReplicaDraws {
   /**
-   * The state machine of your application, from `stateMachine()`. The scenario then also checks its invariants,
-   * and that it is deterministic and linearizable. A workload calls it with `{ f: 'command', name, args }` and
-   * `{ f: 'query', name, args }`. Many seeds restore snapshots often, and read at followers.
+   * The state machine of your application, from `stateMachine()`. The scenario then also checks its
+   * invariants, and that it is deterministic and linearizable. A workload calls it with
+   * `{ f: 'command', name, args }` and `{ f: 'query', name, args }`. Many seeds restore snapshots often, and
+   * read at followers.
    */
   readonly machine?: StateMachine;
 }
@@ -356,30 +358,18 @@ export function replica(spec: ReplicaSpec = {}, parts: ReplicaParts = {}): Repli
 }
 
 function withUsersMachine(given: unknown, draws: ReplicaDraws, parts: ReplicaParts): ReplicaSystem {
-  asScenarioError(() => requireStateMachine('The machine of a scenario', given));
-  // Its fingerprint would enter the hash of a run, which would then change with each edit of the code.
-  const machine = { ...(given as StateMachine), fingerprint: '', previous: undefined };
-  const functions = new WatchedFunctions(machine);
+  const { machine, optionsAt: watchedAt } = simulatedMachine(given);
   const { make = (ports, options) => new Replica(ports, options) } = parts;
   const own: ReplicaParts = {
     ...parts,
     options: { ...parts.options, stateMachine: machine, emitsKeyChanges: true },
-    make: (ports, options) => make(ports, { ...options, execute: functions.executeAt(ports) }),
+    make: (ports, options) => make(ports, { ...options, ...watchedAt(ports) }),
   };
   return {
     ...replicaSystem(draws, own, configureForOwnMachine),
-    properties: propertiesOfMachine(machine),
+    properties: [...propertiesOfMachine(machine), machineLinearizable(machine)],
     planted: (replaced) => withUsersMachine(given, draws, replaced),
   };
-}
-
-function asScenarioError(check: () => unknown): void {
-  try {
-    check();
-  } catch (error) {
-    if (!(error instanceof CoreError)) throw error;
-    throw new ScenarioError(error.what, error.next);
-  }
 }
 
 function replicaSystem(draws: ReplicaDraws, parts: ReplicaParts, draw: typeof configure): ReplicaSystem {

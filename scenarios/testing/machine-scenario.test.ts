@@ -10,6 +10,8 @@ import type { PlannedCall } from '../machine/planned-calls.ts';
 import { replica } from '../replica/replica-system.ts';
 import { machineScenario } from './machine-scenario.ts';
 
+declare const Temporal: { Now: { plainDateISO(zone: string): unknown } };
+
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
 
 function firstFailure(tried: Scenario, count = 10) {
@@ -37,6 +39,8 @@ test('a correct machine passes, also with time, random numbers, errors and a har
       stamp: (store, n, { now, random }) => (store.put(`k${n}`, { now, drawn: random() }), random()),
       refuse(store, n) {
         started.push(Date.now(), Math.random());
+        store.put('day', Date.parse('2027-01-05') + Date.parse('2027-01-05T09:00:00.000+01:00'));
+        store.put('first', ['b', 'a'].sort((one, other) => one.localeCompare(other))[0]);
         store.delete(`k${n}`);
         if (n === 0) throw new TypeError('on purpose');
       },
@@ -82,6 +86,17 @@ test('a broken invariant shows the command, the keys, and the commands before it
     expect(text).toMatch(/^ran add\(\d\) as entry \d+, which set sum = \d$|^A fault/);
 });
 
+test('an invariant that forgets its return is refused', () => {
+  const invariants = { small: ((store: Store) => void (store.get('sum') === 4)) as never };
+  expect(() => runSeed(scenarioOf({ add }, { invariants }), 1)).toThrow('this invariant returned undefined');
+});
+
+test('a command that forgets its put does not count as tested', () => {
+  const { goalHits } = runSeed(scenarioOf({ add, forget: (store) => void store.get('sum') }), 1);
+  expect(goalHits['add-took-effect']).toBeGreaterThan(0);
+  expect(goalHits['forget-took-effect']).toBe(0);
+});
+
 describe('a function that is not deterministic', () => {
   const line = String.raw`at machine-scenario\.test\.ts:\d+`;
 
@@ -93,6 +108,10 @@ describe('a function that is not deterministic', () => {
     ['randomUUID()', () => crypto.randomUUID()],
     ['process.env.FEE', () => process.env['FEE'] ?? 0],
     ['the time zone', () => new Date(0).getHours()],
+    ['the time zone', () => new Date('2027-01-05T09:00').getTime()],
+    ['the time zone', () => new Intl.DateTimeFormat('en').format(0)],
+    ['the locale', () => (1234.5).toLocaleString()],
+    ['Temporal.Now.plainDateISO()', () => String(Temporal.Now.plainDateISO('UTC'))],
   ])('is named at its line: %s', (source, read) => {
     const tried = scenarioOf({ save: (store) => store.put('k', read()) });
     const { finding, hash } = firstFailure(tried, 1)!;
@@ -138,6 +157,13 @@ describe('a function that is not deterministic', () => {
 test.each<[string, Commands[string]]>([
   ["Cannot read properties of undefined (reading 'name')", (store) => store.get('none').name],
   ['the value of "k" is NaN', (store) => store.put('k', store.get('none') + 1)],
+  [
+    'Maximum call stack size exceeded',
+    () =>
+      (function deeper(): number {
+        return deeper() + 1;
+      })(),
+  ],
   ['the result of crash() is an instance of Map', () => new Map()],
 ])('an error that nobody has thrown on purpose is a violation: %s', (words, crash) => {
   const { finding } = firstFailure(scenarioOf({ crash }), 1)!;

@@ -16,18 +16,18 @@ import { ScenarioError } from '../engine/input/scenario-error.ts';
 import { replica } from '../replica/replica-system.ts';
 import { machineCalls } from './machine-calls.ts';
 
-/** By the name of each command and query: an arbitrary of its argument. One without an argument needs none. */
+/** An arbitrary of the argument of each command and query that takes one, by its name. */
 export type MachineArguments<Functions> = {
   readonly [Name in keyof Functions]?: fc.Arbitrary<ArgumentOf<Functions[Name]>[0]>;
 };
 
-/** The fields of `scenario()`, which replace the defaults. `properties` and `coverageGoals` are added to them. */
+/** Fields of `scenario()` that replace the defaults. `properties` and `coverageGoals` are added to them. */
 export type MachineScenarioOptions = Partial<Omit<ScenarioSpec, 'process' | 'workload'>>;
 
 const DAY_MS = 86_400_000;
 
 /**
- * Runs a state machine on three simulated replicas, under crashes, partitions, pauses and jumps of the clocks.
+ * Runs a state machine on three simulated replicas, under crashes, partitions, pauses and jumping clocks.
  * It checks the machine's invariants, and that the machine is deterministic and its responses linearizable.
  *
  * ```ts
@@ -57,7 +57,7 @@ export function machineScenario<C extends Commands, Q extends Queries>(
     process,
     workload: machineCalls(machine, arbitrariesOf(machine, args)),
     properties: [...raftSafety, ...properties],
-    coverageGoals: [...Object.keys(machine.commands).map(succeeds), ...coverageGoals],
+    coverageGoals: [...Object.keys(machine.commands).map(takesEffect), ...coverageGoals],
   });
 }
 
@@ -84,8 +84,13 @@ function arbitrariesOf(
   );
 }
 
-/** A command that has always thrown was not tested. */
-function succeeds(name: string): CoverageGoal {
-  const sentence = `The command ${name} has run without throwing`;
-  return seen(`${name}-succeeded`, sentence, 'commandRan', (o) => o.name === name && o.threw === undefined);
+/** A command that has always thrown was not tested. One that does nothing may have forgotten a `put`. */
+function takesEffect(name: string): CoverageGoal {
+  const sentence = `The command ${name} has written a key or returned a result`;
+  return seen(
+    `${name}-took-effect`,
+    sentence,
+    'commandRan',
+    (o) => o.name === name && (o.writes.length > 0 || o.result !== undefined),
+  );
 }

@@ -16,7 +16,7 @@ export function errorOfBan(path: string, { code, text }: Ban): HostError {
       return new HostError(
         code,
         `the state in ${path} is not that of the group's majority: ${text}.`,
-        'Remove this replica from the group, and let a new one join. Keep the folder: it may hold writes that the others lack.',
+        'Check that it runs the same code as the others, also in the constants and helpers of a state machine. Then remove this replica from the group, and let a new one join. Keep the folder: it may hold writes that the others lack.',
       );
     case 'REMOVED':
       return new HostError(

@@ -14,7 +14,9 @@ export function refusalOfMachines(
   inUse: MachineId | null,
 ): Refusal | null {
   const has = (id: MachineId): boolean => findVersion(theirs, id) !== undefined;
-  if (inUse !== null && !has(inUse)) {
+  // The group may have gone on to a later version while this replica was down.
+  const mayBeInUse = own.filter(({ version }) => version >= (inUse?.version ?? 0));
+  if (inUse !== null && !mayBeInUse.some(has)) {
     const what = `it has ${describeVersions(theirs)}, and the group runs ${describeVersions([inUse])}`;
     return { code: 'OTHER_MACHINE', text: `${what}. ${adviceForMissing(inUse, theirs)}` };
   }

@@ -95,10 +95,10 @@ export class Peers {
     return this.#memory.levelOf(id) ?? (this.#incoming.has(id) ? levels.first : null);
   }
 
-  /** Whether a replica lacked this version when it last connected. */
-  lacksMachine(id: number, wanted: MachineId): boolean {
-    const machines = this.#machines.get(id);
-    return machines !== undefined && findVersion(machines, wanted) === undefined;
+  /** Whether a replica had this version when it last connected; `null` if it has not, since this start. */
+  hasMachine(id: number, wanted: MachineId): boolean | null {
+    const machines = id === this.#self.id ? this.#self.report.machines : this.#machines.get(id);
+    return machines === undefined ? null : findVersion(machines, wanted) !== undefined;
   }
 
   #refusalOfMachines(report: FolderReport | null): Refusal | null {

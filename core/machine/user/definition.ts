@@ -35,6 +35,8 @@ export interface LastCommand<Value = unknown> {
   readonly name: string;
   readonly args: Unchecked;
   readonly result: Unchecked;
+  /** The time that the command has got from its entry. */
+  readonly now: number;
   /** The keys before the command. */
   readonly before: ReadStore<Value>;
 }
@@ -55,7 +57,7 @@ export interface Queries {
 
 /** The invariants of a machine by their names. One is broken if it returns false or throws. */
 export interface Invariants {
-  readonly [name: string]: (store: ReadStore<Unchecked>, last: LastCommand<Unchecked>) => boolean | void;
+  readonly [name: string]: (store: ReadStore<Unchecked>, last: LastCommand<Unchecked>) => boolean;
 }
 
 /** The argument of `stateMachine()`. All functions must be synchronous and deterministic. */

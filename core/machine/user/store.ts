@@ -1,4 +1,4 @@
-/** The store that a user's function gets. It collects the writes, so a command that throws changes nothing. */
+/** The store of a user's function. It collects the writes, so a command that throws changes nothing. */
 import { shown } from '../../text/bad-option.ts';
 import { byCodeUnit } from '../../text/by-code-unit.ts';
 import { isRegisterValue } from '../registers/registers.ts';
@@ -15,6 +15,10 @@ export interface Keys {
 
 export function valueOf({ value, isJson }: Stored): unknown {
   return isJson ? JSON.parse(value as string) : value;
+}
+
+export function valuesOf(keys: Keys): Record<string, unknown> {
+  return Object.fromEntries([...keys.storedFrom('')].map(([key, stored]) => [key, valueOf(stored)]));
 }
 
 /** Strings and integers are stored as `GroupClient.put` stores them, so both sides can read them. */

@@ -6,6 +6,7 @@ import type { KeyChange } from '../change.ts';
 import { machineOfSizes } from '../machine.ts';
 import type { Commands, Queries, StateMachine, Store } from './definition.ts';
 import { idOf } from './versions.ts';
+import { valuesOf } from './store.ts';
 
 /** One replica's machine, with an open session. */
 function benchOf(own: StateMachine, sizes = {}) {
@@ -30,7 +31,7 @@ function benchOf(own: StateMachine, sizes = {}) {
   const command = (name: string, args?: unknown, more = {}, number?: number) =>
     ask({ f: 'command', machine: own.name, name, args: JSON.stringify(args), ...more }, number);
   const query = (name: string) => machine.read({ f: 'query', machine: own.name, name });
-  return { machine, changes, effects, apply, ask, command, query, keys: () => machine.describeKeys!() };
+  return { machine, changes, effects, apply, ask, command, query, keys: () => valuesOf(machine.keys!()) };
 }
 
 const bench = (commands: Commands, queries: Queries = {}, sizes = {}) =>
@@ -143,7 +144,7 @@ describe('the store', () => {
     command('put', values);
     const restored = benchOf(own).machine;
     restored.restore(machine.snapshot(), effects);
-    expect(restored.describeKeys!()).toEqual(values);
+    expect(valuesOf(restored.keys!())).toEqual(values);
     expect([restored.digest(), restored.level!()]).toEqual([machine.digest(), levels.userMachines]);
     expect(changes.map((one) => 'value' in one && one.value).slice(0, 3)).toEqual(['{"a":1}', -3, '0.1']);
     expect(new Set(changes.map(({ index }) => index)).size).toBe(1);

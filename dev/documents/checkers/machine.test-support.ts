@@ -4,7 +4,7 @@ import type { Section } from './entry.test-support.ts';
 export const userMachine: Section = {
   title: 'Your state machine',
   introduction:
-    'A scenario that runs [a state machine of your own](docs/core/machine.md) always has these checkers. It also has one for each invariant of the machine, under the name of that invariant, and checks linearizability with the machine as the model.',
+    'A scenario that runs [a state machine of your own](docs/core/machine.md) always has these checkers. It also has one for each invariant of the machine, under the name of that invariant, and checks linearizability with the machine as the model. A [`group()`](docs/backends/servers.md#group) in `services()` has them too, except linearizability, with its name after their ids: `machine-no-crash-in-a`. It also has `raft-in-a`, `locks-in-a` and `barriers-in-a`, which stand for the checkers of the core above.',
   entries: [
     {
       id: 'machine-deterministic',
@@ -19,7 +19,7 @@ export const userMachine: Section = {
     {
       id: 'machine-no-crash',
       promise:
-        'A command or a query meets no `TypeError` or `ReferenceError` that JavaScript raises, and stores and returns only what JSON can hold. An error that its own code throws is a refusal, and no violation.',
+        'A command or a query meets no `TypeError`, `RangeError` or `ReferenceError` that JavaScript raises, and stores and returns only what JSON can hold. An error that its own code throws is a refusal, and no violation.',
       history: [
         'c0 calls `cancel(7)`, and there is no order 7.',
         'The command reads the field `state` of `undefined`.',

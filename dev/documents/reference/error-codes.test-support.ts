@@ -232,6 +232,8 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
       'The request is malformed. For example, a value is neither a string nor a safe integer.',
     THREW:
       'A function of your state machine threw, and changed nothing. The `cause` of the error has its error.',
+    MACHINE_MISUSE:
+      'This is the `code` of that `cause` if the function has misused its store, or has stored or returned what JSON cannot hold.',
     UNKNOWN_FUNCTION:
       'The version of the state machine that the group runs has no command or query of this name.',
     MEMBER_LACKS_MACHINE:

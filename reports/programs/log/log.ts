@@ -153,7 +153,8 @@ function withEvidence(record: RunRecord, entries: readonly Draft[], finding: Fin
       const at = evidence?.at ?? finding.at;
       const { subprocess } = (observation ?? {}) as { readonly subprocess?: string };
       const line = { seq, at, order: Number.MAX_SAFE_INTEGER, host, text, ...(subprocess && { subprocess }) };
-      return { kind: 'check', ...line, isEvidence: true };
+      // No other line says what a replica of a group has done.
+      return { kind: observation?.kind === 'inGroup' ? 'note' : 'check', ...line, isEvidence: true };
     });
   const last = conflict.at(-1);
   const lastSeq = last?.evidence == null || finding.lastsToEnd === true ? finding.seq : steps.seq[last.step]!;

@@ -4,6 +4,7 @@ import { joinGroup, startReplica } from '../../../core/host/index.ts';
 import type { RunningReplica, StartOptions, Stopped } from '../../../core/host/index.ts';
 import { HostError } from '../../../core/host/host-error.ts';
 import type { Log } from '../../../core/host/log-to.ts';
+import { describeVersions, versionsOf } from '../../../core/machine/user/versions.ts';
 import { quotaBytesMax } from '../../../core/replica/options.ts';
 import type { ReplicaOptions } from '../../../core/replica/options.ts';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
@@ -49,6 +50,7 @@ export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promis
     running = await startAt(place, { ...options, ...hooksOf(record, routes), onEvent }, stop);
     if (routes !== null) routes.replica = running;
     const { id, address, boot } = running;
+    if (options.machine !== undefined) log('info', `it has ${describeVersions(versionsOf(options.machine))}`);
     log(
       'info',
       `replica ${id} listens on ${address}; start ${boot} in ${place.folder}; SIGTERM or Ctrl-C stops it`,

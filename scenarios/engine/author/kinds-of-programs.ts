@@ -1,12 +1,18 @@
 /** Programs choose no kinds of observation themselves, so all that their runs can have are known. */
 import type { CardObservation } from '../../../core/observe-card.ts';
 import type { MessageObservation } from '../../../core/observe-messages.ts';
-import type { ClientObservation, ProgramObservation, WorldObservation } from '../../../core/observe.ts';
+import type {
+  ClientObservation,
+  GroupObservation,
+  ProgramObservation,
+  WorldObservation,
+} from '../../../core/observe.ts';
 import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../../core/final-check.ts';
 
 type Observed =
   | ProgramObservation
   | MessageObservation
+  | GroupObservation
   | CardObservation
   | ClientObservation
   | WorldObservation;
@@ -53,6 +59,7 @@ const kinds: { readonly [Kind in Observed['kind'] | Meant | OfProber]: 0 } = {
   stubFailed: 0,
   stubAsked: 0,
   workedOn: 0,
+  inGroup: 0,
   raftSent: 0,
   raftGot: 0,
   cardAsked: 0,

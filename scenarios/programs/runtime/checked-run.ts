@@ -7,6 +7,7 @@ import type { Property } from '../../../properties/property.ts';
 import { addCounters } from '../../../reports/result/counts/counters.ts';
 import { FOLDER_SYNCS, keyOfFolder, UNSYNCED_NAMES } from '../../../reports/result/counts/folder-syncs.ts';
 import { selectorOf } from '../../../sim/faults/targets.ts';
+import { definitionOf } from '../../../sim/programs/servers/index.ts';
 import type { World } from '../../../sim/world.ts';
 import { knownFaults } from '../../engine/author/faults.ts';
 import { Checkers } from '../../engine/run/checkers.ts';
@@ -133,7 +134,9 @@ function countersOf({ scenario, plan }: Run, count: Count): readonly Counter[] {
   for (const text of installationOf(system).warningsBefore?.() ?? []) count('set-up-warnings', text);
   // reports/result/unchecked.ts compares these roles with the notes.
   const roles = plan.world.episodes.flatMap(({ target }) => selectorOf(target) ?? []);
-  for (const role of roles) count('aimed-at', role);
+  const hasLeader = system.services?.some(({ kind }) => definitionOf(kind)?.faults.hasLeader) === true;
+  const needsNote = (role: string): boolean => !hasLeader || (role !== 'leader' && role !== 'follower');
+  for (const role of roles.filter(needsNote)) count('aimed-at', role);
   return [
     ...mixes.map((mix) => mix.counter(scenario, plan, count)),
     // A report card has a column of its own for crashes and calls that fail.

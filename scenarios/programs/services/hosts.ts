@@ -1,5 +1,6 @@
 /** The hosts of a system of services: the program of each, and the names by which programs find them. */
 import type { Ports } from '../../../core/ports.ts';
+import type { Property } from '../../../properties/property.ts';
 import type { Program } from '../../../sim/programs/index.ts';
 import { isBuiltInProgram } from '../../../sim/programs/index.ts';
 import { attachServer, definitionOf, kindOf } from '../../../sim/programs/servers/index.ts';
@@ -8,7 +9,7 @@ import { serveExports } from './clients/exports.ts';
 import { fixedAddressesOf } from './fixed-addresses.ts';
 import { goServiceOf } from './go-service.ts';
 import type { Service } from './service.ts';
-import { checkZone, EXAMPLE, filesOf, HOSTS_MAX, refuse } from './service.ts';
+import { BUILT_IN_PARTS, checkZone, EXAMPLE, filesOf, HOSTS_MAX, refuse } from './service.ts';
 
 export type NamedService = Service & { readonly name: string };
 
@@ -25,6 +26,8 @@ export interface Hosts {
   readonly names: Program['names'];
   /** The Go programs among them. */
   readonly goTargets: readonly GoTarget[];
+  /** The checkers that built-in servers bring. */
+  readonly properties: readonly Property[];
 }
 
 /** @throws ScenarioError if the services do not fit together */
@@ -34,6 +37,7 @@ export function hostsOf(all: readonly NamedService[], from: string, settings: Co
   const common = { ...settings, ...fixedAddressesOf(all), ...(goTargets.length > 0 && { hasGoPeers: true }) };
   const names = new Map<string, readonly number[]>();
   const programs: Program[] = [];
+  const properties: Property[] = [];
   for (const [at, service] of all.entries()) {
     const { name, replicas = 1, env = {}, restartMs = null, exports = false } = service;
     const files = inGo[at]?.files ?? filesOf(name, service, from);
@@ -62,6 +66,10 @@ export function hostsOf(all: readonly NamedService[], from: string, settings: Co
       });
     }
     names.set(name, hosts);
+    const parts = service[BUILT_IN_PARTS]?.(name, new Map(hosts.map((host) => [host, programs[host]!.name])));
+    if (parts === undefined) continue;
+    for (const host of hosts) programs[host] = { ...programs[host]!, settings: parts.settings };
+    properties.push(...parts.properties);
   }
   addAliases(all, names);
   for (const { name } of all) {
@@ -73,7 +81,7 @@ export function hostsOf(all: readonly NamedService[], from: string, settings: Co
   if (programs.length > HOSTS_MAX) {
     refuse(`it has ${programs.length} hosts; the limit is ${HOSTS_MAX}`, 'Run fewer replicas.');
   }
-  return { common, programs, names, goTargets };
+  return { common, programs, names, goTargets, properties };
 }
 
 /** @throws ScenarioError if an alias is the name of another service or host */

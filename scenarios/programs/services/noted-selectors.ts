@@ -1,7 +1,8 @@
 /**
  * Lets faults aim at the roles that programs have noted with `stormglass/notes`, or shown by their messages.
  */
-import type { Envelope, Observation } from '../../../core/observe.ts';
+import type { RaftNote } from '../../../core/observe-notes.ts';
+import type { Envelope, Observation, ObservationOf } from '../../../core/observe.ts';
 import type { Random } from '../../../core/ports.ts';
 import { Entries, isSameUser, releasedBy, type LockUser } from '../../../properties/data/lock-releases.ts';
 import { madeAt } from '../../../properties/map-entries.ts';
@@ -32,6 +33,14 @@ interface Lease {
   readonly entries: Entries;
 }
 
+/** The note that a replica of `group()` would make, if it were a user's program. */
+function noteOfGroup(observation: Observation): RaftNote | undefined {
+  if (observation.kind !== 'inGroup') return undefined;
+  const { group, observation: own } = observation as ObservationOf<'inGroup'>;
+  if (own.kind === 'recovered') return { name: 'raft.recovered', group, entries: [] };
+  return own.kind === 'leaderElected' ? { name: 'raft.leads', group, term: own.term as number } : undefined;
+}
+
 export class NotedSelectors implements Selectors {
   readonly #hosts = new Map<number, Roles>();
   /** By group. */
@@ -47,7 +56,7 @@ export class NotedSelectors implements Selectors {
     }
     if (observation.kind === 'recorderEnded')
       this.#endLeases(({ grant }) => grant.process === recorderIn(observation, node));
-    const note = protocolNoteIn(observation) ?? notesShownBy(observation)[0];
+    const note = protocolNoteIn(observation) ?? notesShownBy(observation)[0] ?? noteOfGroup(observation);
     if (note === undefined) return;
     const roles = madeAt(this.#hosts, node, (): Roles => ({
       isReplica: false,

@@ -2,6 +2,7 @@
 import { dirname, isAbsolute, join } from 'node:path';
 import { inspect } from 'node:util';
 import { shown } from '../../../core/text/bad-option.ts';
+import type { Property } from '../../../properties/property.ts';
 import type { CommandStub, Program } from '../../../sim/programs/index.ts';
 import { findFrom, takeAsSpelled, ZONE_ADVICE, zoneNamed } from '../../../sim/programs/index.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
@@ -9,6 +10,9 @@ import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { maskedBeforeRun } from '../../engine/secrets/mask.ts';
 import { addonsOf, standInsOf } from './module-options.ts';
+
+/** A symbol, because the field is no option that users may write. @internal */
+export const BUILT_IN_PARTS: unique symbol = Symbol.for('stormglass.builtInParts');
 
 /** A program and its settings. */
 export interface Service {
@@ -87,6 +91,16 @@ export interface Service {
    * Arguments and results are JSON.
    */
   readonly exports?: boolean;
+  /** What a built-in server has besides its program. @param hosts their names, by their numbers @internal */
+  readonly [BUILT_IN_PARTS]?: (service: string, hosts: ReadonlyMap<number, string>) => BuiltInParts;
+}
+
+/** @internal */
+export interface BuiltInParts {
+  /** As in `Program`. */
+  readonly settings: unknown;
+  /** Each scenario with this service checks them. */
+  readonly properties: readonly Property[];
 }
 
 /** A program that runs to its end before the seeds, such as a migration. */
@@ -145,7 +159,7 @@ export function checkService(name: string, given: string | Service): Service {
     ready: true,
     exports: true,
   } as const;
-  checkNames(`service "${name}"`, service, names);
+  checkNames<Omit<Service, typeof BUILT_IN_PARTS>>(`service "${name}"`, service, names);
   if (typeof service.run !== 'string') refuse(`service "${name}" has no file to run`, EXAMPLE);
   const { versions = [], ready = false, stopSignal = 'SIGTERM' } = service;
   if (typeof ready !== 'boolean' && !(typeof ready === 'string' && ready.startsWith('/')))

@@ -153,6 +153,7 @@ export function services(
     ...(hosts.goTargets.length > 0 && {
       goFolders: () => [...new Set(goBuilds().flatMap(({ folders }) => folders))],
     }),
+    ...(hosts.properties.length > 0 && { properties: hosts.properties }),
     filesOfSetUp: () => setUp?.files ?? [],
     selectors: () => new NotedSelectors(),
     selectorNames: notedSelectorNames,

@@ -35,7 +35,8 @@ export function setUpOf(
     const { entry, name, env, argv, restartMs } = program;
     const kind = kindOf(program);
     const service = [...names].findLast(([, hosts]) => hosts.includes(host))![0];
-    return kind === 'program' || kind === 'balancer'
+    // Settings with functions cannot reach the process of the set-up.
+    return kind === 'program' || kind === 'balancer' || program.settings !== undefined
       ? []
       : [{ ...common, entry, name, env, argv, restartMs, kind, service }];
   });

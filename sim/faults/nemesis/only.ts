@@ -13,7 +13,10 @@ export type Only = string | readonly string[];
  * The servers that a fault may hit, in ascending order. Without names, all.
  * @throws BadFaultError if a name is unknown, or the list is empty
  */
-export function serversNamed({ servers, services = [] }: DrawContext, only: Only | undefined): number[] {
+export function serversNamed(
+  { servers, services = [] }: Pick<DrawContext, 'servers' | 'services'>,
+  only: Only | undefined,
+): number[] {
   const all = [...Array(servers).keys()];
   if (only === undefined) return all;
   if (Array.isArray(only) && only.length === 0)

@@ -324,6 +324,7 @@ export class Kernel implements Process, ProgramHost {
       },
       wake: () => this.#arm(ports.clock.monotonicUs()),
       later: (us, callback) => this.networkStack.alarm(us, () => stops === this.#stops && callback()),
+      fsync: (start, ended) => this.fsync(start, (error) => stops === this.#stops && ended(error)),
     };
   }
 

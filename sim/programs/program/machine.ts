@@ -2,6 +2,7 @@
  * The state that all processes and threads of a machine share. As with a container, it is made anew when the
  * program of the service ends.
  */
+import type { DiskError } from '../../../core/ports.ts';
 import type { Store } from '../../store.ts';
 import type { Alarm } from '../../streams/connection.ts';
 import type { Project } from '../checkout/project.ts';
@@ -39,6 +40,8 @@ export interface Machine {
   betweenEvents(work: () => void): void;
   /** Sets a deadline of the machine. Its callback runs as no program. */
   later(us: number, callback: () => void): Alarm;
+  /** Starts an fsync whose callback runs as no program. @param start gets the token for the request */
+  fsync(start: (token: number) => void, ended: (error: DiskError | null) => void): void;
   /** Gives its programs a turn, after code outside of its events has scheduled a callback for them. */
   wake(): void;
 }

@@ -61,6 +61,8 @@ export interface Program {
   readonly onWallClock?: (guest: Guest) => void;
   /** Each of its system calls on a path is noted, because those make up a lock on files. */
   readonly notesFileCalls?: true;
+  /** For a built-in server: the settings that `env` cannot hold, such as functions. */
+  readonly settings?: unknown;
   /** For a built-in server: the data that the set-up has left in it. */
   readonly setUp?: SetUpData | undefined;
   /** The module to run in place of `entry`. */

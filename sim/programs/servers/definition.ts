@@ -25,6 +25,8 @@ export interface ServerDefinition<Request = unknown> {
      * system.
      */
     readonly knowsByAddress?: readonly string[];
+    /** Its replicas tell who leads, so faults can aim at `leader` and `follower` without notes. */
+    readonly hasLeader?: boolean;
   };
   /** States what a change in its store means. Default: a record, and the place is its table. */
   describeChange?(change: Change): ChangeFacts;

@@ -1,9 +1,10 @@
 /** Which lines of packages tell a reader something about what a program does. */
+import { isOwnCode } from '../checkout/own-code.ts';
 import { currentSites } from '../engine/stack-sites.ts';
 import type { Guest } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
 import type { Frame } from './lines.ts';
-import { frameAt, MANY, stackFrom, wholeStack, withinIn } from './lines.ts';
+import { frameAt, isProgramFile, MANY, stackFrom, wholeStack, withinIn } from './lines.ts';
 import type { Origin } from './notes.ts';
 
 export type PackageLines = Pick<Origin, 'within' | 'callers' | 'wrapper'>;
@@ -13,11 +14,26 @@ const CALLERS_MAX = 3;
 /** The packages that the program's own files import. A reader knows these, and not their dependencies. */
 const imported = perBoot(() => new Set<string>());
 
+/** The files of Stormglass that the program has loaded, such as those of `stormglass/host`. */
+const filesOfCore = perBoot(() => new Set<string>());
+
 /** `parent` and `target` are real paths. */
 export function noteImport(guest: Guest, parent: string, target: string): void {
+  if (isOwnCode(target)) filesOfCore(guest).add(target);
   if (frameAt(guest, parent, 0)?.owner !== '') return;
   const owner = frameAt(guest, target, 0)?.owner;
   if (owner) imported(guest).add(owner);
+}
+
+/**
+ * Whether a replica or a client of Stormglass's core calls Node right now. Its files and timers explain no
+ * mistake of the program that runs it.
+ */
+export function isWorkOfCore(guest: Guest): boolean {
+  const ofCore = filesOfCore(guest);
+  if (ofCore.size === 0) return false;
+  const files = currentSites(MANY, isWorkOfCore).map((site) => site.getFileName() ?? '');
+  return ofCore.has(files.find((file) => ofCore.has(file) || isProgramFile(file)) ?? '');
 }
 
 /**

@@ -4,10 +4,10 @@ import type { Guest } from '../program/guest.ts';
 import { placeIn, withinIn } from './lines.ts';
 import { loopOfTimer, noteRound } from './loops.ts';
 import type { WatchedTimer } from './own-timers.ts';
-import { currentLines } from './package-lines.ts';
+import { currentLines, isWorkOfCore } from './package-lines.ts';
 import { isMonitorLine } from './protocols.ts';
 import { inheriting } from './ticks.ts';
-import { contexts, note, numberOf, toldCause } from './tracing.ts';
+import { bootOf, contexts, note, numberOf, toldCause } from './tracing.ts';
 
 type Callback = (...args: unknown[]) => void;
 
@@ -41,7 +41,8 @@ export function tracedTimer(
   set: Setter | null,
   watched: WatchedTimer | null,
 ): Callback {
-  const isRoutine = set?.place === '' && isMonitorLine(set.within ?? '');
+  const isOfCore = set !== null && isWorkOfCore(guest);
+  const isRoutine = isOfCore || (set?.place === '' && isMonitorLine(set.within ?? ''));
   const loop = loopOfTimer(guest, repeats);
   const isDelay =
     set !== null && !repeats && !isRoutine && !['boot', 'timer'].includes(causeWithId(set.cause).kind);
@@ -65,7 +66,9 @@ export function tracedTimer(
       running = { timerMs: ms, ...(set?.within !== undefined && { timerLine: set.within }) };
       try {
         const work = isOwnWork ? { request } : { ...store, request };
-        if (watched !== null) contexts.run({ ...work, loop: watched.loop }, run);
+        // A client of the core has one timer for the retries of all its calls.
+        if (isOfCore) contexts.run({ ...work, cause: bootOf(guest) }, run);
+        else if (watched !== null) contexts.run({ ...work, loop: watched.loop }, run);
         else if (store?.request !== undefined) run();
         else contexts.run(work, run);
       } finally {

@@ -94,6 +94,7 @@ export class OpenFiles {
     const before = user === undefined ? null : this.#trace!.contentOf(path);
     const use = user === undefined ? null : { user, before, hasRead: false, after: undefined };
     const file = { ...this.#open(path, flags, permissions), use };
+    if (user !== undefined) this.#trace!.opened(user, path);
     if (user !== undefined && (flags & O_TRUNC) !== 0) this.#trace!.emptied(user, path, before !== null);
     if (file.handle !== null) this.#opened();
     const free = this.#files.indexOf(null);

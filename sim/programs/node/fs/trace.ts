@@ -8,6 +8,7 @@ import { isBuiltInProgram } from '../../checkout/own-code.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Origin } from '../../trace/notes.ts';
 import { currentOrigin } from '../../trace/origins.ts';
+import { isWorkOfCore } from '../../trace/package-lines.ts';
 import type { DataUse } from '../../trace/tracing.ts';
 import { currentRequest, isTold, isTraced, note, noteUse } from '../../trace/tracing.ts';
 import type { Volume } from './volume.ts';
@@ -25,6 +26,8 @@ export interface User {
   readonly origin?: Origin;
   /** As in the note `fileWritten`. */
   readonly use: number;
+  /** Timelines leave out the files of a replica of Stormglass's core. */
+  readonly isOfCore?: true;
 }
 
 /** Empty if the bytes are no text. */
@@ -37,6 +40,8 @@ function beginningOf(bytes: Uint8Array): string {
 export class FileTrace {
   readonly #machine: Guest;
   readonly #volume: Volume;
+  /** The files that the core has opened. Node syncs some of them later, without a frame of the core. */
+  readonly #ofCore = new Set<string>();
 
   /** Null if the run is not recorded, and for the built-in servers. */
   static of(guest: Guest, volume: Volume): FileTrace | null {
@@ -53,7 +58,11 @@ export class FileTrace {
     const guest = this.#machine;
     const use = (uses.get(guest.ports) ?? 0) + 1;
     uses.set(guest.ports, use);
-    return { request: currentRequest(guest), use, ...(isTold(guest) && { origin: currentOrigin(guest) }) };
+    const request = currentRequest(guest);
+    if (!isTold(guest)) return { request, use };
+    return isWorkOfCore(guest)
+      ? { request, use, isOfCore: true }
+      : { request, use, origin: currentOrigin(guest) };
   }
 
   /** Null: there is none, or the program has never written it. */
@@ -70,7 +79,7 @@ export class FileTrace {
 
   /** @param from its name before a rename */
   used(
-    { request, origin, use }: User,
+    { request, origin, use, isOfCore }: User,
     path: string,
     before: string | null,
     after: string | null,
@@ -78,13 +87,17 @@ export class FileTrace {
     from?: string,
   ): void {
     // Programs also read their own files, which never change.
-    if (before === null && after === null) return;
+    if ((before === null && after === null) || isOfCore) return;
     const told = origin && {
       origin,
       ...(how !== 'read' && { use }),
       ...(from !== undefined && { from: this.#keyOf(from) }),
     };
     noteUse(this.#machine, request, { key: this.#keyOf(path), before, after, how, ...told });
+  }
+
+  opened({ isOfCore }: User, path: string): void {
+    if (isOfCore) this.#ofCore.add(this.#keyOf(path));
   }
 
   emptied({ origin }: User, path: string, wasThere: boolean): void {
@@ -99,7 +112,7 @@ export class FileTrace {
   written(opener: User, writer: User | undefined, path: string, change: Uint8Array | number): void {
     // Node's own `writeFile` has no line after it has opened the file.
     const { origin } = writer?.origin?.place || writer?.origin?.within ? writer : opener;
-    if (origin === undefined) return;
+    if (origin === undefined || opener.isOfCore) return;
     const what =
       typeof change === 'number'
         ? { bytes: change, text: '', isTruncation: true }
@@ -114,7 +127,8 @@ export class FileTrace {
   }
 
   synced({ origin }: User, path: string): void {
-    if (origin !== undefined) note(this.#machine, { kind: 'fileSynced', path: this.#keyOf(path), ...origin });
+    if (origin !== undefined && !this.#ofCore.has(this.#keyOf(path)))
+      note(this.#machine, { kind: 'fileSynced', path: this.#keyOf(path), ...origin });
   }
 
   #keyOf(path: string): string {

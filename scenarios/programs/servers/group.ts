@@ -1,0 +1,59 @@
+/** Stormglass's own core as a built-in server: a group with keys, locks, barriers and a machine. */
+import { limits } from '../../../core/errors.ts';
+import type { StateMachine } from '../../../core/machine/user/definition.ts';
+import type { ReplicaOptions } from '../../../core/replica/options.ts';
+import { integer } from '../../../sim/faults/nemesis/number-rules.ts';
+import type { GroupSettings } from '../../../sim/programs/servers/group/replica-host.ts';
+import { serverProgram } from '../../../sim/programs/servers/index.ts';
+import { checkNames } from '../../engine/author/check-names.ts';
+import { checkNumbers } from '../../engine/author/check-numbers.ts';
+import { simulatedMachine } from '../../machine/simulated-machine.ts';
+import { checkLimits } from '../../replica/replica-system.ts';
+import { propertiesOfGroup } from '../group/properties.ts';
+import { BUILT_IN_PARTS, type Service } from '../services/service.ts';
+
+/** Options of `group()`. */
+export interface GroupOptions {
+  /** The state machine of your application, from `stateMachine()`. Default: none. */
+  readonly machine?: StateMachine;
+  /** The number of replicas (default 3). */
+  readonly replicas?: number;
+  /** The timings and limits of each replica, as for `startReplica()`. */
+  readonly replica?: ReplicaOptions;
+}
+
+/** With the default of real hosts, a short run would neither take nor install a snapshot. */
+const snapshots: ReplicaOptions = { snapshotEveryEntries: 50, entriesKeptBehindSnapshot: 10 };
+
+/**
+ * A group of Stormglass's core on port 7000, for `GroupClient`. With `services({ a: group() })`, its peers
+ * are `a-1:7000`, `a-2:7000` and `a-3:7000`. Each run checks its Raft, locks and barriers, and its machine.
+ * @throws ScenarioError if an option is wrong
+ */
+export function group(options: GroupOptions = {}): Service {
+  checkNames('options of group()', options, { machine: true, replicas: true, replica: true });
+  const { replicas = 3 } = checkNumbers('group()', options, { replicas: integer(1, limits.clusterSize, 3) });
+  const simulated = 'machine' in options ? simulatedMachine(options.machine) : null;
+  const [, { options: ofReplica = {} }] = checkLimits(
+    'group()',
+    {},
+    { options: { ...snapshots, ...options.replica } },
+  );
+  return {
+    run: serverProgram('group'),
+    replicas,
+    [BUILT_IN_PARTS]: (service, hosts) => ({
+      settings: {
+        name: service,
+        replicas: hosts,
+        optionsAt: (ports) => ({ ...ofReplica, ...simulated?.optionsAt(ports) }),
+      } satisfies GroupSettings,
+      properties: propertiesOfGroup({
+        service,
+        hosts: [...hosts.keys()],
+        options: ofReplica,
+        machine: simulated?.machine,
+      }),
+    }),
+  };
+}
