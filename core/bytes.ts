@@ -151,6 +151,15 @@ export class ByteWriter {
     this.length += length;
   }
 
+  /** As `raw`, for a part of the bytes. To make a view of a short part costs more than to copy it. */
+  rawPart(bytes: Uint8Array, start: number, length: number): void {
+    if (length > 64) return this.raw(bytes.subarray(start, start + length));
+    this.reserve(length);
+    const { buffer, length: end } = this;
+    for (let i = 0; i < length; i += 1) buffer[end + i] = bytes[start + i] as number;
+    this.length += length;
+  }
+
   /** Bytes with their length (u32) in front. */
   bytes(bytes: Uint8Array): void {
     this.u32(bytes.length);

@@ -135,7 +135,7 @@ export class MapPage<Value> {
     const slot = this.#slotAt(index);
     if (typeof slot === 'number') {
       const buffer = this.#packedBytes();
-      writer.raw(buffer.subarray(slot, slot + getU32(buffer, slot - lengthBytes)));
+      writer.rawPart(buffer, slot, getU32(buffer, slot - lengthBytes));
     } else {
       writeText(writer, slot.key);
       if (slot instanceof LargeEntry) writer.raw(slot.bytes);
@@ -154,7 +154,7 @@ export class MapPage<Value> {
     const offset = this.#addToScratch(index);
     if (packed.length + scratch.length > packed.buffer.length) return this.pack();
     this.#slots[index] = packed.length + offset;
-    packed.raw(scratch.buffer.subarray(0, scratch.length));
+    packed.rawPart(scratch.buffer, 0, scratch.length);
   }
 
   /** @returns the entry's offset there */
