@@ -75,6 +75,8 @@ export type ProtocolObservation =
     }
   /** A follower got the entries after `prev` from the leader of its term, and rejected them at once. */
   | { kind: 'appendRejected'; leader: number; term: number; prev: number }
+  /** A follower got the entries up to `last`, and at once acknowledged only those up to `index`. */
+  | { kind: 'appendUnderstated'; leader: number; term: number; last: number; index: number }
   /** A leader sent a part of its snapshot up to entry `index`. `attempt` rises when it starts again. */
   | {
       kind: 'chunkSent';

@@ -222,7 +222,7 @@ export type MachineObservation =
    * A client got no session, because it asked for a time to live out of range, or because there were too
    * many.
    */
-  | { kind: 'sessionRefused'; index: number; ttlUs: number; error: string }
+  | { kind: 'sessionRefused'; index: number; ttlUs: number; error: string; client?: number }
   /** The group accepted a change of its limits. `asked`: the limits that the request named. */
   | { kind: 'limitsSet'; index: number; asked: { readonly [limit: string]: number | undefined } }
   /** A keepAlive renewed the session. So does each executed request, which `applied` shows. */

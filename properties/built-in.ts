@@ -17,6 +17,7 @@ import { noLateGrant } from './locks/no-late-grant.ts';
 import { noLockAfterAbort } from './locks/no-lock-after-abort.ts';
 import { noStaleWrite } from './locks/no-stale-write.ts';
 import { waitNotEarly } from './locks/wait-not-early.ts';
+import { workStarts } from './locks/work-starts.ts';
 import { workUnderLease } from './locks/work-under-lease.ts';
 import { processAlive } from './process-alive.ts';
 import type { Property } from './property.ts';
@@ -52,6 +53,7 @@ export const lockProperties: readonly Property[] = [
   leaseNotEarly,
   leaseNotLate,
   workUnderLease,
+  workStarts,
   waitNotEarly,
   noLateGrant,
   noLockAfterAbort,

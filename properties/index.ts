@@ -66,6 +66,7 @@ export { stateMachineSafety } from './raft/state-machine-safety.ts';
 export { voteOnce } from './raft/vote-once.ts';
 export { configurationOrder } from './raft/members/configuration-order.ts';
 export { waitNotEarly } from './locks/wait-not-early.ts';
+export { workStarts } from './locks/work-starts.ts';
 export { workUnderLease } from './locks/work-under-lease.ts';
 export { barrierProperties, lockProperties, raftSafety } from './built-in.ts';
 export * from './keys/merge-laws.ts';

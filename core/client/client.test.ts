@@ -24,6 +24,7 @@ class Bench {
   readonly client: Client;
   sent: { to: number; message: ClientMessage }[] = [];
   readonly ended: Ended[] = [];
+  readonly lostSessions: number[] = [];
 
   constructor(config: Partial<ClientConfig> = {}) {
     this.client = new Client({ servers: [0, 1, 2], node: 9, boot: 1, ...config }, first);
@@ -32,6 +33,7 @@ class Bench {
   #drain(): void {
     this.client.drain({
       send: (to, message) => void this.sent.push({ to, message }),
+      sessionLost: (session) => void this.lostSessions.push(session),
       done: (id, outcome, value, _place, _session, number) =>
         void this.ended.push({ id, outcome, value, number }),
     });
@@ -117,6 +119,18 @@ describe('finding the leader', () => {
     bench.reply(request, { version: 5 });
     expect(bench.ended).toEqual([{ id: 1, outcome: 'ok', value: { version: 5 }, number: 1 }]);
   });
+
+  test.each([0, 13, 25, 50])(
+    'finds replica %i, the only one of 51 that it can reach, within 2.5 s',
+    (alive) => {
+      const bench = new Bench({ servers: [...Array(51).keys()] });
+      bench.submit(1);
+      while (!bench.sent.some(({ to }) => to === alive)) bench.wait(100 * ms);
+      bench.welcome(alive);
+      expect(bench.request().to).toBe(alive);
+      expect(bench.now).toBeLessThan(2_500 * ms);
+    },
+  );
 
   test('goes at once to the leader that a refusal names', () => {
     const bench = new Bench();
@@ -752,4 +766,15 @@ test('a late reply of a replica that was left and is followed again ends no othe
   bench.welcome(0);
   bench.reply(earlier, { version: 5 });
   expect(bench.ended).toMatchObject([{ id: 1, outcome: 'ok' }]);
+});
+
+test.each([
+  [true, []],
+  [false, [100]],
+])('a session that is over counts as lost unless the client is closing it: %s', (isClosing, lost) => {
+  const bench = new Bench();
+  const put = bench.start();
+  if (isClosing) bench.ask(2, { f: 'close' });
+  bench.reply(put, { error: 'SESSION_NOT_OPEN' });
+  expect(bench.lostSessions).toEqual(lost);
 });

@@ -3,7 +3,8 @@
  *
  * The client asks the replica that answered last. If a replica names another leader, it asks that one at
  * once. Without an answer within 300 ms, it asks the next replica. If the silent replica has answered other
- * calls meanwhile, only this message was lost, and the client repeats it there.
+ * calls meanwhile, only this message was lost, and the client repeats it there. In a large group it also
+ * greets some others then, and turns to the first that answers.
  *
  * Each attempt names the replica's boot and a rising counter, so that the replica handles it at most once.
  * The client sends `hello` first if it does not know the boot.
@@ -18,6 +19,8 @@ import type { ClientConfig } from './options.ts';
 import type { OutputQueue } from './outputs.ts';
 
 const attemptsPerBoot = 4_294_967_296;
+/** A client tries all replicas in about so many timeouts, which is half of the time until it gives up. */
+const timeoutsPerRound = 7;
 
 export class Dispatcher {
   readonly #config: Required<ClientConfig>;
@@ -29,6 +32,8 @@ export class Dispatcher {
   readonly #known = new Map<number, Peer>();
   /** The replica to ask next. */
   #target: Peer;
+  /** The replicas that were greeted since the target fell silent. Any of them may take its place. */
+  #scouted: readonly Peer[] = [];
   #nonce: number;
   /** Nonces of this boot are greater than this one. */
   readonly #firstNonce: number;
@@ -156,10 +161,15 @@ export class Dispatcher {
   welcomed(nowUs: number, peer: Peer, { nonce, boot, leader }: Welcome): void {
     // Accept the answer to any `hello` of this boot, because round trips may take longer than an attempt
     // waits. If the boot is over by now, attempts there get no answer, and the client asks again.
-    if (peer.boot > 0 || nonce <= this.#firstNonce || nonce > this.#nonce) return;
+    if (nonce <= this.#firstNonce || nonce > this.#nonce) return;
+    const isFound = this.#scouted.includes(peer);
+    if (isFound || peer === this.#target) this.#scouted = [];
+    if (isFound) this.#target = peer;
+    else if (peer.boot > 0) return;
     peer.hello = 0;
     peer.boot = boot;
     for (const call of this.#calls.greeting()) {
+      if (isFound && call.unable === null) call.peer = peer;
       if (call.peer !== peer) continue;
       if (!this.redirect(nowUs, call, peer, leader)) this.#send(nowUs, call, peer);
     }
@@ -184,6 +194,7 @@ export class Dispatcher {
   replied(nowUs: number, call: PendingCall, peer: Peer): void {
     if (this.#isAnywhere(call)) return;
     peer.repliedAtUs = nowUs;
+    if (this.#scouted.length > 0) this.#scouted = [];
     this.#target = peer;
     const leads = this.#config.rules.replyShowsLeader(call.traits.isRead);
     for (const other of this.#calls.greeting()) {
@@ -197,9 +208,24 @@ export class Dispatcher {
     const { peer, state } = call;
     const sinceUs = nowUs - this.#config.attemptTimeoutUs;
     const asked = state === 'hello' || state === 'sent';
-    if (asked && peer !== null && peer.repliedAtUs <= sinceUs) this.lose(peer);
+    if (asked && peer !== null && peer.repliedAtUs <= sinceUs) {
+      // Other calls that time out at the same replica find it lost already.
+      const isNews = peer.boot > 0 || peer.hello > 0;
+      this.lose(peer);
+      if (isNews) this.#scout();
+    }
     call.hops = 0;
     this.attempt(nowUs, call);
+  }
+
+  /** One replica after the other would take too long if half of a large group is cut off. */
+  #scout(): void {
+    const count = Math.floor((this.#peers.length - 1) / timeoutsPerRound);
+    if (count === 0) return;
+    const first = this.#peers.indexOf(this.#scouted.at(-1) ?? this.#target) + 1;
+    this.#scouted = Array.from({ length: count }, (_, i) => this.#peerAt(first + i));
+    for (const { node } of this.#scouted)
+      this.#outputs.send(node, { type: 'hello', nonce: this.nextNonce() });
   }
 
   /** The replica may be down or unreachable. */

@@ -256,3 +256,23 @@ describe('a change of the members', () => {
     expect(rulesBroken(progress, [...ready, ...rounds(6, [1, 2])])).toEqual(['change-not-carried-out']);
   });
 });
+
+describe('a client that gets no session', () => {
+  const refusal = { kind: 'sessionRefused', error: 'TOO_MANY_SESSIONS', client: CLIENT, ttlUs: 30 * SECOND };
+  /** The run has one session, which lives for 30 s. */
+  const refused = (limit: number): Step[] => [
+    put(),
+    4,
+    entry(2, refusal),
+    7,
+    hears('fail', { error: 'TOO_MANY_SESSIONS', limit }),
+  ];
+
+  test.each<[string, string[], Step[]]>([
+    ['while the limit is reached', [], [quorum, ...refused(1)]],
+    ['although there is room', ['no-success'], [quorum, ...refused(2)]],
+    ['after the sessions of dead clients must have expired', ['no-answer'], [quorum, 45, ...refused(1)]],
+  ])('%s', (_, rules, steps) => {
+    expect(rulesBroken(progress, steps)).toEqual(rules);
+  });
+});

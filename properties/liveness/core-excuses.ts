@@ -7,6 +7,7 @@
  * | fail | it began during the faults of its client | the bound has passed after the healing |
  * | wait, or be given up | the log has it in a queue | the bound has passed after the log has answered it |
  * | fail with `SESSION_NOT_OPEN` | its client has closed the session, or the faults have let it expire | its client has heard that |
+ * | wait for a session, or fail for want of one | the log has refused it, and the limit of sessions is reached | those of dead clients must have expired |
  * | fail to make a server leader or voter | that server was away | the operation ends |
  * | miss a deadline that is shorter than the bound | any run loses some messages | the missed times of its client add up to the bound |
  */
@@ -14,9 +15,10 @@ import type { ObservationOf } from '../../core/observe.ts';
 import type { Handlers, WatchContext } from '../property.ts';
 import { GIVE_UP_US } from '../raft/timings.ts';
 import { errorOf, type Excuses, type OpenOperation, type Verdict } from './excuses.ts';
+import { FullSessions } from './full-sessions.ts';
 import type { HealedGroup } from './healed-group.ts';
 import { LostSessions } from './lost-sessions.ts';
-import { onSlowClocks } from './rule.ts';
+import { inOrder, onSlowClocks } from './rule.ts';
 import { WaitBook } from './wait-book.ts';
 
 /** A missed deadline counts at least as this share of the bound, so four in a row are too many. */
@@ -34,6 +36,7 @@ export class CoreExcuses implements Excuses {
   readonly #givesUpWithinUs: number;
   readonly #waits: WaitBook;
   readonly #sessions: LostSessions;
+  readonly #full: FullSessions;
   /** By client and kind of operation: the deadlines that it has missed since its last success, added up. */
   readonly #missedUs = new Map<string, number>();
 
@@ -44,12 +47,14 @@ export class CoreExcuses implements Excuses {
     this.#givesUpWithinUs = context.timings?.hasOwnClients ? Infinity : onSlowClocks(GIVE_UP_US, context);
     this.#waits = WaitBook.of(context);
     this.#sessions = new LostSessions(context);
-    this.on = this.#sessions.on;
+    this.#full = new FullSessions(context, group, boundUs);
+    this.on = inOrder([this.#sessions.on, this.#full.on]);
   }
 
-  dueAt({ node, invokedAt, op, patienceUs, isTargetAway, waitsSince }: OpenOperation): number {
+  dueAt(operation: OpenOperation): number {
+    const { node, invokedAt, op, patienceUs, isTargetAway, waitsSince } = operation;
     const boundUs = this.#boundUs;
-    const since = Math.max(invokedAt, this.#group.healedSince(node));
+    const since = Math.max(invokedAt, this.#group.healedSince(node), this.#full.refusedAt(operation));
     if (op.f === 'acquire' || op.f === 'arrive') {
       // What asks to wait is at first like any other request: the group must tell it so.
       if (waitsSince === 0) return since + boundUs;
@@ -77,6 +82,7 @@ export class CoreExcuses implements Excuses {
     const healedAt = this.#group.healedSince(node);
     if (invokedAt < healedAt && at <= healedAt + this.#boundUs) return 'excused';
     if (isTargetAway || this.#isVoterAway(operation) || this.#stillWaited(operation, at)) return 'excused';
+    if (this.#full.explains(operation, ending)) return 'excused';
     if (error === 'SESSION_NOT_OPEN')
       return this.#sessions.explains(operation, ending, healedAt + this.#boundUs) ? 'excused' : 'failed';
     if (ending.outcome === 'ok' && this.#wasVoterAway(operation)) return 'excused';

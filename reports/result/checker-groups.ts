@@ -67,6 +67,7 @@ export const checkerGroups: readonly CheckerGroup[] = [
       'lease-not-early',
       'lease-not-late',
       'work-under-lease',
+      'work-starts',
       'wait-not-early',
       'dead-waiter-passed-over',
       'waits-end',

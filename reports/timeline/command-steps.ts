@@ -14,13 +14,14 @@ const kinds = /^(commandRan|function(Varied|LeftWork|Crashed))$/;
 /** The cited steps, and before them the last commands that have changed keys. Null for any other finding. */
 export function commandSteps(record: RunRecord, conflict: readonly ConflictStep[]): Candidate[] | null {
   const last = conflict.at(-1)?.observation;
-  if (!kinds.test(last?.kind ?? '')) return null;
+  // A user's protocol may emit a kind of the same name, without the name of a function.
+  if (last == null || !kinds.test(last.kind) || !('name' in last)) return null;
   const cited = new Set(conflict.map(({ observation }) => observation));
   const all = record.observations.slice(
     0,
     record.observations.findIndex((one) => one.observation === last) + 1,
   );
-  const writing = all.filter(({ observation: o }) => o.kind === 'commandRan' && (o.writes as []).length > 0);
+  const writing = all.filter(({ observation: o }) => o.kind === 'commandRan' && (o.writes as unknown[] | undefined)?.at(0) !== undefined);
   const firsts = firstOfEach(writing, ({ observation }) => (observation as { readonly index: number }).index);
   const recent = new Set(firsts.slice(cited.size - timelineStepsMax));
   return all

@@ -105,9 +105,13 @@ function stepOfEvidence(record: RunRecord, evidence: Evidence, finding: Finding)
 }
 
 function isProof({ observation: reference, operation }: Evidence, observation: Observation): boolean {
-  const own = observation.kind === 'inGroup' ? (observation.observation as Observation) : observation;
-  if (reference !== undefined) return isReferredTo(reference, own);
+  if (reference !== undefined) return isReferredTo(reference, madeInGroup(observation) ?? observation);
   return ofClient.has(observation.kind) && (observation as { id?: unknown }).id === operation;
+}
+
+/** A user's protocol may emit a kind of the same name, which wraps nothing. */
+function madeInGroup(observation: Observation): Observation | undefined {
+  return observation.kind === 'inGroup' ? (observation.observation as Observation | undefined) : undefined;
 }
 
 /** The observations that clients make of their operations. */

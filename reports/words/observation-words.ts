@@ -80,6 +80,7 @@ const raft = {
   roundAnswered: (o, name) => `received the response of ${name(o.follower)} to heartbeat ${o.round}`,
   appendSent: (o, name) => `sent ${name(o.follower)} the entries after ${o.prev}`,
   appendAnswered: (o, name) => `received the response of ${name(o.follower)} to an append`,
+  appendUnderstated: (o, name) => `acknowledged only entry ${o.index} of ${o.last} to ${name(o.leader)}`,
   appendRejected: (o, name) => `rejected the entries after ${o.prev} from ${name(o.leader)}`,
   chunkSent: (o, name) => `sent ${name(o.follower)} its snapshot from byte ${o.offset}`,
   chunkAnswered: (o, name) => `heard that ${name(o.follower)} has ${o.held} bytes of its snapshot`,

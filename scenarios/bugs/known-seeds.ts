@@ -28,6 +28,7 @@ export const proofs = [
   ['no-stale-write', 'no-fence', 'zombie-holder', 1],
   ['limits-exact', 'queue-full-too-early', 'lock-storm', 1],
   ['clients-succeed', 'waits-fill-window', 'busy-clients', 1],
+  ['work-starts', 'holder-forgets-session', 'turns-under-lock', 1],
   ['wait-not-early', 'wait-cut-in-half', 'lock-storm', 1],
   ['dead-waiter-passed-over', 'dead-candidates-lead', 'waiters-die', 1],
   ['waits-end', 'barrier-timeout-drops-waiters', 'barrier-deadline', 1],

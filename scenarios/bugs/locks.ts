@@ -332,3 +332,19 @@ export const leaseCountedFromAnswer: PlantedBug = {
     },
   },
 };
+
+/** No lease counts without a live session, so the holder renews in vain, and then gives the lock back. */
+export const holderForgetsSession: PlantedBug = {
+  id: 'holder-forgets-session',
+  mistake: 'A holder does not note in which session it was granted its lock, so it never starts its work.',
+  source: 'our own: core/client/held-lock.ts',
+  breaks: ['work-starts'],
+  scenarios: ['turns-under-lock'],
+  parts: {
+    holder(lock) {
+      replace(lock, 'completed', (completed) => (nowUs, id, outcome, value, _session, sent) => {
+        completed(nowUs, id, outcome, value, 0, sent);
+      });
+    },
+  },
+};

@@ -25,6 +25,8 @@ interface Member {
   /** The latest heartbeat or append that arrived, and the event in which it did. */
   heard: Heartbeat | Append | null;
   heardSeq: number;
+  /** Where the shortest append of that event ends. A host with several groups gets several at once. */
+  leastEnd: number;
   /** The latest read of each client or follower. */
   readonly reads: ({ readonly boot: number; readonly id: number } | undefined)[];
 }
@@ -54,8 +56,7 @@ export class ProtocolTap implements MessageTap {
       case 'heartbeatReply':
         return this.#heartbeatAnswered(to, m, e);
       case 'appendReply':
-        if (!m.success) this.#appendRejected(to, m, e);
-        return;
+        return m.success ? this.#appendAccepted(to, m, e) : this.#appendRejected(to, m, e);
       case 'reply':
         return this.#answered(to, m.boot, m.attempt, e);
       case 'readIndexReply':
@@ -90,6 +91,8 @@ export class ProtocolTap implements MessageTap {
       case 'append':
       case 'heartbeat': {
         const member = this.#member(e);
+        if (member.heardSeq !== e.seq) member.leastEnd = Infinity;
+        if (m.type === 'append') member.leastEnd = Math.min(member.leastEnd, m.prevIndex + m.entries.length);
         member.heard = m;
         member.heardSeq = e.seq;
         return;
@@ -133,6 +136,12 @@ export class ProtocolTap implements MessageTap {
       this.#show({ kind: 'leaderConfirmed', leader, term }, e);
   }
 
+  #appendAccepted(leader: number, { term, index }: AppendReply, e: Envelope): void {
+    const { heard, heardSeq, leastEnd: last } = this.#member(e);
+    if (heardSeq === e.seq && heard?.type === 'append' && heard.term === term && index < last)
+      this.#show({ kind: 'appendUnderstated', leader, term, last, index }, e);
+  }
+
   #appendRejected(leader: number, { term, index }: AppendReply, e: Envelope): void {
     const { heard, heardSeq } = this.#member(e);
     if (heardSeq === e.seq && heard?.type === 'append' && heard.term === term && heard.prevIndex === index)
@@ -155,7 +164,7 @@ export class ProtocolTap implements MessageTap {
   #member({ group, node }: Envelope): Member {
     this.#members[group] ??= [];
     const members = this.#members[group];
-    members[node] ??= { sentRound: null, heard: null, heardSeq: -1, reads: [] };
+    members[node] ??= { sentRound: null, heard: null, heardSeq: -1, leastEnd: Infinity, reads: [] };
     return members[node];
   }
 }

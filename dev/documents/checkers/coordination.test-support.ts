@@ -165,6 +165,24 @@ export const locks: Section = {
       observes: ['lockGranted', 'lockFreed', 'workStarted'],
     },
     {
+      id: 'work-starts',
+      promise:
+        'If the group confirms a lease within a quarter of its length, `withLock` starts its work. It does not tell its caller that the lock was not granted, unless that caller has cancelled.',
+      history: [
+        [
+          'c0 calls `withLock`, which asks for the lock.',
+          invoke(c0, 1, { f: 'withLock', lock, holder: 'h' }),
+          invoke(c0, 2, { f: 'acquire', lock, holder: 'h' }),
+        ],
+        ['The group grants it at once, for 10 seconds.', complete(c0, 2, { token: 1, ttlUs: 10_000_000 })],
+        [
+          '`withLock` says that the lock was not granted.',
+          complete(c0, 1, { end: 'not-granted', started: 0 }),
+        ],
+      ],
+      observes: ['invoked', 'completed'],
+    },
+    {
       id: 'wait-not-early',
       promise:
         'A request for a lock says how long it is willing to wait, and it does not time out sooner. The one exception is a waiter that the leader passes over because its client has been silent for half of its lease, and at least 2.5 seconds. Time before that leader was elected does not count, nor does an outage of the group.',

@@ -98,6 +98,12 @@ test.each([
   expect(run.findings.map(({ rule }) => rule)).toEqual(rules);
 });
 
+test('a follower acknowledges all entries of an append, also those that it already had', () => {
+  const run = new ObservedRun([replicationAdvances]);
+  run.see(1, { kind: 'appendUnderstated', leader: 0, term: 1, last: 6, index: 5 }).end();
+  expect(run.findings.map(({ rule }) => rule)).toEqual(['acknowledges-too-little']);
+});
+
 test('a follower that has installed a snapshot gets the entries after it, if the leader had room for them', () => {
   const rulesWith = (roomyLogEntries: number, between: Observation[]): unknown[] => {
     const timings = { ...defaultTimings, roomyLogEntries, smallSnapshotBytes: 100 };

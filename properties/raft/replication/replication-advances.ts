@@ -115,6 +115,18 @@ export const replicationAdvances: Property = {
             evidence: [{ at, node, text: rejected }],
           });
         },
+        // The leader believes it, and sends those entries again and again.
+        appendUnderstated({ leader, term, last, index }, { node, at }) {
+          const said = `accepted the entries up to ${last} from its leader ${nameOf(leader)}, but acknowledged only those up to ${index}`;
+          fail({
+            rule: 'acknowledges-too-little',
+            message: `${nameOf(node)} ${said}.`,
+            about: { term, entry: last },
+            expected: side('it acknowledges all', 'That includes entries which it already had.', last),
+            observed: side('it acknowledges fewer', `${nameOf(node)} answered with ${index}.`, index),
+            evidence: [{ at, node, text: said }],
+          });
+        },
         membersChanged: (_o, e) => excuseLeader(e),
         roundSent({ asksForSleep }, e) {
           if (asksForSleep) excuseLeader(e);
