@@ -163,6 +163,7 @@ describe('the cost of checkers', () => {
       );
     const shared = files.filter((file) => groupOf('f', `file:///x/properties/${file}`) === sharedGroup.id);
     expect(shared.filter((file) => file.includes('/')).sort()).toEqual([
+      'history/command-stamps.ts',
       'history/fault-ends.ts',
       'history/history-fault.ts',
       'history/history-handlers.ts',

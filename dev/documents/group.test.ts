@@ -11,19 +11,20 @@ const client = (work: string): string => `
   export async function work() { ${work} }
   export const isUnchanged = async () => assert.equal((await group.get('stock')).value, null);`;
 
-async function show(service: string, work: string) {
+async function show(service: string, work: string, faults = '', seeds = '--seed 1') {
   project.write('client.mjs', client(work));
   project.write(
     'scenario.mjs',
-    `import { atEnd, calls, group, scenario, services } from 'stormglass';
+    `import { atEachStep, atEnd, calls, group, scenario, services } from 'stormglass';
     export default scenario({
       name: 'shop', clients: 1, durationMs: 1_500,
       process: services({ a: ${service} }, { client: './client.mjs' }),
       workload: calls({ work: {} }, { thinkMs: 200 }),
+      faults: [${faults}],
       properties: [atEnd('isUnchanged')],
     });`,
   );
-  const { code, out } = await project.run('run --scenario scenario.mjs --seed 1 --no-shrink --verbose');
+  const { code, out } = await project.run(`run --scenario scenario.mjs ${seeds} --no-shrink --verbose`);
   return { code, out: out.replaceAll(/\s+/g, ' ') };
 }
 
@@ -65,4 +66,20 @@ test.each([
   const { code, out } = await show(service, `${work} await group.put('stock', 1);`);
   expect(out).toContain(words);
   expect([0, 1]).not.toContain(code);
+});
+
+test('atEachStep() hits a client that uses a group itself', async () => {
+  const { code, out } = await show(
+    'group()',
+    "await group.put('other', 1);",
+    'atEachStep()',
+    '--until-covered',
+  );
+  expect(out).toMatch(/crash-at-step ×\d+.*pause-at-step ×\d+|pause-at-step ×\d+.*crash-at-step ×\d+/);
+  expect(code).toBe(0);
+});
+
+test('atEachStep() is refused if it has nothing to try', async () => {
+  const { code, out } = await show('group()', "await group.put('other', 1);", "atEachStep({ only: 'a' })");
+  expect([code, out]).toEqual([2, expect.stringContaining('atEachStep() has nothing to try')]);
 });

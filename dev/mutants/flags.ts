@@ -4,13 +4,14 @@ import { parsePlace, type Place } from './mutant.ts';
 
 export const usage = `Usage: npm run mutants -- [flags]
 
-Draws mechanical mutants of the core's Raft, locks and barriers, and runs the catalogue on each until it is
+Draws mechanical mutants of the core, and repeats the runs of the catalogue that reach each until it is
 caught. No source file is changed.
 
   --seed N            the seed that draws the mutants (default 1)
   --count N           how many mutants to draw (default 60)
+  --seeds N           how many seeds of each scenario may catch them (default 6)
   --cpu-seconds N     the CPU time after which a mutant has survived (default 60)
-  --only FILE[:LINE]  draw only from this file, or the mutants that start on this line; may be repeated
+  --only PATH[:LINE]  draw only from this folder or file, or from this line; may be repeated
   --list              print the drawn mutants, and run nothing
   --help              print this text
 
@@ -19,6 +20,7 @@ Exit code 0: all mutants were caught. 1: some survived. 2: bad input, or the tri
 export interface Flags {
   readonly seed: number;
   readonly count: number;
+  readonly seeds: number;
   readonly cpuSeconds: number;
   readonly only: readonly Place[];
   readonly list: boolean;
@@ -37,6 +39,7 @@ export function parseFlags(args: readonly string[]): Flags {
     options: {
       seed: { type: 'string', default: '1' },
       count: { type: 'string', default: '60' },
+      seeds: { type: 'string', default: '6' },
       'cpu-seconds': { type: 'string', default: '60' },
       only: { type: 'string', multiple: true, default: [] },
       list: { type: 'boolean', default: false },
@@ -46,6 +49,7 @@ export function parseFlags(args: readonly string[]): Flags {
   return {
     seed: wholeNumber('seed', values.seed),
     count: wholeNumber('count', values.count),
+    seeds: wholeNumber('seeds', values.seeds),
     cpuSeconds: wholeNumber('cpu-seconds', values['cpu-seconds']),
     only: values.only.map(parsePlace),
     list: values.list,

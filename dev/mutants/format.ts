@@ -11,13 +11,9 @@ export function formatMutant({ file, start, original, replacement }: Mutant): st
   return `${file}:${start.line + 1}:${start.column + 1}  ${inOneLine(original)}  →  ${inOneLine(replacement)}`;
 }
 
-function formatSurvival({ turns }: Outcome): string {
-  const runs = turns.reduce((sum, { seeds }) => sum + seeds, 0);
-  const reaching = turns.filter(({ reaches }) => reaches).length;
-  const differing = turns.filter(({ differs }) => differs).length;
-  const ran = `${runs} runs of ${turns.length} scenarios`;
-  if (reaching === 0) return `${ran}. No scenario reached the mutated code.`;
-  return `${ran}. ${reaching} reached the mutated code, and in ${differing} it changed the trace of seed 1.`;
+function formatSurvival({ passed, changed }: Outcome): string {
+  if (passed === 0) return 'never reached: no run executes the mutated code.';
+  return `masked: ${passed} runs executed the mutated code, and it changed the trace of ${changed}.`;
 }
 
 export function formatOutcome(outcome: Outcome): string {

@@ -4,8 +4,8 @@ import type { SeedResult } from '../../scenarios/engine/run/run-contract.ts';
 import { runSeed } from '../../scenarios/engine/run/run-seed.ts';
 import { variedBySeed } from '../../scenarios/bugs/catch.ts';
 import { catalogue } from '../../scenarios/catalogue/index.ts';
-import { cpuSeconds, type HuntMessage, type Run, type Task } from './job.ts';
-import { nextTurn, type Surveyed, type Turn } from './turns.ts';
+import { cpuSeconds, type HuntMessage, type Task } from './job.ts';
+import type { Surveyed } from './reaching-runs.ts';
 
 /** Stryker's instrumented code counts here how often it has passed each switch. */
 interface Instrumentation {
@@ -29,36 +29,31 @@ function run(scenario: string, seed: number): SeedResult {
   return runSeed(variedBySeed(scenario), seed, { withTimeline: false, onProgress });
 }
 
-function survey(runs: readonly Run[]): void {
+function survey(seeds: number): void {
   const whileLoading = takeHits();
   const surveyed: Surveyed[] = [];
-  for (const { scenario, seed } of runs) {
-    const before = cpuSeconds();
-    const { hash, findings } = run(scenario, seed);
-    if (findings[0] !== undefined) return post({ kind: 'violated', property: findings[0].property });
-    const hits = { ...whileLoading, ...takeHits() };
-    const families = variedBySeed(scenario).properties.flatMap(({ family }) => family ?? []);
-    surveyed.push({ scenario, families, hash, hits, cpuSeconds: cpuSeconds() - before });
+  for (let seed = 1; seed <= seeds; seed += 1) {
+    for (const { name: scenario } of catalogue) {
+      const before = cpuSeconds();
+      const { hash, findings } = run(scenario, seed);
+      if (findings[0] !== undefined) return post({ kind: 'violated', property: findings[0].property });
+      const hits = { ...whileLoading, ...takeHits() };
+      surveyed.push({ scenario, seed, hash, hits, cpuSeconds: cpuSeconds() - before });
+    }
   }
   post({ kind: 'surveyed', surveyed });
 }
 
-/** Runs seeds until a violation. The process ends this thread when the time is up. */
-function hunt(switchedOn: string, turns: readonly Turn[]): void {
-  for (;;) {
-    const turn = nextTurn(turns);
-    const before = cpuSeconds();
-    turn.seeds += 1;
-    const { hash, findings } = run(turn.scenario, turn.seeds);
+/** Repeats the runs until a violation. The process ends this thread if the time is up before. */
+function hunt(runs: readonly Surveyed[]): void {
+  for (const unmutated of runs) {
+    const { hash, findings } = run(unmutated.scenario, unmutated.seed);
     if (findings[0] !== undefined) return post({ kind: 'violated', property: findings[0].property });
-    turn.cpuSeconds += cpuSeconds() - before;
-    if (switchedOn in takeHits()) turn.reaches = true;
-    if (turn.seeds === 1) turn.differs = hash !== turn.hash;
-    post({ kind: 'passed', turn });
+    post({ kind: 'passed', hasChanged: hash !== unmutated.hash });
   }
+  post({ kind: 'survived' });
 }
 
 const task = workerData as Task;
-if (task.kind === 'hunt') hunt(task.switchedOn, task.turns);
-else
-  survey(task.only === undefined ? catalogue.map(({ name }) => ({ scenario: name, seed: 1 })) : [task.only]);
+if (task.kind === 'hunt') hunt(task.runs);
+else survey(task.seeds);

@@ -1,15 +1,10 @@
 /** What the command, the process of a trial and its thread tell each other. */
-import type { Surveyed, Turn } from './turns.ts';
-
-export interface Run {
-  readonly scenario: string;
-  readonly seed: number;
-}
+import type { Run, Surveyed } from './reaching-runs.ts';
 
 export type Task =
-  /** Runs the core with all mutants switched off: this run, or else seed 1 of every scenario. */
-  | { readonly kind: 'survey'; readonly only?: Run | undefined }
-  | { readonly kind: 'hunt'; readonly switchedOn: string; readonly turns: Turn[] };
+  /** Runs the first seeds of every scenario, with all mutants switched off. */
+  | { readonly kind: 'survey'; readonly seeds: number }
+  | { readonly kind: 'hunt'; readonly switchedOn: string; readonly runs: readonly Surveyed[] };
 
 export interface Job {
   /** The script of the thread. */
@@ -29,7 +24,7 @@ export type Ending =
 export type HuntMessage =
   | ({ readonly kind: 'started' } & Run)
   | { readonly kind: 'alive' }
-  | { readonly kind: 'passed'; readonly turn: Turn }
+  | { readonly kind: 'passed'; readonly hasChanged: boolean }
   | Ending;
 
 export interface Outcome {
@@ -38,8 +33,9 @@ export interface Outcome {
   readonly cpuSeconds: number;
   /** The last run that started; null if the catalogue did not even load. */
   readonly run: Run | null;
-  /** The scenarios that have passed a seed. */
-  readonly turns: readonly Turn[];
+  /** How many runs have passed, and how many of them had another trace than without the mutant. */
+  readonly passed: number;
+  readonly changed: number;
 }
 
 /** The CPU time that all threads of this process have used. */

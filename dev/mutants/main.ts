@@ -1,7 +1,7 @@
 /** `npm run mutants`: measures how many mechanical mistakes in the core the catalogue catches. */
 import { parseFlags, usage, type Flags } from './flags.ts';
 import { formatMutant, formatOutcome } from './format.ts';
-import { draw, startsAt, type Mutant, type Place } from './mutant.ts';
+import { draw, isIn, startsAt, type Mutant, type Place } from './mutant.ts';
 import { mutantsOf, mutatedFiles, mutatedFolders } from './mutations.ts';
 import { survey, tryMutant } from './trial.ts';
 
@@ -9,11 +9,13 @@ import { survey, tryMutant } from './trial.ts';
 async function mutantsAt(places: readonly Place[]): Promise<readonly Mutant[]> {
   const files = mutatedFiles();
   if (places.length === 0) return mutantsOf(files);
-  const mutants = await mutantsOf(files.filter((file) => places.some((place) => place.file === file)));
+  const mutants = await mutantsOf(files.filter((file) => places.some((place) => isIn(file, place))));
   for (const place of places) {
-    if (!files.includes(place.file)) {
+    if (!files.some((file) => isIn(file, place))) {
       const folders = mutatedFolders.join(', ');
-      throw new Error(`--only needs a source file in one of ${folders}, but got "${place.file}".`);
+      throw new Error(
+        `--only needs a source file or a folder in one of ${folders}, but got "${place.file}".`,
+      );
     }
     if (!mutants.some((mutant) => startsAt(mutant, place)))
       throw new Error(
@@ -24,7 +26,7 @@ async function mutantsAt(places: readonly Place[]): Promise<readonly Mutant[]> {
 }
 
 /** @returns the exit code */
-async function measure({ seed, count, cpuSeconds, only, list }: Flags): Promise<number> {
+async function measure({ seed, count, seeds, cpuSeconds, only, list }: Flags): Promise<number> {
   const all = await mutantsAt(only);
   const drawn = draw(all, seed, count);
   console.log(`Seed ${seed} draws ${drawn.length} of ${all.length} mutants.`);
@@ -32,12 +34,14 @@ async function measure({ seed, count, cpuSeconds, only, list }: Flags): Promise<
     for (const mutant of drawn) console.log(formatMutant(mutant));
     return 0;
   }
-  console.log('Running seed 1 of every scenario without a mutant, to see which ones reach each mutant.\n');
+  console.log(
+    `Running seeds 1 to ${seeds} of every scenario without a mutant, to see which runs reach each one.\n`,
+  );
   const survivors: string[] = [];
-  for (const [mutant, turns] of await survey(drawn)) {
+  for (const [mutant, runs] of await survey(drawn, seeds)) {
     const title = `${String(drawn.indexOf(mutant) + 1).padStart(3)}  ${formatMutant(mutant)}`;
     console.log(title);
-    const outcome = await tryMutant(mutant, turns, cpuSeconds);
+    const outcome = await tryMutant(mutant, runs, cpuSeconds);
     const verdict = `     ${formatOutcome(outcome)}`;
     console.log(verdict);
     if (outcome.ending.kind === 'survived') survivors.push(title, verdict);

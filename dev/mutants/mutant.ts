@@ -1,5 +1,4 @@
 /** What a mutant is, and which ones a seed draws. */
-import { posix } from 'node:path';
 import { streamOf } from '../../sim/random/random.ts';
 
 /** Lines and columns count from 0, as in Stryker. */
@@ -18,25 +17,25 @@ export interface Mutant {
   readonly replacement: string;
 }
 
-/** The family of properties that checks a mutant. Each mutated folder has the name of one. */
-export function familyOf({ file }: Mutant): string {
-  return posix.basename(posix.dirname(file));
-}
-
 /** A value of `--only`. Its line counts from 1, as in an editor. */
 export interface Place {
+  /** It may be a folder. */
   readonly file: string;
   readonly line?: number;
 }
 
 export function parsePlace(text: string): Place {
   const [, file = text, line] = /^(.*?):(\d+)(?::\d+)?$/.exec(text) ?? [];
-  const path = file.replaceAll('\\', '/').replace(/^\.\//, '');
+  const path = file.replaceAll('\\', '/').replaceAll(/^\.\/|\/$/g, '');
   return line === undefined ? { file: path } : { file: path, line: Number(line) };
 }
 
+export function isIn(file: string, place: Place): boolean {
+  return `${file}/`.startsWith(`${place.file}/`);
+}
+
 export function startsAt({ file, start }: Mutant, place: Place): boolean {
-  return file === place.file && (place.line === undefined || place.line === start.line + 1);
+  return isIn(file, place) && (place.line === undefined || place.line === start.line + 1);
 }
 
 /** Draws `count` different mutants, or all if there are fewer. A higher count only adds to the end. */

@@ -2,14 +2,17 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseFlags } from './flags.ts';
 import { formatMutant, formatOutcome } from './format.ts';
-import { draw, familyOf, startsAt } from './mutant.ts';
+import { draw, startsAt } from './mutant.ts';
 import { mutantsOf, mutatedFiles } from './mutations.ts';
-import { nextTurn, turnsFor, type Surveyed, type Turn } from './turns.ts';
+import { runsThatReach, type Surveyed } from './reaching-runs.ts';
+import { withStatementsInBlocks } from './statements.ts';
 
 const mutants = await mutantsOf(['core/machine/barriers/generation.ts']);
 
 test('the mutants change the code of the core, but neither its tests nor its observations', async () => {
-  expect(mutatedFiles()).toContain('core/raft/election.ts');
+  expect(mutatedFiles()).toEqual(
+    expect.arrayContaining(['core/raft/election.ts', 'core/client/client.ts', 'core/machine/locks/lock.ts']),
+  );
   expect(mutatedFiles().filter((file) => file.includes('.test'))).toEqual([]);
   expect(mutants.map(formatMutant)).toContainEqual(
     expect.stringMatching(
@@ -20,7 +23,6 @@ test('the mutants change the code of the core, but neither its tests nor its obs
   const ofCommits = await mutantsOf(['core/raft/commit.ts']);
   const lines = readFileSync('core/raft/commit.ts', 'utf8').split('\n');
   expect(ofCommits.filter(({ start }) => lines[start.line]!.includes('observe'))).toEqual([]);
-  expect(new Set(mutants.map(familyOf))).toEqual(new Set(['barriers']));
 });
 
 test('a seed draws the same mutants each time, none twice, and a higher count adds to them', () => {
@@ -35,55 +37,51 @@ test('--only takes a place as the command prints it', () => {
   const [place] = parseFlags(['--only', `./${printed}`]).only;
   expect(startsAt(mutant!, place!)).toBe(true);
   expect(startsAt(mutant!, { ...place!, line: 1 })).toBe(false);
+  expect(startsAt(mutant!, parseFlags(['--only', 'core/machine/']).only[0]!)).toBe(true);
+  expect(startsAt(mutant!, parseFlags(['--only', 'core/mach']).only[0]!)).toBe(false);
 });
 
 test.each([
   [['--count', '0'], '--count needs a whole number from 1 on, but got "0".'],
   [['--seed', '1.5'], '--seed needs a whole number'],
-  [['--seeds', '1'], "Unknown option '--seeds'"],
+  [['--sede', '1'], "Unknown option '--sede'"],
 ])('%j is refused', (args, message) => {
   expect(() => parseFlags(args)).toThrow(message);
 });
 
-function surveyed(scenario: string, family: string, cpuSeconds: number, hits = 0): Surveyed {
-  return { scenario, families: [family], hash: '', cpuSeconds, hits: hits === 0 ? {} : { 7: hits } };
-}
-
-/** The scenarios of the first runs, if each run takes as long as it did in the survey. */
-function order(survey: readonly Surveyed[], runs: number): readonly string[] {
-  const turns = turnsFor(survey, '7', 'locks');
-  return Array.from({ length: runs }, () => {
-    const turn = nextTurn(turns);
-    turn.seeds += 1;
-    turn.cpuSeconds += survey[turns.indexOf(turn)]!.cpuSeconds;
-    return turn.scenario;
-  });
-}
-
-test('all scenarios that reach the mutant run before the others, which still get a turn', () => {
-  const runs = order(
-    [
-      surveyed('elsewhere', 'locks', 0.1),
-      surveyed('slow', 'locks', 2, 1),
-      surveyed('busy', 'locks', 0.2, 50),
-    ],
-    60,
+test('each statement can be left out by itself, except observations and assertions', async () => {
+  expect(
+    withStatementsInBlocks('function f() { a(); if (b) c(); assert(d); s.observe?.(e); return 1; }'),
+  ).toBe('function f() { {a();} if (b) {c();} assert(d); s.observe?.(e); return 1; }');
+  const ofHolders = await mutantsOf(['core/client/held-lock.ts']);
+  expect(ofHolders).toContainEqual(
+    expect.objectContaining({ original: '{this.#session = session;}', replacement: '{}' }),
   );
-  expect(runs[0]).toBe('busy');
-  expect(runs.indexOf('slow')).toBeGreaterThan(0);
-  expect(runs.indexOf('elsewhere')).toBeGreaterThan(runs.indexOf('slow'));
 });
 
-test('if no scenario reaches the mutant, those that check its part of the core come first', () => {
-  expect(order([surveyed('raft', 'raft', 0.1), surveyed('locks', 'locks', 0.3)], 2)).toEqual([
-    'locks',
-    'locks',
+function surveyed(scenario: string, seed: number, cpuSeconds: number, hits = 0): Surveyed {
+  return { scenario, seed, hash: '', cpuSeconds, hits: hits === 0 ? {} : { 7: hits } };
+}
+
+test('only the runs that reach a mutant are repeated, and one of each scenario comes first', () => {
+  const survey = [
+    surveyed('other', 1, 0.1),
+    surveyed('slow', 1, 2, 1),
+    surveyed('busy', 1, 1, 5),
+    surveyed('busy', 2, 1, 50),
+  ];
+  expect(runsThatReach(survey, '7').map(({ scenario, seed }) => `${scenario} ${seed}`)).toEqual([
+    'busy 2',
+    'slow 1',
+    'busy 1',
   ]);
 });
 
-test('a survivor says whether any scenario has reached it', () => {
-  const survived = (turns: readonly Turn[]): string =>
-    formatOutcome({ ending: { kind: 'survived' }, cpuSeconds: 60, run: null, turns });
-  expect(survived(turnsFor([surveyed('a', 'raft', 1)], '7', 'raft'))).toContain('No scenario reached');
-  expect(survived(turnsFor([surveyed('a', 'raft', 1, 5)], '7', 'raft'))).toContain('1 reached');
+test('a survivor was either never reached, or masked', () => {
+  const survived = (passed: number, changed: number): string =>
+    formatOutcome({ ending: { kind: 'survived' }, cpuSeconds: 60, run: null, passed, changed });
+  expect(survived(0, 0)).toContain('never reached');
+  expect(survived(9, 2)).toContain(
+    'masked: 9 runs executed the mutated code, and it changed the trace of 2.',
+  );
 });

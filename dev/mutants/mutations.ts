@@ -5,19 +5,21 @@
  */
 import { Instrumenter, type InstrumenterOptions } from '@stryker-mutator/instrumenter';
 import { build, type Plugin } from 'esbuild';
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Mutant, Position } from './mutant.ts';
+import { withStatementsInBlocks } from './statements.ts';
 
 /** Relative to the package folder, which `npm run` makes the current one. */
-export const mutatedFolders = ['core/raft', 'core/machine/locks', 'core/machine/barriers'];
+export const mutatedFolders = ['core/raft', 'core/replica', 'core/machine', 'core/client'];
 
 /** `describe.ts` only formats a replica's state for people. */
 export function mutatedFiles(): readonly string[] {
   return mutatedFolders
-    .flatMap((folder) => readdirSync(folder).map((name) => `${folder}/${name}`))
-    .filter((file) => file.endsWith('.ts') && !/\.test(-support)?\.ts$|\/describe\.ts$/.test(file))
+    .flatMap((folder) => globSync(`${folder}/**/*.ts`))
+    .map((file) => file.replaceAll('\\', '/'))
+    .filter((file) => !/\.test(-support)?\.ts$|\/describe\.ts$/.test(file))
     .sort();
 }
 
@@ -29,7 +31,7 @@ const options: InstrumenterOptions = {
   ignorers: [
     {
       shouldIgnore: (path) =>
-        /^[\w.]+\.observe(\?\.)?\(/.test(isCall(path) ? String(path) : '')
+        /^[\w.#]+\.(observe|emit)(\?\.)?\(/.test(isCall(path) ? String(path) : '')
           ? 'An observation is what the checkers see of the core, and no part of its behaviour.'
           : undefined,
     },
@@ -51,7 +53,7 @@ function textBetween(source: string, start: Position, end: Position): string {
 
 /** @param only mutants whose places are instrumented; all places of the files if it is left out */
 async function instrument(files: readonly string[], only?: readonly Mutant[]) {
-  const sources = new Map(files.map((file) => [file, readFileSync(file, 'utf8')]));
+  const sources = new Map(files.map((file) => [file, withStatementsInBlocks(readFileSync(file, 'utf8'))]));
   const input = [...sources].map(([name, content]) => ({
     name,
     content,

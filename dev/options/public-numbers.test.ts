@@ -20,6 +20,7 @@ const otherEntries = ['./host', './package.json'];
 /** Stormglass makes the values of these types, or records them in a run. */
 const madeTypes = [
   ...['Scenario', 'ScenarioPlan', 'System', 'ConnectedSystem', 'Workload', 'Property', 'Fault', 'PlannedRun'],
+  'StateMachine',
   ...['WorldPlan', 'Operation', 'Envelope', 'GroupFacts', 'Decision', 'Resolution', 'HeldBack', 'ReseedAt'],
 ];
 
@@ -40,6 +41,8 @@ const noOptions = [
   /^(Replica\.(0|1\.founders)|Client\.0\.(servers|node|boot))/,
   // It passes these on to services(), and their name here would be that of a replica.
   /^raftScenario\.0\.services\./,
+  // It passes these on to scenario().
+  /^machineScenario\.2\./,
   // The fields of the user's requests.
   /^discovered\.0\.(accounts|values)\./,
 ];

@@ -18,6 +18,10 @@ const fixedLimits = {
   'The scenario `fifty-one-nodes` exceeds it.': ['votersAskedOnce'],
   'It is the largest frame of a real connection, and simulated ones have no frames.': ['messageBytes'],
   'It bounds an allocation. With a larger state, no follower could ever catch up.': ['snapshotBytes'],
+  'Only the machine of a user meets it, and that may rely on the documented limit.': [
+    'commandWriteBytes',
+    'resultUnits',
+  ],
 };
 
 /** By reason and file: the constants, and functions that compare with a number or have it as a default. */
@@ -34,7 +38,7 @@ const fixedNumbers: Record<string, Record<string, string>> = {
     'client/window.ts': 'placesBesideWaits repeatsMax',
     'machine/barriers/queries.ts': 'unitsPerName',
     'machine/queries.ts': 'unitsPerItem',
-    'machine/registers/registers.ts': '#refusal',
+    'machine/registers/registers.ts': '#refusalOfValue',
     'raft/packed-entries.ts': 'logPacking',
     'replica/backlog.ts': 'sliceBytesPerEntry sliceBytesPerPackedEntry',
     'replica/quota.ts': 'beyondBodyMax',
@@ -65,8 +69,12 @@ const fixedNumbers: Record<string, Record<string, string>> = {
     'machine/settings/settings.ts': 'tokenOffsetMax',
     'machine/siblings/operations.ts': 'siblingOperations',
     'machine/state.ts': 'snapshotVersion sectionBit',
+    'machine/user/execute.ts': 'twoTo26',
+    'machine/user/json.ts': 'depthMax',
+    'machine/user/operations.ts': 'userOperations',
     'message-table.ts': 'table',
     'raft/members.ts': 'separator twoTo32 membersOfEntry',
+    'replica/user-commands.ts': 'seedHalf',
     'wal/file-names.ts': 'digits',
     'wal/record.ts':
       'headerBytes alignment recordMagic segmentMagic headerWords summedFrom twoTo32 sumTables',
@@ -74,7 +82,7 @@ const fixedNumbers: Record<string, Record<string, string>> = {
   },
   'It sizes a buffer or a cache, or chooses a faster way, and usual messages lie on both sides of it.': {
     'byte-pool.ts': 'inHeapMax blockBytes pooledMax',
-    'bytes.ts': 'constructor reserve raw decodeText recentTexts recentUpper recentLower',
+    'bytes.ts': 'constructor reserve raw rawPart decodeText recentTexts recentUpper recentLower',
     'codec.ts': 'scratch',
     'machine/commands.ts': 'scratch',
     'wal/record-buffer.ts': 'viewedMax put',
@@ -93,6 +101,7 @@ const fixedNumbers: Record<string, Record<string, string>> = {
   },
   'It is a time or a rate, and no size. Virtual time is cheap, so runs outlast it.': {
     'client/client.ts': 'signOfLifeUs withinWindowUs',
+    'client/dispatcher.ts': 'timeoutsPerRound',
     'client/held-lock.ts': 'RENEWALS_PER_LEASE',
     'client/redial.ts': 'backoffMs handshakeMs',
     'client/roster-rules.ts': 'askEveryUs',
@@ -109,7 +118,11 @@ const fixedNumbers: Record<string, Record<string, string>> = {
     'machine/locks/adaptive-lease.ts': 'longestUs longestLeaseUs',
     'replica/silent-waiters.ts': 'rememberedUs',
   },
-  'It only shortens a description for people.': { 'raft/describe.ts': 'entriesShown' },
+  'It only shortens a description for people.': {
+    'machine/user/execute.ts': 'textMax',
+    'machine/user/json.ts': 'stepsShown',
+    'raft/describe.ts': 'entriesShown',
+  },
 };
 
 const core = new URL('../../core/', import.meta.url);

@@ -28,7 +28,7 @@ test('a pair whose seed has run could not be tried', () =>
 
 test('a kind of experiment without a seed is left, also if all known pairs were tried', () =>
   expect(verdictWith({ 'atomic-pairs': { a: 1 }, experiments: { trials: 1, sweep: 0 } })).toMatch(
-    /^No failure so far: .* Not tried yet: the fault tests of production\(\)\. To try the rest: .*--until-covered/,
+    /^No failure so far: .* Not tried yet: the fault sweep\. To try the rest: .*--until-covered/,
   ));
 
 test('a random fault without a seed is left, also if other random faults had theirs', () =>

@@ -21,7 +21,10 @@ export function commandSteps(record: RunRecord, conflict: readonly ConflictStep[
     0,
     record.observations.findIndex((one) => one.observation === last) + 1,
   );
-  const writing = all.filter(({ observation: o }) => o.kind === 'commandRan' && (o.writes as unknown[] | undefined)?.at(0) !== undefined);
+  const writing = all.filter(
+    ({ observation: o }) =>
+      o.kind === 'commandRan' && (o.writes as unknown[] | undefined)?.at(0) !== undefined,
+  );
   const firsts = firstOfEach(writing, ({ observation }) => (observation as { readonly index: number }).index);
   const recent = new Set(firsts.slice(cited.size - timelineStepsMax));
   return all

@@ -2,7 +2,7 @@ import { counted } from './figures.ts';
 
 const words = new Map([
   ['trials', 'the race tests of atomicCalls()'],
-  ['sweep', 'the fault tests of production()'],
+  ['sweep', 'the fault sweep'],
   ['delays', 'short network delays'],
   ['faults', 'random faults'],
   ['storms', 'some kinds of random faults'],

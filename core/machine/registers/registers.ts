@@ -193,7 +193,8 @@ export class Registers {
 
   /** Why the writes of one command exceed a limit, or `null`. */
   refusalOfAll(writes: Writes): Refusal | null {
-    const { sizes, limits } = this.#settings;
+    const { sizes } = this.#settings;
+    const { keys: keysMax } = this.#settings.limits;
     let bytes = 0;
     for (const [key, stored] of writes) {
       if (stored === null) continue;
@@ -203,13 +204,11 @@ export class Registers {
     }
     const limit = sizes.commandWriteBytes;
     if (bytes > limit) return { error: 'WRITES_TOO_LARGE', bytes, limit };
-    if (this.#keys.size + writes.size <= limits.keys) return null;
+    if (this.#keys.size + writes.size <= keysMax) return null;
     let added = 0;
     for (const [key, stored] of writes)
       added += Number(stored !== null) - Number(this.stored(key) !== undefined);
-    return added > 0 && this.#keys.size + added > limits.keys
-      ? { error: 'TOO_MANY_KEYS', limit: limits.keys }
-      : null;
+    return added > 0 && this.#keys.size + added > keysMax ? { error: 'TOO_MANY_KEYS', limit: keysMax } : null;
   }
 
   /** @param writes of which `refusalOfAll` has refused none */

@@ -23,6 +23,11 @@ export default scenario({
     },
     { thinkMs: 400 },
   ),
-  faults: [atEachStep(), crashes({ leader: 0.5 }), partitions()],
+  // A client of a group gives up after 5 s, so some partitions must last longer.
+  faults: [
+    atEachStep(),
+    crashes({ leader: 0.5 }),
+    partitions({ everyMs: [2_000, 8_000], lastMs: [500, 8_000] }),
+  ],
   properties: [atEnd('moneyIsConserved')],
 });

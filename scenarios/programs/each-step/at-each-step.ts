@@ -17,6 +17,11 @@ import { learnSteps } from './learn-steps.ts';
 export interface AtEachStepOptions {
   /** The services or replicas that faults may hit. Default: all of your own programs. */
   readonly only?: Only | undefined;
+  /**
+   * How long each fault lasts. Default: three seconds more than the longest lease of a `group()` or of a note,
+   * and 33 s if the programs take no such lease.
+   */
+  readonly lastMs?: number | undefined;
 }
 
 const faults: readonly Fault[] = [
@@ -26,23 +31,31 @@ const faults: readonly Fault[] = [
 
 /** A fault outlasts the longest lease by this time, so that another program takes over and does some work. */
 const TAKEOVER_US = 3_000_000;
+/** Other leases, such as a key that expires or a session of a group, seldom last longer. */
+const UNSEEN_LEASE_US = 30_000_000;
 /** The load goes on for this time after the fault, and meets what the program does when it is back. */
 const AFTERMATH_US = 2_000_000;
 
 /**
  * Crashes and pauses your programs at each of their steps in turn: `faults: [atEachStep()]`. A step is a
- * note, or a request to a built-in server such as `group()`. Other faults get seeds of their own.
+ * note, or a request to a server such as `group()`. Other faults get seeds of their own.
  * @throws BadFaultError if an option is wrong
  */
 export function atEachStep(options: AtEachStepOptions = {}): Nemesis {
-  const { only } = withDefaults<AtEachStepOptions>('atEachStep()', options, { only: undefined });
+  const defaults = { only: undefined, lastMs: undefined };
+  const { only, lastMs } = withDefaults<AtEachStepOptions>('atEachStep()', options, defaults);
+  if (lastMs !== undefined && !(Number.isSafeInteger(lastMs) && lastMs > 0))
+    throw new BadFaultError(
+      `lastMs of atEachStep() is ${lastMs}; it takes a whole number from 1.`,
+      'lastMs: 15_000',
+    );
   const plansOf = (context: PlanContext, pass: number): readonly ScenarioPlan[] => {
     requireFit(context, sweep);
     const { plan, moments, leaseUs } = learnSteps(context, pass);
     const hosts = serversNamed({ ...plan.world, services: context.scenario.system.services }, only);
-    const durationUs = leaseUs + TAKEOVER_US;
+    const durationUs = lastMs === undefined ? (leaseUs || UNSEEN_LEASE_US) + TAKEOVER_US : lastMs * 1_000;
     return moments
-      .filter(({ host }) => hosts.includes(host))
+      .filter(({ host }) => only === undefined || hosts.includes(host))
       .flatMap(({ match, nth, atUs }) =>
         faults.map(({ id: fault }) => {
           const when = { match, nth, afterUs: 0, delayUs: 0 };
@@ -55,7 +68,15 @@ export function atEachStep(options: AtEachStepOptions = {}): Nemesis {
   };
   const sweep: Experiment = {
     kind: 'sweep',
-    batches: (context) => plansOf(context, 0).length,
+    batches(context) {
+      const { length } = plansOf(context, 0);
+      if (length > 0) return length;
+      const whose = only === undefined ? 'your programs' : `your programs in ${String(only)}`;
+      throw new BadFaultError(
+        `atEachStep() has nothing to try: in a run without faults, ${whose} made no note, and got no response to a request.`,
+        "record('prepared') from stormglass/notes at each step of a program",
+      );
+    },
     plan(drawn, { index, pass }, context) {
       const plans = plansOf(context, pass);
       return plans[index % plans.length] ?? drawn;
@@ -83,7 +104,9 @@ function nameOf(world: WorldPlan, episode: number): readonly string[] {
   if (!faults.some(({ id }) => id === fault) || !('match' in when)) return [];
   const { step, type, kind, host } = when.match;
   const where = host === undefined ? '' : ` of ${hostName(host, world)}`;
-  return [`${fault.split('-')[0]} just after: ${step ?? type ?? kind}, number ${when.nth}${where}`];
+  return [
+    `${fault.split('-')[0]} just after: ${step ?? type ?? `a call of ${kind}()`}, number ${when.nth}${where}`,
+  ];
 }
 
 function requireFit({ scenario: { system, mixed } }: PlanContext, own: Experiment): void {

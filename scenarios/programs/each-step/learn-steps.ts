@@ -105,10 +105,16 @@ class StepListener {
     return serviceAt(this.#system.services ?? [], host)?.kind === 'program';
   }
 
+  #isClient(host: number): boolean {
+    return serviceAt(this.#system.services ?? [], host) === undefined;
+  }
+
   #requested(request: AnsweredRequest, atUs: number): void {
     this.#answered.push(request);
     const { step, sender: host, server, call } = request;
-    if (!this.#isProgram(host) || this.#isProgram(server) || this.#routine.has(request.request)) return;
+    // The fault of a client that only calls a service would end its call, and test nothing of the service.
+    const isOfProgram = this.#isProgram(host) || (this.#isClient(host) && !this.#isProgram(server));
+    if (!isOfProgram || this.#routine.has(request.request)) return;
     const match = { on: 'request', step, host } as const;
     const nth = this.#answered.filter((one) => matchesRequest(match, one)).length;
     const changes = this.#changes.get(request.request) ?? 0;
@@ -127,7 +133,7 @@ class StepListener {
     const counted = `${match.kind} ${match.type}`;
     const nth = (this.#notes.get(counted) ?? 0) + 1;
     this.#notes.set(counted, nth);
-    if (this.#isProgram(host))
+    if (this.#isProgram(host) || this.#isClient(host))
       this.all.push({ match, nth, host, atUs, name, changes: 0, work: `${host} notes` });
   }
 }

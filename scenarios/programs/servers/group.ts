@@ -33,7 +33,7 @@ const snapshots: ReplicaOptions = { snapshotEveryEntries: 50, entriesKeptBehindS
 export function group(options: GroupOptions = {}): Service {
   checkNames('options of group()', options, { machine: true, replicas: true, replica: true });
   const { replicas = 3 } = checkNumbers('group()', options, { replicas: integer(1, limits.clusterSize, 3) });
-  const simulated = 'machine' in options ? simulatedMachine(options.machine) : null;
+  const simulated = options.machine === undefined ? null : simulatedMachine(options.machine);
   const [, { options: ofReplica = {} }] = checkLimits(
     'group()',
     {},

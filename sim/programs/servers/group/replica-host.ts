@@ -128,8 +128,8 @@ export class ReplicaHost {
     guest.ports.emit({ kind: 'inGroup', group: this.#settings.name, observation });
     if (observation.kind !== 'stopped') return;
     this.#refuse(
-      `The replica ${guest.program.name} has stopped: ${observation.message}`,
-      'Nothing repairs a replica of group(). Keep faults of disks away from its hosts.',
+      `The replica ${guest.program.name} has stopped with ${observation.code}, and nothing restarts a replica of group().`,
+      "Keep errors of disks away from it, with the fault's option only.",
     );
   }
 
