@@ -27,9 +27,11 @@ describe.skipIf(chromiumPath() === null)(`the picture${whySkipped}`, () => {
       `stormglass-out/${repro}`,
       readFileSync(join(import.meta.dirname, 'pictures', repro), 'utf8'),
     );
-    const { code, out } = await project.run(`replay stormglass-out/${repro} --report page.html --no-what-if`);
+    const { code, out } = await project.run(
+      `replay stormglass-out/${repro} --report finding-1.html --no-what-if`,
+    );
     expect(code, out).toBe(1);
-    await expectPicture(browser, 'linearizability', join(project.folder, 'page.html'), 1_040);
+    await expectPicture(browser, 'linearizability', join(project.folder, 'finding-1.html'), 1_040);
   });
 
   test('of a history with faults has the text of its page', async () => {

@@ -4,10 +4,10 @@ import { stateMachine, type Store } from 'stormglass/host';
 /** What a transaction adds to each account. */
 export type Legs = Record<string, number>;
 
-const balanceOf = (store: Store, account: string): number => store.get(`account/${account}`) ?? 100;
+const balanceOf = (store: Store<number>, account: string): number => store.get(`account/${account}`) ?? 100;
 
 /** Refuses a coordinator that has been replaced. Its token is lower than that of its successor. */
-function fence(store: Store, token: number) {
+function fence(store: Store<number>, token: number) {
   if (token < (store.get('fence') ?? 0)) throw new Error(`the token ${token} is stale`);
   store.put('fence', token);
 }
