@@ -125,10 +125,13 @@ function labelsOf(record: RunRecord, rows: readonly Row[], sources: EntrySources
   return labels;
 }
 
+type OperationFields = Partial<Record<'f' | 'name' | 'value', unknown>>;
+
 function operationWord(askers: EntryAskers, group: number, index: number): string | null {
-  const op = askers.operationOf(group, index)?.op as { f?: unknown; value?: unknown } | null | undefined;
+  const op = askers.operationOf(group, index)?.op as OperationFields | null | undefined;
   if (op === null || op === undefined) return null;
   if (typeof op.f !== 'string') return shortValue(op);
+  if (op.f === 'command' && typeof op.name === 'string') return shortValue(op.name);
   return op.f.startsWith('put') && op.value !== undefined
     ? shortValue(JSON.stringify(op.value))
     : shortValue(op.f);

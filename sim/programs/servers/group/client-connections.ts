@@ -9,6 +9,7 @@ import { FrameReader } from '../../../../core/host/network/frames.ts';
 import { decodeHandshake, encodeHandshake, isPing, ping } from '../../../../core/host/network/handshake.ts';
 import { isAdminFrame } from '../../../../core/host/operator/messages.ts';
 import { ownLevel } from '../../../../core/level.ts';
+import type { RequestCommand } from '../../../../core/machine/commands.ts';
 import { maySend } from '../../../../core/message-table.ts';
 import type { Ports } from '../../../../core/ports.ts';
 import type { Replica } from '../../../../core/replica/replica.ts';
@@ -36,7 +37,15 @@ interface Client {
   readonly socket: Socket;
   hasGreeted: boolean;
   /** In a traced run: the requests without an answer, by their attempts. */
-  readonly open: Map<number, { readonly id: string; readonly request: GroupRequest }>;
+  readonly open: Map<number, OpenRequest>;
+}
+
+interface OpenRequest {
+  /** Its id in the trace. */
+  readonly id: string;
+  /** Its session and its number there. Null for a read, which has none. */
+  readonly name: string | null;
+  readonly request: GroupRequest;
 }
 
 export class ClientConnections {
@@ -100,12 +109,22 @@ export class ClientConnections {
       this.#front.refuse('A group() has no status or backups.', 'Run startReplica() as a service instead.');
     const message = replicaCodec.decode(frame) as ClientMessage;
     if (!maySend('client', message)) return false;
-    const { tracer } = this.#front;
-    const request = tracer === null ? null : requestIn(message);
-    if (tracer !== null && request !== null && 'attempt' in message)
-      client.open.set(message.attempt, { id: tracer.take(client.socket, request, left), request });
+    if (this.#front.tracer !== null) this.#noteRequest(this.#front.tracer, client, message, left);
     this.#soon((replica) => replica.receive(client.number, message));
     return true;
+  }
+
+  #noteRequest(tracer: Tracer, { socket, open }: Client, message: ClientMessage, left: number): void {
+    const request = requestIn(message);
+    if (request === null || !('attempt' in message)) return;
+    // A client that waits for a lock asks again each second, and only its last attempt gets the answer.
+    const { session, number } = (
+      message.type === 'request' ? message.command : {}
+    ) as Partial<RequestCommand>;
+    const name = session === undefined ? null : `${session} ${number}`;
+    const [attempt, earlier] = [...open].find(([, one]) => name !== null && one.name === name) ?? [];
+    if (attempt !== undefined) open.delete(attempt);
+    open.set(message.attempt, earlier ?? { id: tracer.take(socket, request, left), name, request });
   }
 
   #greet(client: Client, frame: Uint8Array): boolean {
