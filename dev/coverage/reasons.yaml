@@ -158,7 +158,7 @@ core/raft/snapshot-receiving.ts:
 core/replica/options.ts:
   wrong: It makes the error for wrong options, which a scenario refuses before any run.
 core/replica/quota.ts:
-  '#isPending: if raft.entryAt(index).sum === sum': 'Rare: the quota refuses a repeated request whose first attempt is not applied yet.'
+  '#isPending: if earlier !== null && earlier.session === own?.session && earlier.number': 'Rare: the quota refuses a repeated request whose first attempt is not applied yet.'
 core/replica/replica.ts:
   '#fail: unless thrown instanceof DiskError': 'Rare: the error is not one of the disk, as when damage has taken term and vote.'
   '#nextDeadline: if this.#silentWaiters.arePossible': 'Rare: a group falls asleep while a client waits for a lock.'

@@ -7,13 +7,18 @@ import { basename } from 'node:path';
 import ts from 'typescript';
 
 /**
- * All of `core/` but `core/host/`, which does real I/O. `core/text/` holds the wording that the command line
- * and the reports share, so a file of it counts only if the core itself imports it.
+ * All of `core/` but `core/host/`, which does real I/O, and the files that run a user's machine, because the
+ * catalogue has none. `core/text/` holds the wording that the command line and the reports share, so a file
+ * of it counts only if the core itself imports it.
  */
 export function simulatedFiles(): readonly string[] {
   const files = readdirSync('core', { recursive: true, encoding: 'utf8' })
     .map((name) => `core/${name.replaceAll('\\', '/')}`)
-    .filter((file) => file.endsWith('.ts') && !/^core\/host\/|\.test(-support)?\.ts$/.test(file))
+    .filter(
+      (file) =>
+        file.endsWith('.ts') &&
+        !/^core\/(host\/|machine\/user\/|replica\/user-commands)|\.test(-support)?\.ts$/.test(file),
+    )
     .sort();
   const isText = (file: string): boolean => file.startsWith('core/text/');
   const code = files.flatMap((file) => (isText(file) ? [] : readFileSync(file, 'utf8'))).join('');

@@ -16,6 +16,7 @@ const exempt = {
     'silenceRules',
     'deadlines',
   ],
+  "It runs a user's machine, which the catalogue has none of.": ['stateMachine', 'execute'],
   'The host provides it.': ['memberHosts', 'hosts', 'servers', 'node', 'boot'],
   "A scenario's load and properties are written for its value.": [
     'conflicts',
