@@ -12,7 +12,7 @@ import { onSlowClocks } from './rule.ts';
 export class FullSessions {
   readonly on: Handlers;
   readonly #open = new Set<number>();
-  /** By client: its last refusal that the sessions of dead clients can explain, and how many were open then. */
+  /** By client: its last refusal that dead clients can explain, and how many sessions were open then. */
   readonly #refused = new Map<number, { readonly at: number; readonly open: number }>();
   #longestTtlUs = 0;
 

@@ -4,8 +4,8 @@ bug: >-
   out in a healthy group.
 undo:
   - file: core/client/dispatcher.ts
-    replace: if (asked && peer !== null && peer.repliedAtUs <= sinceUs) this.lose(peer);
-    with: if (asked && peer !== null) this.lose(peer);
+    replace: if (asked && peer !== null && peer.repliedAtUs <= sinceUs) {
+    with: if (asked && peer !== null) {
 guard:
   file: core/client/client.test.ts
   test: after 300 ms the same replica gets the command again if it answered other requests meanwhile

@@ -18,8 +18,8 @@ export interface AtEachStepOptions {
   /** The services or replicas that faults may hit. Default: all of your own programs. */
   readonly only?: Only | undefined;
   /**
-   * How long each fault lasts. Default: three seconds more than the longest lease of a `group()` or of a note,
-   * and 33 s if the programs take no such lease.
+   * How long each fault lasts. Default: three seconds more than the longest lease of a `group()` or of a
+   * note, and 33 s if the programs take no such lease.
    */
   readonly lastMs?: number | undefined;
 }
