@@ -125,10 +125,11 @@ describe('finding the leader', () => {
     (alive) => {
       const bench = new Bench({ servers: [...Array(51).keys()] });
       bench.submit(1);
-      while (!bench.sent.some(({ to }) => to === alive)) bench.wait(100 * ms);
+      const isGreeted = (): boolean => bench.sent.some(({ to }) => to === alive);
+      while (!isGreeted() && bench.now < 2_400 * ms) bench.wait(100 * ms);
+      expect(isGreeted()).toBe(true);
       bench.welcome(alive);
       expect(bench.request().to).toBe(alive);
-      expect(bench.now).toBeLessThan(2_500 * ms);
     },
   );
 
