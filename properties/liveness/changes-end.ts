@@ -1,15 +1,15 @@
 /**
  * A change of the members that hangs blocks all later ones. A leader looks at its change whenever it commits
- * an entry or hears a follower, so these events measure its delay, and no fault can excuse one: a leader that
- * is frozen or cut off has none. These rules therefore hold during the faults, too.
+ * an entry or hears a follower, so these are its chances, and the rules hold during the faults, too.
  */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
-import { side, type Evidence, type Violation } from '../finding.ts';
+import { side, type Evidence } from '../finding.ts';
 import type { Handlers, WatchContext } from '../property.ts';
-import { hasCommittedAll, LeaderBook } from '../raft/replication/leader-book.ts';
 import { Members } from '../raft/members/members.ts';
+import { hasCommittedAll, LeaderBook } from '../raft/replication/leader-book.ts';
+import { onSlowClocks } from '../raft/timings.ts';
 import { hostNamer, seconds } from '../words.ts';
-import { onSlowClocks } from './rule.ts';
+import { Chances, type Fail, type Obligation } from './obligation.ts';
 
 /** The event of the first commit may still bring the next step. By the second one, that event is over. */
 const COMMITS_MAX = 1;
@@ -19,198 +19,134 @@ const COMMITS_MAX = 1;
  */
 const FURTHER_ROUNDS_MAX = 2;
 
-interface ChangeRequest {
-  readonly client: number;
-  readonly attempt: number;
-  readonly voters: readonly number[];
-  readonly arrivedAt: number;
-  readonly withinUs: number;
-}
-
 /** The change of one leader in one term. */
-class Change {
+interface Change {
   /** The requests that it has not answered, oldest first. They share the wish and deadline of the oldest. */
-  readonly requests: ChangeRequest[] = [];
-  /** The first entry that it has appended while it owed a step, since the last such commit; 0: none. */
-  lateEntry = 0;
-  lateCommits = 0;
+  readonly requests: (ObservationOf<'attemptArrived'> & { readonly since: Evidence })[];
   /** By follower: the latest round of heartbeats that it has answered. */
-  readonly answered: number[] = [];
+  readonly answered: number[];
+  /** The first entry that it has appended while it owed a step, since the last such commit; 0: none. */
+  lateEntry: number;
   /** The round that the wished voters answer next while they have the whole log; 0: they do not have it. */
-  readyRound = 0;
-  readyRounds = 0;
-  /** The rounds that it has sent in a joint configuration, with nothing left to commit. */
-  jointRounds = 0;
-
-  /** Call it when the leader has taken a step, or had a reason to take none. */
-  startAgain(): void {
-    this.lateEntry = 0;
-    this.lateCommits = 0;
-    this.readyRound = 0;
-    this.readyRounds = 0;
-    this.jointRounds = 0;
-  }
+  readyRound: number;
 }
 
-export function changesEnd(context: WatchContext, fail: (violation: Violation) => void): Handlers {
+export function changesEnd(context: WatchContext, fail: Fail): Handlers {
   const nameOf = hostNamer(context);
   const leaders = LeaderBook.of(context);
   const members = Members.of(context);
+  const commits = new Chances(context, 'later commits', fail);
+  const jointRounds = new Chances(context, 'rounds of heartbeats', fail);
+  const readyRounds = new Chances(context, 'rounds of heartbeats', fail);
   /** Both by server. */
   const changes: (Change | undefined)[] = [];
-  const joints: (Evidence | undefined)[] = [];
+  const joints: (Obligation | undefined)[] = [];
 
   /** A transfer holds a change up. */
   const changeAt = (node: number): Change | undefined =>
     leaders.at(node)?.transferSince === null ? changes[node] : undefined;
-  const overdueAt = ({ requests: [first] }: Change, at: number): ChangeRequest | undefined =>
-    first !== undefined && at > first.arrivedAt + onSlowClocks(first.withinUs, context) ? first : undefined;
 
-  const committed = ({ index }: ObservationOf<'committed'>, { node, at }: Envelope): void => {
-    const change = changeAt(node);
-    if (change === undefined || change.lateEntry === 0 || index < change.lateEntry) return;
-    change.lateEntry = 0;
-    change.lateCommits += 1;
-    if (change.lateCommits <= COMMITS_MAX) return;
-    const now = { at, node, text: `committed entry ${index}, and still left the change as it was` };
-    const joint = joints[node];
-    const request = overdueAt(change, at);
-    if (joint !== undefined) fail(jointStays(nameOf(node), joint, now));
-    else if (request !== undefined) fail(notGivenUp(nameOf(node), nameOf(request.client), request, now));
+  /** The leader has taken a step, or had a reason to take none. */
+  const startAgain = (node: number): void => {
+    for (const chances of [commits, jointRounds, readyRounds]) chances.reset(node);
+    Object.assign(changes[node] ?? {}, { lateEntry: 0, readyRound: 0 });
   };
 
-  const checkJoint = ({ node, at }: Envelope): void => {
-    const leader = leaders.at(node);
-    const change = changeAt(node);
-    const joint = joints[node];
-    if (leader === undefined || change === undefined || joint === undefined || !hasCommittedAll(leader))
-      return;
-    change.jointRounds += 1;
-    if (change.jointRounds > FURTHER_ROUNDS_MAX)
-      fail(
-        jointStays(nameOf(node), joint, {
-          at,
-          node,
-          text: 'sent heartbeats, and still left the change as it was',
-        }),
-      );
+  /** The step that a leader owes with its next commit. */
+  const stepOwed = ({ node, at }: Envelope): Obligation | undefined => {
+    const [first] = changes[node]?.requests ?? [];
+    if (joints[node] !== undefined || first === undefined) return joints[node];
+    const { since, client, patienceUs } = first;
+    if (at <= since.at + onSlowClocks(patienceUs, context)) return undefined;
+    const note = `Its limit of ${seconds(patienceUs)} is over, and it blocks all other changes.`;
+    const owed = `finished or given up the change of members of ${nameOf(client)}`;
+    return { rule: 'change-not-ended', debtor: node, owed, since, note };
   };
 
-  const checkReady = ({ round }: ObservationOf<'roundSent'>, { node, at }: Envelope): void => {
+  const roundSent = ({ round }: ObservationOf<'roundSent'>, { node, at }: Envelope): void => {
     const leader = leaders.at(node);
     const change = changeAt(node);
-    const request = change?.requests[0];
-    if (leader === undefined || change === undefined || request === undefined) return;
-    const others = request.voters.filter((voter) => voter !== node);
-    const haveAll = others.every((voter) => (leader.acknowledged[voter] ?? 0) >= leader.appended);
-    if (!haveAll || !hasCommittedAll(leader)) {
+    if (leader === undefined || change === undefined) return;
+    const joint = joints[node];
+    if (joint !== undefined && hasCommittedAll(leader)) jointRounds.missed(joint, at, FURTHER_ROUNDS_MAX);
+    if (change.requests[0] === undefined) return;
+    const { voters = [], client, since } = change.requests[0];
+    const others = voters.filter((voter) => voter !== node);
+    const { readyRound } = change;
+    if (!hasCommittedAll(leader) || others.some((one) => (leader.acknowledged[one] ?? 0) < leader.appended)) {
       change.readyRound = 0;
-      change.readyRounds = 0;
-      return;
+      return readyRounds.reset(node);
     }
-    if (change.readyRound > 0 && others.some((voter) => (change.answered[voter] ?? 0) < change.readyRound))
-      return;
+    if (others.some((voter) => (change.answered[voter] ?? 0) < readyRound)) return;
     change.readyRound = round;
-    change.readyRounds += 1;
+    if (readyRound === 0) return;
     const joining = others.filter((voter) => !members.votersOf(node).includes(voter));
-    const rounds = change.readyRounds - 1;
-    if (rounds > Math.max(1, joining.length) + FURTHER_ROUNDS_MAX)
-      fail(notCarriedOut(nameOf(node), nameOf(request.client), request, rounds, { at, node }));
+    const owed = `taken the next step in the change of members of ${nameOf(client)}`;
+    const note = 'All wished voters have its whole log, and have answered these rounds.';
+    const allowed = Math.max(1, joining.length) + FURTHER_ROUNDS_MAX;
+    readyRounds.missed({ rule: 'change-not-carried-out', debtor: node, owed, since, note }, at, allowed);
   };
 
-  const answered = ({ client, attempt, code }: ObservationOf<'attemptAnswered'>, e: Envelope): void => {
-    const change = changes[e.node];
-    if (change === undefined || change.requests.length === 0) return;
-    const place = change.requests.findIndex((one) => one.client === client && one.attempt === attempt);
+  const attemptAnswered = (
+    { client, attempt, code }: ObservationOf<'attemptAnswered'>,
+    e: Envelope,
+  ): void => {
+    const requests = changes[e.node]?.requests ?? [];
+    const place = requests.findIndex((one) => one.client === client && one.attempt === attempt);
     if (place < 0) return;
-    change.requests.splice(place, 1);
-    if (place === 0 && joints[e.node] === undefined) change.startAgain();
-    if (code === 'CHANGING' && change.requests.length === 0 && joints[e.node] === undefined)
-      fail(blockedByNothing(nameOf(e.node), nameOf(client), e));
+    requests.splice(place, 1);
+    if (joints[e.node] !== undefined) return;
+    if (place === 0) startAgain(e.node);
+    if (code !== 'CHANGING' || requests.length > 0) return;
+    const text = `refused a change of members of ${nameOf(client)} with CHANGING`;
+    fail({
+      rule: 'change-blocked',
+      message: `The leader ${nameOf(e.node)} ${text}, although it had answered every change that it was asked for in its term, and its configuration was not joint.`,
+      about: { host: nameOf(e.node) },
+      expected: side('it begins the change', 'No other change was under way.'),
+      observed: side('CHANGING', `${nameOf(e.node)} refused the change.`),
+      evidence: [{ at: e.at, node: e.node, text }],
+    });
   };
 
   return {
-    leaderElected: (_o, { node }) => (changes[node] = new Change()),
-    transferStarted: (_o, { node }) => changes[node]?.startAgain(),
-    membersChanged({ since, outgoing }, { node, at }) {
-      const text = `let the old and the new voters decide together from entry ${since} on`;
-      joints[node] = outgoing.length === 0 ? undefined : { at, node, text };
-      changes[node]?.startAgain();
+    leaderElected(_o, { node }) {
+      changes[node] = { requests: [], answered: [], lateEntry: 0, readyRound: 0 };
+      startAgain(node);
     },
-    attemptArrived({ type, client, attempt, patienceUs, voters = [] }, { node, at }) {
-      if (type === 'change' && leaders.at(node) !== undefined)
-        changes[node]?.requests.push({ client, attempt, voters, arrivedAt: at, withinUs: patienceUs });
+    transferStarted: (_o, { node }) => startAgain(node),
+    membersChanged({ since: index, outgoing }, { node, at }) {
+      const since = {
+        at,
+        node,
+        text: `let the old and the new voters decide together from entry ${index} on`,
+      };
+      const joint = { rule: 'joint-not-left', debtor: node, owed: 'left its joint configuration', since };
+      joints[node] = outgoing.length === 0 ? undefined : joint;
+      startAgain(node);
     },
-    attemptAnswered: answered,
-    entryAppended({ index, entry }, { node, at }) {
-      const change = changeAt(node);
-      if (change === undefined || change.lateEntry > 0 || entry === 'configuration') return;
-      if (joints[node] !== undefined || overdueAt(change, at) !== undefined) change.lateEntry = index;
+    attemptArrived(o, { node, at }) {
+      if (o.type !== 'change' || leaders.at(node) === undefined) return;
+      const since = { at, node, text: `received a change of members from ${nameOf(o.client)}` };
+      changes[node]?.requests.push({ ...o, since });
     },
-    committed,
-    roundSent(o, e) {
-      checkJoint(e);
-      checkReady(o, e);
+    attemptAnswered,
+    entryAppended({ index, entry }, e) {
+      const change = changeAt(e.node);
+      if (change?.lateEntry === 0 && entry !== 'configuration' && stepOwed(e)) change.lateEntry = index;
     },
+    committed({ index }, e) {
+      const change = changeAt(e.node);
+      if (change === undefined || change.lateEntry === 0 || index < change.lateEntry) return;
+      change.lateEntry = 0;
+      const owed = stepOwed(e);
+      if (owed !== undefined) commits.missed(owed, e.at, COMMITS_MAX);
+    },
+    roundSent,
     roundAnswered({ follower, term, round }, { node }) {
       const change = changes[node];
       if (change !== undefined && change.requests.length > 0 && leaders.at(node)?.term === term)
         change.answered[follower] = Math.max(round, change.answered[follower] ?? 0);
     },
-  };
-}
-
-function notCarriedOut(
-  leader: string,
-  client: string,
-  { arrivedAt }: ChangeRequest,
-  rounds: number,
-  { at, node }: Pick<Envelope, 'at' | 'node'>,
-): Violation {
-  return {
-    rule: 'change-not-carried-out',
-    message: `The leader ${leader} took no further step in the change of members that ${client} had asked for, although all wished voters had its whole log, and had answered ${rounds} rounds of heartbeats since.`,
-    about: { host: leader },
-    expected: side('the next step', 'Nothing held the change up.'),
-    observed: side('no step', `${leader} only sent heartbeats.`),
-    evidence: [
-      { at: arrivedAt, node, text: `received a change of members from ${client}` },
-      { at, node, text: 'sent heartbeats, and still left the change as it was' },
-    ],
-  };
-}
-
-function notGivenUp(leader: string, client: string, request: ChangeRequest, now: Evidence): Violation {
-  const { arrivedAt, withinUs } = request;
-  const waited = seconds(now.at - arrivedAt);
-  return {
-    rule: 'change-not-ended',
-    message: `The leader ${leader} has neither finished nor given up the change of members that ${client} had asked for ${waited} before, with a limit of ${seconds(withinUs)}. It went on committing other entries, and refuses every other change meanwhile.`,
-    about: { host: leader },
-    expected: side('done or given up', `${client} allowed ${seconds(withinUs)} for the change.`),
-    observed: side('still under way', `${leader} had not answered after ${waited}.`),
-    evidence: [{ at: arrivedAt, node: now.node, text: `received a change of members from ${client}` }, now],
-  };
-}
-
-function jointStays(leader: string, joint: Evidence, now: Evidence): Violation {
-  return {
-    rule: 'joint-not-left',
-    message: `The leader ${leader} has committed a joint configuration and later entries, but has not appended the configuration of the new voters alone. No other change of members is possible meanwhile.`,
-    about: { host: leader },
-    expected: side('the new voters alone', 'A leader leaves a joint configuration once that is committed.'),
-    observed: side('still joint', `${leader} went on leading without that step.`),
-    evidence: [joint, now],
-  };
-}
-
-function blockedByNothing(leader: string, client: string, { node, at }: Envelope): Violation {
-  return {
-    rule: 'change-blocked',
-    message: `The leader ${leader} refused a change of members of ${client} with CHANGING, although it had answered every change that it was asked for in its term, and its configuration was not joint.`,
-    about: { host: leader },
-    expected: side('it begins the change', 'No other change was under way.'),
-    observed: side('CHANGING', `${leader} refused the change.`),
-    evidence: [{ at, node, text: `refused a change of members of ${client} with CHANGING` }],
   };
 }

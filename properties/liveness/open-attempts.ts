@@ -1,6 +1,7 @@
-/** The attempts of clients to which one boot of one replica still owes a response. */
+/** The attempts of clients to which each replica still owes a response. */
 import type { AttemptType, WatchedNames } from '../../core/observe-traffic.ts';
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
+import type { Handlers, Watch, WatchContext } from '../property.ts';
 
 /** A client polls again after this time, so a replica need not keep the poll of a watch for longer. */
 const POLL_US = 1_000_000;
@@ -11,6 +12,8 @@ export interface OpenAttempt {
   readonly type: AttemptType;
   readonly watched: WatchedNames | null;
   readonly arrivedAt: number;
+  /** The number of that event. */
+  readonly seq: number;
   readonly patienceUs: number;
   /** The entry that the replica has appended for a write. */
   entry: { readonly index: number; readonly term: number } | null;
@@ -22,107 +25,97 @@ export interface OpenAttempt {
   resultAt: number | null;
 }
 
-export class OpenAttempts {
-  /** Oldest first. */
-  #all: OpenAttempt[] = [];
-  /** The write that has arrived last, and the number of that event. */
-  #newestWrite: OpenAttempt | null = null;
-  #newestWriteSeq = 0;
+export class OpenAttempts implements Watch {
+  /** The attempt that the present `attemptAnswered` answers, if it was open. */
+  answered: OpenAttempt | undefined;
+  /** By server, oldest first. */
+  readonly #all: OpenAttempt[][] = [];
   #lastChangeSeq = 0;
 
-  get all(): readonly OpenAttempt[] {
-    return this.#all;
+  /** Shared by all properties of a run. */
+  static of(context: WatchContext): OpenAttempts {
+    return context.shared('open-attempts', () => new OpenAttempts());
   }
 
-  arrived(
-    { client, attempt, type, watched, patienceUs }: ObservationOf<'attemptArrived'>,
-    e: Envelope,
-  ): void {
-    // A repeated change of the members waits for as long as the first request allowed.
-    const shared = type === 'change' ? this.#all.map((one) => one.patienceUs) : [];
-    const open: OpenAttempt = {
-      client,
-      attempt,
-      type,
-      watched,
-      arrivedAt: e.at,
-      patienceUs: Math.max(patienceUs, ...shared),
-      entry: null,
-      request: null,
-      isParked: false,
-      resultAt: null,
-    };
-    this.#all.push(open);
-    if (type !== 'write') return;
-    this.#newestWrite = open;
-    this.#newestWriteSeq = e.seq;
+  at(server: number): OpenAttempt[] {
+    this.#all[server] ??= [];
+    return this.#all[server];
   }
 
-  /** @returns the attempt, if it was open */
-  answered({ client, attempt, how }: ObservationOf<'attemptAnswered'>): OpenAttempt | undefined {
-    const place = this.#all.findLastIndex((one) => one.attempt === attempt && one.client === client);
-    if (place < 0) return undefined;
-    const open = this.#all[place];
-    if (open !== undefined && how === 'waits') {
-      open.isParked = true;
-      open.resultAt = null;
-    } else this.#all.splice(place, 1);
-    return open;
-  }
-
-  appended({ index, term }: ObservationOf<'entryAppended'>, { seq }: Envelope): void {
-    if (this.#newestWrite !== null && seq === this.#newestWriteSeq)
-      this.#newestWrite.entry ??= { index, term };
-  }
-
-  applied({ index, term, session, number }: ObservationOf<'applied'>, { at }: Envelope): void {
-    for (const open of this.#all) {
-      if (open.entry?.index === index && open.entry.term === term) {
-        open.request = { session, number };
-        open.resultAt = at;
-      } else if (waitsAs(open, session, number)) {
-        // Only the newest attempt of a request that waits gets the result.
-        this.#forget((one) => one === open);
+  readonly on: Handlers = {
+    attemptArrived: ({ client, attempt, type, watched, patienceUs: asked }, { node, at, seq }) => {
+      // A repeated change of the members waits for as long as the first request allowed.
+      const patienceUs = Math.max(
+        asked,
+        ...(type === 'change' ? this.at(node) : []).map((a) => a.patienceUs),
+      );
+      const open = { client, attempt, type, watched, arrivedAt: at, seq, patienceUs };
+      this.at(node).push(
+        Object.assign(open, { entry: null, request: null, isParked: false, resultAt: null }),
+      );
+    },
+    attemptAnswered: ({ client, attempt, how }, { node }) => {
+      const all = this.at(node);
+      const place = all.findLastIndex((one) => one.attempt === attempt && one.client === client);
+      this.answered = all[place];
+      if (this.answered === undefined) return;
+      if (how === 'waits') Object.assign(this.answered, { isParked: true, resultAt: null });
+      else all.splice(place, 1);
+    },
+    entryAppended: ({ index, term }, { node, seq }) => {
+      const newest = this.at(node).at(-1);
+      if (newest?.seq === seq && newest.type === 'write') newest.entry ??= { index, term };
+    },
+    applied: ({ index, term, session, number }, { node, at }) => {
+      for (const open of this.at(node)) {
+        if (open.entry?.index === index && open.entry.term === term) {
+          open.request = { session, number };
+          open.resultAt = at;
+          // Only the newest attempt of a request that waits gets the result.
+        } else if (waitsAs(open, session, number)) this.#forget(node, (one) => one === open);
       }
-    }
-  }
+    },
+    answeredLate: ({ session, number }, { node, at }) => {
+      for (const open of this.at(node)) if (waitsAs(open, session, number)) open.resultAt = at;
+    },
+    keyChanged: (o, e) =>
+      this.#changed(
+        ({ key, prefix }) => (prefix === undefined ? key === o.key : o.key.startsWith(prefix)),
+        e,
+      ),
+    lockGranted: (o, e) => this.#lockChanged(o, e),
+    lockFreed: (o, e) => this.#lockChanged(o, e),
+    // Another replica may still commit these entries, so this one can neither answer nor refuse their writes.
+    logTruncated: ({ from }, { node }) => this.#forget(node, ({ entry }) => (entry?.index ?? -1) >= from),
+    // A snapshot does not show the results of the single entries.
+    snapshotRestored: (_o, { node }) =>
+      this.#forget(
+        node,
+        ({ entry, isParked, resultAt }) => resultAt === null && (entry !== null || isParked),
+      ),
+    sessionEnded: ({ session }, { node }) =>
+      this.#forget(node, ({ request, resultAt }) => resultAt === null && request?.session === session),
+    recovered: (_o, { node }) => (this.#all[node] = []),
+  };
 
-  /** A request that waited for a lock or at a barrier has its result. */
-  waitEnded({ session, number }: ObservationOf<'answeredLate'>, { at }: Envelope): void {
-    for (const open of this.#all) if (waitsAs(open, session, number)) open.resultAt = at;
+  #lockChanged(o: ObservationOf<'lockGranted' | 'lockFreed'>, e: Envelope): void {
+    this.#changed(({ lock }) => lock === o.lock, e);
   }
 
   /** A key or a lock has changed. @param concerns whether a watch must report that */
-  changed(concerns: (watched: WatchedNames) => boolean, { at, seq }: Envelope): void {
+  #changed(concerns: (watched: WatchedNames) => boolean, { node, at, seq }: Envelope): void {
     // Several changes at once may overflow a short history. The next poll then learns of the gap.
     const mayOverflow = seq === this.#lastChangeSeq;
     this.#lastChangeSeq = seq;
-    for (const open of this.#all) {
+    for (const open of this.at(node)) {
       if (!open.isParked || open.watched === null || (open.resultAt ?? at) < at) continue;
-      if (mayOverflow || at > open.arrivedAt + POLL_US) this.#forget((one) => one === open);
+      if (mayOverflow || at > open.arrivedAt + POLL_US) this.#forget(node, (one) => one === open);
       else if (concerns(open.watched)) open.resultAt = at;
     }
   }
 
-  /**
-   * The entries from this index on have left the log. Another replica may still commit them, so this one
-   * can neither answer nor refuse their writes. The client's retry finds out.
-   */
-  truncated(from: number): void {
-    this.#forget(({ entry }) => entry !== null && entry.index >= from);
-  }
-
-  /** A snapshot has replaced the log, and it does not show the results of the single entries. */
-  restored(): void {
-    this.#forget(({ entry, isParked, resultAt }) => resultAt === null && (entry !== null || isParked));
-  }
-
-  sessionEnded(session: number): void {
-    this.#forget(({ request, resultAt }) => resultAt === null && request?.session === session);
-  }
-
-  #forget(isOver: (open: OpenAttempt) => boolean): void {
-    this.#all = this.#all.filter((open) => !isOver(open));
+  #forget(server: number, isOver: (open: OpenAttempt) => boolean): void {
+    this.#all[server] = this.at(server).filter((open) => !isOver(open));
   }
 }
 

@@ -45,37 +45,21 @@ describe('progress', () => {
     expect(run.findings).toEqual([]);
   });
 
-  describe('a transfer of leadership', () => {
-    const ask = (run: ObservedRun, id: number, op: unknown): ObservedRun =>
-      run.see(client, { kind: 'invoked', process: client, id, op });
-
-    test('to a server that is down may fail, but must end', () => {
-      const run = complete(ask(invoke(heal(script()), 1), 2, { f: 'transfer', target: 2 }), 1, 'ok');
-      complete(run.wait(6 * second), 2, 'fail');
-      expect(run.end().findings).toEqual([]);
-      const left = complete(ask(invoke(heal(script()), 1), 2, { f: 'transfer', target: 2 }), 1, 'ok');
-      expect(message(left.wait(21 * second).end())).toContain('operation 2');
-    });
-
-    test('to a healthy server must succeed', () => {
-      const run = ask(heal(script()), 1, { f: 'transfer', target: 1 }).wait(6 * second);
-      expect(message(complete(run, 1, 'fail'))).toContain('operation 1');
-    });
-
-    test('is not confused with a custom operation that has a target', () => {
-      const run = ask(heal(script()), 1, { f: 'pay', target: 2 }).wait(6 * second);
-      expect(message(complete(run, 1, 'info'))).toContain('operation 1');
-    });
-  });
-
-  test('lets a renewal fail soon after the healing, but not stay unanswered for the whole bound', () => {
-    const renew = (run: ObservedRun): ObservedRun =>
-      run.see(client, { kind: 'invoked', process: client, id: 2, op: { f: 'renew', lock: 'l' } });
-    const asked = (): ObservedRun => complete(invoke(heal(script()), 1), 1, 'ok');
-    expect(complete(renew(asked()).wait(60_000), 2, 'fail').end().findings).toEqual([]);
-    expect(message(complete(renew(asked()).wait(10 * second), 2, 'fail').end())).toContain('operation 2');
-    // For another operation, a quick failure is no progress.
-    expect(message(complete(invoke(asked(), 2).wait(60_000), 2, 'fail').end())).toContain('operation 2');
+  test.each([
+    { f: 'transfer', target: 2 },
+    { f: 'renew' },
+    { f: 'arrive' },
+    { f: 'close' },
+    { f: 'work', steps: 3, stepUs: 9 * second, withinUs: 60 * second },
+  ])("gives no meaning to the names in a user's operation: %o", (op) => {
+    const asked = () => heal(script()).see(client, { kind: 'invoked', process: client, id: 1, op });
+    const lost = { error: 'SESSION_NOT_OPEN' };
+    expect(complete(asked().wait(second), 1, 'info', lost).findings).toMatchObject([{ rule: 'no-success' }]);
+    expect(
+      asked()
+        .wait(11 * second)
+        .end().findings,
+    ).toMatchObject([{ rule: 'no-answer' }]);
   });
 
   test('reports an operation that never ends, and says that there was no leader', () => {
@@ -87,7 +71,7 @@ describe('progress', () => {
       evidence: [{ operation: 1, at: 2_000, node: client }, { operation: 1 }],
     });
     expect(message(run)).toMatch(
-      /^No progress after a quorum was healed: operation 1 of c0, invoked 0\.001 s after that, has not ended after 11\.\d+ s\. Why: there was no leader in the 11\.\d+ s since, in 1 candidacies/,
+      /^No progress after a quorum was healed: c0 has not finished operation 1 after 11\.\d+ s\. It had invoked that operation 0\.001 s after the healing\. Why: there was no leader in the 11\.\d+ s since, in 1 candidacies/,
     );
   });
 
@@ -118,7 +102,7 @@ describe('progress', () => {
   ] as const)(
     'counts a long operation from before the healing only if it is answered: %s',
     (outcome, open) => {
-      const op = { f: 'changeMembers', withinUs: 3 * second };
+      const op = { f: 'lock', waitUs: 3 * second };
       const run = heal(script().see(client, { kind: 'invoked', process: client, id: 1, op }));
       complete(run.wait(4 * second), 1, outcome)
         .wait(20 * second)
@@ -128,9 +112,9 @@ describe('progress', () => {
     },
   );
 
-  test("neither accuses nor passes an arrival of a user's own system, whose cause it cannot see", () => {
+  test('neither accuses nor passes an operation that may wait for ever', () => {
     const arrived = () =>
-      script().see(client, { kind: 'invoked', process: client, id: 1, op: { f: 'arrive' } });
+      script().see(client, { kind: 'invoked', process: client, id: 1, op: { waitUs: Infinity } });
     const { findings, watchers } = heal(arrived())
       .wait(60 * second)
       .end();
@@ -163,7 +147,7 @@ describe('progress', () => {
     const stuck = heal(invoke(script(), 1))
       .wait(11 * second)
       .end();
-    expect(message(stuck)).toContain('operation 1 of c0, invoked before that, has not ended');
+    expect(message(stuck)).toContain('It had invoked that operation before the healing.');
     expect(message(stuck)).toMatch(/every client waits for its first response\.$/);
     expect(stuck.watchers.undecided).toEqual([]);
   });
@@ -181,21 +165,13 @@ describe('progress', () => {
       about: { operation: 1 },
       evidence: [{ operation: 1 }, { operation: 1, at: run.at }],
     });
-    expect(message(run)).toContain('operation 1 of c0, invoked 0.001 s after that, was given up after');
+    expect(message(run)).toContain('operation 1 of c0 was given up after');
     expect(message(run)).toContain('n1 leads term 4, but nothing was committed since');
   });
 
   test('reports operations that are always refused', () => {
     const run = complete(invoke(heal(script()), 1).wait(5 * second), 1, 'fail', { error: 'LOG_FULL' });
     expect(message(run)).toContain('failed after 5.001 s (LOG_FULL)');
-  });
-
-  test('accepts a session that was lost before the healing, and reports one that is lost later', () => {
-    const lost = { error: 'SESSION_NOT_OPEN' };
-    const run = complete(invoke(heal(script()), 1), 1, 'info', lost);
-    expect(run.findings).toEqual([]);
-    complete(invoke(run.wait(11 * second), 2), 2, 'info', lost);
-    expect(run.violated).toEqual(['progress']);
   });
 
   test('does not expect a server to catch up that became a member after the healing', () => {
@@ -218,7 +194,7 @@ describe('progress', () => {
     heal(run)
       .wait(11 * second)
       .end();
-    expect(message(run)).toContain('n1 did not catch up: entry 1 was committed by then');
+    expect(message(run)).toContain('n1 has not caught up with entry 1 after 11.000 s.');
     expect(run.findings[0]).toMatchObject({
       rule: 'left-behind',
       about: { host: 'n1', entry: 1 },
@@ -246,7 +222,7 @@ describe('progress', () => {
         .wait(11 * second)
         .end();
     expect(behind('IDENTITY_LOST', 1).findings).toEqual([]);
-    expect(message(behind('IDENTITY_LOST', 0))).toContain('n1 did not catch up');
-    expect(message(behind('LOG_CORRUPT', 1))).toContain('n1 did not catch up');
+    expect(message(behind('IDENTITY_LOST', 0))).toContain('n1 has not caught up');
+    expect(message(behind('LOG_CORRUPT', 1))).toContain('n1 has not caught up');
   });
 });

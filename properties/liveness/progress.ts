@@ -1,33 +1,24 @@
 /**
- * Liveness that a finite run can check (after TigerBeetle's VOPR: first safety, then heal a core and require
- * liveness). These rules hold from the moment when a quorum of hosts and its clients are healed, and again
- * from the moment when all are:
- *
- * - The operations of healed clients end (liveness/operations-end.ts).
- * - Every healed server learns what was committed at the healing (liveness/catching-up.ts).
- * - Once all are healed, each server of a user's protocol becomes ready (liveness/readiness.ts).
- * - A group of the built-in replica keeps a leader, and each of its members responds and applies the log
- *   (liveness/each-member.ts).
- *
- * Even during the faults, the changes of members of such a group end (liveness/changes-end.ts), and its
- * waiters stand in queues (liveness/waits-end.ts).
- *
- * A server that lost its term and vote to disk damage (IDENTITY_LOST) stays away for good, and nothing is
- * expected of it.
+ * First safety, then heal a core and require liveness, as TigerBeetle's VOPR does. The deadlines run from the
+ * moment when a quorum of hosts and its clients are healed, and again from the moment when all are.
  */
 import type { Envelope } from '../../core/observe.ts';
-import type { Violation } from '../finding.ts';
 import { checkedCount } from '../checked-count.ts';
-import { commitsSpread } from './catching-up.ts';
+import type { Violation } from '../finding.ts';
+import { inOrder } from '../in-order.ts';
+import type { Property, Watch, WatchContext } from '../property.ts';
+import { heldBack } from '../raft/reported-at-end.ts';
 import { changesEnd } from './changes-end.ts';
-import { watchEachMember } from './each-member.ts';
-import { HealedGroup } from './healed-group.ts';
+import { Health, type Setting } from './health.ts';
+import { leaderLasts } from './leader-lasts.ts';
+import { watchMembers } from './members.ts';
+import { Deadlines, type Fail } from './obligation.ts';
 import { operationsEnd } from './operations-end.ts';
-import { serversGetReady } from './readiness.ts';
-import { inOrder } from './rule.ts';
+import { Readiness } from './readiness.ts';
+import { refusalsHelp } from './refusals.ts';
+import { commitsSpread, serversGetReady } from './servers.ts';
 import { stallReason } from './stall-reason.ts';
 import { waitersStandInQueues } from './waits-end.ts';
-import type { Handlers, Property, Watch, WatchContext } from '../property.ts';
 
 /** Checks that operations end once faults are healed. */
 export const progress: Property = {
@@ -52,7 +43,7 @@ export function progressWithTimeForClients(leastUs: number): Property {
   };
 }
 
-/** A property has no timer, so it looks for what is overdue before each observation of these kinds. */
+/** It looks for what is overdue before each observation of these kinds. */
 const occasions = [
   'invoked',
   'completed',
@@ -69,60 +60,82 @@ const occasions = [
 const neverAnswered =
   'No operation has ended since the run began: every client waits for its first response.';
 
-function watchProgress(context: WatchContext, clientBoundUs: number): Watch {
+function watchProgress(context: WatchContext, boundUs: number): Watch {
   const checked = checkedCount(context, 'operations and logs after a healing');
-  const group = new HealedGroup(context);
-  const reason = stallReason(context, group);
+  const health = new Health(context);
+  const readiness = Readiness.of(context);
+  const setting = { context, health, checked, ableSince: health.healedSince, boundUs };
+  const reason = stallReason(setting);
   let hasFailed = false;
-  const fail = (at: number, violation: Violation): void => {
+  let nowUs = 0;
+  const fail: Fail = (violation) => {
     hasFailed = true;
-    const why =
-      reason.explain(at) ?? (operations.hasAnswered() || violation.rule === 'not-ready' ? '' : neverAnswered);
-    const message = `No progress after ${group.phase} healed: ${violation.message}. ${why}`.trimEnd();
-    context.fail({ ...violation, message });
+    const isServed = operations.hasAnswered() || violation.rule === 'not-ready';
+    context.fail(afterHealing(violation, health, reason.explain(nowUs) ?? (isServed ? '' : neverAnswered)));
   };
-  const commits = commitsSpread({ context, group, checked, fail }, clientBoundUs);
-  const operations = operationsEnd({ context, group, checked, fail }, clientBoundUs);
-  const ready = serversGetReady({ context, group, checked, fail }, clientBoundUs);
-  const members = watchEachMember(context, group, clientBoundUs);
-  const report = (violation: Violation): void => context.fail(violation);
-  const duringFaults: Handlers =
-    context.system !== 'core'
-      ? {}
-      : { ...changesEnd(context, report), ...waitersStandInQueues(context, report) };
+  const operations = operationsEnd(setting, fail);
+  const rules = [serversGetReady(setting), commitsSpread(setting), operations];
+  const deadlines = new Deadlines(context, rules, fail);
+  const members: Watch = context.timings === undefined ? { on: {} } : watchHealedMembers(setting);
+  const report: Fail = (violation) => context.fail(violation);
+  const duringFaults = context.system === 'core' ? [changesEnd, waitersStandInQueues] : [];
 
   const look = (_o: unknown, { at }: Pick<Envelope, 'at'>): void => {
-    ready.look(at);
-    commits.look(at);
-    operations.look(at);
+    nowUs = at;
+    if (at >= health.healedAt) deadlines.lookIfDue(at);
   };
   const endPhase = (o: unknown, e: Envelope): void => {
     look(o, e);
     if (!hasFailed) operations.checkAsked(e.at);
   };
-  const looks = Object.fromEntries(occasions.map((kind) => [kind, look]));
   return {
     on: inOrder([
-      looks,
-      { healed: endPhase },
-      group.on,
+      { ...Object.fromEntries(occasions.map((kind) => [kind, look])), healed: endPhase },
+      health.on,
       reason.on,
-      ready.on,
-      commits.on,
-      operations.on,
+      ...rules.map(({ on = {} }) => on),
       members.on,
-      duringFaults,
+      ...duringFaults.map((rule) => rule(context, report)),
     ]),
     waits(at) {
       look(null, { at });
-      return ready.waits();
+      return readiness.notReady.size > 0;
     },
     end(e) {
       endPhase(null, e);
-      if (!hasFailed) operations.end(e.at);
-      if (!hasFailed) ready.end();
       // The run gets here after a stall only if the user ignores it. Its effects on the members are no news.
-      if (!hasFailed) members.end?.(e);
+      if (hasFailed) return;
+      operations.end(e.at);
+      const { isTold, notReady } = readiness;
+      // reports/terminal/unchecked-lines.ts reads these keys.
+      if (!isTold && context.system === 'protocol') context.count('only-clients', 'progress');
+      if (notReady.size > 0) context.count('unchecked-servers', 'progress', notReady.size);
+      else if (isTold && health.allHealedAt < Infinity) checked.count += 1;
+      members.end?.(e);
     },
+  };
+}
+
+/** If the whole group stalls, its members are silent, too, and the finding about the group says more. */
+function watchHealedMembers(ofGroup: Setting): Watch {
+  const { context, health } = ofGroup;
+  const checked = checkedCount(context, 'responses of members after a healing');
+  const setting = { ...ofGroup, checked, boundUs: context.progressBoundUs };
+  const held = heldBack(context);
+  const fail: Fail = (violation) => held.fail(afterHealing(violation, health));
+  const members = watchMembers(setting, ofGroup.boundUs, fail);
+  return {
+    on: inOrder([members.on, refusalsHelp(setting, fail), leaderLasts(ofGroup, fail)]),
+    end(e) {
+      members.end?.(e);
+      held.end();
+    },
+  };
+}
+
+function afterHealing(violation: Violation, { phase }: Health, why = ''): Violation {
+  return {
+    ...violation,
+    message: `No progress after ${phase} healed: ${violation.message} ${why}`.trimEnd(),
   };
 }

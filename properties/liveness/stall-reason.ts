@@ -1,9 +1,9 @@
 /** Explains a lack of progress, as far as the observations show: no leader, no commit, a server behind. */
 import type { Envelope } from '../../core/observe.ts';
-import type { Handlers, WatchContext } from '../property.ts';
+import type { Handlers } from '../property.ts';
 import { LogBook } from '../raft/log-book.ts';
 import { hostNamer, seconds } from '../words.ts';
-import type { HealedGroup } from './healed-group.ts';
+import { leaderIn, type Setting } from './health.ts';
 
 interface StallReason {
   readonly on: Handlers;
@@ -11,7 +11,8 @@ interface StallReason {
   explain(at: number): string | null;
 }
 
-export function stallReason(context: WatchContext, group: HealedGroup): StallReason {
+export function stallReason(setting: Setting): StallReason {
+  const { context, health } = setting;
   const nameOf = hostNamer(context);
   const book = LogBook.of(context);
   let hasRecovered = false;
@@ -24,16 +25,16 @@ export function stallReason(context: WatchContext, group: HealedGroup): StallRea
   let lastElectedAt = 0;
 
   const leadership = (at: number): string => {
-    const leader = group.leader();
+    const leader = leaderIn(setting);
     if (leader === undefined) {
       return electionsSince === 0
-        ? `there was no leader in the ${seconds(at - group.healedAt)} since, in ${candidaciesSince} candidacies`
+        ? `there was no leader in the ${seconds(at - health.healedAt)} since, in ${candidaciesSince} candidacies`
         : `there is no leader; ${electionsSince} were elected since, the last ${nameOf(lastElected)} ${seconds(at - lastElectedAt)} ago`;
     }
     const leading = `${nameOf(leader.node)} leads term ${leader.leads}`;
     if (electionsSince > 2)
       return `terms churn: ${electionsSince} leaders since, now ${nameOf(leader.node)} of term ${leader.leads}`;
-    if (lastCommitAt < group.healedAt) return `${leading}, but nothing was committed since`;
+    if (lastCommitAt < health.healedAt) return `${leading}, but nothing was committed since`;
     return `${leading}; the commit index last rose ${seconds(at - lastCommitAt)} ago, to ${leader.commit}`;
   };
   const committed = (_o: unknown, e: Envelope): void => {
@@ -49,13 +50,13 @@ export function stallReason(context: WatchContext, group: HealedGroup): StallRea
       },
       campaigned(o) {
         candidaciesSince += 1;
-        if (o.term > highestTerm) highestTerm = o.term;
+        highestTerm = Math.max(highestTerm, o.term);
       },
       leaderElected(o, e) {
         electionsSince += 1;
         lastElected = e.node;
         lastElectedAt = e.at;
-        if (o.term > highestTerm) highestTerm = o.term;
+        highestTerm = Math.max(highestTerm, o.term);
       },
       recovered: () => (hasRecovered = true),
       committed,
@@ -63,7 +64,7 @@ export function stallReason(context: WatchContext, group: HealedGroup): StallRea
     },
     explain(at) {
       if (!hasRecovered && highestTerm === 0 && lastCommitAt === 0) return null;
-      const healed = group.servers.filter(({ node }) => group.isHealed(node));
+      const healed = health.servers.filter(({ node }) => health.isHealed(node));
       const stopped = healed
         .filter(({ stop }) => stop !== '')
         .map(({ node, stop }) => `${nameOf(node)} (${stop})`);

@@ -9,6 +9,7 @@ import { evidence, side, type About, type Evidence, type Violation } from '../fi
 import type { Handlers, Property, WatchContext } from '../property.ts';
 import { LogOrder } from '../log-order.ts';
 import { SessionClients } from '../sessions/session-clients.ts';
+import type { Fail } from './obligation.ts';
 import { awaitedBy, WaitBook, type Wait } from './wait-book.ts';
 
 /** The transition that has ended the reason for a wait. */
@@ -45,13 +46,13 @@ export const waitsEnd: Property = {
 };
 
 /** `progress` also has this rule, because a user's scenario may list no other checker of liveness. */
-export function waitersStandInQueues(context: WatchContext, fail: (violation: Violation) => void): Handlers {
+export function waitersStandInQueues(context: WatchContext, fail: Fail): Handlers {
   const book = WaitBook.of(context);
   const clients = SessionClients.of(context);
   return { waitStranded: (o, e) => fail(stranded(o, e, book.openWaitOf(o), clients)) };
 }
 
-function followWaits(context: WatchContext, fail: (violation: Violation) => void): Handlers {
+function followWaits(context: WatchContext, fail: Fail): Handlers {
   const checked = checkedCount(context, 'ends of waits');
   const book = WaitBook.of(context);
   const clients = SessionClients.of(context);

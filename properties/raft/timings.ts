@@ -23,3 +23,8 @@ export function timingsOf({ timings }: WatchContext): ReplicaTimings {
 export function deadlineStretchOf({ timings, rhoPpm }: WatchContext): number {
   return (1 + Math.max(rhoPpm, timings?.rhoPpm ?? 0) / 1_000_000) / (1 - rhoPpm / 1_000_000);
 }
+
+/** How long a wait takes on the slowest clocks that its host and the leader may have. */
+export function onSlowClocks(waitUs: number, context: WatchContext): number {
+  return Math.ceil(waitUs * Math.max(1 + (3 * context.rhoPpm) / 1_000_000, deadlineStretchOf(context)));
+}

@@ -4,7 +4,7 @@
  */
 import { evidence, side, type Evidence } from '../finding.ts';
 import { checkedCount } from '../checked-count.ts';
-import { inOrder } from '../liveness/rule.ts';
+import { inOrder } from '../in-order.ts';
 import type { Handlers, Property } from '../property.ts';
 import { hostNamer, seconds } from '../words.ts';
 import { leasesRenewed } from './leases-renewed.ts';

@@ -111,6 +111,7 @@ const clientPlan = z.looseObject({
   mode: z.enum(['closed', 'open']),
   operations,
   slowsDown: z.looseObject({ fromUs: count, waitUs: count }).optional(),
+  rests: z.array(z.looseObject({ fromUs: count, untilUs: count })).optional(),
   afterwards: z
     .looseObject({
       withinUs: count,

@@ -1,5 +1,6 @@
 /** The checkers that a scenario of the catalogue gets for what it does, even if it does not list them. */
 import { GIVE_UP_US } from '../../properties/raft/timings.ts';
+import { keepsMoving } from '../../properties/liveness/keeps-moving.ts';
 import { waitsEnd } from '../../properties/liveness/waits-end.ts';
 import { progressWithTimeForClients } from '../../properties/liveness/progress.ts';
 import type { Property } from '../../properties/property.ts';
@@ -43,6 +44,7 @@ export function impliedCheckers(scenario: Scenario): readonly Property[] {
     commitsAcknowledged,
     votersWait,
     readsConfirmed,
+    keepsMoving,
   ];
   return implied.filter(({ id }) => !properties.some((listed) => listed.id === id));
 }

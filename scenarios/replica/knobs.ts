@@ -164,6 +164,9 @@ export function replicaKnobs(
       const percent = oneOf(percentsTurned, random);
       // With worse clocks, a leader's lease does not promise a fresh read.
       const allowed = driftsWithin(rhoOf(drawn, options)) ? open : open.filter((one) => one !== 'leaseReads');
+      // With one entry on its way at a time, the next write cannot carry a forgotten one along.
+      const isNarrow = isExtreme && mayShrinkLimits && randomOfSizes.below(2) === 0;
+      const narrow = open.filter((name) => isNarrow && (name === 'batchEntries' || name === 'windowAppends'));
       return allowed.reduce(
         (configuration, name) => {
           const { mild = [], extreme = mild }: Knob<unknown> = table[name];
@@ -172,7 +175,7 @@ export function replicaKnobs(
           const turned = { ...configuration, [name]: oneOf(values, random) };
           return fits(configuration, turned) ? turned : configuration;
         },
-        withSizes(drawn, sizes),
+        { ...withSizes(drawn, sizes), ...Object.fromEntries(narrow.map((name) => [name, 1])) },
       );
     },
     turned: (configuration) => [

@@ -9,7 +9,7 @@ import { isPoll } from '../../core/machine/queries.ts';
 import type { TrafficObservation } from '../../core/observe-traffic.ts';
 import type { Envelope } from '../../core/observe.ts';
 import type { RaftMessage } from '../../core/raft/messages.ts';
-import { errorOf } from '../../properties/liveness/excuses.ts';
+import { errorOf } from '../../properties/liveness/terms.ts';
 import { madeAt } from '../../properties/map-entries.ts';
 import type { MessageTap } from '../../sim/message-tap.ts';
 

@@ -3,9 +3,9 @@ bug: >-
   send anything. The checker progress excused only a renewal with an unknown outcome, and raised a false
   alarm.
 undo:
-  - file: properties/liveness/core-excuses.ts
-    replace: "(op.f === 'renew' && at - invokedAt"
-    with: "(op.f === 'renew' && ending.outcome === 'info' && at - invokedAt"
+  - file: properties/liveness/core-terms.ts
+    replace: "op['f'] === 'renew' && at - invokedAt"
+    with: "op['f'] === 'renew' && ending.outcome === 'info' && at - invokedAt"
 guard:
-  file: properties/liveness/core-excuses.test.ts
+  file: properties/liveness/core-terms.test.ts
   test: accepts a renewal that fails because too little is left of its lease

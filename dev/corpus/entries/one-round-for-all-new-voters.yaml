@@ -6,5 +6,5 @@ undo:
     replace: Math.max(1, joining.length) + FURTHER_ROUNDS_MAX
     with: 1 + FURTHER_ROUNDS_MAX
 guard:
-  file: properties/liveness/core-excuses.test.ts
+  file: properties/liveness/core-terms.test.ts
   test: may take one more round of heartbeats for each further new voter

@@ -21,7 +21,7 @@ import {
 import { withoutCheckedCount } from '../../checked-count.ts';
 import { violationOf, type Violation } from '../../finding.ts';
 import { madeAt } from '../../map-entries.ts';
-import { inOrder } from '../../liveness/rule.ts';
+import { inOrder } from '../../in-order.ts';
 import type { Handlers, OwnHandler, Watch, WatchContext } from '../../property.ts';
 import { barrierNotEarly } from '../../barriers/barrier-not-early.ts';
 import { hostNamer } from '../../words.ts';

@@ -34,7 +34,7 @@ import type { ClientPlan, Range, ScenarioPlan, System, Workload } from './scenar
 import { drawRange } from './workload.ts';
 
 /** Increase this whenever a seed draws another plan than before. dev/golden/plans.txt guards it. */
-export const seedEpoch = 13;
+export const seedEpoch = 14;
 
 /** The checked and complete fields of a scenario from which a plan is drawn. */
 export interface PlanSource {

@@ -204,6 +204,14 @@ export interface ClientPlan {
   readonly slowsDown?:
     | { readonly fromUs: number; readonly waitUs: number; readonly factor?: number }
     | undefined;
+  /** The client begins no operation in these periods, which are in the order of time. @internal */
+  readonly rests?: readonly Rest[] | undefined;
+}
+
+/** A period in the time of the world. @internal */
+export interface Rest {
+  readonly fromUs: number;
+  readonly untilUs: number;
 }
 
 /** A client calls each function until it works. It needs only a few of these calls if all is well. */

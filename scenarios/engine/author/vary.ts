@@ -14,6 +14,7 @@ import { drawPlan, type PlanSource } from './draw-plan.ts';
 import { flattenFaults } from './faults.ts';
 import { withLongOutage } from './long-outages.ts';
 import { withWorld } from './plan-parts.ts';
+import { withRests } from './rests.ts';
 import type { ExtraFault, Scenario, ScenarioPlan } from './scenario.ts';
 import { settlingPlan } from './settle-plan.ts';
 
@@ -47,8 +48,8 @@ function drawVariedPlan(source: PlanSource, seed: number, freedom: Freedom): Sce
   const has = (percent: number): boolean => random.below(100) < percent;
   const { knobs } = source.system;
 
-  // Extreme options may make a correct system too slow for its load. So such a run promises only safety, and
-  // ends with its faults.
+  // Extreme options may make a correct system too slow for its load. So such a run promises no speed, and
+  // has no healing.
   const isExtreme = has(percentWith.extremeOptions) && knobs !== undefined && freedom.maySkipHealing;
   const factor = oneOf(faultFactors, random);
   const added = freedom.extraFaults
@@ -111,8 +112,9 @@ export function withVariation(
     // Only the timeouts of the built-in replica are known.
     const timings = source.system.timings?.(drawn.configuration);
     const { quorumUs, allUs } = drawn.world.phases;
-    if (timings === undefined || !maySkipHealing || quorumUs + allUs === 0)
-      return settlingPlan(drawn, properties);
+    if (timings === undefined || !maySkipHealing) return settlingPlan(drawn, properties);
+    if (quorumUs + allUs === 0)
+      return isBuiltIn && heals ? withRests(drawn, timings, streamOf(seed, `plan/${name}/rests`)) : drawn;
     const random = streamOf(seed, `plan/${name}/outage`);
     return withLongOutage(drawn, { timings, progressBoundUs, mayIsolate }, random);
   };

@@ -221,8 +221,11 @@ export class Load {
       if (gate.isOpen(stage)) this.#stage = stage;
       return this.#armNext(ports);
     }
-    if (supervisorOf(ports)?.fleet.isQuiet === true || client.isWaiting?.() === true)
+    const fleet = supervisorOf(ports)?.fleet;
+    if (fleet?.isQuiet === true || client.isWaiting?.() === true)
       return this.#invokeNextAt(ports, ports.clock.monotonicUs() + QUIET_US);
+    const restsUs = fleet === undefined ? 0 : this.#restLeftUs(fleet.nowUs());
+    if (restsUs > 0) return this.#invokeNextAt(ports, ports.clock.monotonicUs() + restsUs);
     gate?.call(stage);
     this.#next += 1;
     const id = this.#client * ID_SPAN + this.#next;
@@ -239,6 +242,11 @@ export class Load {
     }
     this.#repeats?.met('next', id);
     if (this.#plan.mode === 'open') this.#armNext(ports);
+  }
+
+  #restLeftUs(worldUs: number): number {
+    const rest = this.#plan.rests?.find(({ untilUs }) => untilUs > worldUs);
+    return rest !== undefined && rest.fromUs <= worldUs ? rest.untilUs - worldUs : 0;
   }
 
   #invokeAgain(ports: Ports, client: ClientProcess): void {

@@ -123,7 +123,7 @@ function tapsOf({ scenario: { system, properties }, plan }: Run, show: Show): Ob
   return [
     ofHealing?.clientSent === undefined ? {} : tappedAtClients(ofHealing, servers),
     ofProtocol === undefined ? {} : tapped(ofProtocol),
-    ofHealing === undefined || phases.quorumUs + phases.allUs === 0 ? {} : tapped(ofHealing),
+    ofHealing !== undefined && (hearsProtocol || phases.quorumUs + phases.allUs > 0) ? tapped(ofHealing) : {},
   ];
 }
 

@@ -171,7 +171,7 @@ describe('a server that is not ready', () => {
     expect(runSeed(echo(recovering(3)), 1).findings).toMatchObject([
       {
         rule: 'not-ready',
-        message: expect.stringMatching(/n\d was still not ready \(recovering\) after 10\./),
+        message: expect.stringMatching(/n\d has not become ready \(recovering\) after 10\./),
       },
     ]);
   });

@@ -28,6 +28,7 @@ const ends = (reason: string): Step => entry(2, { kind: 'sessionEnded', reason }
 const lost = (id = 1): Step => hears('info', { error: 'SESSION_NOT_OPEN' }, id);
 const put = (id = 1): Step => asks({ f: 'put' }, id);
 const turn = asks({ f: 'withLock', waitUs: 4 * SECOND, steps: 4, stepUs: SECOND });
+const transfer = (target: number): Step => asks({ f: 'transfer', target });
 const missedRenewal: Step[] = [asks({ f: 'renew' }), 0.6, hears('info')];
 const renewal: Step[] = [asks({ f: 'renew' }), hears('ok', {})];
 const change = (voters: number[], error?: string): Step[] => [
@@ -68,6 +69,8 @@ describe('progress in the built-in replica', () => {
     ],
     ['an acquire that is given up in its queue', 'no-success', [quorum, ...acquires, 30, hears('info')]],
     ['a turn under a lock that never ends', 'no-answer', [quorum, turn, 29]],
+    ['a failed transfer to a healthy server', 'no-success', [quorum, transfer(1), 6, hears('fail')]],
+    ['a transfer to a server that is away, if it never ends', 'no-answer', [quorum, transfer(2), 21]],
     ['a close that is given up', 'no-success', [quorum, asks({ f: 'close' }), 5, hears('info')]],
     [
       'a renewal that is given up after the usual time',
@@ -125,6 +128,7 @@ describe('progress in the built-in replica', () => {
       'a change from the time of the faults whose new voter is still cut off',
       [asks({ f: 'changeMembers', voters: [0, 2], withinUs: 9 * SECOND }), quorum, 14, hears('info')],
     ],
+    ['a failed transfer to a server that is away', [quorum, transfer(2), 16, hears('fail')]],
     ['a failure that began during the faults', [put(), 1, quorum, 4, hears('info')]],
   ])('accepts %s', (_, steps) => {
     expect(rulesBroken(progress, steps)).toEqual([]);
@@ -142,9 +146,7 @@ describe('progress in the built-in replica', () => {
 
   test('says when the log had answered a wait', () => {
     const [finding] = coreRun(progress, [quorum, ...acquires, entry(3, answered), 11]).findings;
-    expect(finding?.message).toContain(
-      'although entry 3 had ended the wait of c0 for lock l 11.001 s before',
-    );
+    expect(finding?.message).toContain('Entry 3 had ended its wait for lock l 11.001 s before');
   });
 
   test('counts a wait whose time had not run out as not checked', () => {
