@@ -8,7 +8,7 @@ import type { Observer } from './observer.ts';
 export interface MessageTap {
   /** Also called for a message that will be lost. */
   sent(to: number, message: unknown, envelope: Envelope): void;
-  /** As `sent`, but only for the messages of clients, and also in a run without a healing. */
+  /** As `sent`, but only for the messages of clients, and also in a run that checks no other message. */
   clientSent?(message: unknown, envelope: Envelope): void;
   /** Called before the process handles the message. */
   delivered(from: number, message: unknown, envelope: Envelope): void;

@@ -52,6 +52,7 @@ export const proofs = [
   ['linearizable-lock', 'unlock-by-name', 'zombie-holder', 1],
   ['linearizable-barrier', 'barrier-generation-ignored', 'barrier-resets', 1],
   ['progress', 'stale-nack-rewinds', 'duplicated-and-reordered', 3],
+  ['keeps-moving', 'inflight-bytes-leak', 'slow-follower', 1],
   ['reads-confirmed', 'answered-rounds-survive-term', 'follower-reads', 1],
   ['commits-acknowledged', 'match-survives-reelection', 'leader-churn', 36],
   ['replication-advances', 'append-below-snapshot-refused', 'follower-behind-snapshot', 2],

@@ -159,7 +159,7 @@ export const removedLeaderStays: PlantedBug = {
   id: 'removed-leader-stays',
   mistake: 'A leader that was removed refuses commands, but goes on sending heartbeats.',
   source: 'etcd#11038',
-  breaks: ['progress'],
+  breaks: ['progress', 'keeps-moving'],
   scenarios,
   parts: {
     make(ports, options) {

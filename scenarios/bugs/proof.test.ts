@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { agentProperties } from '../../properties/built-in.ts';
 import { changeAnswers, configurationOrder } from '../../properties/index.ts';
 import { clientsSucceed } from '../../properties/liveness/clients-succeed.ts';
+import { keepsMoving } from '../../properties/liveness/keeps-moving.ts';
 import { waitsEnd } from '../../properties/liveness/waits-end.ts';
 import { caughtUpFirst } from '../../properties/raft/members/caught-up-first.ts';
 import { commitsAcknowledged } from '../../properties/raft/commits-acknowledged.ts';
@@ -38,6 +39,7 @@ const checked = [
   clientsSucceed,
   deadWaiterPassedOver,
   waitsEnd,
+  keepsMoving,
   replicationAdvances,
   commitsAcknowledged,
   votersWait,

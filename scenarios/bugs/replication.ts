@@ -140,7 +140,7 @@ export const inflightBytesLeak: PlantedBug = {
   mistake:
     'A leader does not reset its count of unacknowledged bytes when it restarts the replication to a follower.',
   source: 'etcd-io/raft e419ba5',
-  breaks: ['progress', 'replication-advances'],
+  breaks: ['progress', 'replication-advances', 'keeps-moving'],
   alsoOff: 'one append may always be sent (mayPipeline)',
   scenarios: ['slow-follower', 'lossy-and-slow'],
   parts: raftRule({

@@ -20,6 +20,7 @@ import { locks } from './locks.ts';
 import { many } from './many.ts';
 import { members } from './members.ts';
 import { inRunOrder } from './order.ts';
+import ownMachine from './own-machine.ts';
 import { requests } from './requests.ts';
 import { sizes } from './sizes.ts';
 import { slices } from './slices.ts';
@@ -48,7 +49,7 @@ const subjects = [
   barriers,
   agentScenarios,
   clients,
-  [conflictingWrites, coordinationChaos, standardChaos],
+  [conflictingWrites, ownMachine, coordinationChaos, standardChaos],
   many,
   stragglers,
   requests,

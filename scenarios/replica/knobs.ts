@@ -33,7 +33,7 @@ interface Knob<Value> {
   readonly usual: Value;
   /** With these, the group must still make progress in time. */
   readonly mild?: readonly Value[];
-  /** With these, it must only be safe. */
+  /** With these, it must be safe, and may be slow. */
   readonly extreme?: readonly Value[];
   /** The core's name of the option, if that is another. */
   readonly option?: string;

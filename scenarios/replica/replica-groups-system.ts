@@ -171,7 +171,7 @@ export function replicaGroups(
         (own) => new ReplicaClient(own, configuration, done, waits, (op) => ask(op, own.group), parts),
       ),
     codec: replicaCodec,
-    tap: (show) => new ReplicaTap(show),
+    tap: (show, { sizes }) => new ReplicaTap(show, sizes),
     protocolTap: (show, configuration) =>
       new ProtocolTap(show, optionsOf(configuration, parts.options ?? {}, [])),
     rotsAtOnce: 'snapshot-',

@@ -403,7 +403,7 @@ function replicaSystem(draws: ReplicaDraws, parts: ReplicaParts, draw: typeof co
         ? new FencedResource(ports, done)
         : new ReplicaClient(ports, configuration, done, waits, ask, parts),
     codec: pooledCodec,
-    tap: (show) => new ReplicaTap(show),
+    tap: (show, { sizes }) => new ReplicaTap(show, sizes),
     protocolTap: (show, configuration) =>
       new ProtocolTap(show, optionsOf(configuration, parts.options ?? {}, [])),
     // Another machine may not know these operations.

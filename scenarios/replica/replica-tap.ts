@@ -18,8 +18,11 @@ type Attempt = Exclude<ClientMessage, Hello | Response>;
 type Message = ClientMessage | RaftMessage | GroupMessage | GroupsMessage;
 type Show = (observation: TrafficObservation, envelope: Envelope) => void;
 
-/** A replica cannot tell an attempt from a copy once so many later ones have overtaken it. */
-const OVERTAKEN_MAX = 128;
+/**
+ * A replica drops what it cannot tell from a copy: an attempt that so many later ones have overtaken, and
+ * those of further clients. Seeds shrink these sizes.
+ */
+const usualMemory = { rememberedAttempts: 128, rememberedClients: 4_096 };
 /** More hosts than any world has. */
 const HOSTS_BOUND = 65_536;
 /** A `hello` has no attempt of its own. A response to any of them serves the client. */
@@ -38,14 +41,19 @@ interface Member {
   readyBoot: number;
   /** By client. */
   readonly links: Link[];
+  /** The clients whose attempts it has taken in the boot `clientsBoot`. */
+  readonly clients: Set<number>;
+  clientsBoot: number;
 }
 
 export class ReplicaTap implements MessageTap {
   readonly #show: Show;
   readonly #members = new Map<number, Member>();
+  readonly #memory: typeof usualMemory;
 
-  constructor(show: Show) {
+  constructor(show: Show, sizes: Partial<typeof usualMemory> = {}) {
     this.#show = show;
+    this.#memory = { ...usualMemory, ...sizes };
   }
 
   sent(to: number, message: unknown, e: Envelope): void {
@@ -108,8 +116,17 @@ export class ReplicaTap implements MessageTap {
     const link = this.#link(e.group, e.node, client);
     const isFirstCopy = link.underWay.delete(m.attempt);
     link.highestArrived = Math.max(link.highestArrived, m.attempt);
-    if (isFirstCopy && m.boot === e.boot && m.attempt > link.highestArrived - OVERTAKEN_MAX)
+    if (m.boot !== e.boot || !this.#hasRoomFor(client, e)) return;
+    if (isFirstCopy && m.attempt > link.highestArrived - this.#memory.rememberedAttempts)
       this.#show(arrivalOf(client, m), e);
+  }
+
+  #hasRoomFor(client: number, { group, node, boot }: Envelope): boolean {
+    const member = this.#member(group, node);
+    if (member.clientsBoot !== boot) member.clients.clear();
+    member.clientsBoot = boot;
+    if (member.clients.size < this.#memory.rememberedClients) member.clients.add(client);
+    return member.clients.has(client);
   }
 
   #isReady({ group, node, boot }: Envelope): boolean {
@@ -117,7 +134,12 @@ export class ReplicaTap implements MessageTap {
   }
 
   #member(group: number, host: number): Member {
-    return madeAt(this.#members, group * HOSTS_BOUND + host, () => ({ readyBoot: 0, links: [] }));
+    return madeAt(this.#members, group * HOSTS_BOUND + host, () => ({
+      readyBoot: 0,
+      links: [],
+      clients: new Set(),
+      clientsBoot: 0,
+    }));
   }
 
   #link(group: number, server: number, client: number): Link {

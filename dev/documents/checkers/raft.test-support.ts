@@ -77,6 +77,20 @@ export const liveness: Section = {
       observes: ['invoked', 'completed', 'faultStarted', 'faultEnded'],
     },
     {
+      id: 'keeps-moving',
+      promise:
+        'While no fault hits a server, a group of the core does not stand still as long as it has work to do. It has work if it lacks a leader, or if a member has an entry to apply, a log to repair or a request to answer. The group may be as slow as it likes, so this also holds with extreme options, with which `progress` is switched off.',
+      history: [
+        ['n0 is the leader, and no fault has hit any host.', elected(n0, 1)],
+        [
+          'A read of c0 reaches n1.',
+          see(n1, 'attemptArrived', { client: c0, attempt: 1, type: 'read', patienceUs: 0, watched: null }),
+        ],
+        ['Three seconds later, n1 has not responded, and has neither got nor applied any entry.', wait(3)],
+      ],
+      needs: 'Only the built-in scenarios have this checker.',
+    },
+    {
       id: 'raft-progress',
       promise:
         'If a write to your own Raft has succeeded earlier in the run, a write succeeds again after the faults. The limit is many election timeouts, and a finding prints it.',

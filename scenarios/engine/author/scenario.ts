@@ -121,9 +121,9 @@ export interface System<C = unknown> extends RuntimeHolder {
   readonly knobs?: Knobs<C>;
   /** The timings of its replicas, from which properties take their bounds. @internal */
   timings?(configuration: C): ReplicaTimings;
-  /** Makes observations of its messages, which only the checkers get, in runs with a healing. @internal */
-  tap?(show: (observation: Observation, envelope: Envelope) => void): MessageTap;
-  /** The same in every run, if a property has `hearsProtocol`. @internal */
+  /** Makes observations of its messages, for the checkers of liveness. @internal */
+  tap?(show: (observation: Observation, envelope: Envelope) => void, configuration: C): MessageTap;
+  /** The same for the messages between servers, if a property has `hearsProtocol`. @internal */
   protocolTap?(show: (observation: Observation, envelope: Envelope) => void, configuration: C): MessageTap;
   /** A write and a read that disturb no workload, and that succeed whenever a quorum works. @internal */
   readonly probes?: readonly unknown[];

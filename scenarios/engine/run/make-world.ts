@@ -117,13 +117,15 @@ function listenersOf({ scenario, options }: Run): Observer[] {
 /** A tap turns the messages between hosts into observations, for the properties that check messages. */
 function tapsOf({ scenario: { system, properties }, plan }: Run, show: Show): Observer[] {
   const { servers, phases } = plan.world;
-  const ofHealing = system.tap?.(show);
+  const ofRequests = system.tap?.(show, plan.configuration);
   const hearsProtocol = properties.some((property) => property.hearsProtocol === true);
   const ofProtocol = hearsProtocol ? system.protocolTap?.(show, plan.configuration) : undefined;
   return [
-    ofHealing?.clientSent === undefined ? {} : tappedAtClients(ofHealing, servers),
+    ofRequests?.clientSent === undefined ? {} : tappedAtClients(ofRequests, servers),
     ofProtocol === undefined ? {} : tapped(ofProtocol),
-    ofHealing !== undefined && (hearsProtocol || phases.quorumUs + phases.allUs > 0) ? tapped(ofHealing) : {},
+    ofRequests !== undefined && (hearsProtocol || phases.quorumUs + phases.allUs > 0)
+      ? tapped(ofRequests)
+      : {},
   ];
 }
 

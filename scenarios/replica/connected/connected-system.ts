@@ -99,7 +99,7 @@ export function connected(draws: ReplicaDraws, parts: ReplicaParts = {}): Replic
         ports,
         (own) => new ClientHost(own, configuration, [done, waits, ask], parts),
       ),
-    tap: (show) => betweenReplicas(system.tap!(show)),
+    tap: (show, configuration) => betweenReplicas(system.tap!(show, configuration)),
     protocolTap: (show, configuration) => betweenReplicas(system.protocolTap!(show, configuration)),
     planted: (replaced) => connected(draws, replaced),
   };
