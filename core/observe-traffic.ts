@@ -12,7 +12,7 @@ export interface WatchedNames {
   readonly lock?: string;
 }
 
-/** How replicas treat clients, in runs that have a healing. */
+/** How replicas treat clients. */
 export type TrafficObservation =
   /**
    * A replica got an attempt of a client's request. Copies, and attempts for an earlier boot, are left out,
@@ -43,9 +43,11 @@ export type TrafficObservation =
     }
   /**
    * A client sent a command that can renew this session. Null: it sent a `hello`, which may have to come
-   * first. Unlike the other kinds, this is observed in every run.
+   * first.
    */
   | { kind: 'renewalTried'; session: number | null }
+  /** A replica responded at once to an attempt that was meant for its earlier boot. */
+  | { kind: 'staleAttemptAnswered'; client: number }
   /** A replica that has finished its start got a heartbeat. */
   | { kind: 'heartbeatArrived'; leader: number; term: number };
 

@@ -83,3 +83,11 @@ test('exactly-once expects nothing of a client that has restarted, or of another
   const ofAnother = { ...inNextSession, session: 4 };
   expect(lostAtWork().see(client, ofAnother).findings).toEqual([]);
 });
+
+test('exactly-once reports a response to a request that was meant for an earlier boot', () => {
+  const { rule, proof } = run()
+    .restart(1, { term: 1, votedFor: 0, terms: [] })
+    .see(1, { kind: 'staleAttemptAnswered', client })
+    .only();
+  expect([rule, proof]).toEqual(['answered-for-earlier-boot', ['recovered']]);
+});

@@ -102,6 +102,8 @@ export const exactlyOnce: Property = {
 
     /** By client host: the session of its last answer, and the boot. */
     const current: { session: number; boot: number }[] = [];
+    /** By server: its latest start. */
+    const starts: Evidence[] = [];
     /** By session that has ended: the log index of its end. */
     const ended = new Map<number, number>();
 
@@ -218,6 +220,21 @@ export const exactlyOnce: Property = {
             checked.count += 1;
             executions.record(o.number, o.index, e.node, e.at);
           } else if (place !== o.index) executedTwice(o, e);
+        },
+        recovered: (o, e) => (starts[e.node] = evidence(o, e, 'started again')),
+        staleAttemptAnswered(o, e) {
+          const did = `responded to a request of ${nameOf(o.client)} that was meant for its earlier boot`;
+          context.fail({
+            rule: 'answered-for-earlier-boot',
+            message: `${nameOf(e.node)} ${did}. That boot may have put a copy into the log, so a refusal would wrongly tell the client that nothing happened.`,
+            about: { host: nameOf(e.node) },
+            expected: side(
+              'no response',
+              'A replica does not know what its earlier boot did with a request.',
+            ),
+            observed: side('a response', `${nameOf(e.node)} ${did}.`),
+            evidence: starts.slice(e.node, e.node + 1),
+          });
         },
         sessionEnded: (o) => void ended.set(o.session, o.index),
         answeredLate: (o) => of(o.session).late.set(o.number, o.index),

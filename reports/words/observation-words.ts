@@ -73,6 +73,7 @@ const raft = {
     `stepped down in term ${o.term} (${o.reason}), ${o.uncommitted === 0 ? 'nothing' : exact(o.uncommitted)} uncommitted`,
   attemptArrived: (o) => `received attempt ${o.attempt} of a client`,
   attemptAnswered: (o) => `responded to attempt ${o.attempt} of a client`,
+  staleAttemptAnswered: () => 'responded to a request that was meant for its earlier boot',
   renewalTried: () => 'tried to renew its session',
   heartbeatArrived: (o) => `received a heartbeat of term ${o.term}`,
   roundSent: (o) => `sent heartbeat ${o.round} of term ${o.term}`,

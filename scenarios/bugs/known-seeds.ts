@@ -100,6 +100,7 @@ export const wrongAnswers = [
 
 /** All others. */
 export const others = [
+  ['exactly-once', 'earlier-boot-answered', 'leader-crash', 1],
   ['progress', 'stuck-learner-blocks-changes', 'changes-asked-again', 1],
   ['fencing-monotonic', 'fence-unordered', 'lock-storm', 1],
   ['ephemeral-keys', 'key-keeps-old-session', 'watches-over-failovers', 1],

@@ -8,6 +8,7 @@ import { windowPlaces } from '../../core/machine/session-rules.ts';
 import type { ClientMessage } from '../../core/client-messages.ts';
 import type { DueDeadline, Machine } from '../../core/machine/contract.ts';
 import { Deadlines } from '../../core/machine/deadlines.ts';
+import { Replica } from '../../core/replica/replica.ts';
 import { machineRule, replace, type PlantedBug } from './bug.ts';
 
 /** Submits an operation again if its session has ended, as if it had never been sent. */
@@ -154,4 +155,23 @@ export const busyAnswerNotRemembered: PlantedBug = {
   breaks: ['exactly-once'],
   scenarios: ['lock-storm', 'any-lock-request'],
   parts: { options: { machine: forgettingBusy } },
+};
+
+/** The earlier boot may have logged a copy of the request, which the new one refuses. */
+export const earlierBootAnswered: PlantedBug = {
+  id: 'earlier-boot-answered',
+  mistake: 'A replica handles a request that its client had sent before the replica restarted.',
+  source: 'our own: a mutant that the catalogue had missed',
+  breaks: ['exactly-once'],
+  scenarios: ['leader-crash'],
+  parts: {
+    make(ports, options) {
+      const replica = new Replica(ports, options);
+      replace(replica, 'receive', (receive) => (from, message) => {
+        const m = message as ClientMessage;
+        receive(from, m.type === 'request' ? { ...m, boot: ports.boot } : m);
+      });
+      return replica;
+    },
+  },
 };

@@ -50,6 +50,8 @@ export class ReplicaTap implements MessageTap {
   readonly #show: Show;
   readonly #members = new Map<number, Member>();
   readonly #memory: typeof usualMemory;
+  /** The last attempt that has arrived for an earlier boot, with the number of that event. */
+  #stale: { readonly seq: number; readonly client: number; readonly attempt: number } | null = null;
 
   constructor(show: Show, sizes: Partial<typeof usualMemory> = {}) {
     this.#show = show;
@@ -78,6 +80,13 @@ export class ReplicaTap implements MessageTap {
       case 'welcome':
       case 'reply':
       case 'refusal':
+        if (
+          m.type !== 'welcome' &&
+          this.#stale?.seq === e.seq &&
+          this.#stale.client === to &&
+          this.#stale.attempt === m.attempt
+        )
+          this.#show({ kind: 'staleAttemptAnswered', client: to }, e);
         return this.#show(answerOf(to, m), e);
       default:
     }
@@ -116,6 +125,7 @@ export class ReplicaTap implements MessageTap {
     const link = this.#link(e.group, e.node, client);
     const isFirstCopy = link.underWay.delete(m.attempt);
     link.highestArrived = Math.max(link.highestArrived, m.attempt);
+    if (m.boot !== e.boot) this.#stale = { seq: e.seq, client, attempt: m.attempt };
     if (m.boot !== e.boot || !this.#hasRoomFor(client, e)) return;
     if (isFirstCopy && m.attempt > link.highestArrived - this.#memory.rememberedAttempts)
       this.#show(arrivalOf(client, m), e);

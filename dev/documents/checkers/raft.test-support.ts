@@ -259,7 +259,7 @@ export const raft: Section = {
     {
       id: 'exactly-once',
       promise:
-        'A request takes effect at only one log index, however often the client sends it. To make that possible, each client of the core opens a _session_ and numbers its requests, so that the servers recognise a retry. A request whose client was told that it failed must not take effect at all.',
+        'A request takes effect at only one log index, however often the client sends it. To make that possible, each client of the core opens a _session_ and numbers its requests, so that the servers recognise a retry. A request whose client was told that it failed must not take effect at all. So a replica that has restarted ignores the requests that were sent before.',
       history: [
         [
           'c0 sends request 4 of its session, and n0 executes it at index 7.',
