@@ -289,7 +289,7 @@ export const linearizability: Section = {
   entries: [
     {
       id: 'linearizable-MODEL',
-      promise: `The history is linearizable for the model whose name ends the id. This is the name of [a model of your own](docs/histories/check.md#a-model-of-your-own), or of a built-in one. Besides the ids with a heading below, the built-in models give ${new Intl.ListFormat('en-GB').format(otherModels.map((name) => `\`linearizable-${name}\``))}. The example uses the model \`counter\`.`,
+      promise: `The history is linearizable for the model whose name ends the id. This is the name of [a model of your own](docs/histories/check.md#a-model-of-your-own), or of a built-in one. Besides the ids with a heading below, the built-in models give ${new Intl.ListFormat('en-GB').format(otherModels.map((name) => `\`linearizable-${name}\``))}. [A state machine](docs/core/machine.md) is its own model, so the scenario \`own-machine\` has \`linearizable-shelves\`. The example uses the model \`counter\`.`,
       checker: linearizable('counter'),
       history: [
         [
