@@ -4,6 +4,7 @@ import type { Repro } from '../../../reports/result/repro.ts';
 import type { ExplainedViolation, ScenarioTally, ViolationKind } from '../../../reports/result/tally.ts';
 import type { ScenarioDescription } from '../project/scenario-ref.ts';
 import type { Status } from '../run/phases.ts';
+import type { Pace } from './paced-order.ts';
 import type { Part } from './worker-messages.ts';
 
 export interface CampaignOptions {
@@ -13,6 +14,8 @@ export interface CampaignOptions {
   readonly seeds: number;
   /** The first seed of every scenario runs first, then the second, and so on. */
   readonly isBySeed?: boolean;
+  /** For each scenario, how early and how often it runs. It overrides `isBySeed`, but not `untilCovered`. */
+  readonly paces?: readonly Pace[] | undefined;
   /**
    * The campaign goes on after `seeds`, until each kind of experiment and each pair has had its seed. With
    * `onlyCards`, each report card gets the seeds that it needs, and any other scenario `seedsWithoutPairs`.
@@ -62,8 +65,8 @@ export interface CampaignWatch {
    */
   onFirstTimeline?(kind: ViolationKind): void;
   /**
-   * All seeds of a scenario have ended; called in the order of the scenarios, and not before the timeline of
-   * an earlier violation.
+   * All seeds of a scenario have ended; called in the order of their last tasks, and not before the timeline
+   * of an earlier violation.
    */
   onScenario?(tally: ScenarioTally): void;
   /**

@@ -310,6 +310,37 @@ describe('a campaign', () => {
     expect(bySeed).toEqual(await document({ workers: 1 }, answer));
   });
 
+  const paces = [
+    { first: 50, every: 100 },
+    { first: 0, every: 1 },
+  ];
+
+  test('has the same results with paces, if it runs to its end', async () => {
+    const answer: Answer = (request) => ran(request, request.seed % 4 === 0);
+    expect(await document({ paces }, answer)).toEqual(await document({}, answer));
+  });
+
+  test('stops at the violation that its paces put first, with any number of workers', async () => {
+    const answer: Answer = (request) => ran(request, request.seed % 4 === 0);
+    const one = await document({ paces, failFast: true, workers: 1 }, answer);
+    expect(one.scenarios.map((s) => s.violations.map((v) => v.seed))).toEqual([[], [8]]);
+    expect(await document({ paces, failFast: true, workers: 7 }, answer)).toEqual(one);
+  });
+
+  test.each([
+    [false, [1, 6], 'held'],
+    [true, [0, 7], 'undecided'],
+  ])('shares a time limit by its paces, with failFast %s', async (failFast, seeds, verdict) => {
+    useFakeTime();
+    const slow = pretend((r) => {
+      vi.advanceTimersByTime(15);
+      return ran(r, false);
+    });
+    const tally = await runCampaign({ ...options, paces, failFast, workers: 1, timeLimitMs: 100 }, slow);
+    expect(tally.scenarios.map((s) => s.seeds)).toEqual(seeds);
+    expect(verdictOf(tally)).toBe(verdict);
+  });
+
   test('tries every scenario even if the time limit ends it', async () => {
     useFakeTime();
     const slow = pretend((r) => {

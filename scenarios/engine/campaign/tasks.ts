@@ -1,11 +1,12 @@
 /**
- * Numbers the tasks of a campaign. A task is one seed of one scenario. Tasks go seed by seed through all
- * scenarios, or else scenario by scenario. Under a time limit they always go by seed, so that no scenario is
- * left out.
+ * Numbers the tasks of a campaign. A task is one seed of one scenario. Tasks follow the paces of their
+ * scenarios, or go seed by seed through all scenarios, or else scenario by scenario. Under a time limit they
+ * never go by scenario, so that none is left out.
  */
 import { defined } from '../../../sim/defined.ts';
 import type { ScenarioDescription } from '../project/scenario-ref.ts';
 import type { CampaignOptions } from './campaign-options.ts';
+import { PacedOrder, type Turn } from './paced-order.ts';
 
 export interface Task {
   readonly number: number;
@@ -22,6 +23,7 @@ export class Tasks {
   isOpenEnded: boolean;
   readonly #options: CampaignOptions;
   readonly #bySeed: boolean;
+  readonly #paced: PacedOrder | null;
   #seeds: ReturnType<typeof shardSeeds>;
   #own: readonly number[] = [];
 
@@ -30,6 +32,11 @@ export class Tasks {
     this.#seeds = shardSeeds(options.first, options.seeds, options.shard);
     this.isOpenEnded = options.untilCovered !== undefined;
     this.#bySeed = options.isBySeed === true || Number.isFinite(options.timeLimitMs) || this.isOpenEnded;
+    const { paces, timeLimitMs, failFast } = options;
+    // A campaign that has left out a scenario cannot pass. Only `failFast` gains by an early violation.
+    const beginsWithRound = Number.isFinite(timeLimitMs) && !failFast;
+    const isPaced = paces !== undefined && !this.isOpenEnded;
+    this.#paced = isPaced ? new PacedOrder(paces, this.#seeds.count, beginsWithRound) : null;
   }
 
   get seedsOfShard(): number {
@@ -46,12 +53,18 @@ export class Tasks {
   }
 
   at(number: number): Task {
-    const { scenarios } = this.#options;
-    const seeds = this.#seeds;
-    const scenario = this.#bySeed ? number % scenarios.length : Math.floor(number / seeds.count);
-    const ordinal = this.#bySeed ? Math.floor(number / scenarios.length) : number % seeds.count;
-    const description = defined(scenarios[scenario], 'the number is that of a task');
-    return { number, scenario, description, ordinal, seed: seeds.seed(ordinal) };
+    const { scenario, ordinal } = this.#turnAt(number);
+    const description = defined(this.#options.scenarios[scenario], 'the number is that of a task');
+    return { number, scenario, description, ordinal, seed: this.#seeds.seed(ordinal) };
+  }
+
+  #turnAt(number: number): Turn {
+    if (this.#paced !== null) return this.#paced.at(number);
+    const scenarios = this.#options.scenarios.length;
+    const seeds = this.#seeds.count;
+    return this.#bySeed
+      ? { scenario: number % scenarios, ordinal: Math.floor(number / scenarios) }
+      : { scenario: Math.floor(number / seeds), ordinal: number % seeds };
   }
 
   /** The numbers of the tasks for those of these seeds that the shard has, in an open-ended campaign. */
