@@ -487,7 +487,7 @@ export default tseslint.config(
       'scenarios/cli/**',
       'scenarios/engine/output/**',
       'dev/bench/**',
-      'dev/{coverage,golden,mutants,real-bugs}/main.ts',
+      'dev/{coverage,golden,mutants,real-bugs,yield}/main.ts',
       'dev/real-bugs/programs/**',
       'dev/programs/found/*/*',
       'docs/recipes/**',

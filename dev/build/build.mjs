@@ -75,13 +75,14 @@ const devPrograms = [
   ...inFolder('dev/bench/sections').filter((name) => !coreSections.includes(name)),
   'scenarios/catalogue/thousand-groups',
 ];
-/** `npm start`, `npm run coverage`, `npm run mutants` and tests run these in processes of their own. */
+/** `npm start`, other scripts of `package.json` and tests run these in processes of their own. */
 const devSingle = [
   'scenarios/cli/start/main',
   'scenarios/cli/start/demo',
   'dev/coverage/main',
   'dev/mutants/main',
   'dev/mutants/trial-main',
+  'dev/yield/main',
   'scenarios/engine/input/whole-file',
   'core/host/folder/data-folder',
   'core/host/folder/lock-file',

@@ -1,20 +1,6 @@
 import { expect, test } from 'vitest';
 import { catalogue } from './index.ts';
 
-test('the first six scenarios try elections, disks, locks, barriers, watches and members', () => {
-  const goals = catalogue.slice(0, 6).flatMap(({ scenario }) => scenario.goals.map(({ name }) => name));
-  expect(goals).toEqual(
-    expect.arrayContaining([
-      're-elected',
-      'crashed-in-fsync',
-      'lock-queued',
-      'barrier-tripped',
-      'watch-outlived-leader',
-      'members-changed',
-    ]),
-  );
-});
-
 test('every scenario is varied by its seed', () => {
   expect(catalogue.filter(({ scenario }) => scenario.spec?.vary !== true)).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** The scenarios that come with the package, in the order in which they are listed and run. */
+/** The scenarios that come with the package, in the order in which they are listed. */
 import { assert } from '../../core/errors.ts';
 import { scenario } from '../engine/author/define.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
@@ -19,7 +19,6 @@ import { links } from './links.ts';
 import { locks } from './locks.ts';
 import { many } from './many.ts';
 import { members } from './members.ts';
-import { inRunOrder } from './order.ts';
 import ownMachine from './own-machine.ts';
 import { requests } from './requests.ts';
 import { sizes } from './sizes.ts';
@@ -70,8 +69,8 @@ function withVary(written: Scenario): Scenario {
   return scenario({ vary: true, extraFaults, ...spec, properties });
 }
 
-/** All scenarios of the package, in the order in which they run. */
-export const catalogue: readonly CatalogueEntry[] = inRunOrder(subjects).map((written) => ({
+/** All scenarios of the package, by subject. */
+export const catalogue: readonly CatalogueEntry[] = subjects.flat().map((written) => ({
   name: written.name,
   file: new URL(`./${written.name}.${extension}`, import.meta.url).href,
   exportName: 'default',

@@ -4,7 +4,7 @@
  * whole catalogue, it measures CPU time.
  */
 import { median } from 'd3-array';
-import { tuneEngine } from '../engine/campaign/engine.ts';
+import { optimizeLater, tuneEngine } from '../engine/campaign/engine.ts';
 import { bugs as planted } from '../bugs/all.ts';
 import type { PlantedBug } from '../bugs/bug.ts';
 import { catchBug, withoutBug, type Catch } from '../bugs/catch.ts';
@@ -61,6 +61,8 @@ async function huntInCatalogue(
   first: number,
   outlet: Outlet,
 ): Promise<Detection[]> {
+  // As `run` does for the whole catalogue.
+  optimizeLater();
   const detections: Detection[] = [];
   outlet.say([
     `In the whole catalogue, as with run --fail-fast --workers 1 --first ${first}:`,

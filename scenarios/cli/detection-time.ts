@@ -1,6 +1,6 @@
 /**
  * Measures how long `run --fail-fast --workers 1` takes to find a planted bug. A user does not know which
- * scenario shows a bug, so the whole catalogue runs, in its order.
+ * scenario shows a bug, so the whole catalogue runs, by its schedule.
  */
 import { runCampaign } from '../engine/campaign/campaign.ts';
 import type { FoundViolation } from '../engine/campaign/campaign-options.ts';
@@ -9,6 +9,7 @@ import { defaultWatchdogMs } from '../engine/campaign/replies.ts';
 import { acquireWorker, stopReleasedWorkers } from '../engine/campaign/worker-thread.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import { variedBySeed } from '../bugs/catch.ts';
+import { paceOf } from '../catalogue/schedule.ts';
 
 export const DETECTION_SECONDS_MAX = 60;
 
@@ -58,7 +59,7 @@ async function firstViolation(
     scenarios: catalogue.map((one) => ({ ...one, ref: { ...one.ref, bug } })),
     first,
     seeds: 1_000,
-    isBySeed: true,
+    paces: catalogue.map(({ name }) => paceOf(name)),
     shard: { index: 1, of: 1 },
     workers: 1,
     verifyEvery: 0,

@@ -1,9 +1,10 @@
 /** `stormglass run`: runs a campaign. */
 import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
 import { formatHeader } from '../../reports/terminal/terminal.ts';
+import { paceOf } from '../catalogue/schedule.ts';
 import type { CampaignOptions } from '../engine/campaign/campaign-options.ts';
 import { runCampaign } from '../engine/campaign/campaign.ts';
-import { tuneEngine } from '../engine/campaign/engine.ts';
+import { optimizeLater, tuneEngine } from '../engine/campaign/engine.ts';
 import type * as Shrinking from '../engine/campaign/shrink-kinds.ts';
 import { shardSeeds } from '../engine/campaign/tasks.ts';
 import { emptyCampaign } from '../engine/campaign/totals.ts';
@@ -60,6 +61,7 @@ export async function run(
   const shrinkMs = wallTime(args['shrink-time'], '--shrink-time', 'BAD_SHRINK_TIME');
   const experiments = experimentRuns(args.experiments);
   const { options: given, plan, entries, changed } = await prepare(args);
+  if (given.paces !== undefined) optimizeLater();
   const coverage = args.coverage
     ? (await import('../programs/coverage/coverage.ts')).coverageOf(given)
     : null;
@@ -184,10 +186,11 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   // A bug often shows in the first seed of the right scenario. A worker that changes between scenarios of
   // programs, however, has to keep all their programs and databases in memory.
   const isBySeed = !runsPrograms;
-  const isFallback =
-    !args.names?.length && scenarios.every(({ ref }) => ref.from === 'catalogue') && isInOtherProject();
+  const isCatalogue = !args.names?.length && scenarios.every(({ ref }) => ref.from === 'catalogue');
+  const paces = isCatalogue ? scenarios.map(({ name }) => paceOf(name)) : undefined;
+  const isFallback = isCatalogue && isInOtherProject();
   return {
-    options: { ...asked, ...range, isFallback, isBySeed, graceMs, workers, watchdogMs, scenarios },
+    options: { ...asked, ...range, isFallback, isBySeed, paces, graceMs, workers, watchdogMs, scenarios },
     plan,
     entries,
     changed,

@@ -54,7 +54,8 @@ export function tuneForPrograms(files: number): void {
 /**
  * Lets a function run ten times as long before V8 optimizes it. A large application has thousands of warm
  * functions, and each boot makes new classes, for which their optimized code does not fit. So the compiler
- * costs more than it saves. Small programs would get slower with this.
+ * costs more than it saves. Small programs would get slower with this. The catalogue gains, because each of
+ * its scenarios warms up other code.
  */
 export function optimizeLater(): void {
   setFlagsFromString('--invocation-count-for-turbofan=30000');
