@@ -27,7 +27,7 @@ export function chanceAfter(misses: number, chance: Chance | undefined): number 
 
 /**
  * The chances of each bug. Most pairs of a bug and a scenario have one sample or none, so each also gets a
- * guess, which counts as one run: how easy the bug is elsewhere, times how well the scenario does with others.
+ * guess, which counts as one run: how easy the bug is, times how well the scenario does with others.
  */
 export function chancesOf(
   bugs: readonly PlantedBug[],

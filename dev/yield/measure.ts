@@ -1,4 +1,4 @@
-/** Runs planted bugs in the scenarios of the catalogue, and writes down each outcome as soon as it is known. */
+/** Runs planted bugs in the scenarios of the catalogue, and writes down each outcome at once. */
 import { plant, type PlantedBug } from '../../scenarios/bugs/bug.ts';
 import { catalogue } from '../../scenarios/catalogue/index.ts';
 import { tuneEngine } from '../../scenarios/engine/campaign/engine.ts';

@@ -68,7 +68,7 @@ test("list keeps the project's scenarios apart from the catalogue, and names the
     export default scenario({ name: 'shop', nodes: 1, durationMs: 1, process: () => ({}), properties: [] });`,
   );
   const { out } = await runCommand(folder, ['list']);
-  expect(out).toMatch(/^ {2}shop +—\n\nScenarios of the built-in Raft core\n {2}leader-crash/);
+  expect(out).toMatch(/^ {2}shop +—\n\nScenarios of the built-in Raft core\n {2}steady-state/);
   expect(out).toMatch(/\nYours: shop\n\d+ scenarios\. Run one: {2}npx stormglass run shop /);
 });
 
