@@ -21,7 +21,7 @@ test('a scenario with bugs of its own comes before one that finds more, but noth
 });
 
 test('a costly scenario that has found nothing still runs', () => {
-  expect(pacesFor(bugs, new Map([...costs, ['idle', 500]])).get('idle')?.every).toBeLessThanOrEqual(3);
+  expect(pacesFor(bugs, new Map([...costs, ['idle', 500]])).get('idle')?.every).toBeLessThanOrEqual(2);
 });
 
 test('the schedule is estimated to be faster than taking turns', () => {

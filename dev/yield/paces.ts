@@ -9,7 +9,7 @@ import { chanceAfter, untriedIfNamed, type Chances } from './chances.ts';
 
 const PLANNED_ROUNDS = 4;
 /** A scenario that has found nothing may still be the only one that reaches some code. */
-const slowest: Pace = { first: 1.5, every: 3 };
+const slowest: Pace = { first: 1, every: 2 };
 
 /** @param costs the CPU seconds of a run, by scenario */
 export function pacesFor(bugs: readonly Chances[], costs: ReadonlyMap<string, number>): Map<string, Pace> {

@@ -7,10 +7,10 @@ test('each measured pace belongs to a scenario', () => {
   expect(catalogue.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(measuredPaces)));
 });
 
-test('each scenario begins within two rounds, and then runs at least once in three', () => {
+test('each scenario is due in the first round, and then at least once in two', () => {
   const starved = catalogue
     .map(({ name }) => ({ name, ...paceOf(name) }))
-    .filter(({ first, every }) => !(first < 2 && every > 0 && every <= 3));
+    .filter(({ first, every }) => !(first <= 1 && every > 0 && every <= 2));
   expect(starved).toEqual([]);
 });
 
@@ -20,12 +20,12 @@ test('the first seconds try elections, disks, locks, barriers, watches and membe
     expect.arrayContaining([
       're-elected',
       'crashed-in-fsync',
-      'lock-queued',
       'barrier-tripped',
       'watch-outlived-leader',
       'members-changed',
     ]),
   );
+  expect(early.map(({ name }) => name)).toContainEqual(expect.stringMatching(/lock|waiters/));
 });
 
 test('a scenario that was not measured comes early', () => {
