@@ -25,7 +25,7 @@ test('the first seconds try elections, disks, locks, barriers, watches and membe
       'members-changed',
     ]),
   );
-  expect(early.map(({ name }) => name)).toContainEqual(expect.stringMatching(/lock|waiters/));
+  expect(early.flatMap(({ scenario }) => scenario.properties.map(({ id }) => id))).toContain('fifo-grants');
 });
 
 test('a scenario that was not measured comes early', () => {
