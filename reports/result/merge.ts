@@ -242,7 +242,8 @@ function dealtIn(tally: ScenarioTally): number {
 }
 
 function addScenario(into: ScenarioTally, tallies: readonly ScenarioTally[]): ScenarioTally {
-  if (tallies[0]?.part === 'one-seed') into.part = 'one-seed';
+  const part = tallies[0]?.part;
+  if (part !== undefined && part !== 'shard') into.part = part;
   const changed = tallies[0]?.changed;
   if (changed !== undefined) into.changed = { ...changed, skippedSeeds: 0 };
   for (const tally of tallies) {

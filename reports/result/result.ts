@@ -267,7 +267,7 @@ const scenario = z.strictObject({
   /** What `--changed` has selected. */
   changed: selection.optional(),
   /** Set if other seeds may make up for what these have not tested. */
-  part: z.enum(['shard', 'one-seed']).optional(),
+  part: z.enum(['shard', 'one-seed', 'cut-short']).optional(),
   /** Set if no call has succeeded in the baseline run. */
   isBaselineIdle: z.literal(true).optional(),
   /** The folders from which its findings name their places. */

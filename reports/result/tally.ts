@@ -275,10 +275,11 @@ export interface ScenarioTally {
   readonly about: ScenarioAbout;
   readonly firstSeed: number;
   /**
-   * Set if these runs are no whole campaign, but one of its shards, or one seed that was asked for by its
-   * number. Other seeds may test what these have not.
+   * Set if these runs are no whole campaign, but one of its shards, one seed that was asked for by its
+   * number, or the few that the catalogue's schedule has fitted into a time limit. Other seeds may test what
+   * these have not.
    */
-  part?: 'shard' | 'one-seed' | undefined;
+  part?: 'shard' | 'one-seed' | 'cut-short' | undefined;
   /** Seeds that were asked for, and seeds done. */
   planned: number;
   seeds: number;

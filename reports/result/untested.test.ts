@@ -107,6 +107,11 @@ describe('a property that never ran', () => {
     expect(verdictOf(campaignOf([heard(0), heard(1), heard(0)]))).toBe('held');
   });
 
+  test('is only not checked in the few seeds that a schedule has fitted into a time limit', () => {
+    const few = mergeShards([{ name: 'few', document: stored(campaignOf([heard(0)], 'cut-short')) }]);
+    expect([verdictOf(few), verdictSentence(few).split(':')[0]]).toEqual(['held', 'Not all was checked']);
+  });
+
   test('fails one seed only if that was not asked for by its number', () => {
     expect(verdictOf(campaignOf([heard(0)]))).toBe('coverage-not-met');
     const byNumber = mergeShards([{ name: 'one', document: stored(campaignOf([heard(0)], 'one-seed')) }]);

@@ -105,6 +105,7 @@ class Campaign {
       await Promise.all([...this.#workers].map((worker) => worker.stop()));
     }
     this.#addRest();
+    if (this.#options.paces !== undefined && Number.isFinite(timeLimitMs)) this.#markCutShort();
     const lacksSeeds = this.#givenUp.size > 0 || this.#tasks.isOpenEnded;
     tally.complete = this.#added === this.#tasks.count && !lacksSeeds && !tally.interrupted;
     tally.wallMs = performance.now() - began;
@@ -220,6 +221,12 @@ class Campaign {
     for (const [number, arrival] of this.#runner.unfinished) this.#arrived.set(number, arrival);
     const rest = [...this.#arrived.keys()].filter((number) => number < this.#end);
     for (const number of rest.sort((a, b) => a - b)) this.#add(number);
+  }
+
+  /** A rare scenario may get one seed, in which a property has nothing to check. That is not its failure. */
+  #markCutShort(): void {
+    for (const one of this.#totals.tally.scenarios)
+      if (one.seeds < Math.min(one.planned, one.about.minSeeds)) one.part ??= 'cut-short';
   }
 
   #add(number: number): void {
