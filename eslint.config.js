@@ -207,7 +207,7 @@ const orders = {
     ['locks', 'barriers', 'limits', 'watches'],
     ['keys'],
   ],
-  'properties/programs': [['requests', 'card'], ['services'], ['notes'], ['sync']],
+  'properties/programs': [['requests', 'card', 'client'], ['services'], ['notes'], ['sync']],
   'properties/backends': [['health'], ['warnings'], ['atomic']],
   reports: [
     ['words'],
@@ -248,7 +248,7 @@ const orders = {
     ['runtime'],
     ['services', 'start', 'explain', 'coverage', 'group', 'each-step'],
     ['servers', 'set-up', 'self-test', 'jobs'],
-    ['try-start', 'own-raft', 'card'],
+    ['try-start', 'own-raft', 'card', 'public-client'],
     ['init-raft'],
   ],
   'scenarios/backends': [

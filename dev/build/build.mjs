@@ -58,6 +58,8 @@ const single = [
   ...inFolder('sim/programs/servers')
     .map((folder) => `${folder}/main`)
     .filter((name) => existsSync(join(root, `${name}.ts`))),
+  'scenarios/programs/public-client/program/main',
+  'scenarios/bugs/programs/main',
   'scenarios/cli/npm-watch',
 ];
 /** These are among the single files. */

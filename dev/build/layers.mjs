@@ -19,6 +19,8 @@ export const entries = [
   'scenarios/cli/replay/inspect.ts',
   'scenarios/cli/init/init.ts',
   'scenarios/cli/list/list-all.ts',
+  'scenarios/cli/bugs.ts',
+  'scenarios/cli/detection-time.ts',
   'scenarios/cli/vary.ts',
   'scenarios/cli/findings/after-violation.ts',
   'scenarios/cli/findings/emit-finding.ts',

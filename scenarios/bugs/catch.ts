@@ -44,9 +44,18 @@ export function catalogued(name: string, bug?: PlantedBug): Scenario {
 }
 
 /** Tries seeds until one catches the bug; null if none does. */
-export function catchBug(bug: PlantedBug, { first, seedsMax }: Hunt): Catch | null {
-  const startedAt = performance.now();
+export function catchBug(bug: PlantedBug, hunt: Hunt): Catch | null {
   const planted = bug.scenarios.map((name) => plant(catalogued(name, bug), bug));
+  return catchIn(planted, bug, hunt);
+}
+
+/** As `catchBug`, in scenarios that have the bug already. */
+export function catchIn(
+  planted: readonly Scenario[],
+  bug: Pick<PlantedBug, 'breaks'>,
+  { first, seedsMax }: Hunt,
+): Catch | null {
+  const startedAt = performance.now();
   let otherFindings = 0;
   for (let seed = first; seed < first + seedsMax; seed += 1) {
     for (const scenario of planted) {
@@ -74,12 +83,19 @@ export function catchBug(bug: PlantedBug, { first, seedsMax }: Hunt): Catch | nu
 }
 
 /** The violations in the same runs without the bug. There should be none. */
-export function withoutBug(bug: PlantedBug, { first, seedsMax }: Hunt): readonly string[] {
+export function withoutBug(bug: PlantedBug, hunt: Hunt): readonly string[] {
+  return violationsIn(
+    bug.scenarios.map((name) => catalogued(name, bug)),
+    hunt,
+  );
+}
+
+export function violationsIn(scenarios: readonly Scenario[], { first, seedsMax }: Hunt): readonly string[] {
   const reported: string[] = [];
   for (let seed = first; seed < first + seedsMax; seed += 1) {
-    for (const name of bug.scenarios) {
-      for (const { property } of runSeed(catalogued(name, bug), seed).findings) {
-        reported.push(`${name} seed ${seed}: ${property}`);
+    for (const scenario of scenarios) {
+      for (const { property } of runSeed(scenario, seed).findings) {
+        reported.push(`${scenario.name} seed ${seed}: ${property}`);
       }
     }
   }

@@ -5,9 +5,13 @@
  */
 import { median } from 'd3-array';
 import { tuneEngine } from '../engine/campaign/engine.ts';
-import { bugs as planted } from '../bugs/all.ts';
+import { bugs as ofCore } from '../bugs/all.ts';
 import type { PlantedBug } from '../bugs/bug.ts';
-import { catchBug, withoutBug, type Catch } from '../bugs/catch.ts';
+import { catchBug, catchIn, violationsIn, withoutBug, type Catch } from '../bugs/catch.ts';
+import { clientBugs, findClientBug } from '../bugs/programs/all.ts';
+import type { ClientBug } from '../bugs/programs/client-bug.ts';
+import { plantInClients } from '../bugs/programs/planted-scenario.ts';
+import { clientScenario } from '../programs/public-client/scenarios.ts';
 import { bugNamed } from '../bugs/planted-scenario.ts';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
@@ -15,6 +19,9 @@ import { seedRange } from './arguments.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { DETECTION_SECONDS_MAX, timeDetection, type Detection } from './detection-time.ts';
 
+type Bug = PlantedBug | ClientBug;
+
+const planted: readonly Bug[] = [...ofCore, ...clientBugs];
 const firstSeeds = [1, 10_001, 20_001] as const;
 const seedsMax = 2_000;
 
@@ -45,7 +52,7 @@ export async function bugs(args: ArgumentsOf<'bugs'>, outlet: Outlet): Promise<n
   tuneEngine();
   const { ids = [] } = args;
   const { first } = seedRange({ first: args.first }, 1, Math.random);
-  const named = ids.map(bugNamed);
+  const named = ids.map((id) => findClientBug(id) ?? bugNamed(id));
   const wanted = ids.length === 0 ? planted : planted.filter((bug) => named.includes(bug));
   const hunts = args['only-catalogue'] ? [] : huntInOwnScenarios(wanted, outlet);
   const detections = await huntInCatalogue(wanted, first, outlet);
@@ -56,11 +63,7 @@ export async function bugs(args: ArgumentsOf<'bugs'>, outlet: Outlet): Promise<n
   return isFine ? exitCodes.held : exitCodes.violated;
 }
 
-async function huntInCatalogue(
-  wanted: readonly PlantedBug[],
-  first: number,
-  outlet: Outlet,
-): Promise<Detection[]> {
+async function huntInCatalogue(wanted: readonly Bug[], first: number, outlet: Outlet): Promise<Detection[]> {
   const detections: Detection[] = [];
   outlet.say([
     `In the whole catalogue, as with run --fail-fast --workers 1 --first ${first}:`,
@@ -85,7 +88,7 @@ async function huntInCatalogue(
   return detections;
 }
 
-function huntInOwnScenarios(wanted: readonly PlantedBug[], outlet: Outlet): Hunt[] {
+function huntInOwnScenarios(wanted: readonly Bug[], outlet: Outlet): Hunt[] {
   const hunts: Hunt[] = [];
   outlet.say([
     'In the scenarios that were chosen for each bug:',
@@ -110,13 +113,23 @@ function huntInOwnScenarios(wanted: readonly PlantedBug[], outlet: Outlet): Hunt
   return hunts;
 }
 
-function huntOf(bug: PlantedBug, first: number): Hunt {
-  const caught = catchBug(bug, { first, seedsMax });
-  const withoutIt = caught === null ? [] : withoutBug(bug, { first, seedsMax: caught.seeds });
+function huntOf(bug: Bug, first: number): Hunt {
+  const hunt = { first, seedsMax };
+  const caught =
+    'parts' in bug
+      ? catchBug(bug, hunt)
+      : catchIn(
+          bug.scenarios.map((name) => plantInClients(name, bug.id)),
+          bug,
+          hunt,
+        );
+  const tried = { first, seedsMax: caught?.seeds ?? 0 };
+  const withoutIt =
+    'parts' in bug ? withoutBug(bug, tried) : violationsIn(bug.scenarios.map(clientScenario), tried);
   return { bug: bug.id, first, seedsMax, caught, withoutIt };
 }
 
-function format(bug: PlantedBug, { first, caught, withoutIt }: Hunt): string {
+function format(bug: Bug, { first, caught, withoutIt }: Hunt): string {
   if (caught === null) {
     return row(bug.id, 'NOT CAUGHT', bug.scenarios.join(','), `${first}…`, `${seedsMax}`);
   }

@@ -5,7 +5,7 @@
 import { formatActivity, formatDeath, formatOperations } from '../../reports/terminal/status-lines.ts';
 import { formatProgress, formatProgressPlainly } from '../../reports/terminal/terminal.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
-import type { ScenarioDescription } from '../engine/project/scenario-ref.ts';
+import { runsOwnPrograms, type ScenarioDescription } from '../engine/project/scenario-ref.ts';
 import type { Status } from '../engine/run/phases.ts';
 
 const redrawEveryMs = 200;
@@ -38,7 +38,7 @@ export class Progress {
     this.#timeLimitMs = timeLimitMs;
     this.#outlet = outlet;
     this.#names = scenarios.map(({ name }) => name);
-    this.#hasPrograms = scenarios.some(({ ofPrograms }) => ofPrograms === true);
+    this.#hasPrograms = scenarios.some(runsOwnPrograms);
     this.#perScenario = perScenario;
     this.#done = scenarios.map(() => 0);
     this.#timer = setInterval(() => this.#show(), outlet.live ? redrawEveryMs : plainEveryMs);

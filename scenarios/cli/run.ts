@@ -22,6 +22,7 @@ import {
 } from '../engine/output/reporters.ts';
 import { isInOtherProject } from '../engine/project/build-identity.ts';
 import { loadConfig } from '../engine/project/config.ts';
+import { runsOwnPrograms } from '../engine/project/scenario-ref.ts';
 import { writeRepro } from '../engine/replay/repro-file.ts';
 import {
   experimentRuns,
@@ -168,7 +169,7 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
     ? withVariation(selected, variation)
     : thoseThatVary(selected, variation, outlet));
   const scenarios = varied.map((one) => withIgnored(one, args.ignore, config));
-  const runsPrograms = scenarios.some(({ ofPrograms }) => ofPrograms === true);
+  const runsPrograms = scenarios.some(runsOwnPrograms);
   const workers = givenWorkers ?? config.config.workers ?? usualWorkers(runsPrograms);
   // Without --seeds, a report card gets as many as its scripts and samples need.
   const isUsual = args.seeds === undefined && args.seed === undefined;

@@ -7,7 +7,7 @@ import type { LoadedConfig } from '../engine/project/config.ts';
 import type { AcquireWorker } from '../engine/campaign/worker-thread.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { nearest } from '../../core/text/nearest.ts';
-import { serveName } from '../engine/project/scenario-ref.ts';
+import { clientScenarioNames, serveName } from '../engine/project/scenario-ref.ts';
 import type { ScenarioDescription, Source } from '../engine/project/scenario-ref.ts';
 
 /**
@@ -75,7 +75,7 @@ export function pick(
     ]);
   }
   if (names.length === 0) return known;
-  const all = [...known.map((scenario) => scenario.name), serveName, ...unlisted];
+  const all = [...known.map((scenario) => scenario.name), ...clientScenarioNames, serveName, ...unlisted];
   return [...new Set(names)].map(
     (name) => known.find((scenario) => scenario.name === name) ?? unknown(name, all),
   );

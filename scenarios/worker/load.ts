@@ -1,11 +1,14 @@
 /** Loads a scenario by its reference: from the catalogue, which has all built-in ones, or from a file. */
 import { columns, wrap } from '../../reports/words/figures.ts';
+import { isClientBug } from '../bugs/known-seeds.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { ScenarioError } from '../engine/input/scenario-error.ts';
 import { shownPath } from '../engine/input/shown-path.ts';
 import { loadFile, type LoadedScenario } from '../engine/project/load-scenario.ts';
 import {
+  clientScenarioNames,
+  isClientScenario,
   plantedId,
   serveName,
   sourceOf,
@@ -40,7 +43,11 @@ export async function loadRef(ref: ScenarioRef): Promise<Scenario> {
   ]);
 }
 
+/** A bug of the replica cannot be planted in `group()`, and only programs use the public client. */
 async function withBug(scenario: Scenario, id: string): Promise<Scenario> {
+  if (isClientScenario(scenario.name) !== isClientBug(id)) return scenario;
+  if (isClientBug(id))
+    return (await import('../bugs/programs/planted-scenario.ts')).plantInClients(scenario.name, id);
   const { plant } = await import('../bugs/bug.ts');
   const { bugNamed } = await import('../bugs/planted-scenario.ts');
   return plant(scenario, bugNamed(id));
@@ -78,6 +85,9 @@ async function loadBuiltIn(names: readonly string[]): Promise<LoadedScenario[]> 
     },
     scenario: entry.scenario,
   }));
+  // Bun runs no programs.
+  if ((names.length === 0 && process.versions['bun'] === undefined) || names.some(isClientScenario))
+    all.splice(CLIENT_SCENARIOS_AT, 0, ...(await (ofClients ??= loadClientScenarios())));
   if (names.includes(serveName)) all.push(await (serve ??= loadServe()));
   const ids = new Set(names.flatMap((name) => plantedId(name) ?? []));
   return ids.size === 0 ? all : [...all, ...(await loadPlanted([...ids]))];
@@ -85,11 +95,14 @@ async function loadBuiltIn(names: readonly string[]): Promise<LoadedScenario[]> 
 
 /** Leaves out unknown ids, because a scenario of the user may have such a name. */
 async function loadPlanted(ids: readonly string[]): Promise<LoadedScenario[]> {
-  const { findBug, plantedScenario } = await import('../bugs/planted-scenario.ts');
+  const { findBug, ...ofCore } = await import('../bugs/planted-scenario.ts');
+  const { plantedScenario } = ids.some(isClientBug)
+    ? await import('../bugs/programs/planted-scenario.ts')
+    : ofCore;
   // Repros and results store this text. It only names the scenario, so it stays when the file moves.
   const file = 'scenarios/raft/bugs/planted-scenario.js';
   return ids
-    .filter((id) => findBug(id) !== undefined)
+    .filter((id) => findBug(id) !== undefined || isClientBug(id))
     .map(plantedScenario)
     .map((scenario) => ({
       ref: { from: 'catalogue', name: scenario.name, file, exportName: 'default' },
@@ -108,6 +121,20 @@ async function loadServe(): Promise<LoadedScenario> {
     ref: { from: 'catalogue', name: serveName, file, exportName: 'default' },
     scenario: serveScenario(),
   };
+}
+
+/** No other scenario runs `core/host/client/`, so these come early, after the first of Raft and of locks. */
+const CLIENT_SCENARIOS_AT = 2;
+
+let ofClients: Promise<LoadedScenario[]> | undefined;
+
+async function loadClientScenarios(): Promise<LoadedScenario[]> {
+  const { clientScenario } = await import('../programs/public-client/scenarios.ts');
+  const file = 'scenarios/programs/public-client/scenarios.js';
+  return clientScenarioNames.map((name) => ({
+    ref: { from: 'catalogue', name, file, exportName: 'default' },
+    scenario: clientScenario(name),
+  }));
 }
 
 /** The path of a module within the package, which is the same on every machine. */

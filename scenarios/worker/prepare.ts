@@ -4,12 +4,20 @@
  */
 import assert from 'node:assert';
 import type { Read } from '../../sim/platform/real-reads.ts';
+import { isClientBug } from '../bugs/known-seeds.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { testbedJob } from '../engine/campaign/worker-jobs.ts';
 import type { Request } from '../engine/campaign/worker-messages.ts';
 import type { Prepare, Work, WorkerTools } from '../engine/campaign/worker-service.ts';
 import { describeScenario, type LoadedScenario } from '../engine/project/load-scenario.ts';
-import { serveName, sourceOf, type ScenarioRef, type Source } from '../engine/project/scenario-ref.ts';
+import {
+  isClientScenario,
+  plantedId,
+  serveName,
+  sourceOf,
+  type ScenarioRef,
+  type Source,
+} from '../engine/project/scenario-ref.ts';
 import type * as Backend from '../backends/jobs.ts';
 import { checkFit } from '../engine/replay/repro-fit.ts';
 import { ignoring } from '../engine/run/ignoring.ts';
@@ -65,7 +73,10 @@ async function describing(sources: readonly Source[]): Promise<Work> {
 }
 
 function isOfRaft(source: Source): boolean {
-  return source.from === 'catalogue' && source.names?.includes(serveName) !== true;
+  if (source.from !== 'catalogue') return false;
+  const runsPrograms = (name: string): boolean =>
+    name === serveName || isClientScenario(name) || isClientBug(plantedId(name));
+  return source.names?.some(runsPrograms) !== true;
 }
 
 /** Options such as `--coverage`, `--changed` and `--print` belong to the lower layers, for any scenario. */

@@ -18,6 +18,7 @@ import { formatSearch, type Search } from '../../../reports/terminal/smaller-run
 import { formatViolation } from '../../../reports/terminal/why.ts';
 import { counted, duration } from '../../../reports/words/figures.ts';
 import { isWhole, SHRUNK_NOTE } from '../../../reports/words/shrunk-words.ts';
+import { runsOwnPrograms } from '../../engine/project/scenario-ref.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import { SourceFiles } from '../../engine/sources/source-files.ts';
 
@@ -57,7 +58,7 @@ type Form = 'programs' | 'protocols' | 'long';
 function formOf({ verbose }: Asked, scenarios: readonly Described[]): Form {
   if (verbose === true) return 'long';
   if (scenarios.every(({ ofPrograms }) => ofPrograms === true)) return 'programs';
-  return scenarios.some(({ ofPrograms }) => ofPrograms === true) ? 'long' : 'protocols';
+  return scenarios.some(runsOwnPrograms) ? 'long' : 'protocols';
 }
 
 export class Printer {

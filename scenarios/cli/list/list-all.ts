@@ -3,11 +3,13 @@
  * definition.
  */
 import { barrierProperties, lockProperties, raftSafety } from '../../../properties/index.ts';
+import { clientProperties } from '../../../properties/programs/client/index.ts';
 import { columns, hanging, wrap } from '../../../reports/words/figures.ts';
 import { builtInFaults } from '../../../sim/faults/nemesis/built-in.ts';
 import { connectionsCut } from '../../../sim/faults/nemesis/connections.ts';
 import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import { bugs } from '../../bugs/all.ts';
+import { clientBugs } from '../../bugs/programs/all.ts';
 import { catalogue } from '../../catalogue/index.ts';
 import { builtInGoals } from '../../coverage-goals/built-in.ts';
 import { coordinationSelectors } from '../../replica/coordination-selectors.ts';
@@ -30,7 +32,9 @@ export interface NameTables {
 export function nameTables(): NameTables {
   const ofCatalogue = catalogue.flatMap(({ scenario }) => scenario.properties);
   const properties = new Map(
-    [...raftSafety, ...lockProperties, ...barrierProperties, ...ofCatalogue].map((one) => [one.id, one]),
+    [...raftSafety, ...lockProperties, ...barrierProperties, ...ofCatalogue, ...clientProperties].map(
+      (one) => [one.id, one],
+    ),
   );
   const drawn = Object.entries(builtInFaults).flatMap(([constructor, faults]) =>
     faults.map(({ id, sentence = '' }) => ({ name: id, sentence, constructor })),
@@ -48,7 +52,12 @@ export function nameTables(): NameTables {
       name,
       sentence,
     })),
-    bugs: bugs.map(({ id, mistake, breaks, source }) => ({ name: id, sentence: mistake, breaks, source })),
+    bugs: [...bugs, ...clientBugs].map(({ id, mistake, breaks, source }) => ({
+      name: id,
+      sentence: mistake,
+      breaks,
+      source,
+    })),
   };
 }
 
@@ -56,7 +65,7 @@ export const goalsIntroduction =
   'A coverage goal is a situation that at least one seed must reach, so that a scenario cannot pass only because nothing interesting happened.';
 
 const bugsIntroduction =
-  'These bugs can be put into the built-in Raft on purpose, to show that the checkers find them: npx stormglass run planted/ID. The properties in parentheses can report the bug. A server "sleeps" when its Raft group is idle and has stopped its heartbeats and election timers.';
+  'These bugs can be put into the built-in Raft or its client on purpose, to show that the checkers find them: npx stormglass run planted/ID. The properties in parentheses can report the bug. A server "sleeps" when its Raft group is idle and has stopped its heartbeats and election timers.';
 
 /** The tables as text, 80 columns wide. */
 export function formatTables({

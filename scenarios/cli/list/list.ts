@@ -8,7 +8,7 @@ import { loadConfig } from '../../engine/project/config.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { pick, selectScenarios, userSources } from '../select.ts';
-import { serveName } from '../../engine/project/scenario-ref.ts';
+import { clientScenarioNames, serveName } from '../../engine/project/scenario-ref.ts';
 import type { ScenarioDescription } from '../../engine/project/scenario-ref.ts';
 import { Outlet } from '../../engine/output/outlet.ts';
 import { masked } from '../../engine/secrets/mask.ts';
@@ -28,7 +28,10 @@ export async function list(args: ArgumentsOf<'list'>): Promise<number> {
   const sources = userSources(args.scenario, config);
   // The user's scenarios come first; those of the catalogue can always be run by name. Bun runs no programs.
   if (args.scenario === undefined)
-    sources.push({ from: 'catalogue', names: process.versions['bun'] === undefined ? [serveName] : [] });
+    sources.push({
+      from: 'catalogue',
+      names: process.versions['bun'] === undefined ? [...clientScenarioNames, serveName] : [],
+    });
   const scenarios = pick([], await describeSources(sources, acquireWorker, watchdogMs));
   // Loaded only on demand, because loading every planted bug takes a while.
   const names = args.all ? await import('./list-details.ts') : null;

@@ -22,6 +22,24 @@ export interface ScenarioRef {
  */
 export const serveName = 'serve';
 
+/** These scenarios of the catalogue run programs, too, but a seed is cheap. So they run with all others. */
+export const clientScenarioNames = ['public-client', 'public-client-failovers'] as const;
+
+export function isClientScenario(name: string): boolean {
+  return (clientScenarioNames as readonly string[]).includes(name);
+}
+
+/**
+ * Whether a scenario runs programs that may be large and slow. Those of the client's scenarios are neither,
+ * so a campaign over the catalogue is scheduled and printed as one without programs.
+ */
+export function runsOwnPrograms({
+  name,
+  ofPrograms,
+}: { readonly name: string; readonly ofPrograms?: true | undefined }): boolean {
+  return ofPrograms === true && !isClientScenario(name);
+}
+
 /** The catalogue has a scenario `planted/ID` for each planted bug. They run only if they are named. */
 export const plantedPrefix = 'planted/';
 

@@ -1,7 +1,7 @@
 /** Generates a Vitest file that runs one seed with `expectHolds`. */
 import { isAbsolute, relative, resolve } from 'node:path';
 import { defined } from '../../../sim/defined.ts';
-import { plantedId, serveName } from '../project/scenario-ref.ts';
+import { isClientScenario, plantedId, serveName } from '../project/scenario-ref.ts';
 import { splitName } from '../project/variation.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 
@@ -53,6 +53,10 @@ export function scenarioImport(ref: ScenarioRef, folder: string, ...more: readon
   const vitest = "import { test } from 'vitest';";
   if (ref.from === 'catalogue' && ref.name === serveName)
     return { imports: [fromPackage('expectHolds', 'serveScenario'), vitest], expression: 'serveScenario()' };
+  if (ref.from === 'catalogue' && isClientScenario(ref.name)) {
+    const expression = `clientScenario(${literal(ref.name)})`;
+    return { imports: [fromPackage('clientScenario', 'expectHolds'), vitest], expression };
+  }
   const bug = ref.from === 'catalogue' ? plantedId(ref.name) : undefined;
   if (bug !== undefined) {
     const expression = `plantedScenario(${literal(bug)})`;
