@@ -86,6 +86,8 @@ export class ClientDriver {
   readonly links: ClientLinks;
   readonly #timers: SystemTimers;
   readonly #waiting = new Map<number, (completion: Completion) => void>();
+  /** The pending calls of `asOneCall`. */
+  readonly #longCalls = new Set<Promise<unknown>>();
   /** Requests in flight that acquire a lock, give it back, cancel the wait for it, or end the session. */
   readonly #lockRequests = new Map<number, ClientOperation>();
   /** The arrivals in flight. */
@@ -168,12 +170,23 @@ export class ClientDriver {
     });
   }
 
-  /** Resolves when the pending calls of `execute` have ended, except for those that wait for others. */
+  /** Runs a call that makes several requests in turn, so that `callsEnded` waits for the last of them. */
+  async asOneCall<T>(requests: () => Promise<T>): Promise<T> {
+    const call = requests();
+    this.#longCalls.add(call);
+    try {
+      return await call;
+    } finally {
+      this.#longCalls.delete(call);
+    }
+  }
+
+  /** Resolves when the pending calls have ended, except for those that wait for others. */
   async callsEnded(): Promise<void> {
     const calls = [...this.#waiting].filter(([id]) => !this.#lockRequests.has(id) && !this.arrivals.has(id));
     const endOf = (id: number, tell: (completion: Completion) => void): Promise<void> =>
       new Promise((resolve) => this.#waiting.set(id, (completion) => resolve(tell(completion))));
-    await Promise.all(calls.map(([id, tell]) => endOf(id, tell)));
+    await Promise.allSettled([...calls.map(([id, tell]) => endOf(id, tell)), ...this.#longCalls]);
   }
 
   requireOpen(): void {

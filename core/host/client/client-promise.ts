@@ -138,16 +138,18 @@ export class GroupClient {
    * read in several steps, and later steps may show newer writes than `index`.
    * @throws OperationError
    */
-  async list(prefix: string): Promise<Listing> {
-    const { outcome, value, place: index } = await this.execute({ f: 'list', prefix });
-    requireDone('list', outcome, value, this.#driver.links.problem);
-    const first = value as Page;
-    const pages = [first];
-    for (let page = first; page.more; pages.push(page)) {
-      const { key } = defined(page.entries.at(-1), 'only the last page can be empty');
-      page = (await this.#answer({ f: 'list', prefix, after: key })) as Page;
-    }
-    return { entries: pages.flatMap(({ entries }) => entries), index };
+  list(prefix: string): Promise<Listing> {
+    return this.#driver.asOneCall(async () => {
+      const { outcome, value, place: index } = await this.execute({ f: 'list', prefix });
+      requireDone('list', outcome, value, this.#driver.links.problem);
+      const first = value as Page;
+      const pages = [first];
+      for (let page = first; page.more; pages.push(page)) {
+        const { key } = defined(page.entries.at(-1), 'only the last page can be empty');
+        page = (await this.#answer({ f: 'list', prefix, after: key })) as Page;
+      }
+      return { entries: pages.flatMap(({ entries }) => entries), index };
+    });
   }
 
   /**
@@ -270,30 +272,34 @@ export class GroupClient {
    * The barriers of the group, in the order of their creation. A long listing is read in several steps.
    * @throws OperationError
    */
-  async barriers(): Promise<readonly BarrierEntry[]> {
-    const entries: BarrierEntry[] = [];
-    for (;;) {
-      const page = (await this.#answer({
-        f: 'barriers',
-        after: entries.at(-1)?.creation ?? 0,
-      })) as BarrierPage;
-      entries.push(...page.entries);
-      if (!page.more) return entries;
-    }
+  barriers(): Promise<readonly BarrierEntry[]> {
+    return this.#driver.asOneCall(async () => {
+      const entries: BarrierEntry[] = [];
+      for (;;) {
+        const page = (await this.#answer({
+          f: 'barriers',
+          after: entries.at(-1)?.creation ?? 0,
+        })) as BarrierPage;
+        entries.push(...page.entries);
+        if (!page.more) return entries;
+      }
+    });
   }
 
   /**
    * Removes the barrier of this name, whatever its options are, as `GroupBarrier.remove` does.
    * @throws OperationError
    */
-  async removeBarrier(name: string): Promise<{ readonly existed: boolean }> {
-    // No barrier has this creation, and the refusal names the right one. Older releases answer that, too.
-    const { outcome, value } = await this.execute({ f: 'destroyBarrier', barrier: name, creation: 0 });
-    const { error, current } = (value ?? {}) as { readonly error?: string; readonly current?: number };
-    if (error === 'UNKNOWN_BARRIER') return { existed: false };
-    if (current === undefined) requireDone('removeBarrier', outcome, value, this.#driver.links.problem);
-    const creation = defined(current, 'a barrier that exists has a creation');
-    return new GroupBarrier(name, creation, 1, (asked) => this.#answer(asked, 'removeBarrier')).remove();
+  removeBarrier(name: string): Promise<{ readonly existed: boolean }> {
+    return this.#driver.asOneCall(async () => {
+      // No barrier has this creation, and the refusal names the right one. Older releases answer that, too.
+      const { outcome, value } = await this.execute({ f: 'destroyBarrier', barrier: name, creation: 0 });
+      const { error, current } = (value ?? {}) as { readonly error?: string; readonly current?: number };
+      if (error === 'UNKNOWN_BARRIER') return { existed: false };
+      if (current === undefined) requireDone('removeBarrier', outcome, value, this.#driver.links.problem);
+      const creation = defined(current, 'a barrier that exists has a creation');
+      return new GroupBarrier(name, creation, 1, (asked) => this.#answer(asked, 'removeBarrier')).remove();
+    });
   }
 
   /**
@@ -303,25 +309,27 @@ export class GroupClient {
    * @param resolve merges the values; there are none at first. It may be called several times
    * @throws OperationError
    */
-  async update(
+  update(
     key: string,
     actor: string,
     resolve: (values: readonly RegisterValue[]) => RegisterValue,
     guard?: Guard,
   ): Promise<RegisterValue> {
-    requireType('The third argument of update', resolve, 'function');
-    type Shown = {
-      readonly siblings: readonly { readonly value: RegisterValue }[];
-      readonly context: Context;
-    };
-    let shown = (await this.#answer({ f: 'getSiblings', key })) as Shown;
-    for (;;) {
-      const value = resolve(shown.siblings.map((sibling) => sibling.value));
-      const asked = { f: 'casSiblings', key, actor, value, context: shown.context, guard } as const;
-      const answer = (await this.#answer(asked)) as Shown & { readonly done: boolean };
-      if (answer.done) return value;
-      shown = answer;
-    }
+    return this.#driver.asOneCall(async () => {
+      requireType('The third argument of update', resolve, 'function');
+      type Shown = {
+        readonly siblings: readonly { readonly value: RegisterValue }[];
+        readonly context: Context;
+      };
+      let shown = (await this.#answer({ f: 'getSiblings', key })) as Shown;
+      for (;;) {
+        const value = resolve(shown.siblings.map((sibling) => sibling.value));
+        const asked = { f: 'casSiblings', key, actor, value, context: shown.context, guard } as const;
+        const answer = (await this.#answer(asked)) as Shown & { readonly done: boolean };
+        if (answer.done) return value;
+        shown = answer;
+      }
+    });
   }
 
   /** Transfers leadership to a replica. @throws OperationError */

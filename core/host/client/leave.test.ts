@@ -43,6 +43,15 @@ describe('leave', () => {
     expect(await writes).toHaveLength(500);
   });
 
+  test('waits for the last page of a listing', async () => {
+    await started();
+    const client = group.client();
+    await Promise.all(Array.from({ length: 40 }, (_, i) => client.put(`k${i}`, 'x'.repeat(60_000))));
+    const listed = client.list('k').then(({ entries }) => entries.length, String);
+    await client.leave();
+    expect(await listed).toBe(40);
+  });
+
   test('is no success if close() has cut it short', async () => {
     await started();
     const client = group.client();
