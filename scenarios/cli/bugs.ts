@@ -14,6 +14,7 @@ import { plantInClients } from '../bugs/programs/planted-scenario.ts';
 import { clientScenario } from '../programs/public-client/scenarios.ts';
 import { bugNamed } from '../bugs/planted-scenario.ts';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
+import { inMacrotask } from '../engine/run/macrotask.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
 import { seedRange } from './arguments.ts';
 import type { ArgumentsOf } from './commands.ts';
@@ -54,7 +55,7 @@ export async function bugs(args: ArgumentsOf<'bugs'>, outlet: Outlet): Promise<n
   const { first } = seedRange({ first: args.first }, 1, Math.random);
   const named = ids.map((id) => findClientBug(id) ?? bugNamed(id));
   const wanted = ids.length === 0 ? planted : planted.filter((bug) => named.includes(bug));
-  const hunts = args['only-catalogue'] ? [] : huntInOwnScenarios(wanted, outlet);
+  const hunts = args['only-catalogue'] ? [] : await inMacrotask(() => huntInOwnScenarios(wanted, outlet));
   const detections = await huntInCatalogue(wanted, first, outlet);
   if (args.json) outlet.document({ hunts, detections });
   const isFine =

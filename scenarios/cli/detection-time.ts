@@ -8,7 +8,7 @@ import { describeSources } from '../engine/campaign/describe-sources.ts';
 import { defaultWatchdogMs } from '../engine/campaign/replies.ts';
 import { acquireWorker, stopReleasedWorkers } from '../engine/campaign/worker-thread.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
-import type { Scenario } from '../engine/author/scenario.ts';
+import { inMacrotask } from '../engine/run/macrotask.ts';
 import { isClientScenario } from '../engine/project/scenario-ref.ts';
 import { variedBySeed } from '../bugs/catch.ts';
 import { clientScenario } from '../programs/public-client/scenarios.ts';
@@ -42,10 +42,11 @@ export async function timeDetection(bug: string, first: number): Promise<Detecti
     const found = await firstViolation(bug, first, limit.signal);
     const caught = found && { property: found.finding.property, scenario: found.scenario, seed: found.seed };
     const measured = { bug, cpuSeconds: cpuSeconds(), caught };
-    const unplanted = (name: string): Scenario =>
-      (isClientScenario(name) ? clientScenario : variedBySeed)(name);
-    const control = caught?.seed === undefined ? null : runSeed(unplanted(caught.scenario), caught.seed);
-    return { ...measured, failsWithoutIt: control !== null && control.findings.length > 0 };
+    if (caught?.seed === undefined) return { ...measured, failsWithoutIt: false };
+    const { scenario: name, seed } = caught;
+    const unplanted = isClientScenario(name) ? clientScenario(name) : variedBySeed(name);
+    const control = await inMacrotask(() => runSeed(unplanted, seed));
+    return { ...measured, failsWithoutIt: control.findings.length > 0 };
   } finally {
     clearInterval(timer);
     // The next bug gets a new worker, because a user also waits while V8 optimizes the code.

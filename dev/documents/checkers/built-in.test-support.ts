@@ -18,6 +18,8 @@ import { propertiesOfMachine } from '../../../scenarios/machine/properties.ts';
 import { folderWith } from '../../../scenarios/programs/files.test-support.ts';
 import { raftScenario } from '../../../scenarios/programs/own-raft/raft-scenario.ts';
 import { catalogue } from '../../../scenarios/catalogue/index.ts';
+import { clientScenarioNames } from '../../../scenarios/engine/project/scenario-ref.ts';
+import { clientScenario } from '../../../scenarios/programs/public-client/scenarios.ts';
 import { serveScenario } from '../../../scenarios/backends/serve/scenario.ts';
 
 /** Something that a user writes in a scenario, such as `raftSafety`, and the checkers that it adds. */
@@ -84,11 +86,19 @@ export const raftScenarios: readonly Source[] = catalogue.map(({ name, scenario 
   ofScenario(name, scenario),
 );
 
+export const clientScenarios: readonly Source[] = clientScenarioNames.map((name) =>
+  // The entry of `group()` covers the checkers that it brings.
+  ({ name, checkers: clientScenario(name).properties.filter(({ family }) => family !== 'group') }),
+);
+
 export const serveCheckers: readonly Property[] = serveScenario().properties;
 
 /** The first checker with each id. */
 export const checkers = new Map<string, Property>();
-for (const checker of [...[...sources, ...raftScenarios].flatMap((one) => one.checkers), ...serveCheckers])
+for (const checker of [
+  ...[...sources, ...raftScenarios, ...clientScenarios].flatMap((one) => one.checkers),
+  ...serveCheckers,
+])
   if (!checkers.has(checker.id)) checkers.set(checker.id, checker);
 
 /** The ids that stand in the text of the shipped files that define properties, even if nothing uses them. */

@@ -1,5 +1,6 @@
 /** Renders docs/reference/checkers.md from the texts in this folder and from the real checkers. */
-import { checkers, raftScenarios, serveCheckers, sources } from './built-in.test-support.ts';
+import { checkers, clientScenarios, raftScenarios, serveCheckers, sources } from './built-in.test-support.ts';
+import { publicClient } from './client.test-support.ts';
 import { barriers, concurrentWrites, limits, locks, watches } from './coordination.test-support.ts';
 import type { Entry, Section } from './entry.test-support.ts';
 import { userMachine } from './machine.test-support.ts';
@@ -23,6 +24,7 @@ export const sections: readonly Section[] = [
   limits,
   concurrentWrites,
   watches,
+  publicClient,
   membership,
   repairAndRest,
   protocolRules,
@@ -83,7 +85,11 @@ function enabledBy({ id, option }: Entry): string {
     all.filter((source) => source.checkers.some((one) => one.id === id)).map(({ name }) => name);
   const unless = option === undefined ? '' : `, unless you pass the option \`${option}: false\``;
   if (namesIn(sources).length > 0) return `${codeList(namesIn(sources), 'disjunction')}${unless}.`;
-  const [first, ...others] = namesIn([...raftScenarios, { name: 'serve', checkers: serveCheckers }]);
+  const [first, ...others] = namesIn([
+    ...raftScenarios,
+    ...clientScenarios,
+    { name: 'serve', checkers: serveCheckers },
+  ]);
   const scenarios = others.length > 0 ? 'built-in scenarios, such as' : 'the built-in scenario';
   return `Only ${scenarios} \`${first}\`.`;
 }

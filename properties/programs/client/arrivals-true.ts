@@ -61,8 +61,12 @@ function counts({ log }: ClientRun, { args, client }: Call): boolean {
 function mistakeInOutcome({ log }: ClientRun, call: EndedCall): string | null {
   const { args, client, began, ended } = call;
   if (ended.code !== undefined) return null;
-  if (ended.result === 'left')
-    return (log.departures.get(args.participant!) ?? 0) > began.index ? null : 'the participant has not left';
+  if (ended.result === 'left') {
+    // A withdrawal leaves the barrier and joins it again.
+    const isStillIn = log.participants.get(args.participant!)?.session?.client === client.id;
+    const hasLeft = (log.departures.get(args.participant!) ?? 0) > began.index && !isStillIn;
+    return hasLeft ? null : 'the participant has not left';
+  }
   const outcome = log.generations.get(args.generation!)?.outcome;
   if (ended.result !== outcome) return `that generation has ${outcome ?? 'not ended'}`;
   const trips = arrivalsOf(client, args.generation).filter((one) => one.ended?.result === 'tripped');

@@ -1,11 +1,17 @@
 /** Checks when calls end, and with which errors. Streams, `close()` and `leave()` have checkers of their own. */
 import { callWords, type Call, type EndedCall } from './client-calls.ts';
-import { BY_ITS_CLOCK, clientProperty, SOON_US, type ClientRun, type Debt } from './client-property.ts';
+import {
+  BY_ITS_CLOCK,
+  clientProperty,
+  SLACK_US,
+  SOON_US,
+  type ClientRun,
+  type Debt,
+} from './client-property.ts';
 import { WORK_THREW } from './notes.ts';
 
 /** A cancelled call gives the group so long to confirm. */
 const CONFIRM_US = 1_000_000;
-const SLACK_US = 200_000;
 
 const ofOtherCheckers: readonly string[] = ['watch', 'observe', 'close', 'leave'];
 
@@ -85,6 +91,6 @@ function wasCutShort(call: EndedCall): boolean {
   if (ending === undefined) return false;
   if (ending.method === 'close' || ended.at - ending.began.at >= ending.args.waitMs! * 1_000 * BY_ITS_CLOCK)
     return true;
-  // A call of several requests may send its last one only after `leave()` has looked for pending ones.
-  return requestsOf(call) > 1 && began.at > ending.began.at - SLACK_US;
+  // An arrival waits for the cancel of the one before, so `leave()` may not find it yet.
+  return call.method === 'arrive' && began.at > ending.began.at - SLACK_US;
 }

@@ -1,4 +1,4 @@
-/** What the checkers of `GroupClient` share: the facts of the run, and the deadlines of what a client owes. */
+/** What the checkers of `GroupClient` share: the facts of the run, and the deadlines of a client's debts. */
 import type { Envelope } from '../../../core/observe.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { hostNamer } from '../../words.ts';
@@ -8,8 +8,10 @@ import { Troubles } from './troubles.ts';
 
 /** For what a client does without a message. */
 export const AT_ONCE_US = 20_000;
-/** For what a calm client does in a few round trips. It may first wait for a request that repeats each second. */
+/** For a few round trips of a calm client, which may first wait for a request that repeats each second. */
 export const SOON_US = 2_000_000;
+/** How much later than its time a timer may have had its effect. */
+export const SLACK_US = 200_000;
 /** The share of a time that has certainly passed when a program's own clock says that all of it has. */
 export const BY_ITS_CLOCK = 0.99;
 
@@ -86,12 +88,24 @@ export function clientProperty({ id, sentence, checks, watch }: ClientChecker): 
 function failIfOverdue(run: ClientRun, debt: Debt, sinceUs: number, nowUs: number): void {
   const { client, clock } = debt;
   const { troubles } = run;
-  const clockUs = clock === 'calm' ? troubles.calmSinceUs(client.host) : troubles.awakeSinceUs(client.host);
+  const clockUs = clock === 'calm' ? servedSinceUs(troubles, client) : troubles.awakeSinceUs(client.host);
   const waitedUs = nowUs - Math.max(sinceUs, clockUs);
   if (client.hasCrashed || waitedUs <= debt.withinUs) return;
   const without = clock === 'calm' ? 'a fault' : 'a pause';
   const what = `${debt.what}, after ${Math.floor(waitedUs / 1_000)} ms without ${without}`;
   run.fail(debt.rule, client, what, debt.proof);
+}
+
+/**
+ * A client needs no more time to recover once the group has answered a write that it made after the faults.
+ * Otherwise most leases would expire before a missing release is overdue.
+ */
+function servedSinceUs(troubles: Troubles, { host, calls }: Client): number {
+  const sinceUs = troubles.faultlessSinceUs(host);
+  const served = calls.find(
+    ({ method, began, ended }) => method === 'put' && began.at > sinceUs && ended?.result !== undefined,
+  );
+  return Math.min(troubles.calmSinceUs(host), served?.ended!.at ?? Infinity);
 }
 
 function runOf(context: WatchContext, checks: string): ClientRun {

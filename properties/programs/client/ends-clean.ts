@@ -4,6 +4,7 @@ import {
   AT_ONCE_US,
   BY_ITS_CLOCK,
   clientProperty,
+  SLACK_US,
   SOON_US,
   type ClientRun,
   type Debt,
@@ -71,6 +72,10 @@ function mistakeInLeave(run: ClientRun, { client, args, began, ended }: EndedCal
   switch (ended.code) {
     case undefined: {
       if (workEndedUs(client) === Infinity) return 'its work still runs';
+      // A paused process finds both its timer and the end of the work due.
+      const isLate = workEndedUs(client) > began.at + args.waitMs! * 1_000 + SLACK_US;
+      if (isLate && run.troubles.awakeSinceUs(client.host) < began.at)
+        return 'its work has outlasted its waitMs';
       const { keys, others } = possessionsOf(run.log, client);
       const [kept] = [...others, ...keys];
       return kept === undefined ? null : `its session still has ${kept}`;

@@ -24,6 +24,7 @@ interface Episode {
 class HostTrouble {
   /** When the faults began from which the host has not recovered in between. */
   fromUs = 0;
+  endedUs = 0;
   recoveredUs = 0;
   awakeSinceUs = 0;
   faults = 0;
@@ -73,6 +74,13 @@ export class Troubles implements Watch {
     return Math.max(this.#leaderKnownUs, ...[host, ...this.#servers].map((one) => this.#healthySinceUs(one)));
   }
 
+  /** As `calmSinceUs`, without the time to recover. */
+  faultlessSinceUs(host: number): number {
+    if (this.calmSinceUs(host) === Infinity) return Infinity;
+    const endsUs = [host, ...this.#servers].map((one) => this.#hosts[one]!.endedUs);
+    return Math.max(this.#leaderKnownUs - RECOVERY_US, ...endsUs);
+  }
+
   /** Since when the client could keep a connection to one and the same replica. */
   connectableSinceUs(host: number): number {
     const serverUs = Math.min(...this.#servers.map((server) => this.#healthySinceUs(server)));
@@ -105,6 +113,7 @@ export class Troubles implements Watch {
 
   #recover(host: number, at: number): void {
     const trouble = this.#hosts[host]!;
+    trouble.endedUs = at;
     trouble.recoveredUs = at + Math.min(at - trouble.fromUs, BACKOFF_MAX_US) + RECOVERY_US;
   }
 }

@@ -61,3 +61,18 @@ export const takeOverIgnored: ClientBug = {
     replaceMethod(GroupBarrier, 'register', (_, register) => (participant) => register(participant));
   },
 };
+
+export const missingNamesNobody: ClientBug = {
+  id: 'missing-names-nobody',
+  mistake: 'missing() returns an empty list.',
+  source: madeUp,
+  breaks: ['client-arrivals-true'],
+  scenarios: ['public-client'],
+  plant() {
+    replaceMethod(
+      GroupBarrier,
+      'missing',
+      (_, missing) => (generation) => missing(generation).then(() => []),
+    );
+  },
+};

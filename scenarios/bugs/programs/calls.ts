@@ -98,3 +98,36 @@ export const getGivesUpEarly: ClientBug = {
     );
   },
 };
+
+export const listingEndsEarly: ClientBug = {
+  id: 'listing-ends-early',
+  mistake: 'list() returns only the first page of a long listing.',
+  source: madeUp,
+  breaks: ['client-results-true'],
+  scenarios: ['public-client'],
+  plant() {
+    replaceMethod(ClientDriver, 'execute', (_, execute) => async (operation) => {
+      const ended = await execute(operation);
+      return operation.f === 'list'
+        ? { ...ended, value: { ...(ended.value as object), more: false } }
+        : ended;
+    });
+  },
+};
+
+export const updateNeverRepeats: ClientBug = {
+  id: 'update-never-repeats',
+  mistake:
+    'update() returns its value, although another client has written first, and its own write was refused.',
+  source: madeUp,
+  breaks: ['client-results-true'],
+  scenarios: ['public-client'],
+  plant() {
+    replaceMethod(ClientDriver, 'execute', (_, execute) => async (operation) => {
+      const ended = await execute(operation);
+      return operation.f === 'casSiblings'
+        ? { ...ended, value: { ...(ended.value as object), done: true } }
+        : ended;
+    });
+  },
+};

@@ -1,5 +1,6 @@
 /** Mistakes of `close` and `leave`. */
 import { ClientDriver } from '../../../core/host/client/client-driver.ts';
+import { GroupClient } from '../../../core/host/client/client-promise.ts';
 import { HeldLocks } from '../../../core/host/client/held.ts';
 import { madeUp, replaceGetter, replaceMethod, type ClientBug } from './client-bug.ts';
 
@@ -72,5 +73,30 @@ export const closedClientTakesCalls: ClientBug = {
   scenarios: ['public-client'],
   plant() {
     replaceMethod(ClientDriver, 'requireOpen', () => () => {});
+  },
+};
+
+export const closeKeepsKeys: ClientBug = {
+  id: 'close-keeps-keys',
+  mistake: 'close() never ends the session, so its ephemeral keys stay until that expires.',
+  source: madeUp,
+  breaks: ['client-ends-clean'],
+  scenarios: ['public-client'],
+  plant() {
+    replaceMethod(HeldLocks, 'close', (locks, close) => () => {
+      close();
+      locks.hasLeftWork = true;
+    });
+  },
+};
+
+export const leaveIgnoresLimit: ClientBug = {
+  id: 'leave-ignores-limit',
+  mistake: 'leave() waits for the work under locks for as long as it takes.',
+  source: madeUp,
+  breaks: ['client-ends-clean'],
+  scenarios: ['public-client'],
+  plant() {
+    replaceMethod(GroupClient, 'leave', (_, leave) => () => leave({ waitMs: Infinity }));
   },
 };

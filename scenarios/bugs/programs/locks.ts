@@ -133,3 +133,20 @@ export const campaignEndsWithSession: ClientBug = {
     );
   },
 };
+
+export const resignDoesNothing: ClientBug = {
+  id: 'resign-does-nothing',
+  mistake: 'resign() returns without ending the leadership.',
+  source: madeUp,
+  breaks: ['client-signal-first'],
+  scenarios: ['public-client'],
+  plant() {
+    replaceMethod(
+      GroupClient,
+      'campaign',
+      (_, campaign) =>
+        (...args) =>
+          campaign(...args).then((leadership) => ({ ...leadership, resign: async () => {} })),
+    );
+  },
+};

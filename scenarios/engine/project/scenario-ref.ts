@@ -36,7 +36,10 @@ export function isClientScenario(name: string): boolean {
 export function runsOwnPrograms({
   name,
   ofPrograms,
-}: { readonly name: string; readonly ofPrograms?: true | undefined }): boolean {
+}: {
+  readonly name: string;
+  readonly ofPrograms?: true | undefined;
+}): boolean {
   return ofPrograms === true && !isClientScenario(name);
 }
 

@@ -60,8 +60,8 @@ const longerThanSession: Span = [10_500, 12_000];
 
 /** The leader passes over a waiter that is silent for 2.5 s, and most clients give up after 5 s. */
 const longFaults: readonly Kind[] = [
-  [partition, [3_000, 6_000]],
-  [clientPause, [3_000, 5_000]],
+  [partition, [4_000, 7_000]],
+  [clientPause, [4_000, 6_000]],
   deaf([3_000, 7_000]),
 ];
 

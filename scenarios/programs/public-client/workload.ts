@@ -35,6 +35,30 @@ const readingOf = (call: CallContext): CallFields => ({
   isSlow: pick(call, true, false, false),
 });
 
+const patientTurn = (call: CallContext, fields: CallFields): CallFields => ({
+  ttlMs: null,
+  cancelAfterMs: null,
+  write: writeOf(call),
+  waitMs: 20_000,
+  stopMs: 0,
+  style: 'plain',
+  ...fields,
+});
+
+/** The leader passes over a waiter only if its turn comes some seconds after its client has fallen silent. */
+const slowLine = (call: CallContext): CallFields => ({
+  turns: [0, 1, 2, 3].map(() =>
+    patientTurn(call, { lock: `line-${call.client}`, ttlMs: 2_000, workMs: 1_800 }),
+  ),
+});
+
+/** Waiters cancel at about the moment of their grant. If one keeps the lock, its lease lasts long. */
+const raceForGrant = (call: CallContext): CallFields => {
+  const lock = call.unique();
+  const cancels = [null, call.random.between(6, 16), call.random.between(10, 22)];
+  return { turns: cancels.map((cancelAfterMs) => patientTurn(call, { lock, workMs: 0, cancelAfterMs })) };
+};
+
 const steps: { readonly [name: string]: (call: CallContext) => CallFields } = {
   write: writeOf,
   count: () => ({}),
@@ -44,14 +68,15 @@ const steps: { readonly [name: string]: (call: CallContext) => CallFields } = {
     const style = pick(call, 'plain', 'plain', 'stubborn', 'throwing', 'reentrant');
     return {
       ...turnOf(call),
-      ...(isOwn && style !== 'reentrant' && pick(call, true, false, false) && { ttlMs: null }),
+      ...(isOwn && style !== 'reentrant' && pick(call, true, false) && { ttlMs: null }),
       lock: isOwn ? `desk-${call.client}` : 'door',
-      waitMs: pick(call, 0, 300, 2_000, 10_000, 10_000),
-      stopMs: pick(call, 0, 200),
-      workMs: call.random.below(isOwn ? 4_000 : 700),
+      waitMs: pick(call, 0, 300, 2_000, 10_000, 20_000),
+      stopMs: pick(call, 0, 100, 700),
+      workMs: call.random.below(isOwn ? 7_000 : 700),
       style,
     };
   },
+  queueUp: (call) => pick(call, slowLine, raceForGrant, raceForGrant)(call),
   lead: (call) => ({ ...turnOf(call), lock: 'election', workMs: call.random.below(1_500) }),
   watch: (call) => ({
     ...readingOf(call),
@@ -77,6 +102,6 @@ export function workload(perSecond: number): Workload {
     name,
     (call: CallContext) => ({ number: call.calls * 10 + call.client, ...draw(call) }),
   ]);
-  const weights = { write: 4, count: 1, lock: 7, lead: 2, watch: 2, observe: 1, meet: 3, end: 3 };
+  const weights = { write: 4, count: 1, lock: 6, queueUp: 3, lead: 2, watch: 2, observe: 1, meet: 3, end: 3 };
   return calls(Object.fromEntries(numbered), { perSecond, weights });
 }

@@ -18,6 +18,7 @@ export async function end(step: End): Promise<void> {
   const { waitMs, write } = step;
   if (performance.now() - client.createdAtMs < step.ageMs) return;
   void writeWith(client, write);
+  void client.call('list', { prefix: '' }, () => group.list(''));
   client.isEnding = true;
   if (step.method === 'close') await client.call('close', {}, () => group.close());
   else await client.call('leave', { waitMs }, () => group.leave({ waitMs }));

@@ -51,6 +51,13 @@ export async function lock(turn: LockTurn): Promise<void> {
   if (guard !== undefined && turn.number % 3 === 0) await writeWith(clientFor(turn), turn.write, guard);
 }
 
+export async function queueUp({
+  number,
+  turns,
+}: Step & { turns: readonly Omit<LockTurn, 'number'>[] }): Promise<void> {
+  await Promise.all(turns.map((turn) => lock({ ...turn, number })));
+}
+
 async function work(client: NotedClient, call: string, turn: LockTurn, held: Held): Promise<string> {
   const { token, guard, signal } = held;
   const { style, workMs } = turn;

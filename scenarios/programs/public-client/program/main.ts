@@ -2,5 +2,5 @@
 export { meet } from './barrier.ts';
 export { end } from './ends.ts';
 export { count, write } from './keys.ts';
-export { lead, lock } from './locks.ts';
+export { lead, lock, queueUp } from './locks.ts';
 export { observe, watch } from './streams.ts';

@@ -1,0 +1,3 @@
+import { sampled, testClientBugs } from './proof.test-support.ts';
+
+testClientBugs(sampled);
