@@ -254,3 +254,19 @@ describe('a release', () => {
     expect(bench.events.at(-1)).toBe('released');
   });
 });
+
+test.each([
+  ['before the last release', false],
+  ['after the lease is lost', true],
+])('the release of an again() that fails %s is repeated without a time limit', (_, isLost) => {
+  const bench = Bench.held();
+  bench.lock.again(0, () => {});
+  bench.answer(2, { token: 3, count: 2 });
+  bench.lock.releaseAgain(0);
+  bench.lock.release(isLost ? 2 * s : 0);
+  bench.answer(3, null, 0, 'fail');
+  bench.answer(4, null, 0, 'fail');
+  expect(bench.asked.filter(({ op, giveUpAtUs }) => op.f === 'release' && giveUpAtUs === never)).toHaveLength(
+    2,
+  );
+});
