@@ -49,10 +49,13 @@ function* debtsOf(call: Call): Iterable<Debt> {
     yield debt('cancel-ignored', 'awake', cancelled.at, waits * CONFIRM_US + SLACK_US);
   }
   if (method === 'campaign' || (work !== undefined && work.ended === undefined)) return;
-  const dueUs = work?.ended?.at ?? began.at + (args.waitMs ?? 0) * 1_000;
-  if (method !== 'arrive') yield debt('call-stuck', 'calm', dueUs, SOON_US);
-  const waitUs = method === 'arrive' ? dueUs - began.at : 0;
-  yield debt('never-gives-up', 'awake', dueUs, waitUs + requestsOf(call) * giveUpUs + SLACK_US);
+  const sinceUs = (work?.ended ?? began).at;
+  // The group counts a wait from when it has got the request, and a new leader counts it anew.
+  const waitUs = work === undefined ? (args.waitMs ?? 0) * 1_000 : 0;
+  if (method !== 'arrive') yield debt('call-stuck', 'calm', sinceUs, waitUs + SOON_US);
+  // An arrival may first wait as long for the cancel of the one before.
+  const waits = method === 'arrive' ? 2 : 1;
+  yield debt('never-gives-up', 'awake', sinceUs, waits * waitUs + requestsOf(call) * giveUpUs + SLACK_US);
 }
 
 /** How many requests a call may make one after another. Each has the whole time to give up. */

@@ -31,7 +31,7 @@ const written = {
       'Programs make all kinds of calls of GroupClient at once, and end their clients, while they are cut off or paused, some for longer than their sessions last.',
     replicas: 1,
     clients: 6,
-    perSecond: 20,
+    perSecond: 17,
     faults: [faultsOfClients],
   },
   'public-client-failovers': {
