@@ -1,4 +1,4 @@
-/** Checks when calls end, and with which errors. Streams, `close()` and `leave()` have checkers of their own. */
+/** Checks when calls end, and with which errors. Streams, `close()` and `leave()` have other checkers. */
 import { callWords, type Call, type EndedCall } from './client-calls.ts';
 import {
   BY_ITS_CLOCK,

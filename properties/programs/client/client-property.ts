@@ -23,7 +23,7 @@ export interface Debt {
   readonly client: Client;
   /** Tells it from other debts of this rule. It is paid once its checker no longer lists it. */
   readonly key: string | number;
-  /** The time counts while the client is `calm` (troubles.ts), or while it is `awake`, which is not paused. */
+  /** The time counts while the client is `calm` (troubles.ts), or while it is `awake`: not paused. */
   readonly clock: 'calm' | 'awake';
   readonly withinUs: number;
   /** Default: since it was first listed. */

@@ -10,7 +10,7 @@
 export const SESSION_TTL_US = 10_000_000;
 
 /** The code that the program gives to an error which its own work under a lock throws. */
-export const WORK_THREW = 'WORK_THREW';
+export const WORK_THREW = 'own-error';
 
 type KeyMethod = 'get' | 'put' | 'cas' | 'delete' | 'list' | 'update';
 type LockMethod = 'withLock' | 'campaign' | 'resign' | 'leader';
