@@ -249,7 +249,9 @@ test('progress is checked for each group and its voters', () => {
   run.see(2, 4, { kind: 'committed', index: 1, term: 1, leading: false });
   run.at += 5_100_000;
   // n0 and n3 do not vote in group 2, so they need not catch up there. Operation 1, of group 2, is overdue.
-  expect(run.end().messages).toEqual([expect.stringMatching(/^Group 2: No progress .*c1 has not finished operation 1/)]);
+  expect(run.end().messages).toEqual([
+    expect.stringMatching(/^Group 2: No progress .*c1 has not finished operation 1/),
+  ]);
 });
 
 test('an observation of an unknown group reaches only properties that watch across groups', () => {

@@ -9,7 +9,17 @@ import { measuredPaces } from './measured-paces.ts';
 /** A new scenario was written because the others miss something, so it comes early. */
 const unmeasured: Pace = { first: 0.05, every: 1 };
 
+/**
+ * No bug of the replica can be planted in the scenarios of the public client, so they are not measured. Their
+ * first run has to compile a program, which takes as long as a quarter of a round.
+ */
+const ofClients: typeof measuredPaces = {
+  'public-client': { first: 0.6, every: 0.5 },
+  'public-client-failovers': { first: 0.9, every: 0.8 },
+};
+
 /** In rounds. A round is as long as one run of every scenario, which is 20 to 30 CPU seconds. */
 export function paceOf(name: string): Pace {
-  return measuredPaces[splitName(name).base] ?? unmeasured;
+  const { base } = splitName(name);
+  return measuredPaces[base] ?? ofClients[base] ?? unmeasured;
 }

@@ -87,7 +87,7 @@ async function loadBuiltIn(names: readonly string[]): Promise<LoadedScenario[]> 
   }));
   // Bun runs no programs.
   if ((names.length === 0 && process.versions['bun'] === undefined) || names.some(isClientScenario))
-    all.splice(CLIENT_SCENARIOS_AT, 0, ...(await (ofClients ??= loadClientScenarios())));
+    all.push(...(await (ofClients ??= loadClientScenarios())));
   if (names.includes(serveName)) all.push(await (serve ??= loadServe()));
   const ids = new Set(names.flatMap((name) => plantedId(name) ?? []));
   return ids.size === 0 ? all : [...all, ...(await loadPlanted([...ids]))];
@@ -122,9 +122,6 @@ async function loadServe(): Promise<LoadedScenario> {
     scenario: serveScenario(),
   };
 }
-
-/** No other scenario runs `core/host/client/`, so these come early, after the first of Raft and of locks. */
-const CLIENT_SCENARIOS_AT = 2;
 
 let ofClients: Promise<LoadedScenario[]> | undefined;
 

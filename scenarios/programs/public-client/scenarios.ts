@@ -54,12 +54,14 @@ export function scenarioWithClients(name: string, program: Pick<Client, 'run'> &
   const { replicas, perSecond, ...spec } = written[name as keyof typeof written];
   const hosts = replicas === 1 ? ['core'] : Array.from({ length: replicas }, (_, at) => `core-${at + 1}`);
   const env = { ...program.env, PEERS: hosts.map((host) => `${host}:7000`).join() };
+  const system = services(
+    { core: group({ replicas, replica: { timings, sizes } }) },
+    { client: { run: program.run, env }, from: import.meta.url },
+  );
   return scenario({
     name,
-    process: services(
-      { core: group({ replicas, replica: { timings, sizes } }) },
-      { client: { run: program.run, env }, from: import.meta.url },
-    ),
+    // To list the program's functions takes a CPU second, which each campaign of the catalogue would pay.
+    process: { ...system, functions: () => null },
     durationMs: 28_000,
     workload: workload(perSecond),
     network: { delay: quick, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 },
