@@ -17,7 +17,9 @@ import { repairAbstains } from '../../properties/raft/repair-abstains.ts';
 import { replicationAdvances } from '../../properties/raft/replication/replication-advances.ts';
 import { votersWait } from '../../properties/raft/voters-wait.ts';
 import { barrierSafety, lockSafety, siblingSafety } from '../catalogue/standards.ts';
+import { runSeed } from '../engine/run/run-seed.ts';
 import { bugs } from './all.ts';
+import { plant } from './bug.ts';
 import { catalogued, catchBug, withoutBug } from './catch.ts';
 import { decidingEvents } from './deciding-events.test-support.ts';
 import { others, proofs, wrongAnswers } from './known-seeds.ts';
@@ -78,4 +80,9 @@ describe('the planted bugs', () => {
     expect(catchBug({ ...bug, breaks: ['monotonic'] }, hunt)).toBeNull();
     expect(withoutBug(bug, hunt)).toEqual([]);
   });
+});
+
+test('a bug of the machine does not keep the replicas of own-machine from starting', () => {
+  const bug = bugs.find(({ id }) => id === 'key-keeps-old-session')!;
+  expect(runSeed(plant(catalogued('own-machine'), bug), 1).findings).toEqual([]);
 });

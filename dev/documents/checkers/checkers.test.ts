@@ -18,7 +18,8 @@ test('every checker has an entry, and every entry a checker', () => {
     id.startsWith('linearizable-') && ofAnyModel.promise.includes(`\`${id}\``);
   const known = [...checkers.keys()].filter((id) => !isListedAsModel(id));
   expect(ids.toSorted()).toEqual([...known, ofAnyModel.id].sort());
-  expect(ids).toEqual(expect.arrayContaining(nameTables().properties.map(({ name }) => name)));
+  const listed = nameTables().properties.map(({ name }) => name);
+  expect(ids).toEqual(expect.arrayContaining(listed.filter((id) => !isListedAsModel(id))));
 });
 
 test('the source files define no other checker that a report can name', () => {

@@ -29,8 +29,8 @@ export const clientArrivalsTrue = clientProperty({
       const soon = { clock: 'calm', withinUs: SOON_US } as const;
       for (const call of run.calls.open) {
         if (call.method !== 'arrive' || counts(run, call)) continue;
-        const what = `waits in ${callWords(call)}, but the barrier does not count that arrival`;
-        yield { ...soon, rule: 'arrival-stuck', client: call.client, key: call.id, what, proof: call.began };
+        const owed = `made the barrier count its ${callWords(call)}`;
+        yield { ...soon, rule: 'arrival-stuck', client: call.client, key: call.id, owed, proof: call.began };
       }
       for (const { session, arrivedFor } of run.log.participants.values()) {
         const client = run.calls.clients.get(session?.client ?? -1);
@@ -42,8 +42,8 @@ export const clientArrivalsTrue = clientProperty({
           arrivals.some(({ ended }) => ended === undefined || ended.code === 'UNKNOWN')
         )
           continue;
-        const what = `no longer waits in ${callWords(last)}, but that arrival still counts`;
-        yield { ...soon, rule: 'arrival-kept', client, key: last.id, what, proof: last.ended! };
+        const owed = `taken back its abandoned ${callWords(last)}`;
+        yield { ...soon, rule: 'arrival-kept', client, key: last.id, owed, proof: last.ended! };
       }
     },
   }),

@@ -67,7 +67,7 @@ function* debtsOf({ log, troubles }: ClientRun, client: Client, told: Told): Ite
       ...soon,
       rule: 'no-on-connected',
       key,
-      what: 'can reach the group, but onConnected was not called',
+      owed: 'called onConnected for the group that it can reach',
     };
   if (told.link?.name !== 'onDisconnected') {
     const silenceUs = Math.min(
@@ -81,12 +81,12 @@ function* debtsOf({ log, troubles }: ClientRun, client: Client, told: Told): Ite
       clock: 'awake',
       sinceUs: Math.max(troubles.cutOffSinceUs(client.host), proof.at),
       withinUs: silenceUs + HANDSHAKE_US + SOON_US,
-      what: 'can reach no replica, but onDisconnected was not called',
+      owed: 'called onDisconnected for the group that it cannot reach',
     };
   }
   const lost = log.sessionsOf(client.id).filter(({ isUsed, end }) => isUsed && end === 'expired').length;
   if (told.sessionsLost < lost) {
-    const what = 'has lost its session, but onSessionLost was not called';
-    yield { ...soon, rule: 'no-on-session-lost', key: `${client.id} ${lost}`, what };
+    const owed = 'called onSessionLost for the session that it has lost';
+    yield { ...soon, rule: 'no-on-session-lost', key: `${client.id} ${lost}`, owed };
   }
 }

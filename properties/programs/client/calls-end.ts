@@ -40,8 +40,8 @@ function* debtsOf(call: Call): Iterable<Debt> {
   const { client, method, began, cancelled, work, args } = call;
   const { giveUpUs } = client;
   const debt = (rule: string, clock: Debt['clock'], sinceUs: number, withinUs: number): Debt => {
-    const what = `still waits for ${callWords(call)}${cancelled === undefined ? '' : ', which it has cancelled'}`;
-    return { rule, client, key: call.id, clock, sinceUs, withinUs, what, proof: cancelled ?? began };
+    const owed = `finished ${cancelled === undefined ? '' : 'the cancelled '}${callWords(call)}`;
+    return { rule, client, key: call.id, clock, sinceUs, withinUs, owed, proof: cancelled ?? began };
   };
   if (cancelled !== undefined && work === undefined) {
     // A campaign whose wait fails while it is being cancelled begins another one, and cancels that.

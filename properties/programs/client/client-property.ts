@@ -1,5 +1,6 @@
-/** What the checkers of `GroupClient` share: the facts of the run, and the deadlines of a client's debts. */
+/** What the checkers of `GroupClient` share: the facts of the run, and the clocks of a client's obligations. */
 import type { Envelope } from '../../../core/observe.ts';
+import { Deadlines, type Deadline, type Obligation } from '../../liveness/obligation.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { hostNamer } from '../../words.ts';
 import { ClientCalls, type CallListener, type Client, type Moment } from './client-calls.ts';
@@ -15,11 +16,8 @@ export const SLACK_US = 200_000;
 /** The share of a time that has certainly passed when a program's own clock says that all of it has. */
 export const BY_ITS_CLOCK = 0.99;
 
-const LOOK_EVERY_US = 50_000;
-
-/** Something that a client has yet to do. */
-export interface Debt {
-  readonly rule: string;
+/** An obligation of a client, with the clock on which its time runs. */
+export interface Debt extends Pick<Obligation, 'rule' | 'owed'> {
   readonly client: Client;
   /** Tells it from other debts of this rule. It is paid once its checker no longer lists it. */
   readonly key: string | number;
@@ -28,8 +26,6 @@ export interface Debt {
   readonly withinUs: number;
   /** Default: since it was first listed. */
   readonly sinceUs?: number;
-  /** What the client has not done, as the rest of a sentence: `has not released door`. */
-  readonly what: string;
   readonly proof: Moment;
 }
 
@@ -68,32 +64,29 @@ export function clientProperty({ id, sentence, checks, watch }: ClientChecker): 
       run.log.listeners.push(checker);
       run.calls.listeners.push(checker);
       let listedUs = new Map<string, number>();
-      let nextLookUs = 0;
-      const look = (_: unknown, { at }: Envelope): void => {
-        if (at < nextLookUs || checker.debts === undefined) return;
-        nextLookUs = at + LOOK_EVERY_US;
+      const open = (at: number): Deadline[] => {
         const before = listedUs;
         listedUs = new Map();
-        for (const debt of checker.debts()) {
+        return [...(checker.debts?.() ?? [])].map((debt) => {
           const name = `${debt.rule} ${debt.key}`;
-          listedUs.set(name, before.get(name) ?? at);
-          failIfOverdue(run, debt, debt.sinceUs ?? listedUs.get(name)!, at);
-        }
+          const firstUs = before.get(name) ?? at;
+          listedUs.set(name, firstUs);
+          return deadlineOf(debt, debt.sinceUs ?? firstUs, run.troubles);
+        });
       };
+      const deadlines = new Deadlines(context, [{ open }], (violation) => context.fail(violation));
+      const look = (_: unknown, { at }: Envelope): void => deadlines.lookIfDue(at);
       return { on: { recorded: look, inGroup: look } };
     },
   };
 }
 
-function failIfOverdue(run: ClientRun, debt: Debt, sinceUs: number, nowUs: number): void {
-  const { client, clock } = debt;
-  const { troubles } = run;
+function deadlineOf(debt: Debt, sinceUs: number, troubles: Troubles): Deadline {
+  const { rule, owed, client, clock, proof, withinUs } = debt;
   const clockUs = clock === 'calm' ? servedSinceUs(troubles, client) : troubles.awakeSinceUs(client.host);
-  const waitedUs = nowUs - Math.max(sinceUs, clockUs);
-  if (client.hasCrashed || waitedUs <= debt.withinUs) return;
-  const without = clock === 'calm' ? 'a fault' : 'a pause';
-  const what = `${debt.what}, after ${Math.floor(waitedUs / 1_000)} ms without ${without}`;
-  run.fail(debt.rule, client, what, debt.proof);
+  const fromUs = client.hasCrashed ? Infinity : Math.max(sinceUs, clockUs);
+  const note = `It was not ${clock === 'calm' ? 'hit by any fault' : 'paused'} in that time.`;
+  return { rule, debtor: client.host, owed, since: proof.evidence, note, fromUs, dueUs: fromUs + withinUs };
 }
 
 /**

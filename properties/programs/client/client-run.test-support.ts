@@ -22,7 +22,7 @@ export const logged =
 export const after =
   (seconds: number): Step =>
   (run) => {
-    for (const us of [60_000, seconds * 1_000_000]) logged(0, 'committed', {})(run.wait(us));
+    for (const us of [110_000, seconds * 1_000_000]) logged(0, 'committed', {})(run.wait(us));
   };
 
 /** The group has long had a leader, and the client has a connection and a session. */

@@ -33,9 +33,9 @@ export const clientEndsClean = clientProperty({
       for (const call of run.calls.open) yield* debtsOfCall(call);
       for (const client of run.calls.clients.values()) {
         if (!owesItsKeys(run, client)) continue;
-        const what = 'has closed its client, but its ephemeral keys stay';
+        const owed = 'removed the ephemeral keys of its closed client';
         const proof = client.closed!;
-        yield { rule: 'keys-kept', client, key: client.id, clock: 'calm', withinUs: SOON_US, what, proof };
+        yield { rule: 'keys-kept', client, key: client.id, clock: 'calm', withinUs: SOON_US, owed, proof };
       }
     },
   }),
@@ -96,20 +96,20 @@ function* debtsOfCall(call: Call): Iterable<Debt> {
   const { client, method, began, work, id: key } = call;
   if (method === 'leave') {
     const waitUs = call.args.waitMs! * 1_000;
-    const debt = { client, key, what: 'still waits for leave()', proof: began };
+    const debt = { client, key, owed: 'finished leave()', proof: began };
     const sinceUs = Math.min(began.at + waitUs, Math.max(began.at, workEndedUs(client)));
     yield { ...debt, rule: 'leave-stuck', clock: 'calm', sinceUs, withinUs: SOON_US };
     const withinUs = waitUs + 2 * client.giveUpUs + SOON_US;
     yield { ...debt, rule: 'leave-never-gives-up', clock: 'awake', sinceUs: began.at, withinUs };
   } else if (client.closed !== undefined && (work === undefined || work.ended !== undefined)) {
-    const what = `has ended its client, but still waits for ${callWords(call)}`;
+    const owed = `finished ${callWords(call)} of the client that it has ended`;
     yield {
       rule: 'call-outlives-client',
       client,
       key,
       clock: 'awake',
       withinUs: AT_ONCE_US,
-      what,
+      owed,
       proof: client.closed,
     };
   }

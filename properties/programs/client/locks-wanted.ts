@@ -32,7 +32,7 @@ function* debtsOfHoldings(client: Client, unused: readonly Holding[]): Iterable<
     const work = calls.find((call) => call.work?.token === token)?.work;
     // The lease of work that has outlasted its client is left to expire.
     if (work?.ended !== undefined && work.ended.at >= (client.closed?.at ?? Infinity)) continue;
-    const what = `holds ${lock} with token ${token}, but does not work under it`;
+    const owed = `used or released its holding of ${lock} with token ${token}`;
     const proof = work?.ended ?? calls.at(-1)?.began ?? client.created;
     yield {
       rule: 'lock-kept',
@@ -40,7 +40,7 @@ function* debtsOfHoldings(client: Client, unused: readonly Holding[]): Iterable<
       key: `${lock} ${token}`,
       clock: 'calm',
       withinUs: SOON_US,
-      what,
+      owed,
       proof,
     };
   }
@@ -64,11 +64,11 @@ function* debtsOfQueues(
     const debt = { client, key, clock: 'calm', withinUs: SOON_US } as const;
     if (taken.length > wanted.length) {
       const proof = client.calls.findLast(({ args, ended }) => args.lock === lock && ended)?.ended;
-      const what = `stands in the queue of ${lock} for a call that no longer waits`;
-      yield { ...debt, rule: 'place-kept', what, proof: proof ?? client.created };
+      const owed = `left the queue of ${lock} for a call that no longer waits`;
+      yield { ...debt, rule: 'place-kept', owed, proof: proof ?? client.created };
     } else if (taken.length + granted < wanted.length) {
-      const what = `waits in ${callWords(wanted[0]!)}, but does not stand in the queue`;
-      yield { ...debt, rule: 'not-in-queue', what, proof: wanted[0]!.began };
+      const owed = `joined the queue for ${callWords(wanted[0]!)}`;
+      yield { ...debt, rule: 'not-in-queue', owed, proof: wanted[0]!.began };
     }
   }
 }

@@ -90,8 +90,8 @@ export const clientSignalFirst = clientProperty({
           const { client, work } = call;
           const proof = stopOf(call) ?? (holdingOf(call)?.freed && work.began);
           if (work.aborted !== undefined || proof === undefined) continue;
-          const what = `must stop its work in ${callWords(call)}, but the signal has not aborted`;
-          yield { rule: 'no-abort', client, key: call.id, clock: 'awake', withinUs: AT_ONCE_US, what, proof };
+          const owed = `aborted the signal of the work that must stop in ${callWords(call)}`;
+          yield { rule: 'no-abort', client, key: call.id, clock: 'awake', withinUs: AT_ONCE_US, owed, proof };
         }
       },
     };

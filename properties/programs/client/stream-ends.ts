@@ -28,12 +28,12 @@ export function* debtsOfStream(call: Call, next: string | undefined): Iterable<D
   const closing = closingOf(call);
   const soon = { client, clock: 'calm', withinUs: SOON_US, proof: began } as const;
   if (closing !== undefined) {
-    const what = `has closed ${callWords(call)}, but its reader still waits`;
-    yield { rule: 'never-ends', client, key: id, clock: 'awake', withinUs: AT_ONCE_US, what, proof: closing };
+    const owed = `ended the reader of the closed ${callWords(call)}`;
+    yield { rule: 'never-ends', client, key: id, clock: 'awake', withinUs: AT_ONCE_US, owed, proof: closing };
   } else if (call.ready === undefined) {
-    yield { ...soon, rule: 'never-ready', key: id, what: `still waits for the start of ${callWords(call)}` };
+    yield { ...soon, rule: 'never-ready', key: id, owed: `seen the start of ${callWords(call)}` };
   } else if (next !== undefined) {
-    const what = `has not read ${next} from ${callWords(call)}`;
-    yield { ...soon, rule: 'stream-stuck', key: `${id} ${next}`, what };
+    const owed = `read ${next} from ${callWords(call)}`;
+    yield { ...soon, rule: 'stream-stuck', key: `${id} ${next}`, owed };
   }
 }
