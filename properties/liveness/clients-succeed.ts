@@ -20,14 +20,14 @@ export const clientsSucceed: Property = {
   watch(context) {
     const checked = checkedCount(context, 'calls while no fault was under way');
     const health = new Health(context);
-    const open = new Map<number, Evidence>();
+    const open = new Map<number, { readonly invocation: Evidence; readonly op: unknown }>();
     return {
       on: {
         ...health.on,
-        invoked: ({ id }, { node, at }) =>
-          open.set(id, { at, node, text: `invoked operation ${id}`, operation: id }),
+        invoked: ({ id, op }, { node, at }) =>
+          open.set(id, { op, invocation: { at, node, text: `invoked operation ${id}`, operation: id } }),
         completed(o, { node, at }) {
-          const invocation = open.get(o.id);
+          const { invocation, op } = open.get(o.id) ?? {};
           open.delete(o.id);
           const since = health.calmSince(node);
           if (invocation === undefined || (since >= 0 && at - since <= context.progressBoundUs)) return;
@@ -39,7 +39,7 @@ export const clientsSucceed: Property = {
           context.fail({
             ...failure,
             rule,
-            message: `${calm} hit the client or its group, but ${failure.message}`,
+            message: `${calm} hit the client or its group, but ${failure.message} It was a call of ${String((op as { readonly f?: unknown } | null)?.f)}.`,
           });
         },
       },

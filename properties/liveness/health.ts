@@ -88,6 +88,9 @@ export class Health {
     readinessTold: (_o, { at }) => this.#countReady(at),
     termChanged: (o, e) => (this.server(e.node).term = o.term),
     steppedDown: (_o, e) => (this.server(e.node).leads = 0),
+    // A host with several groups may start its member of this one late, or stop it.
+    started: (_o, e) => this.#update(e, { runsSince: Infinity }),
+    memberRemoved: (_o, e) => this.#update(e, { leads: 0, runsSince: Infinity }),
     crashed: (_o, e) => this.#update(e, { leads: 0, runsSince: Infinity }),
     stopped: (o, e) => this.#update(e, { leads: 0, runsSince: Infinity, stop: o.code }),
     recovered: (o, e) => {

@@ -37,6 +37,7 @@ test.each<[string, string, Step[]]>([
   ['a member that is sent nothing', 'not-applied', [...behind, 3]],
   ['that, although a client has a fault', 'not-applied', [fault(3), ...behind, 3]],
   ['that, after a fault', 'not-applied', [fault(1), ...behind, 9, faultEnds, 3]],
+  ['that, although it campaigns', 'not-applied', [...behind, 2, campaigns, 2, campaigns, 1]],
   ['a group in which nobody campaigns', 'no-leader', [stepsDown, 3]],
   ['a read without a response', 'silent-member', [read, 3]],
 ])('reports %s', (_, rule, steps) => {
@@ -51,16 +52,19 @@ test.each<[string, Step[]]>([
     'a standstill while a member is down',
     [...behind, (run) => run.see(2, { kind: 'crashed', power: false }), 9],
   ],
+  ['a host that has not started its member', [atN1({ kind: 'started' }), read, 9]],
+  ['a member that its host has stopped', [read, atN1({ kind: 'memberRemoved' }), 9]],
   ['elections that take long', [stepsDown, 2, campaigns, 2, campaigns, 2]],
 ])('accepts %s', (_, steps) => {
   expect(rulesBroken(keepsMoving, steps)).toEqual([]);
 });
 
-test('has checked nothing in a run that ends with its faults', () => {
+test('has checked nothing in a run that ends with its faults, or in elections', () => {
   const checkedIn = (steps: Step[]) =>
     Object.values(coreRun(keepsMoving, steps).watchers.counters.taken()?.['checked'] ?? {});
   expect([checkedIn([fault(1), 9, faultEnds, 1]), checkedIn([fault(1), 9, faultEnds, 3])]).toEqual([
     [0],
     [1],
   ]);
+  expect(checkedIn([stepsDown, 2, campaigns, 2, campaigns, 1])).toEqual([0]);
 });

@@ -33,7 +33,7 @@ export const keepsMoving: Property = {
     const checked = checkedCount(context, 'long periods without faults');
     const health = new Health(context);
     const boundUs = onSlowClocks(standstillMaxUs(timingsOf(context), context.servers.length), context);
-    /** By server. An election is a step of all. */
+    /** By server. A campaign is a step of all, as long as nobody leads. */
     const movedAt: number[] = [];
     let campaignedAt = 0;
     const calmSince = (node: number): number =>
@@ -48,6 +48,10 @@ export const keepsMoving: Property = {
       movedAt[node] = at;
       movedAt[follower] = at;
     };
+    const hasLeader = (): boolean => health.servers.some(({ leads }) => leads > 0);
+    const campaigned = (_o: unknown, { at }: Envelope): void => {
+      if (!hasLeader()) campaignedAt = at;
+    };
     const held = heldBack(context);
     const members = watchMembers({ context, health, checked, ableSince, boundUs }, boundUs, (violation) =>
       held.fail({ ...violation, message: `The group stood still without any fault: ${violation.message}` }),
@@ -56,12 +60,19 @@ export const keepsMoving: Property = {
       on: inOrder([
         members.on,
         health.on,
-        { entryAppended: moved, applied: moved, fsynced: moved, snapshotRestored: moved },
-        { appendSent: sent, chunkSent: sent, campaigned: (_o, { at }) => (campaignedAt = at) },
+        {
+          entryAppended: moved,
+          applied: moved,
+          fsynced: moved,
+          snapshotRestored: moved,
+          leaderElected: moved,
+        },
+        { appendSent: sent, chunkSent: sent, campaigned },
       ]),
       end(e) {
         members.end?.(e);
-        if (e.at - calmSince(0) > boundUs) checked.count += 1;
+        // Elections that go on may be slow, or endless. The run does not show which.
+        if (e.at - calmSince(0) > boundUs && hasLeader()) checked.count += 1;
         held.end();
       },
     };

@@ -30,7 +30,8 @@ export function operationsEnd(setting: Setting, fail: Fail): OperationsRule {
   let wasAsked = false;
   /** Clients that ever asked for anything. */
   const askers = new Set<number>();
-  let lastEndedAt = -1;
+  let hasAnswered = false;
+  let hasEndedSinceHealing = false;
 
   const ofHealedClients = (): OpenOperation[] =>
     [...open.values()].filter((one) => health.isHealed(one.node));
@@ -51,10 +52,14 @@ export function operationsEnd(setting: Setting, fail: Fail): OperationsRule {
     const operation = open.get(o.id);
     if (operation === undefined) return;
     open.delete(o.id);
-    lastEndedAt = at;
+    hasAnswered = true;
+    // The run goes on if the user ignores an operation that is overdue.
+    if (at > terms.dueAt(operation)) return;
     const verdict = terms.verdictOn(operation, o, at);
     if (!health.isHealed(node)) return;
-    if (verdict !== 'excused') checked.count += 1;
+    hasEndedSinceHealing = true;
+    if (verdict === 'unknown') context.count('unchecked-waits', 'progress');
+    else if (verdict !== 'excused') checked.count += 1;
     // The operation's client could ask nothing else meanwhile, and the answer shows that the system works.
     wasAsked ||= o.outcome === 'ok' && asksToWait(operation);
     if (verdict === 'failed') {
@@ -120,12 +125,12 @@ export function operationsEnd(setting: Setting, fail: Fail): OperationsRule {
       if (waits.length > 0) context.count('unchecked-waits', 'progress', waits.length);
       // No longer run could decide these.
       const areEndless = unfinished.length > 0 && unfinished.every((one) => terms.dueAt(one) === Infinity);
-      if (areEndless && lastEndedAt < Math.min(...unfinished.map(({ node }) => health.healedSince(node))))
+      if (areEndless && !hasEndedSinceHealing)
         context.undecided(
           'No operation has ended since the faults, and those that still waited name no limit.',
         );
     },
-    hasAnswered: () => lastEndedAt >= 0,
+    hasAnswered: () => hasAnswered,
   };
 }
 

@@ -62,6 +62,15 @@ describe('progress', () => {
     ).toMatchObject([{ rule: 'no-answer' }]);
   });
 
+  test('neither accuses nor passes an operation that gives up after the wait that it asked for', () => {
+    const op = { f: 'meet', waitUs: 2 * second };
+    const asked = () => heal(script()).see(client, { kind: 'invoked', process: client, id: 1, op });
+    const { findings, watchers } = complete(asked().wait(2 * second), 1, 'info').end();
+    expect(findings).toEqual([]);
+    expect(watchers.counters.taken()).toMatchObject({ 'unchecked-waits': { progress: 1 } });
+    expect(complete(asked().wait(second), 1, 'info').findings).toMatchObject([{ rule: 'no-success' }]);
+  });
+
   test('reports an operation that never ends, and says that there was no leader', () => {
     const run = invoke(heal(script()), 1).see(0, { kind: 'campaigned', term: 7, pre: true });
     run.wait(11 * second).end();

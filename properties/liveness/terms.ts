@@ -18,13 +18,15 @@ export interface OpenOperation {
   waitsSince: number;
 }
 
+type Verdict = 'ok' | 'excused' | 'unknown' | 'failed';
+
 export interface Terms {
   readonly on: Handlers;
   opened(id: number, op: OpenOperation['op'], node: number, at: number): OpenOperation;
   /** Infinity: the run cannot show that. */
   dueAt(operation: OpenOperation): number;
-  /** `excused`: the run shows what has kept the operation from succeeding. */
-  verdictOn(one: OpenOperation, ending: ObservationOf<'completed'>, at: number): 'ok' | 'excused' | 'failed';
+  /** `excused`: the run shows what has kept it from succeeding. `unknown`: the run cannot show that. */
+  verdictOn(one: OpenOperation, ending: ObservationOf<'completed'>, at: number): Verdict;
   /** What else the run shows of it, as a sentence with a space before it. */
   noteOn(operation: OpenOperation, at: number): string;
 }
@@ -49,12 +51,15 @@ export function ownTerms(setting: Setting): Terms {
       return { id, node, invokedAt, op, patienceUs, isTargetAway: false, waitsSince: 0 };
     },
     dueAt: (one) => Math.max(one.invokedAt, health.healedSince(one.node)) + one.patienceUs + boundUs,
-    verdictOn({ node, invokedAt, op }, { outcome }, at) {
+    verdictOn({ node, invokedAt, op, patienceUs }, { outcome }, at) {
       const caller = `${node} ${String(op['f'])}`;
-      if (outcome === 'ok') broken?.succeeded(caller);
-      else if (invokedAt < health.healedSince(node)) return 'excused';
-      else return broken?.excuses(caller, invokedAt, at) === true ? 'excused' : 'failed';
-      return 'ok';
+      if (outcome === 'ok') {
+        broken?.succeeded(caller);
+        return 'ok';
+      }
+      if (invokedAt < health.healedSince(node) || broken?.excuses(caller, invokedAt, at)) return 'excused';
+      // It has waited for as long as it asked to, perhaps for others that never came.
+      return patienceUs > 0 && at - invokedAt >= 0.9 * patienceUs ? 'unknown' : 'failed';
     },
     noteOn: () => '',
   };

@@ -118,7 +118,7 @@ function searchLines(counters: Counters, most: number): readonly SummaryLine[] {
 
 function summaryLinesOf(tally: ScenarioTally, sections = Object.keys(formats)): readonly SummaryLine[] {
   // The catalogue's own programs have a checker that decides of each call whether it may fail or wait.
-  const isJudged = tally.about.properties.includes('client-calls-end');
+  const isJudged = tally.about.families?.some(({ family }) => family === 'client') === true;
   return sections.flatMap((section) => {
     if (isJudged && (section === 'calls' || section === 'notes')) return [];
     const counts = tally.counters?.[section];

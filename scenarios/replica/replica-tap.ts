@@ -127,6 +127,8 @@ export class ReplicaTap implements MessageTap {
     link.highestArrived = Math.max(link.highestArrived, m.attempt);
     if (m.boot !== e.boot) this.#stale = { seq: e.seq, client, attempt: m.attempt };
     if (m.boot !== e.boot || !this.#hasRoomFor(client, e)) return;
+    // Only a leader proposes an expiry, so the machine has no answer for a client that forges one.
+    if (m.type === 'request' && (m.command as { readonly kind?: unknown } | null)?.kind === 'expire') return;
     if (isFirstCopy && m.attempt > link.highestArrived - this.#memory.rememberedAttempts)
       this.#show(arrivalOf(client, m), e);
   }

@@ -72,6 +72,7 @@ async function describing(sources: readonly Source[]): Promise<Work> {
   });
 }
 
+/** The whole catalogue counts, because only a run of the client's scenarios needs the lower layers. */
 function isOfRaft(source: Source): boolean {
   if (source.from !== 'catalogue') return false;
   const runsPrograms = (name: string): boolean =>

@@ -343,7 +343,7 @@ export class GroupClient {
    * @throws OperationError
    */
   async members(): Promise<GroupMembers> {
-    return shownMembers(await currentMembers(this.#driver));
+    return shownMembers(await this.#driver.asOneCall(() => currentMembers(this.#driver)));
   }
 
   /**
@@ -357,7 +357,7 @@ export class GroupClient {
    */
   async changeMembers(change: MemberChange, { withinMs = 30_000 } = {}): Promise<GroupMembers> {
     requireType('The first argument of changeMembers', change, 'object');
-    return shownMembers(await changeMembers(this.#driver, change, withinMs));
+    return shownMembers(await this.#driver.asOneCall(() => changeMembers(this.#driver, change, withinMs)));
   }
 
   /**

@@ -43,6 +43,15 @@ describe('leave', () => {
     expect(await writes).toHaveLength(500);
   });
 
+  test('waits for both requests of members()', async () => {
+    await started();
+    const client = group.client();
+    await client.get('a');
+    const asked = client.members().then(() => 'answered', String);
+    await client.leave();
+    expect(await asked).toBe('answered');
+  });
+
   test('waits for the last page of a listing', async () => {
     await started();
     const client = group.client();

@@ -2,7 +2,7 @@
  * Gives a plan rests: again and again, the clients begin no operation, and the faults stay as they are. A busy
  * group hides a step that it has forgotten, because the next write or election makes up for it. In a rest,
  * nothing does, so `replication-advances` sees it. The plan ends with a long rest without faults, in which
- * `keeps-moving` checks that the group recovers, however slowly.
+ * `keeps-moving` checks that the group does not stand still before it has recovered.
  */
 import type { Random } from '../../../core/ports.ts';
 import { standstillMaxUs } from '../../../properties/liveness/keeps-moving.ts';
@@ -14,14 +14,22 @@ import type { Rest, ScenarioPlan } from './scenario.ts';
 
 /** A follower that is sent nothing shows that only after some rounds of heartbeats. */
 const HEARTBEATS = [8, 14] as const;
-/** The mean number of rests in a run. Each seed draws one of these. */
+/** The number of rests before the last one. Each seed draws one of these. */
 const COUNTS = [2, 8, 20];
 
-/** @param plan has no healing */
-export function withRests(plan: ScenarioPlan, timings: ReplicaTimings, random: Random): ScenarioPlan {
+/**
+ * @param plan has no healing
+ * @param isOnlyAtEnd the faults and the load stay as they were drawn
+ */
+export function withRests(
+  plan: ScenarioPlan,
+  timings: ReplicaTimings,
+  random: Random,
+  isOnlyAtEnd = false,
+): ScenarioPlan {
   const { phases, episodes, servers } = plan.world;
   const busyUs = phases.faultPhaseUs;
-  const count = oneOf(COUNTS, random);
+  const count = isOnlyAtEnd ? 0 : oneOf(COUNTS, random);
   const drawn = Array.from({ length: count }, () => ({
     atUs: random.between(1, busyUs),
     forUs: random.between(...HEARTBEATS) * timings.heartbeatUs,
@@ -47,6 +55,7 @@ export function withRests(plan: ScenarioPlan, timings: ReplicaTimings, random: R
   ];
   return {
     ...withWorld(plan, { phases: { ...phases, faultPhaseUs }, episodes: episodes.map(stretched) }),
-    clients: plan.clients.map((client) => ({ ...client, rests })),
+    // The load would slow down for a healing, which this plan does not have.
+    clients: plan.clients.map(({ slowsDown: _, ...client }) => ({ ...client, rests })),
   };
 }

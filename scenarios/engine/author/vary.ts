@@ -114,7 +114,7 @@ export function withVariation(
     const { quorumUs, allUs } = drawn.world.phases;
     if (timings === undefined || !maySkipHealing) return settlingPlan(drawn, properties);
     if (quorumUs + allUs === 0)
-      return isBuiltIn && heals ? withRests(drawn, timings, streamOf(seed, `plan/${name}/rests`)) : drawn;
+      return isBuiltIn ? withRests(drawn, timings, streamOf(seed, `plan/${name}/rests`), !heals) : drawn;
     const random = streamOf(seed, `plan/${name}/outage`);
     return withLongOutage(drawn, { timings, progressBoundUs, mayIsolate }, random);
   };

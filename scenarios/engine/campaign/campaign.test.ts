@@ -338,7 +338,7 @@ describe('a campaign', () => {
     });
     const tally = await runCampaign({ ...options, paces, failFast, workers: 1, timeLimitMs: 100 }, slow);
     expect(tally.scenarios.map((s) => s.seeds)).toEqual(seeds);
-    expect(tally.scenarios.map((s) => s.part)).toEqual(['cut-short', 'cut-short']);
+    expect(tally.scenarios.map((s) => s.part)).toEqual(['cut-short', undefined]);
     expect(verdictOf(tally)).toBe(verdict);
   });
 

@@ -16,6 +16,9 @@ import { Tasks, type Task } from './tasks.ts';
 import { Totals } from './totals.ts';
 import { WorkerLost, type AcquireWorker, type RunWorker } from './worker-thread.ts';
 
+/** In fewer seeds, a scenario of the catalogue may by chance leave a property with nothing to check. */
+const FEW_SEEDS = 5;
+
 /** A campaign that is over by then needs one worker only. */
 const helpAfterMs = 300;
 
@@ -226,7 +229,7 @@ class Campaign {
   /** A rare scenario may get one seed, in which a property has nothing to check. That is not its failure. */
   #markCutShort(): void {
     for (const one of this.#totals.tally.scenarios)
-      if (one.seeds < Math.min(one.planned, one.about.minSeeds)) one.part ??= 'cut-short';
+      if (one.seeds < Math.min(one.planned, FEW_SEEDS)) one.part ??= 'cut-short';
   }
 
   #add(number: number): void {

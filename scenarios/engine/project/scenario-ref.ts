@@ -35,12 +35,15 @@ export function isClientScenario(name: string): boolean {
  */
 export function runsOwnPrograms({
   name,
+  ref,
   ofPrograms,
 }: {
   readonly name: string;
+  readonly ref?: ScenarioRef;
   readonly ofPrograms?: true | undefined;
 }): boolean {
-  return ofPrograms === true && !isClientScenario(name);
+  // A stored result has no `ref`.
+  return ofPrograms === true && (ref?.from === 'file' || !isClientScenario(name));
 }
 
 /** The catalogue has a scenario `planted/ID` for each planted bug. They run only if they are named. */
