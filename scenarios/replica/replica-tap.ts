@@ -23,6 +23,8 @@ type Show = (observation: TrafficObservation, envelope: Envelope) => void;
  * those of further clients. Seeds shrink these sizes.
  */
 const usualMemory = { rememberedAttempts: 128, rememberedClients: 4_096 };
+/** The machine has no answer for the commands that replicas propose, also if a client forges one. */
+const unanswered: ReadonlySet<unknown> = new Set(['expire', 'raiseTokens', 'useMachine']);
 /** More hosts than any world has. */
 const HOSTS_BOUND = 65_536;
 /** A `hello` has no attempt of its own. A response to any of them serves the client. */
@@ -127,8 +129,8 @@ export class ReplicaTap implements MessageTap {
     link.highestArrived = Math.max(link.highestArrived, m.attempt);
     if (m.boot !== e.boot) this.#stale = { seq: e.seq, client, attempt: m.attempt };
     if (m.boot !== e.boot || !this.#hasRoomFor(client, e)) return;
-    // Only a leader proposes an expiry, so the machine has no answer for a client that forges one.
-    if (m.type === 'request' && (m.command as { readonly kind?: unknown } | null)?.kind === 'expire') return;
+    if (m.type === 'request' && unanswered.has((m.command as { readonly kind?: unknown } | null)?.kind))
+      return;
     if (isFirstCopy && m.attempt > link.highestArrived - this.#memory.rememberedAttempts)
       this.#show(arrivalOf(client, m), e);
   }
