@@ -13,7 +13,7 @@ import { onSlowClocks, timingsOf } from '../raft/timings.ts';
 import { Health } from './health.ts';
 import { watchMembers } from './members.ts';
 
-/** The longest that a correct member may do nothing: some of its longest timeouts, or many lost heartbeats. */
+/** How long a correct member may do nothing: some of its longest timeouts, or many lost heartbeats. */
 export function standstillMaxUs(timings: ReplicaTimings, servers: number): number {
   const { heartbeatUs, electionMaxUs, preVoteUs, snapshotRetryUs } = timings;
   const timeoutUs = Math.max(electionMaxUs + preVoteUs, snapshotRetryUs);

@@ -1,4 +1,4 @@
-/** A healed group keeps its leader. Clients may not show that, because a short term is enough for a request. */
+/** A healed group keeps its leader. Clients may not show that, because a request needs only a short term. */
 import { side, type Evidence } from '../finding.ts';
 import type { Handlers } from '../property.ts';
 import { hostNamer, seconds } from '../words.ts';

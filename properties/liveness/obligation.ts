@@ -3,8 +3,8 @@
  * do it for long enough, and did not. "Long enough" is measured by one of two clocks:
  *
  * - A `Deadline` counts the time in which the host is healthy (`health.ts`).
- * - `Chances` count the host's own steps, such as rounds of heartbeats. A host that is frozen or cut off takes
- *   none, so this clock also works during the faults.
+ * - `Chances` count the host's own steps, such as rounds of heartbeats. A host that is frozen or cut off
+ *   takes none, so this clock also works during the faults.
  */
 import { side, type About, type Evidence, type Violation } from '../finding.ts';
 import type { Handlers, WatchContext } from '../property.ts';

@@ -56,7 +56,8 @@ export function sessionExcuses({ context, health, boundUs }: Setting): SessionEx
       const refusal = refused.get(node);
       if (error === 'TOO_MANY_SESSIONS')
         return refusal !== undefined && refusal.at >= invokedAt && refusal.open >= limit;
-      // A cancel that was never sent names no session. One that expires after the bound is not lost by a fault.
+      // A cancel that was never sent names no session.
+      // A session that expires after the bound is not lost by a fault.
       const isOwn = (one: number): boolean => (session > 0 ? one === session : clients.hostOf(one) === node);
       const faultsUntil = health.healedSince(node) + boundUs;
       return (

@@ -214,9 +214,8 @@ function conflictWords(
 ): StepWords {
   if (observation === null) {
     if (evidence?.at === record.steps.at[step]) return { text: evidence!.text };
-    if (stuck === null || evidence === null) return eventWords(record, step);
-    // The evidence is later than the host's last step. That of a waiting client says "still" itself.
-    return { text: stuck.rule === 'left-behind' ? `still ${evidence.text}` : evidence.text };
+    // The evidence of a standstill is later than the host's last step.
+    return stuck === null || evidence === null ? eventWords(record, step) : { text: evidence.text };
   }
   const by = deciders(record, step, observation);
   if (evidence === null)

@@ -31,7 +31,7 @@ export const usualDrawnSizes: DrawnSizes = {
 interface Values {
   /** With these, the group must still make progress in time. */
   readonly mild?: readonly number[];
-  /** With these, it must be safe, and may be slow. A limit that refuses a scenario's usual load belongs here. */
+  /** With these, it must be safe, and may be slow. A limit that refuses the usual load belongs here. */
   readonly extreme?: readonly number[];
 }
 

@@ -1,4 +1,4 @@
-/** What the checkers of `GroupClient` share: the facts of the run, and the clocks of a client's obligations. */
+/** What the checkers of `GroupClient` share: the facts of the run, and the clocks of obligations. */
 import type { Envelope } from '../../../core/observe.ts';
 import { Deadlines, type Deadline, type Obligation } from '../../liveness/obligation.ts';
 import type { Property, WatchContext } from '../../property.ts';

@@ -37,7 +37,7 @@ test('trials begin with the first writes, and a later seed finds the race of ano
   const both = addCounters(first.counters, await inMacrotask(() => world.plan(2).counters));
   expect(Object.keys(both!['discovered']!)).toEqual([expect.stringMatching(/^1 of 2 writes works/)]);
   expect(refusalLines(first.counters)).not.toEqual([]);
-  expect(writeLinesOf({ counters: both } as never, Infinity)).toEqual([
+  expect(writeLinesOf({ about: {}, counters: both } as never, Infinity)).toEqual([
     [
       'writes',
       '2 of 2 writes work. Express has 2 routes. A longer search in later seeds found 1 of the working writes.',

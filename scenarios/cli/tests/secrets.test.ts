@@ -67,7 +67,8 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 function expectMasked({ out, err }: Ran, ...texts: readonly string[]): void {
   for (const text of texts) expect(out.replace(/\s+/g, ' ')).toContain(text);
-  expect(out + err).not.toMatch(/ZZ[12h]|WloxcGF5/);
+  // Stacks name the files of the build, whose hashes consist of digits and capitals.
+  expect(out + err).not.toMatch(/ZZ(1p|2a|h)|WloxcGF5/);
   expect(err.match(/got the real values/g)).toHaveLength(1);
 }
 

@@ -1,5 +1,5 @@
 /**
- * Gives a plan rests: again and again, the clients begin no operation, and the faults stay as they are. A busy
+ * Gives a plan rests: again and again, the clients begin nothing, and the faults stay as they are. A busy
  * group hides a step that it has forgotten, because the next write or election makes up for it. In a rest,
  * nothing does, so `replication-advances` sees it. The plan ends with a long rest without faults, in which
  * `keeps-moving` checks that the group does not stand still before it has recovered.

@@ -186,7 +186,7 @@ describe('where nothing went on, the timeline shows what was sent, refused and v
       sentences: [
         /^n0 sent n1 entries for the last time: append term 1 /,
         /^n0 had sent n1 no entries since \d+\.\d+ s, but \d+ heartbeats$/,
-        /^n1 still had commit index \d+$/,
+        /^n1 had still not caught up with entry \d+$/,
       ],
     },
     {
@@ -210,7 +210,7 @@ describe('where nothing went on, the timeline shows what was sent, refused and v
       sentences: [
         /^n0 answered n1: appendReply term 2 refused/,
         /^n1 had sent n0 no entries since /,
-        /^c0 still waited for operation 256$/,
+        /^c0 had still not finished operation 256$/,
       ],
     },
     {
