@@ -51,6 +51,23 @@ describe('the quorum that heals first', () => {
     expect(cutOff).toHaveLength(1);
   });
 
+  test.each([
+    [6, [0, 1, 2, 4, 5]],
+    [7, [0, 1, 2, 5]],
+  ])(
+    'has a majority for a change at entry 7 that only a follower knows, with %i committed',
+    (index, hosts) => {
+      const factory = (ports: Ports): Process => {
+        ports.emit({ kind: 'committed', index, term: 1, leading: false });
+        if (ports.node === 2)
+          ports.emit({ kind: 'membersChanged', since: 7, voters: [4], outgoing: [0, 1, 2], learners: [] });
+        return naming([0, 1, 2])(ports);
+      };
+      const run = ran(plan, { faults: [restCutOff], factory, hasBuiltInProcesses: true });
+      expect(run.of('healed')[0]?.['hosts']).toEqual(hosts);
+    },
+  );
+
   test('consists of servers; an observation with other members is refused', () => {
     for (const wrong of [undefined, [], [7], [0, 0], [[0], 1], 'n0']) {
       const run = ran(plan, { faults: [restCutOff], factory: naming(wrong) });

@@ -4,6 +4,7 @@
  * servers are members. The healed quorum must consist of members. During a change of members there may be two
  * lists, `[[0, 1, 2], [2, 3, 4]]`, and a majority of each is healed.
  */
+import type { ObservationOf } from '../core/observe.ts';
 import type { Observation, Random } from '../core/ports.ts';
 import type { WorldPlan } from './plan.ts';
 
@@ -14,6 +15,9 @@ export class Members {
   private readonly plan: WorldPlan;
   private readonly random: () => Random;
   private lists: readonly (readonly number[])[] = [];
+  /** The latest change of members that each replica knows, and the highest committed index. */
+  private readonly changes = new Map<number, ObservationOf<'membersChanged'>>();
+  private committed = 0;
   private healed: readonly number[] | null = null;
 
   /** @param random called only if the planned quorum is not a quorum of the members */
@@ -36,13 +40,27 @@ export class Members {
   }
 
   /**
+   * Follows the built-in Raft. A replica goes by a change of members that is not committed, even if the
+   * present leader has never heard of it. Without a majority of those members, it may block each election.
+   */
+  noticed(host: number, observation: Observation): void {
+    const o = observation as ObservationOf<'committed' | 'membersChanged'>;
+    if (o.kind === 'committed') this.committed = Math.max(this.committed, o.index);
+    else if (o.kind === 'membersChanged') this.changes.set(host, o);
+  }
+
+  /**
    * The hosts that are healed first: the planned ones, and as many more members as a majority of each list
    * needs. Decided at the first call.
    */
   quorum(): readonly number[] {
     if (this.healed !== null) return this.healed;
     const chosen = [...this.plan.phases.quorum];
-    for (const list of this.lists) {
+    const open = [...this.changes.values()].filter(({ since }) => since > this.committed);
+    const ofChanges = open
+      .flatMap(({ voters, outgoing }) => [outgoing, voters])
+      .filter((list) => list.length > 0);
+    for (const list of [...this.lists, ...ofChanges]) {
       const lacking = (): boolean =>
         list.filter((server) => chosen.includes(server)).length <= list.length >>> 1;
       while (lacking()) {

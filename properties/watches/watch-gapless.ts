@@ -23,7 +23,8 @@ interface Watched {
   readonly subject: Subject;
   /** A watch of the present must begin here or later; 0: its caller chose the index. */
   readonly notBefore: number;
-  readonly sinceUs: number;
+  /** When it was asked for, or last reported a change. A watch that works through a backlog is not silent. */
+  sinceUs: number;
   /** The place in the book from which on nothing was reported; −1: the watch has not started. */
   next: number;
   aim?: WatchAimed;
@@ -64,6 +65,7 @@ export const watchGapless: Property = {
       const due = book.entries[at];
       const [expected, heard] = [due === undefined ? 'nothing' : formatChange(due), heardText(o.change)];
       watch.next = at + 1;
+      watch.sinceUs = e.at;
       if (heard === expected) return;
       watches.delete(o.id);
       const index = Number(o.change['index']);

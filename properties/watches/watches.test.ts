@@ -113,6 +113,12 @@ describe('watch-gapless', () => {
     expect(watching().healedLongAgo().answer({}).only().rule).toBe('stalled');
   });
 
+  test('gives each change of a backlog its own time', () => {
+    const behind = () => watching().healedLongAgo().says('watchHeard', first);
+    expect(behind().answer({}).findings).toEqual([]);
+    expect(behind().wait(11_000_000).answer({}).only().rule).toBe('stalled');
+  });
+
   test('finds a silent watch that is still open, and one that never begins', () => {
     expect(watching().healedLongAgo().end().only().rule).toBe('stalled');
     expect(watching().healedLongAgo().commit(0, 3, 1).only().rule).toBe('stalled');
