@@ -519,7 +519,8 @@ export const repairAndRest: Section = {
     },
     {
       id: 'leader-stays',
-      promise: 'A leader that has committed an entry does not step down while it can reach a majority.',
+      promise:
+        'A leader that has committed an entry does not step down while it can reach a majority. It may if the network has lost all its heartbeats for an election timeout.',
       history: [
         [
           'n0 is the leader of term 1, and commits an entry.',
