@@ -132,6 +132,8 @@ export interface Violation {
    * values.
    */
   readonly details?: readonly string[];
+  /** The message cannot be understood without the `details`, so even a short report has them. @internal */
+  readonly needsDetails?: true;
   /** The one of the `details` that shows how to accept the finding in the scenario. @internal */
   readonly acceptLine?: string;
   /** The one of the `details` that names the edited accounts. A report never cuts it. @internal */

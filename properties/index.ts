@@ -106,6 +106,8 @@ export * from './history/linearizability/first-value.ts';
 export * from './history/linearizability/history-check.ts';
 export type { LinearizabilityProperty } from './history/linearizability/linearizable.ts';
 export { linearizable } from './history/linearizability/linearizable.ts';
+export { isolation } from './history/isolation/isolation.ts';
+export type { IsolationLevel } from './history/isolation/levels.ts';
 export type { AnyModel, Model } from './history/linearizability/model.ts';
 export type { FirstValueRules, HistoryRules } from './history/linearizability/history-rules.ts';
 export type { HindsightRules, Reaches, SearchHints } from './history/linearizability/search-hints.ts';

@@ -4,19 +4,26 @@
  * servers are members. The healed quorum must consist of members. During a change of members there may be two
  * lists, `[[0, 1, 2], [2, 3, 4]]`, and a majority of each is healed.
  */
-import type { ObservationOf } from '../core/observe.ts';
 import type { Observation, Random } from '../core/ports.ts';
 import type { WorldPlan } from './plan.ts';
 
 /** Kind of the observation. */
 export const MEMBERS = 'members';
 
+interface Change {
+  readonly kind: 'membersChanged';
+  /** The index of its entry. */
+  readonly since: number;
+  readonly voters: readonly number[];
+  readonly outgoing: readonly number[];
+}
+
 export class Members {
   private readonly plan: WorldPlan;
   private readonly random: () => Random;
   private lists: readonly (readonly number[])[] = [];
   /** The latest change of members that each replica knows, and the highest committed index. */
-  private readonly changes = new Map<number, ObservationOf<'membersChanged'>>();
+  private readonly changes = new Map<number, Change>();
   private committed = 0;
   private healed: readonly number[] | null = null;
 
@@ -44,7 +51,7 @@ export class Members {
    * present leader has never heard of it. Without a majority of those members, it may block each election.
    */
   noticed(host: number, observation: Observation): void {
-    const o = observation as ObservationOf<'committed' | 'membersChanged'>;
+    const o = observation as Change | { readonly kind: 'committed'; readonly index: number };
     if (o.kind === 'committed') this.committed = Math.max(this.committed, o.index);
     else if (o.kind === 'membersChanged') this.changes.set(host, o);
   }

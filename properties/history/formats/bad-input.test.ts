@@ -109,8 +109,8 @@ test.each([
     '2:1',
   ],
   [
-    'an index twice',
-    '{:process 0 :type :invoke :f :read :index 4}\n{:process 0 :type :ok :f :read :index 4}',
+    'an index that falls',
+    '{:process 0 :type :invoke :f :read :index 4}\n{:process 0 :type :ok :f :read :index 3}',
     'DUPLICATE_ID',
     '2:1',
   ],

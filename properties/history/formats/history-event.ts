@@ -39,6 +39,9 @@ export interface HistoryLayout {
   readonly keyed: boolean;
   /** Values were taken apart as `[version value]`, inside `[key value]` if there are both. */
   readonly versioned: boolean;
+  /** Set for transactions that were typed by hand without these. */
+  readonly hasNoInvocations?: true;
+  readonly hasNoProcesses?: true;
 }
 
 /** The value that each object held before the first operation. */
@@ -99,6 +102,8 @@ export type HistoryEvent =
  * known.
  */
 export interface SaidEvent {
+  /** The event names no process, so `process` is 0. */
+  readonly isAnonymous?: true;
   readonly type: EventType;
   /** A number, or the name of a client or of another process (`nemesis`). */
   readonly process: number | string;

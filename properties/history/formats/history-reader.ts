@@ -136,7 +136,7 @@ export class HistoryReader {
 
   /** How the history is laid out, as far as it has been read. */
   get layout(): HistoryLayout {
-    return { isArray: this.#isArray, ...(this.#isJepsens && { isJepsens: true }), ...this.#pairs.unwrapped };
+    return { isArray: this.#isArray, ...(this.#isJepsens && { isJepsens: true }), ...this.#pairs.layout };
   }
 
   /**

@@ -8,6 +8,7 @@
  * first end are held back.
  */
 import { jsonIn } from '../../../core/text/plain-data.ts';
+import { isSteps } from '../linearizability/models/transaction-steps.ts';
 import { withoutColon } from './meaning.ts';
 
 /** Splits a text into its events while it arrives. */
@@ -69,10 +70,12 @@ export class JepsenJson<Part extends EventText> implements Cutter<Part> {
       this.#hasNemesis = true;
       return false;
     }
-    const { type, f, index, time, timeUs } = (jsonIn(text) ?? {}) as { readonly [name: string]: unknown };
+    const { type, f, value, index, time, timeUs } = (jsonIn(text) ?? {}) as {
+      readonly [name: string]: unknown;
+    };
     this.isJepsens =
       typeof type === 'string' &&
-      f !== undefined &&
+      (f !== undefined || isSteps(value)) &&
       timeUs === undefined &&
       (this.#isArray ||
         Number.isInteger(index) ||

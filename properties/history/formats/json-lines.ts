@@ -20,6 +20,7 @@
  */
 import { jsonIn } from '../../../core/text/plain-data.ts';
 import type { Operation } from '../history.ts';
+import { isSteps } from '../linearizability/models/transaction-steps.ts';
 import { hasLongNumber, parseWithAllDigits } from './exact-numbers.ts';
 import { cutAdvice, HistoryError, quoted } from './history-error.ts';
 import { eventTypes, type EventType, type FirstValue, type SaidEvent } from './history-event.ts';
@@ -168,7 +169,10 @@ function header({ history, model, initial }: Fields, bad: Bad): JsonLine {
 }
 
 function eventOf(fields: Fields, line: TextLine, bad: Bad, isJepsens: boolean): SaidEvent {
-  const { process, id, value, index } = fields;
+  const { id, value, index } = fields;
+  // Elle needs no name for a transaction, and no process, so histories that were typed by hand have none.
+  const isBare = (fields['f'] === undefined || fields['process'] === undefined) && isSteps(value);
+  const { process = isBare ? 0 : undefined } = fields;
   const timeUs = timeOf(fields, isJepsens);
   const type = nameIn(fields['type']);
   if (!eventTypes.includes(type as EventType)) {
@@ -185,7 +189,7 @@ function eventOf(fields: Fields, line: TextLine, bad: Bad, isJepsens: boolean): 
       'correct it, or leave it out',
     );
   }
-  const f = operationName(fields['f']);
+  const f = operationName(fields['f'] ?? (isBare && type === 'invoke' ? 'txn' : undefined));
   if ((type === 'invoke' || f !== undefined) && (typeof f !== 'string' || f === '')) {
     throw bad(`"f" names what is asked; got ${JSON.stringify(f) ?? 'none'}`, 'write "f":"read"');
   }
@@ -197,6 +201,7 @@ function eventOf(fields: Fields, line: TextLine, bad: Bad, isJepsens: boolean): 
     value,
     isLiteral: !isJepsens,
     place: { line: line.line, column: 1 },
+    ...(fields['process'] === undefined && { isAnonymous: true }),
     ...(type === 'invoke' && askedIn(fields, f as string, isJepsens)),
     ...((error ?? null) !== null && { hasError: true }),
     // Jepsen writes −1 if the event has no index yet.

@@ -4,9 +4,9 @@
  */
 import { side, type Evidence, type Violation } from '../../finding.ts';
 import { checkedCount, countCheckedOperations } from '../../checked-count.ts';
-import { HistoryRecorder, isEndOfSession, type Operation, type RecordedOperation } from '../history.ts';
-import { recordInto } from '../history-handlers.ts';
-import type { Property, Watch, WatchContext, ShrunkLimits } from '../../property.ts';
+import { isEndOfSession, type Operation, type RecordedOperation } from '../history.ts';
+import { recordedRun } from '../recorded-run.ts';
+import type { Property, WatchContext, ShrunkLimits } from '../../property.ts';
 import { hostNamer } from '../../words.ts';
 import { checkFunctions } from './bad-model.ts';
 import { checkLinearizable, type NotLinearizable } from './check.ts';
@@ -54,7 +54,7 @@ export function linearizable(model: ModelName | AnyModel): LinearizabilityProper
     watch(context) {
       // These are more than the operations that ended: open ones and the ends of sessions are among them.
       const checked = checkedCount(context, 'history entries');
-      const run = context.shared('history', () => new RecordedRun());
+      const run = recordedRun(context);
       return {
         on: {},
         end() {
@@ -108,26 +108,6 @@ function knownTo(model: AnyModel, history: readonly RecordedOperation[]): number
       : o,
   );
   return (model.prepare?.(unsure) ?? unsure).filter(({ op }) => model.handles?.(op) !== false).length;
-}
-
-/** The history of a run, recorded once for all properties that check it. */
-class RecordedRun implements Watch {
-  readonly #recorder = new HistoryRecorder();
-  #history: readonly RecordedOperation[] | null = null;
-  readonly on = recordInto(this.#recorder, false);
-
-  /** Complete only after the run. */
-  get history(): readonly RecordedOperation[] {
-    return (this.#history ??= this.#recorder.history());
-  }
-
-  get shortestSessionUs(): number {
-    return this.#recorder.shortestSessionUs;
-  }
-
-  get sessionEnds(): readonly RecordedOperation[] {
-    return this.#recorder.sessionEnds();
-  }
 }
 
 /**

@@ -22,9 +22,13 @@ export function readEdn(form: EdnForm, alikes?: LookAlikes): SaidEvent | null {
     new HistoryError('BAD_EVENT', form.place, what, next);
   const need = (name: string): unknown => {
     if (event.has(name)) return event.get(name);
-    throw bad(`the event has no :${name}: ${quoted(form.text)}`, `every event has :process, :type and :f`);
+    throw bad(`the event has no :${name}: ${quoted(form.text)}`, `add :${name}`);
   };
-  const process = need('process');
+  // Elle needs no name for a transaction, and no process, so histories that were typed by hand have none.
+  const value = event.get('value');
+  const isEnd = event.has('type') && event.get('type') !== ':invoke';
+  const isAnonymous = !event.has('process') && (isEnd || isSteps(value));
+  const process = isAnonymous ? 0 : need('process');
   const isNamed = typeof process === 'string';
   if (!Number.isSafeInteger(process) && !isNamed) {
     throw bad(
@@ -39,8 +43,9 @@ export function readEdn(form: EdnForm, alikes?: LookAlikes): SaidEvent | null {
       'correct that line',
     );
   }
-  // Elle needs no name for a transaction, so some histories have none.
-  const f = !event.has('f') && isSteps(event.get('value')) ? ':txn' : need('f');
+  const mayLackName = isEnd || isSteps(value) || (Array.isArray(value) && value.length === 0);
+  const isNameless = !event.has('f') && mayLackName;
+  const f = isNameless ? ':txn' : need('f');
   if (typeof f !== 'string' || f.length < 2 || !f.startsWith(':')) {
     // Events of other processes may have any name.
     if (isNamed && type === 'info') return null;
@@ -53,9 +58,11 @@ export function readEdn(form: EdnForm, alikes?: LookAlikes): SaidEvent | null {
   return {
     type: type as EventType,
     process: process as number | string,
-    f: camelCase(f.slice(1)),
-    value: event.get('value'),
+    // An end without a name belongs to whatever its process has invoked.
+    f: isNameless && isEnd ? '' : camelCase(f.slice(1)),
+    value,
     place: form.place,
+    ...(isAnonymous && { isAnonymous }),
     ...(key !== undefined && { key }),
     ...(event.has('op') && { op: event.get('op') }),
     ...(event.has('answer') && { answer: { value: event.get('answer') } }),

@@ -16,19 +16,24 @@ interface Request {
 
 type Answered = Pick<Operation, 'op' | 'outcome' | 'value'>;
 
-const stepName = /^:?(r|w|read|write|append)$/;
-const shortNames: { readonly [name: string]: string } = { read: 'r', write: 'w' };
+/** By the name of a step, which may be a keyword of EDN. */
+const kinds = new Map<unknown, string>(
+  Object.entries({ r: 'r', read: 'r', w: 'w', write: 'w', append: 'append' }).flatMap(([name, kind]) => [
+    [name, kind],
+    [`:${name}`, kind],
+  ]),
+);
 
 export function isSteps(value: unknown): value is readonly Step[] {
   return Array.isArray(value) && value.length > 0 && value.every(isStep);
 }
 
 function isStep(step: unknown): boolean {
-  return Array.isArray(step) && step.length === 3 && typeof step[0] === 'string' && stepName.test(step[0]);
+  return Array.isArray(step) && step.length === 3 && kinds.has(step[0]);
 }
 
 const nameOf = ([name]: Step): string => name.replace(':', '');
-const kindOf = (step: Step): string => shortNames[nameOf(step)] ?? nameOf(step);
+const kindOf = (step: Step): string => kinds.get(step[0])!;
 
 /** The steps of a request; none if it is no transaction. */
 function stepsAsked(op: unknown): readonly Step[] {
@@ -97,7 +102,9 @@ export function completedSteps(asked: unknown, answered: readonly Step[]): reado
   if (!isSteps(asked))
     return answered.map((step) => (kindOf(step) === 'r' ? [step[0], step[1], null] : step));
   if (asked.length !== answered.length) return undefined;
-  return asked.map((step, i) => (kindOf(step) === 'w' && kindOf(answered[i]!) === 'w' ? answered[i]! : step));
+  return asked.map((step, i) =>
+    kindOf(step) !== 'r' && kindOf(answered[i]!) === kindOf(step) ? answered[i]! : step,
+  );
 }
 
 /** Whether it has read a whole object, without steps. */
@@ -139,6 +146,17 @@ function partOfName(key: unknown): string {
 
 export function appendsToList(op: unknown): boolean {
   return stepsAsked(op).some((step) => kindOf(step) === 'append');
+}
+
+/** Whether the operations only read, and some of them a list. No append shows then what the keys hold. */
+export function readsOnlyLists(operations: readonly Operation[]): boolean {
+  const hasList = ({ value }: Operation): boolean =>
+    isSteps(value) && value.some((step) => Array.isArray(step[2]));
+  return !operations.some(({ op }) => writesRegister(op)) && operations.some(hasList);
+}
+
+export function writesRegister(op: unknown): boolean {
+  return stepsAsked(op).some((step) => kindOf(step) === 'w');
 }
 
 /** The operation as a `txn` with the steps `r` and `w`; unchanged if it is no transaction. */

@@ -50,9 +50,7 @@ describe('transactions', () => {
   });
 
   test('are lists of reads and writes', () => {
-    expect(() => verdict(transactions, [txn(['append', 'x', 1]), null])).toThrow(
-      'an `append` to a list is not checked',
-    );
+    expect(() => verdict(transactions, [txn(['append', 'x', 1]), null])).toThrow('the checker `isolation()`');
     expect(() => verdict(transactions, [txn(['add', 'x', 1]), null])).toThrow(
       "The steps, `ops`, are a list of ['r', key, null] and ['w', key, value].",
     );

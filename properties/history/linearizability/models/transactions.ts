@@ -123,7 +123,7 @@ function keysAsAsked(value: object): [string | number, unknown][] {
 function demandSteps({ ops }: TransactionsOp): string | null {
   // The most frequent form in Jepsen's histories.
   if (Array.isArray(ops) && ops.some((step: unknown) => Array.isArray(step) && step[0] === 'append')) {
-    return 'Steps read and write registers; an `append` to a list is not checked.';
+    return 'Steps read and write registers. For an `append` to a list, use `check --model list-append`, or the checker `isolation()`.';
   }
   const isStep = (step: unknown): boolean => {
     if (!Array.isArray(step)) return false;
