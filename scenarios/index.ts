@@ -120,6 +120,7 @@ export {
   inOrder,
   inSequence,
   invariant,
+  isolation,
   linearizable,
   lockProperties,
   lostUpdates,
@@ -133,6 +134,7 @@ export type {
   AllDoneOptions,
   InvariantCheck,
   InvariantOptions,
+  IsolationLevel,
   ConvergesOptions,
   AtMostHoldersOptions,
   AtMostOnceOptions,
@@ -254,6 +256,8 @@ export { atEnd } from './engine/author/at-end.ts';
 export type { AtEndOptions } from './engine/author/at-end.ts';
 export type { AtEndProperty } from './engine/author/at-end.ts';
 export { calls } from './programs/services/clients/calls.ts';
+export { transactionCalls } from './programs/services/clients/transaction-calls.ts';
+export type { TransactionCallsOptions } from './programs/services/clients/transaction-calls.ts';
 export type { CallContext, CallFields, CallsOptions } from './programs/services/clients/calls.ts';
 export { combined } from './programs/services/clients/combined.ts';
 export * from './programs/servers/balancer.ts';

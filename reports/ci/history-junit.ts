@@ -30,7 +30,7 @@ export function formatHistoriesJunit(histories: readonly ReportedHistory[], wall
 }
 
 function outcomeOf({ verdict, message, body }: Omit<ReportedHistory, 'name'>): Outcome {
-  if (verdict === 'linearizable') return { as: 'passed', note: message };
-  const as = verdict === 'not-linearizable' ? 'failure' : 'error';
+  if (verdict === 'linearizable' || verdict === 'valid') return { as: 'passed', note: message };
+  const as = verdict === 'not-linearizable' || verdict === 'invalid' ? 'failure' : 'error';
   return { as, type: verdict, message, body: lines(body) };
 }

@@ -327,7 +327,8 @@ export const commands = {
   check: {
     words: '<files..>',
     group: 'histories',
-    about: 'check whether histories are linearizable, including those of Jepsen, Porcupine and etcd',
+    about:
+      'check whether histories are linearizable, or their transactions isolated, including those of Jepsen, Porcupine and etcd',
     options: {
       files: {
         ...several(
@@ -338,6 +339,11 @@ export const commands = {
       model: text(
         'the data type to check against: the name of a built-in model, or a file with your own (default: guessed from the operations)',
       ),
+      isolation: text(
+        'for transactions: the level to check, such as serializable, snapshot-isolation or read-committed (default: strict-serializable)',
+      ),
+      total: text('for a bank: the sum of all balances (default: that of the first read)'),
+      'negative-balances': { type: 'boolean', describe: 'for a bank: a balance may be below 0' },
       format: text('jepsen-edn, jepsen-log, porcupine or json-lines (default: detected)'),
       'max-states': text(
         'give up as undecided after searching this many states (default: 40000000, and more for long histories and streams)',

@@ -56,7 +56,11 @@ export function untestedWarning(model: AnyModel, { ok }: { readonly ok: number }
  * Says between which actions of the nemesis the wrong response came, and which earlier faults were still in
  * force. Empty if there was no action before it.
  */
-export function faultSentence(faults: readonly HistoryFault[], { operation }: NotLinearizable): string {
+export function faultSentence(
+  faults: readonly HistoryFault[],
+  { operation }: NotLinearizable,
+  response = 'The response',
+): string {
   const before = faults.findLast(({ after }) => after < operation.completedAt);
   if (before === undefined) return '';
   const next = faults.find(({ after }) => after >= operation.completedAt);
@@ -64,7 +68,7 @@ export function faultSentence(faults: readonly HistoryFault[], { operation }: No
   const earlier = faultsInForce(faults, operation.completedAt).filter(({ name }) => name !== before.name);
   const names = [...new Set(earlier.map(({ name }) => `“${forPeople(name)}”`))];
   const inForce = names.length === 0 ? '' : ` Still in force: ${names.join(', ')}.`;
-  return ` The response came after the nemesis’s “${forPeople(before.name)}”${until}.${inForce}`;
+  return ` ${response} came after the nemesis’s “${forPeople(before.name)}”${until}.${inForce}`;
 }
 
 /** Joins the warnings that apply to one history; `null` if none does. */

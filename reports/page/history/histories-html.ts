@@ -28,11 +28,13 @@ const nameMax = 120;
 
 const verdicts = [
   ['not-linearizable', 'not linearizable', () => violationMark(14)],
+  ['invalid', 'invalid', () => violationMark(14)],
   ['bad-input', 'not checked', () => violationMark(14)],
   ['undecided', 'undecided', () => undecidedMark(12)],
   ['interrupted', 'interrupted', () => undecidedMark(12)],
   ['untested', 'untested', () => undecidedMark(12)],
   ['linearizable', 'linearizable', () => heldMark(12)],
+  ['valid', 'valid', () => heldMark(12)],
 ] as const;
 
 /** The whole file. @param assets the bundle `history` */

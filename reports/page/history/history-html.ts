@@ -8,11 +8,13 @@ import { cut, oneLine } from '../../words/visible-text.ts';
 import { commandHtml } from '../html/command-html.ts';
 import type { DrawnFault } from '../html/fault-lane.ts';
 import { frameHtml, type PageAssets } from '../html/frame.ts';
+import { cycleHtml } from './anomaly-html.ts';
 import type {
   HistoryOrder,
   HistoryPage,
   HistoryViolation,
   OrderOfKey,
+  ShownAnomaly,
   ShownOperation,
 } from './history-page.ts';
 import { fieldsHtml } from '../html/fields-html.ts';
@@ -39,13 +41,14 @@ export interface HistoryPageLinks {
 /** The whole file. @param assets the bundle `history` */
 export function historyHtml(page: HistoryPage, assets: PageAssets, { above }: HistoryPageLinks): string {
   return frameHtml({
-    title: `${labels[page.state]} · ${nameText(page.name)} · Stormglass`,
+    title: `${page.label ?? labels[page.state]} · ${nameText(page.name)} · Stormglass`,
     body: html`${historyBarHtml(page.name, above)}
       <main id="history">
         <div id="top">
           ${verdictHtml(page)}${pairHtml(page)}${page.command === null ? null : commandHtml(page.command, 'command')}
         </div>
         ${page.violation === null ? null : violationHtml(page.violation)}
+        ${page.anomaly === undefined ? null : anomalyHtml(page.anomaly)}
         ${page.order === undefined ? null : orderHtml(page.order)}${factsHtml(page)}
       </main>
       <span id="said" class="unseen" role="status"></span>`,
@@ -78,7 +81,7 @@ const tones: { readonly [S in HistoryPage['state']]: string } = {
   untested: 'undecided',
 };
 
-function verdictHtml({ state, sentence, message, model }: HistoryPage): Html {
+function verdictHtml({ state, sentence, message, model, label = labels[state] }: HistoryPage): Html {
   const mark =
     state === 'linearizable'
       ? heldMark(14)
@@ -86,7 +89,7 @@ function verdictHtml({ state, sentence, message, model }: HistoryPage): Html {
         ? violationMark(16)
         : undecidedMark(14);
   return html`<div class="verdict ${tones[state]}">
-    <p class="kind">${mark} <b>${labels[state]}</b> <code>${nameText(model)}</code></p>
+    <p class="kind">${mark} <b>${label}</b> <code>${nameText(model)}</code></p>
     <h1 class="long">${oneLine(sentence, sentenceMax)}</h1>
     ${message === '' ? null : html`<p class="rule">${cut(message, messageMax)}</p>`}
   </div>`;
@@ -131,6 +134,34 @@ function answerHtml(text: string, mark: Html | null): Html {
 
 function violationHtml(violation: HistoryViolation): Html {
   return html`${smallestHtml(violation)}${aroundHtml(violation)}`;
+}
+
+function anomalyHtml(anomaly: ShownAnomaly): Html {
+  const { transactions, dependencies, faults } = anomaly;
+  const bars = transactions.map((one) => ({
+    ...one,
+    text: dependencies.length > 0 ? one.label : `${one.label} ${one.text}`,
+  }));
+  const rows = transactions.map(
+    ({ label, process, when, text }) =>
+      html`<tr>
+        <td>${label}</td>
+        <td>process ${process}</td>
+        <td>${when}</td>
+        <td><code>${shortHtml(text, 2 * cellMax)}</code></td>
+      </tr>`,
+  );
+  return html`${cycleHtml(anomaly)}
+    <section class="history-part" aria-labelledby="transactions-title">
+      <h2 id="transactions-title">These transactions in time</h2>
+      <p class="note">
+        A bar lasts from a request to its response. Beginnings and ends are equally spaced, in their order.
+      </p>
+      ${drawingHtml(bars, null, 'Time line', faults)}
+      <div class="placed-scroll" role="region" aria-label="The transactions as a table" tabindex="0">
+        ${tableHtml(html`class="placed-table"`, ['name', 'who', 'when', 'steps'], rows)}
+      </div>
+    </section>`;
 }
 
 function smallestHtml({ smallest, smallestSize, smallestText, odd, faults }: HistoryViolation): Html {

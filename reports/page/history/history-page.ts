@@ -19,9 +19,21 @@ export interface HistoryPage {
   readonly facts: readonly (readonly [heading: string, text: string])[];
   /** Null where it is linearizable, or undecided. */
   readonly violation: HistoryViolation | null;
+  /** For transactions: the verdict, such as `Snapshot isolation holds`, and what is wrong. */
+  readonly label?: string;
+  readonly anomaly?: ShownAnomaly;
   /** Where it is linearizable. Null if the history was not kept. */
   readonly order?: HistoryOrder | null;
   readonly build: { readonly version: string; readonly commit: string; readonly node: string };
+}
+
+export interface ShownAnomaly {
+  readonly transactions: readonly (ShownOperation & { readonly label: string })[];
+  /** Each leads from a transaction to the next one. Empty if the anomaly is no cycle. */
+  readonly dependencies: readonly Readonly<Record<'from' | 'to' | 'type' | 'short' | 'sentence', string>>[];
+  /** False if only the beginning of a long cycle is shown. */
+  readonly isWhole: boolean;
+  readonly faults: readonly DrawnFault[];
 }
 
 export interface HistoryOrder {

@@ -46,7 +46,8 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
     `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${scenario}, seed ${(shrunkFrom ?? run).seed}`,
     ...paragraph('  ', finding.message, limitsOf(run).messageLines),
     // These details say who voted and who acknowledged, or what two entries or two leases were.
-    ...(citesRaftMessages(finding) ||
+    ...(finding.needsDetails === true ||
+    citesRaftMessages(finding) ||
     finding.consequence !== undefined ||
     finding.rule === 'different-logs' ||
     isOfCard(finding) ||
@@ -80,7 +81,9 @@ function originLines({ shrunkFrom: from, whyNotShrunk }: ExplainedViolation): re
 function limitsOf({ finding }: ExplainedViolation): typeof usualLimits {
   if (isOfCard(finding)) return cardLimits;
   if (finding.stuck !== undefined) return syncLimits;
-  return citesRaftMessages(finding) || finding.consequence !== undefined ? raftLimits : usualLimits;
+  const hasDetails =
+    finding.needsDetails ?? (citesRaftMessages(finding) || finding.consequence !== undefined);
+  return hasDetails ? raftLimits : usualLimits;
 }
 
 /** The lines to change, and the way to them if the details do not have it. */

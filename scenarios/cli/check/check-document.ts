@@ -19,7 +19,7 @@ function entryOf(outcome: FileOutcome): object {
     return { file: outcome.file, verdict, error: { code, message, next } };
   }
   const { file, format, model, modelFrom, modelFile, counts, result, howFar, readMs, checkMs } = outcome;
-  const { layout, streamed, cut, initial, warning, faults } = outcome;
+  const { layout, streamed, cut, initial, warning, faults, workload } = outcome;
   const { total, ok, failed, unknown, processes, notChecked } = counts;
   return {
     file,
@@ -57,6 +57,8 @@ function entryOf(outcome: FileOutcome): object {
         prefix: result.prefix,
       },
     }),
+    ...(workload?.levels !== undefined && { isolation: workload.levels }),
+    ...(workload?.anomaly && { anomaly: workload.anomaly }),
     ...(howFar !== null && {
       howFar: {
         summary: howFar.summary,

@@ -24,6 +24,7 @@ import { hasRoomToCheck, isMemoryFull, readMore } from './history-room.ts';
 import { checkOperations, type CheckedHistory, type HistoryCheckOptions } from './check-operations.ts';
 import { guardingMemory } from './memory-guard.ts';
 import { refused } from './model-fit.ts';
+import { ArrivingAppends, isAppend } from './workloads/arriving-appends.ts';
 
 /**
  * Reads and checks a file.
@@ -38,10 +39,12 @@ export function checkHistoryFile(
 ): CheckedHistory {
   const started = performance.now();
   let history = read(file, options, isFull);
+  if (history !== null && 'appends' in history)
+    return history.appends.end(history.reader, performance.now() - started);
   if (history === null) {
     const model = modelForEvents(file, options);
     if (model !== null) return checkLarge(file, options, model);
-    history = read(file, options, () => false)!;
+    history = read(file, options, () => false) as ParsedHistory;
   }
   return checkOperations(file, history, options, { readMs: performance.now() - started });
 }
@@ -51,18 +54,36 @@ function read(
   file: string,
   options: HistoryCheckOptions,
   isFull: (operations: number) => boolean,
-): ParsedHistory | null {
+): ParsedHistory | { readonly appends: ArrivingAppends; readonly reader: HistoryReader } | null {
   const reader = new HistoryReader({ ...options, name: shownName(file) });
   const collected = new OperationCollector();
   let isAsked = false;
+  let appends: ArrivingAppends | null = null;
   for (const chunk of bytesOf(file)) {
-    collected.take(readMore(file, reader, chunk));
+    const events = readMore(file, reader, chunk);
     options.onProgress();
+    // Appends come early, if at all. A history with later ones is recognised as a whole.
+    if (
+      appends === null &&
+      collected.operations.length < 1_000 &&
+      events.some((one) => isAppend(file, one, options))
+    )
+      appends = new ArrivingAppends(file, options, collected.operations);
+    if (appends !== null) {
+      for (const event of events) appends.take(event);
+      continue;
+    }
+    collected.take(events);
     if (isAsked || !isFull(collected.operations.length)) continue;
     isAsked = true;
     if (startsInOrder(reader, collected, options)) return null;
   }
-  collected.take(unreadable(() => reader.end()));
+  const last = unreadable(() => reader.end());
+  if (appends !== null) {
+    for (const event of last) appends.take(event);
+    return { appends, reader };
+  }
+  collected.take(last);
   return historyOf(reader, collected);
 }
 

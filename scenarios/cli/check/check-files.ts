@@ -14,12 +14,13 @@ import { historiesHtml } from '../../../reports/page/history/histories-html.ts';
 import { historyHtml } from '../../../reports/page/history/history-html.ts';
 import { style } from '../../../reports/words/style.ts';
 import { buildIdentity } from '../../engine/project/build-identity.ts';
+import { historyAnomaly } from '../../engine/page/history-anomaly.ts';
 import { headingOf } from '../../engine/page/history-violation.ts';
 import { reportName } from '../../engine/page/page-names.ts';
 import { pageAssets } from '../../engine/page/write-page.ts';
 import { writeWhole } from '../../engine/input/whole-file.ts';
 import { documentOf } from './check-document.ts';
-import { checkAgain, factsOf, formatHistory } from './check-words.ts';
+import { checkAgain, factsOf, formatHistory, verdictLabel } from './check-words.ts';
 import type { WrittenFiles } from './check-words.ts';
 import { isUntested, verdictOfFiles, type FileOutcome } from './history-verdict.ts';
 import { shownName, standardInput } from './history-input.ts';
@@ -90,8 +91,8 @@ function writeFiles(folder: string, name: string, checked: CheckedHistory, isOne
  * The operations that matter, as a separate history. `null` if a user's model has operations that no format
  * can express.
  */
-function smallerOf({ result, model, modelFile, initial: given }: CheckedHistory): string | null {
-  if (result.verdict !== 'violation') return null;
+function smallerOf({ result, model, modelFile, initial: given, workload }: CheckedHistory): string | null {
+  if (result.verdict !== 'violation' || workload?.smaller === null) return null;
   // Fewer reads must not lead to another guess of the initial values.
   const initial =
     given ?? (model === 'transactions' && beginsWithZeros(result.history) ? { value: {} } : null);
@@ -105,12 +106,14 @@ function smallerOf({ result, model, modelFile, initial: given }: CheckedHistory)
 }
 
 function pageOf(checked: CheckedHistory, above: string | null): string {
-  const { model, shown } = checked;
+  const { model, shown, workload, faults, order } = checked;
   const page = {
     name: shownName(checked.file),
     model,
     violation: shown,
-    ...(checked.result.verdict === 'ok' && { order: checked.order }),
+    ...(checked.result.verdict === 'ok' && (workload === undefined || order !== null) && { order }),
+    ...(workload !== undefined && { label: verdictLabel(checked) }),
+    ...(workload?.anomaly && { anomaly: historyAnomaly(workload.anomaly, faults) }),
     build: buildIdentity(),
     command: checkAgain(checked),
     facts: factsOf(checked),
@@ -123,7 +126,8 @@ function verdictOn(checked: CheckedHistory) {
   switch (result.verdict) {
     case 'ok': {
       const message = warning === null ? '' : `Warning: ${warning}`;
-      const all = `${counted(result.operations, 'operation')} ${result.operations === 1 ? 'fits' : 'fit'} one order`;
+      const fits = `${result.operations === 1 ? 'fits' : 'fit'} ${checked.workload?.promise ?? 'one order'}`;
+      const all = `${counted(result.operations, 'operation')} ${fits}`;
       if (isUntested(checked))
         return { state: 'untested', sentence: 'No response could have been wrong', message } as const;
       if (cut === 'interrupted')

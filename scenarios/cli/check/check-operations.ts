@@ -24,11 +24,12 @@ import { guardingMemory } from './memory-guard.ts';
 import { checkFields, checkFit, checkReads, refused, unsaid } from './model-fit.ts';
 import { countOperations, operationNamesIn, type OperationCounts } from './operation-counts.ts';
 import { nilReadsWarning, withNilAsEmpty } from './nil-reads.ts';
-import { refuseOtherWorkload } from './other-workloads.ts';
 import { refuseIfKeysUnclear } from './unclear-keys.ts';
 import { commonVerdict, isImplied, strictnessFor, verdictsInWords } from './several-models.ts';
 import { requireLeaseTimes, whichPermits } from './unstated-facts.ts';
 import { withWeakerLevels } from './weaker-levels.ts';
+import { checkWorkload } from './workloads/check-workload.ts';
+import type { WorkloadOptions, WorkloadVerdict } from './workloads/workload.ts';
 import {
   faultSentence,
   hintSentence,
@@ -38,10 +39,10 @@ import {
   untestedWarning,
 } from '../hints.ts';
 
-export interface HistoryCheckOptions extends Pick<
-  HistoryReadOptions,
-  'format' | 'keyed' | 'ignoreTimes' | 'strictCas' | 'hasToken'
-> {
+export interface HistoryCheckOptions
+  extends
+    Pick<HistoryReadOptions, 'format' | 'keyed' | 'ignoreTimes' | 'strictCas' | 'hasToken'>,
+    WorkloadOptions {
   /** `null`: use the model that the history names, or guess. */
   readonly named: LoadedModel | null;
   /** Initial value of each object; `null`: use that of the history or of the model. */
@@ -78,6 +79,8 @@ export interface CheckedHistory {
   readonly initial: FirstValue | null;
   readonly counts: OperationCounts;
   readonly result: CheckResult;
+  /** Set for a history of transactions that was checked without a model. */
+  readonly workload?: WorkloadVerdict;
   /** Weaker consistency levels that hold; `null` if they were not checked. */
   readonly howFar: HowFar | null;
   /**
@@ -127,7 +130,8 @@ export function checkOperations(
 ): CheckedHistory {
   const started = performance.now();
   const first = checkOnce(file, parsed, options, times);
-  if (first.result.verdict !== 'undecided' || options.maxStates !== undefined) return first;
+  const isFinal = options.maxStates !== undefined || first.workload !== undefined;
+  if (first.result.verdict !== 'undecided' || isFinal) return first;
   const { withWeakerLevels: weaken, ...verdict } = first;
   const weakened = weaken?.(verdict);
   if (weakened?.result.verdict === 'violation') return weakened;
@@ -143,8 +147,9 @@ export function checkOnce(
   times: Spent,
 ): CheckedHistory {
   if (!hasRoomToCheck(parsed.operations.length)) throw inputTooLarge(shownName(file));
+  const ofWorkload = checkWorkload(file, parsed, options, times.readMs);
+  if (ofWorkload !== null) return ofWorkload;
   const history = withDrainsAsDequeues(parsed, options.named, (line, why) => unsaid(file, line, why));
-  for (const { op } of history.operations) refuseOtherWorkload(file, op, options.named);
   const withoutNil = options.named === null ? withNilAsEmpty(history) : null;
   if (withoutNil !== null) {
     const checked = checkOnce(file, withoutNil, options, times);
@@ -173,7 +178,8 @@ function checkByFittingModel(
 ): CheckedHistory {
   if (options.named !== null) return checkBy(options.named, 'option', file, history, options, times);
   const isReported = history.modelFrom === 'file';
-  const name = isReported ? history.model : onlyModel(history.fitting);
+  const given = options.workload ?? (isReported ? history.model : onlyModel(history.fitting));
+  const name = given === 'rw-register' ? 'transactions' : given;
   if (name === null) return checkInDoubt(file, history, options, times);
   const named = { model: builtInModel(name), file: null };
   const checked = checkBy(named, isReported ? 'file' : 'guess', file, history, options, times);

@@ -18,8 +18,20 @@ const verdicts = {
   untested: { mood: 'warn', sign: '?', name: 'nothing tested' },
 } as const;
 
-const verdictWordsOf = (checked: CheckedHistory): (typeof verdicts)[keyof typeof verdicts] =>
-  verdicts[isUntested(checked) ? 'untested' : checked.result.verdict];
+function verdictWordsOf(
+  checked: CheckedHistory,
+): Omit<(typeof verdicts)[keyof typeof verdicts], 'name'> & { readonly name: string } {
+  const verdict = isUntested(checked) ? 'untested' : checked.result.verdict;
+  const { promise } = checked.workload ?? {};
+  if (promise === undefined || (verdict !== 'ok' && verdict !== 'violation')) return verdicts[verdict];
+  return { ...verdicts[verdict], name: `${promise} ${verdict === 'ok' ? 'holds' : 'is violated'}` };
+}
+
+/** `Not linearizable`, `Snapshot isolation holds` */
+export function verdictLabel(checked: CheckedHistory): string {
+  const { name } = verdictWordsOf(checked);
+  return `${name[0]!.toUpperCase()}${name.slice(1)}`;
+}
 
 /** One history in full. @param written files that `--out` wrote */
 export function formatHistory(checked: CheckedHistory, written: WrittenFiles | null, style: Style): string[] {
@@ -32,10 +44,11 @@ export function formatVerdict(checked: CheckedHistory, style: Style): string[] {
   const upTo = cut === null ? '' : ' so far';
   const size = `${counted(counts.total, 'operation')}${upTo} (${model})`;
   const name = shownName(file);
-  const isLong = '✗ Not linearizable — , '.length + name.length + size.length > columns;
+  const label = verdictLabel(checked);
+  const isLong = `✗ ${label.padEnd(16)} — , `.length + name.length + size.length > columns;
   const what = isLong ? `${name},\n  ${size}` : `${name}, ${size}`;
-  const { mood, sign, name: verdict } = verdictWordsOf(checked);
-  const lines = [`${style[mood](`${sign} ${verdict[0]!.toUpperCase()}${verdict.slice(1)}`)} — ${what}`];
+  const { mood, sign } = verdictWordsOf(checked);
+  const lines = [`${style[mood](`${sign} ${label}`)} — ${what}`];
   if (result.verdict !== 'ok') lines.push('', ...hanging('  ', result.message));
   if (result.verdict === 'violation' && result.details.length > 0)
     lines.push('', ...result.details.map((line) => (line === '' ? '' : `    ${line}`)));
@@ -73,7 +86,13 @@ export function factsOf(checked: CheckedHistory): readonly (readonly [heading: s
           ? 'as asked for'
           : `from ${modelFile}`;
   const begun = checked.initial === null ? '' : `; initial value ${JSON.stringify(checked.initial.value)}`;
-  const facts: [string, string | null][] = [
+  const searched = `searched ${counted(result.states, 'state')}`;
+  const times =
+    readMs === 0
+      ? `read and checked in ${wall(checkMs)}`
+      : `read in ${wall(readMs)}, checked in ${wall(checkMs)}`;
+  const facts: (readonly [string, string | null])[] = [
+    checked.workload?.fact ?? ['', null],
     [
       'valid prefix',
       result.verdict === 'violation' && result.prefix !== null ? beforeIt(result.prefix) : null,
@@ -89,12 +108,7 @@ export function factsOf(checked: CheckedHistory): readonly (readonly [heading: s
     ],
     ['not read', cut === null ? null : whyCut[cut]],
     ['read as', `${formatWords(checked)}; model ${model}, ${from}${begun}`],
-    [
-      'cost',
-      readMs === 0
-        ? `searched ${counted(result.states, 'state')}; read and checked in ${wall(checkMs)}`
-        : `searched ${counted(result.states, 'state')}; read in ${wall(readMs)}, checked in ${wall(checkMs)}`,
-    ],
+    ['cost', checked.workload !== undefined && result.states === 0 ? times : `${searched}; ${times}`],
   ];
   return facts.flatMap(([heading, text]) => (text === null ? [] : [[heading, text]]));
 }
@@ -142,11 +156,11 @@ export function checkAgain(checked: CheckedHistory): string {
 }
 
 /** Repeats the options that were given for the history. */
-function askedWith({ modelFrom, model, modelFile, initial, strictCas }: CheckedHistory): string {
+function askedWith({ modelFrom, model, modelFile, initial, strictCas, workload }: CheckedHistory): string {
   const named = modelFrom === 'option' ? ` --model ${modelFile ?? model}` : '';
   const begun = initial === null ? '' : ` --initial ${typedValue(initial.value)}`;
   const reading = typeof strictCas === 'boolean' ? ` --${strictCas ? '' : 'no-'}strict-cas` : '';
-  return named + begun + reading;
+  return named + begun + reading + (workload?.flags ?? '');
 }
 
 function whatNext(checked: CheckedHistory, written: WrittenFiles | null): string[] {
@@ -188,6 +202,10 @@ export function formatTable(outcomes: readonly FileOutcome[], style: Style): str
   const isShared = folders.size === 1 && folder !== '.' && outcomes.length > 1;
   const nameOf = (file: string): string => (isShared ? basename(file) : shownName(file));
   const width = Math.max(...outcomes.map(({ file }) => nameOf(file).length));
+  const verdictWidth = Math.max(
+    16,
+    ...outcomes.map((one) => ('problem' in one ? 0 : verdictLabel(one).length)),
+  );
   const rows = outcomes.map((outcome) => {
     const name = nameOf(outcome.file).padEnd(width);
     if ('problem' in outcome) {
@@ -197,7 +215,7 @@ export function formatTable(outcomes: readonly FileOutcome[], style: Style): str
     const { counts, model, checkMs } = outcome;
     const size = `${exact(counts.total).padStart(9)} ops  ${model}`;
     const { mood, sign, name: verdict } = verdictWordsOf(outcome);
-    return `  ${style[mood](sign)} ${name}  ${verdict.padEnd(16)}  ${size}, ${wall(checkMs)}`;
+    return `  ${style[mood](sign)} ${name}  ${verdict.padEnd(verdictWidth)}  ${size}, ${wall(checkMs)}`;
   });
   const warned = outcomes.flatMap((one) => ('problem' in one || one.warning === null ? [] : [one]));
   const warnings = [...Map.groupBy(warned, (one) => one.warning)].flatMap(([warning, histories]) => [
@@ -211,15 +229,17 @@ export function formatTable(outcomes: readonly FileOutcome[], style: Style): str
 export function formatSummary(outcomes: readonly FileOutcome[], ms: number): string[] {
   const of = (verdict: HistoryVerdict): number =>
     outcomes.filter((one) => verdictOfFiles([one]) === verdict).length;
+  const hasWorkloads = outcomes.some((one) => 'result' in one && one.workload !== undefined);
+  const [passed, failed] = hasWorkloads ? ['passed', 'failed'] : ['linearizable', 'not linearizable'];
   const parts = [
-    `${exact(of('linearizable'))} linearizable`,
-    `${exact(of('not-linearizable'))} not linearizable`,
+    `${exact(of('linearizable') + of('valid'))} ${passed}`,
+    `${exact(of('not-linearizable') + of('invalid'))} ${failed}`,
     ...(of('untested') > 0 ? [`${exact(of('untested'))} in which nothing was tested`] : []),
     ...(of('interrupted') > 0 ? [`${exact(of('interrupted'))} interrupted`] : []),
     ...(of('undecided') > 0 ? [`${exact(of('undecided'))} undecided`] : []),
     ...(of('bad-input') > 0 ? [`${exact(of('bad-input'))} not checked`] : []),
   ];
-  const first = outcomes.find((one) => verdictOfFiles([one]) === 'not-linearizable');
+  const first = outcomes.find((one) => 'result' in one && one.result.verdict === 'violation');
   return [
     `${counted(outcomes.length, 'history', 'histories')}: ${parts.join(', ')}; took ${wall(ms)}.`,
     ...(first === undefined || 'problem' in first ? [] : ['', `  Why:  ${checkAgain(first)}`]),

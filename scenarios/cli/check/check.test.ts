@@ -453,7 +453,7 @@ describe('transactions', () => {
     await expectBothWays(finds('0'), {}, 0, /warning .* begin with 0/);
     await expectBothWays(finds('nil'), {}, 0, /^(?!.*warning)/);
     await expectBothWays(finds('5'), {}, 1, /add --initial/);
-    await expectBothWays(finds('5'), { initial: '{"x":5}' }, 0, /Linearizable/);
+    await expectBothWays(finds('5'), { initial: '{"x":5}' }, 0, /Strict serializability holds/);
   });
 
   test('do not hide the lost write of a register', async () => {
@@ -491,14 +491,9 @@ describe('transactions', () => {
         ['read', 'nil', '{0 3, 1 7}'],
       ],
     ],
-  ])('of %s are refused by name', async (name, calls) => {
-    for (const named of [{}, { model: 'cas-register' }])
-      await expectBothWays(
-        edn('other.edn', ...calls),
-        { json: true, ...named },
-        2,
-        new RegExp(`${name} workload[^]*Elle`),
-      );
+  ])('of %s are refused by a model that would misread them', async (name, calls) => {
+    const options = { json: true, model: 'cas-register' };
+    await expectBothWays(edn('other.edn', ...calls), options, 2, new RegExp(`--model ${name}`));
   });
 });
 
@@ -549,7 +544,7 @@ describe('an operation without a field that its model needs', () => {
     [{ f: 'write' }, 'line 1: write needs "value", and has no "value"'],
     [{ f: 'read' }, 'line 2: read ended ok and has no "value"'],
     [{ f: 'enqueue' }, 'line 1: enqueue needs "value"'],
-    [{ f: 'txn', value: [['r', 'x', null]] }, 'line 2: txn ended ok and has no "value"'],
+    [{ f: 'txn', value: [['r', 'x', null]] }, 'line 2: txn ended ok with null, but a transaction returns'],
     [{ f: 'acquire' }, 'line 2: acquire ended ok without a token'],
   ])('is refused with line and field: %j', async (asked, message) => {
     const events = [

@@ -2,8 +2,11 @@
  * `stormglass check`: checks whether recorded histories are linearizable, in the formats of
  * `properties/history/formats`.
  */
-import { createReadStream } from 'node:fs';
+import { createReadStream, read, ReadStream } from 'node:fs';
+import type { Readable } from 'node:stream';
+import type { BankRules } from '../../../properties/history/bank.ts';
 import { historyFormats, type HistoryFormat } from '../../../properties/history/formats/history-event.ts';
+import { levelAdvice, levelNamed, type Level } from '../../../properties/history/isolation/levels.ts';
 import { watchLargeStates } from '../../../properties/history/linearizability/search/progress.ts';
 import { formatBadInput } from '../../../reports/terminal/bad-input.ts';
 import { InputError, inputError } from '../../engine/input/input-error.ts';
@@ -22,6 +25,7 @@ import { CheckProgress } from './check-progress.ts';
 import { loadModel } from './load-model.ts';
 import { stopIfHeapIsFull } from './memory-guard.ts';
 import { withNilReadRemark } from './nil-reads.ts';
+import { asWorkload } from './workloads/workload.ts';
 import { Outlet } from '../../engine/output/outlet.ts';
 import { stoppableBySignal } from '../../engine/input/stop-on-signal.ts';
 
@@ -111,12 +115,18 @@ async function checker(
     process.stderr.write('  … reading a history from the terminal; Ctrl-D ends it\n');
   }
   const { readStream } = await import('./check-stream.ts');
-  const source = file === standardInput ? process.stdin : createReadStream(file);
+  const source = file === standardInput ? inputStream() : createReadStream(file);
   const onMore = (operations: number): void => progress.read(operations);
-  const read = await stoppableBySignal((stop) =>
+  const history = await stoppableBySignal((stop) =>
     readStream(file, source as AsyncIterable<Uint8Array>, checking, onMore, stop),
   ).finally(() => source.destroy());
-  return read.end();
+  return history.end();
+}
+
+/** Node closes a file on standard input with its stream. It then aborts when the next file gets that number. */
+function inputStream(): Readable {
+  if (!(process.stdin instanceof ReadStream)) return process.stdin;
+  return createReadStream('', { fd: 0, fs: { read, close: (_fd: number, done: () => void) => done() } });
 }
 
 async function optionsOf(
@@ -130,10 +140,14 @@ async function optionsOf(
   }
   const largest = Number.MAX_SAFE_INTEGER;
   const example = 'npx stormglass check FILE --max-states 400000000';
-  const named = model === undefined ? null : await loadModel(model);
+  const workload = asWorkload(model);
+  const named = model === undefined || workload !== undefined ? null : await loadModel(model);
   const mayBeFenced = named === null || named.model.name === 'fenced-mutex';
   return {
     named,
+    workload,
+    level: args.isolation === undefined ? undefined : levelOf(args.isolation),
+    bank: bankRulesOf(args),
     hasToken: (f) => named?.file != null || (mayBeFenced && f === 'acquire'),
     maxStates:
       maxStates === undefined
@@ -145,6 +159,25 @@ async function optionsOf(
     ...(format !== undefined && { format: format as HistoryFormat }),
     ...(keyed !== undefined && { keyed }),
   };
+}
+
+function levelOf(name: string): Level {
+  const level = levelNamed(name);
+  if (level !== undefined) return level;
+  throw new InputError('BAD_OPTION', `--isolation has no level "${name}". ${levelAdvice(name)}.`, [
+    'try: npx stormglass check FILE --isolation snapshot-isolation',
+  ]);
+}
+
+function bankRulesOf({
+  total,
+  'negative-balances': allowsNegative,
+}: ArgumentsOf<'check'>): BankRules | undefined {
+  if (total === undefined) return allowsNegative === true ? { allowsNegative } : undefined;
+  if (/^-?\d{1,15}(\.\d{1,6})?$/.test(total)) return { total: Number(total), allowsNegative };
+  throw new InputError('BAD_OPTION', `--total takes the sum of all balances; got "${total}".`, [
+    'try: npx stormglass check FILE --total 100',
+  ]);
 }
 
 function report(

@@ -34,7 +34,8 @@ import { checkOnce, checkOperations } from './check-operations.ts';
 import type { CheckedHistory, HistoryCheckOptions } from './check-operations.ts';
 import { builtInModel } from './load-model.ts';
 import { OperationTally } from './operation-tally.ts';
-import { refuseOtherWorkload } from './other-workloads.ts';
+import { ArrivingAppends, isAppend } from './workloads/arriving-appends.ts';
+import { asWorkload, workloadShownBy } from './workloads/workload.ts';
 
 export interface GrowthBounds {
   readonly keepMax: number;
@@ -70,6 +71,8 @@ export class GrowingHistory {
   readonly #started = performance.now();
   /** `null` once there are too many operations to keep. */
   #kept: OperationCollector | null = new OperationCollector();
+  /** Takes the place of `#kept` in a history of appends. */
+  #appends: ArrivingAppends | null = null;
   /** Events that wait until the model is known. */
   #held: HistoryEvent[] = [];
   #model: AnyModel | null = null;
@@ -156,6 +159,8 @@ export class GrowingHistory {
     if (this.#model === null && !this.#isWhole) this.#decide(true);
     this.#isWhole ||= this.violation !== null && this.#mayBeginOtherwise();
     const cut = isOver ? 'violation' : isInterrupted ? 'interrupted' : null;
+    if (this.#appends !== null)
+      return { ...this.#appends.end(this.#reader, performance.now() - this.#started), cut };
     const kept = this.#kept;
     // Who has pressed Ctrl-C does not want to wait for a longer search.
     const checkWhole = isInterrupted ? checkOnce : checkOperations;
@@ -240,8 +245,9 @@ export class GrowingHistory {
   }
 
   #one(event: HistoryEvent): void {
-    if (event.type === 'invoke') refuseOtherWorkload(this.#file, event.op, this.#options.named);
+    if (this.#appends === null && this.#kept !== null) this.#noticeWorkload(event, this.#kept);
     this.#tally.take(event, this.#model);
+    if (this.#appends !== null) return this.#appends.take(event);
     this.#kept?.take([event]);
     if (!this.#isWhole || this.#isWaiting) this.#reconsider(event);
     if (this.#isWhole) {
@@ -263,6 +269,18 @@ export class GrowingHistory {
       this.#strictCheck = null;
     }
     if (this.#needsNoOperations && this.#tally.total > this.#bounds.keepMax) this.#kept = null;
+  }
+
+  /** The workloads of transactions are checked at their end. */
+  #noticeWorkload(event: HistoryEvent, kept: OperationCollector): void {
+    const [file, options] = [this.#file, this.#options];
+    const { workload = asWorkload(this.#reader.model), level, bank } = options;
+    const shown = event.type === 'invoke' ? workloadShownBy(file, event.op, options) : undefined;
+    if ((workload ?? level ?? bank ?? shown) === undefined) return;
+    this.#isWhole = true;
+    this.#isWaiting = false;
+    this.#check = null;
+    if (isAppend(file, event, options)) this.#appends = new ArrivingAppends(file, options, kept.operations);
   }
 
   /** Whether operations are kept, although the verdict does not need them. */

@@ -40,7 +40,13 @@ export function isUntested({ result }: Pick<CheckedHistory, 'result'>): boolean 
 
 export function verdictOfFiles(outcomes: readonly FileOutcome[]): HistoryVerdict {
   const verdict = decided(outcomes);
-  return verdict === null ? 'bad-input' : (names[verdict] ?? 'undecided');
+  if (verdict === null) return 'bad-input';
+  const checked = outcomes.filter((one) => 'result' in one);
+  const isLess = ({ workload }: CheckedHistory): boolean => workload?.isLinearizability === false;
+  if (verdict === 'held' && checked.some(isLess)) return 'valid';
+  if (verdict === 'violated' && checked.every((one) => one.result.verdict !== 'violation' || isLess(one)))
+    return 'invalid';
+  return names[verdict] ?? 'undecided';
 }
 
 export function exitCodeOfFiles(outcomes: readonly FileOutcome[]): number {

@@ -5,6 +5,7 @@ import { modelNamed, modelNames } from '../../../properties/history/linearizabil
 import { InputError } from '../../engine/input/input-error.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
 import { nearest } from '../../../core/text/nearest.ts';
+import { workloadNames } from './workloads/names.ts';
 
 export interface LoadedModel {
   readonly model: AnyModel;
@@ -38,10 +39,11 @@ export async function loadModel(named: string): Promise<LoadedModel> {
 /** @throws InputError UNKNOWN_MODEL */
 export function builtInModel(name: string): AnyModel {
   if (modelNames.some((known) => known === name)) return modelNamed(name);
-  const [near] = nearest(name, modelNames, 1);
+  const all = [...modelNames, ...workloadNames];
+  const [near] = nearest(name, all, 1);
   throw new InputError('UNKNOWN_MODEL', `there is no model "${name}".`, [
     ...(near === undefined ? [] : [`nearest: ${near}`]),
-    `all: ${modelNames.join(', ')}; or your own: --model FILE.ts`,
+    `all: ${all.join(', ')}; or your own: --model FILE.ts`,
   ]);
 }
 

@@ -48,7 +48,7 @@ export function unsaid(file: string, line: number | undefined, missing: string):
  */
 export function checkFit(
   file: string,
-  model: AnyModel,
+  model: Pick<AnyModel, 'name'>,
   { isKnown, notChecked, ok, unknown, names }: OperationCounts,
 ): void {
   if (isKnown && (notChecked === 0 || notChecked < ok + unknown)) return;

@@ -58,20 +58,49 @@ export function nameOfOperation(op: unknown): string {
 
 export function countOperations(model: AnyModel, operations: readonly Operation[]): OperationCounts {
   const { checked, isKnown } = checkedBy(model, operations);
-  const ended = { ok: 0, fail: 0, info: 0 };
-  const processes = new Set<number>();
-  for (const { outcome, process } of operations) {
-    ended[outcome] += 1;
-    processes.add(process);
+  return countOutcomes(operations, checked, isKnown);
+}
+
+/** @param checked how many were checked, without the failed ones */
+export function countOutcomes(
+  operations: readonly Operation[],
+  checked: number,
+  isKnown = checked > 0,
+): OperationCounts {
+  const counts = new OutcomeCounts();
+  for (const operation of operations) counts.add(operation);
+  return { ...counts.counts(checked), isKnown };
+}
+
+export class OutcomeCounts {
+  total = 0;
+  readonly #ended = { ok: 0, fail: 0, info: 0 };
+  readonly #processes = new Set<number>();
+  /** One operation of each name. */
+  readonly #samples = new Map<unknown, Operation>();
+
+  add(operation: Operation): void {
+    this.total += 1;
+    this.#ended[operation.outcome] += 1;
+    this.#processes.add(operation.process);
+    const { f = operation.op } = (operation.op ?? {}) as { readonly f?: unknown };
+    const name = typeof f === 'string' ? f : null;
+    if (this.#samples.size < namesMax && !this.#samples.has(name)) this.#samples.set(name, operation);
   }
-  return {
-    total: operations.length,
-    ok: ended.ok,
-    failed: ended.fail,
-    unknown: ended.info,
-    processes: processes.size,
-    notChecked: Math.max(0, ended.ok + ended.info - checked),
-    isKnown,
-    names: operationNamesIn(operations),
-  };
+
+  counts(checked: number): OperationCounts {
+    const { ok, fail: failed, info: unknown } = this.#ended;
+    const notChecked = Math.max(0, ok + unknown - checked);
+    const names = operationNamesIn([...this.#samples.values()]);
+    return {
+      total: this.total,
+      ok,
+      failed,
+      unknown,
+      processes: this.#processes.size,
+      notChecked,
+      isKnown: true,
+      names,
+    };
+  }
 }

@@ -81,9 +81,13 @@ export function timesOf(shown: readonly Operation[]): Times {
 
 /** The operation without a place in an order. */
 export function shownOperation(model: AnyModel, one: Operation, times: Times): ShownOperation {
-  const { id, process, outcome, invokedAt, completedAt } = one;
-  const isOk = outcome === 'ok';
+  const isOk = one.outcome === 'ok';
   const text = describeOperation(model, one.op, isOk ? one.value : undefined);
+  return shownAs(isOk ? text : `${text} → ${one.outcome === 'fail' ? 'failed' : 'unknown'}`, one, times);
+}
+
+export function shownAs(text: string, one: Operation, times: Times): ShownOperation {
+  const { id, process, outcome, invokedAt, completedAt } = one;
   return {
     id,
     process,
@@ -91,8 +95,8 @@ export function shownOperation(model: AnyModel, one: Operation, times: Times): S
     when: interval(one, times),
     place: 0,
     state: '',
-    text: isOk ? text : `${text} → ${outcome === 'fail' ? 'failed' : 'unknown'}`,
-    outcome: isOk ? 'ok' : outcome === 'fail' ? 'failed' : 'unknown',
+    text,
+    outcome: outcome === 'ok' ? 'ok' : outcome === 'fail' ? 'failed' : 'unknown',
     fromUs: invokedAt,
     toUs: Number.isFinite(completedAt) && outcome !== 'info' ? completedAt : -1,
   };
