@@ -33,6 +33,7 @@ export const units = {
   virtualSecondsPerCpuSecond: 'virtual s/CPU s',
   eventsPerSecond: 'events/s',
   operationsPerSecond: 'operations/s',
+  transactionsPerCpuSecond: 'transactions/CPU s',
   wallMsPerWorld: 'wall ms a world',
   liveMegabytes: 'live heap, MB',
   residentMegabytes: 'resident memory, MB',

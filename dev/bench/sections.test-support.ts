@@ -20,6 +20,7 @@ export const slowSections = allSections.filter(({ name }) =>
     'replication',
     'checkers',
     'checker',
+    'transactions',
     'checker-grid',
     'checker-techniques',
     'shrink',

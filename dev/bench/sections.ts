@@ -19,6 +19,7 @@ import * as shrink from './sections/shrink.ts';
 import * as simulator from './sections/simulator.ts';
 import * as standardChaos from './sections/standard-chaos.ts';
 import * as stores from './sections/stores.ts';
+import * as transactions from './sections/transactions.ts';
 import * as trials from './sections/trials.ts';
 
 /** The sections of `npm run bench`. Some need files of the repository. */
@@ -35,5 +36,17 @@ export const allSections: readonly Section[] = [
     application,
   ],
   ...coreSections,
-  ...[checkerGrid, checker, checkerTechniques, groups, host, manyKeys, accounts, etcd, shrink, profile],
+  ...[
+    checkerGrid,
+    checker,
+    checkerTechniques,
+    transactions,
+    groups,
+    host,
+    manyKeys,
+    accounts,
+    etcd,
+    shrink,
+    profile,
+  ],
 ];

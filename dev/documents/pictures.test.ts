@@ -16,7 +16,7 @@ import { copiesScenario } from './copies-scenario.test-support.ts';
 import { projectOf, recipe } from './manual.test-support.ts';
 import { expectPicture, textPathOf } from './pictures.test-support.ts';
 
-const project = projectOf(['../README', recipe('jepsen-history')]);
+const project = projectOf(['../README', recipe('jepsen-history'), 'histories/transactions']);
 const browser = testBrowser();
 
 describe.skipIf(chromiumPath() === null)(`the picture${whySkipped}`, () => {
@@ -37,6 +37,11 @@ describe.skipIf(chromiumPath() === null)(`the picture${whySkipped}`, () => {
   test('of a history with faults has the text of its page', async () => {
     await project.expectAsShown('check partition.edn --out out', 1);
     await expectPicture(browser, 'history-faults', join(project.folder, 'out/partition.edn.html'), 800);
+  });
+
+  test('of a cycle of transactions has the text of its page', async () => {
+    await project.expectAsShown('check skew.jsonl --out out', 1);
+    await expectPicture(browser, 'cycle', join(project.folder, 'out/skew.jsonl.html'), 760);
   });
 
   test('of the states of a protocol has the text of its page, at the step that shortens a log', async () => {

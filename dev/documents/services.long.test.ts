@@ -15,6 +15,7 @@ const project = projectOf(
     recipe('upsert-twice'),
     recipe('pool-without-listener'),
     recipe('last-admin'),
+    recipe('write-skew'),
     'testbed/test-runners',
     'testbed/read-a-failure',
   ],
@@ -43,6 +44,12 @@ test('atomicCalls() finds that the last admins leave at once, and its repro pass
   const { code, out } = runNode(project.folder, [program, ...repro!.split(' ')]);
   expect(code, out).toBe(0);
   await project.expectToHold('teams-scenario.ts', 2);
+});
+
+test('random transactions find write skew at REPEATABLE READ, and none at SERIALIZABLE', async () => {
+  await project.expectAsShown('run --scenario lists-scenario.ts --seed 1', 1);
+  project.fix('lists.ts', /await db.query\('BEGIN.*;/);
+  await project.expectToHold('lists-scenario.ts', 5);
 });
 
 test('the failover fails as its page shows', async () => {

@@ -7,6 +7,7 @@ import { userMachine } from './machine.test-support.ts';
 import { cards, health, notes, races, serve, warnings } from './programs.test-support.ts';
 import {
   linearizability,
+  transactions,
   liveness,
   membership,
   protocolRules,
@@ -18,6 +19,7 @@ export const sections: readonly Section[] = [
   liveness,
   raft,
   linearizability,
+  transactions,
   userMachine,
   locks,
   barriers,

@@ -1,4 +1,5 @@
 /** The checkers of liveness, of Raft and of linearizability. */
+import { isolation } from '../../../properties/history/isolation/isolation.ts';
 import { linearizable } from '../../../properties/history/linearizability/linearizable.ts';
 import { modelNames } from '../../../properties/history/linearizability/models-by-name.ts';
 import {
@@ -281,6 +282,32 @@ const granted = (token: number): object => ({ token, ttlUs: 5 * SECOND, count: 1
 const otherModels = modelNames.filter(
   (name) => !['register', 'siblings', 'cas-register', 'lock', 'barrier'].includes(name),
 );
+
+export const transactions: Section = {
+  title: 'Transactions',
+  introduction:
+    'After the run, this checker infers from the reads which transaction must have come before which. [The page on transactions](docs/histories/transactions.md) explains the levels and the anomalies.',
+  entries: [
+    {
+      id: 'isolation',
+      promise:
+        "The clients' transactions keep the isolation level that you pass to `isolation()`. The default is strict serializability.",
+      checker: isolation(),
+      history: [
+        [
+          'c0 appends 1 to the list `x`, and gets an acknowledgement.',
+          ...call(c0, 1, { f: 'txn', ops: [['append', 'x', 1]] }, null),
+        ],
+        [
+          'Afterwards, c1 reads `x` and gets an empty list.',
+          ...call(c1, 2, { f: 'txn', ops: [['r', 'x', null]] }, [['r', 'x', []]]),
+        ],
+      ],
+      observes: ['invoked', 'completed'],
+      needs: 'The operations must be transactions, as `transactionCalls()` generates them.',
+    },
+  ],
+};
 
 export const linearizability: Section = {
   title: 'Linearizability',

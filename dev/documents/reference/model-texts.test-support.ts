@@ -36,7 +36,7 @@ export const modelTexts: {
   },
   transactions: {
     about:
-      "Atomic reads and writes of several registers, which start as `null`. A step is `['r', key, null]` or `['w', key, value]`.",
+      "Atomic reads and writes of several registers, which start as `null`. A step is `['r', key, null]` or `['w', key, value]`. For appends to lists, for a bank, and for weaker isolation levels, see [the page on transactions](../histories/transactions.md).",
     operations: ['`txn` (`ops`) → the same list of steps, with the values that were read'],
   },
   counter: {

@@ -1,0 +1,1 @@
+CREATE TABLE lists (key text PRIMARY KEY, items text[] NOT NULL);
