@@ -69,6 +69,7 @@ const largeServers = ['mongodb', 'postgres', 'redis', 'sentinel'].map(
 /** The package leaves out the next two lists, and the chunks that only they import. */
 const devPrograms = [
   ...['golden', 'real-bugs', 'kill', 'machines', 'bench'].map((folder) => `dev/${folder}/main`),
+  'dev/mutants/client-scenarios',
   'dev/kill/replica-process',
   'dev/kill/upgrade-main',
   'dev/bench/host/bank',

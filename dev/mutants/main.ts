@@ -1,4 +1,5 @@
 /** `npm run mutants`: measures how many mechanical mistakes in the core the catalogue catches. */
+import { tryInClientPrograms } from './client-trial.ts';
 import { parseFlags, usage, type Flags } from './flags.ts';
 import { formatMutant, formatOutcome } from './format.ts';
 import { draw, isIn, startsAt, type Mutant, type Place } from './mutant.ts';
@@ -42,12 +43,15 @@ async function measure({ seed, count, seeds, cpuSeconds, only, list }: Flags): P
     const title = `${String(drawn.indexOf(mutant) + 1).padStart(3)}  ${formatMutant(mutant)}`;
     console.log(title);
     const outcome = await tryMutant(mutant, runs, cpuSeconds);
-    const verdict = `     ${formatOutcome(outcome)}`;
+    const hasSurvived = outcome.ending.kind === 'survived';
+    const isOfClient = mutant.file.startsWith('core/client/');
+    const inPrograms = hasSurvived && isOfClient ? await tryInClientPrograms(mutant, seeds) : null;
+    const verdict = `     ${inPrograms === null ? formatOutcome(outcome) : `caught ${inPrograms}`}`;
     console.log(verdict);
-    if (outcome.ending.kind === 'survived') survivors.push(title, verdict);
+    if (hasSurvived && inPrograms === null) survivors.push(title, verdict);
   }
   const caught = drawn.length - survivors.length / 2;
-  console.log(`\n${caught} of ${drawn.length} mutants were caught within ${cpuSeconds} CPU s each.`);
+  console.log(`\n${caught} of ${drawn.length} mutants were caught.`);
   if (survivors.length === 0) return 0;
   console.log(['These survived:', ...survivors].join('\n'));
   return 1;

@@ -82,8 +82,8 @@ export interface Bundle {
   readonly switches: readonly string[];
 }
 
-/** Bundles `hunt.ts` with a core that has these mutants, all switched off. */
-export async function bundleWith(mutants: readonly Mutant[]): Promise<Bundle> {
+/** The plugin gives a bundle the core with these mutants, all switched off. */
+async function coreWith(mutants: readonly Mutant[]): Promise<{ switches: string[]; instrumented: Plugin }> {
   const { found, texts } = await instrument([...new Set(mutants.map(({ file }) => file))], mutants);
   const ids = new Map(found.map(({ id, mutant }) => [JSON.stringify(mutant), id]));
   const switches = mutants.map((mutant) => {
@@ -100,6 +100,28 @@ export async function bundleWith(mutants: readonly Mutant[]): Promise<Bundle> {
       });
     },
   };
+  return { switches, instrumented };
+}
+
+/** The program of the public client's scenarios, with this mutant switched on. */
+export async function clientProgramWith(mutant: Mutant): Promise<string> {
+  const { switches, instrumented } = await coreWith([mutant]);
+  const { outputFiles } = await build({
+    entryPoints: ['scenarios/programs/public-client/program/main.ts'],
+    bundle: true,
+    write: false,
+    platform: 'node',
+    format: 'esm',
+    banner: { js: `globalThis.__stryker__ = { activeMutant: '${switches[0]}' };` },
+    plugins: [instrumented],
+    logLevel: 'error',
+  });
+  return outputFiles.map(({ text }) => text).join('');
+}
+
+/** Bundles `hunt.ts` with a core that has these mutants, all switched off. */
+export async function bundleWith(mutants: readonly Mutant[]): Promise<Bundle> {
+  const { switches, instrumented } = await coreWith(mutants);
   const entry = 'dev/mutants/hunt.ts';
   const { outputFiles } = await build({
     entryPoints: [entry],
