@@ -303,6 +303,7 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
 
   protected flush(): void {
     this.client.drain(this);
+    this.client.checkBooks();
     const atUs = Math.min(
       this.client.nextWakeUs(),
       this.#tasks.nextWakeUs(),
