@@ -37,6 +37,7 @@ class Bench {
       done: (id, outcome, value, _place, _session, number) =>
         void this.ended.push({ id, outcome, value, number }),
     });
+    this.client.checkBooks();
   }
 
   submit(id: number, giveUpAtUs?: number): void {
