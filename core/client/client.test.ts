@@ -780,3 +780,10 @@ test.each([
   bench.reply(put, { error: 'SESSION_NOT_OPEN' });
   expect(bench.lostSessions).toEqual(lost);
 });
+
+test('a place that a finished call has not given back is a broken invariant', () => {
+  const bench = new Bench();
+  const request = bench.start();
+  bench.client['tamperable'].session!.inFlight += 1;
+  expect(() => bench.reply(request, { version: 5 })).toThrow('no call left, but still counts 1 as in flight');
+});

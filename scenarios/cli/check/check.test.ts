@@ -472,7 +472,7 @@ describe('transactions', () => {
     ['nil', '0', '0'],
   ])('that find %s and then %s fail at the second, in the smaller file too', async (first, second, shown) => {
     const reads = [first, second].map((one) => ['txn', '[[:read :y nil]]', `[[:read :y ${one}]]`] as const);
-    const blame = new RegExp(`T1 read ${shown} in :y`);
+    const blame = new RegExp(`:y → ${shown}\\b`);
     await expectBothWays(edn('y.edn', ...reads), { out: 'y' }, 1, blame);
     await expectBothWays('y/y.edn.smaller.jsonl', {}, 1, blame);
   });

@@ -123,7 +123,7 @@ async function checker(
   return history.end();
 }
 
-/** Node closes a file on standard input with its stream. It then aborts when the next file gets that number. */
+/** Node closes a file on standard input with its stream, and aborts when the next file gets that number. */
 function inputStream(): Readable {
   if (!(process.stdin instanceof ReadStream)) return process.stdin;
   return createReadStream('', { fd: 0, fs: { read, close: (_fd: number, done: () => void) => done() } });
