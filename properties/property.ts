@@ -102,7 +102,9 @@ export interface ReplicaTimings {
 
 /** The limits of the machine that the seed has made smaller than they are on real hosts. */
 export type ShrunkLimits = {
-  readonly [Name in MachineLimit | 'valueBytesMax' | 'unitsPerPlace' | 'excessWindow']?: number;
+  readonly [
+    Name in MachineLimit | 'valueBytesMax' | 'unitsPerPlace' | 'excessWindow' | 'entryBytes' | 'sessionWaits'
+  ]?: number;
 };
 
 /**

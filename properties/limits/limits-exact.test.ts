@@ -379,3 +379,21 @@ test.each<[string, string | null, () => Script]>([
 ])('with changed limits, limits-exact checks %s', (_, rule, run) => {
   expect(run().end().findings[0]?.rule ?? null).toBe(rule);
 });
+
+test('limits-exact reports a request that is too long for an entry', () => {
+  const asking = (bytes: number) => {
+    const run = new ObservedRun([limitsExact], 3, 1, { limits: { entryBytes: 100 } } as never);
+    run.see(3, { kind: 'invoked', process: 1, id: 1, op: { f: 'put', key: 'k', value: 'x'.repeat(bytes) } });
+    const ended = { process: 1, id: 1, outcome: 'ok', value: {}, place: 1, session: 9, number: 1 };
+    return run.see(3, { kind: 'completed', ...ended }).violated;
+  };
+  expect(asking(101)).toEqual(['limits-exact']);
+  expect(asking(50)).toEqual([]);
+});
+
+test('limits-exact reports more calls that wait than a client allows', () => {
+  const run = new Script();
+  for (let id = 1; id <= 32_768; id += 1) run.see(3, { kind: 'queued', id });
+  expect(run.violated).toEqual([]);
+  expect(run.see(3, { kind: 'queued', id: 0 }).only().message).toContain('32769 calls that wait');
+});

@@ -14,6 +14,7 @@ import { CountedLimit, HeldThings } from './limits-counted.ts';
 import { LeaseLengths, OneWaitLimit } from './limits-holders.ts';
 import { LimitsInForce, type LimitAt } from './limits-in-force.ts';
 import { KeyLimit } from './limits-keys.ts';
+import { WaitsLimit } from './limits-waits.ts';
 import { WindowLimit } from './limits-window.ts';
 import { LogOrder } from '../log-order.ts';
 
@@ -102,7 +103,7 @@ function limitsOf(context: WatchContext, { inForce, ttlOfSession, firstGeneratio
   } satisfies { readonly [L in MachineLimit]: Limit };
 }
 
-/** The settings of a group or a barrier, and the lengths of leases, which the machine's table lacks. */
+/** The settings of a group or a barrier, and the lengths of entries and leases, which the machine's table lacks. */
 function rangesOf(
   context: WatchContext,
   { inForce, ttlOfSession }: Known,
@@ -112,7 +113,10 @@ function rangesOf(
     const amount = Number(op[field] ?? 1);
     return op['f'] === 'createBarrier' ? { amount, from: 1, to, clause: `its ${field} is ${amount}` } : null;
   };
+  const { entryBytes = 1_048_576 } = context.timings?.limits ?? {};
   return [
+    // An entry is longer than its texts, so this cannot say whether a refusal is right.
+    new AskedLimit(context, [], ({ op }) => longest(op, [...names, 'value'], 'longest text', entryBytes)),
     new AskedLimit(context, ['LIMIT_OUT_OF_RANGE'], (answer) => inForce.wished(answer)),
     new AskedLimit(context, ['BAD_MIN_PARTICIPANTS'], ({ op }) =>
       setting(op, 'minParticipants', participantsMax(context)),
@@ -163,6 +167,7 @@ export const limitsExact: Property = {
     const { lockQueue, locksHeld, lockReentries, barriers, barrierParticipants } = limits;
     const held = new HeldThings(context);
     const oneWait = new OneWaitLimit(context);
+    const waits = new WaitsLimit(context);
     const leases = new LeaseLengths();
     const ranges = rangesOf(context, known, leases);
     const all: readonly Limit[] = [...Object.values(limits), ...ranges, oneWait, inForce];
@@ -176,10 +181,14 @@ export const limitsExact: Property = {
           const op = fieldsOf(o.op);
           open.set(o.id, { op, ...limits.sessionWindow.now(e.node) });
         },
-        queued: (o, e) => limits.sessionWindow.queued(o, e),
+        queued(o, e) {
+          limits.sessionWindow.queued(o, e);
+          waits.queued(o, e);
+        },
         completed(o, e) {
           const asked = open.get(o.id);
           open.delete(o.id);
+          waits.completed(o, e);
           limits.sessionWindow.completed(o, e, asked?.op ?? noFields);
           const value = fieldsOf(o.value);
           const endedBefore = asked?.session === o.session ? asked.ended : 0;

@@ -48,7 +48,7 @@ interface ClientChecker {
   readonly sentence: string;
   /** What it counts, in the plural. */
   readonly checks: string;
-  watch(run: ClientRun): CallListener & LogListener & { debts?(): Iterable<Debt> };
+  watch(run: ClientRun): CallListener & LogListener & { debts?(nowUs: number): Iterable<Debt> };
 }
 
 export function clientProperty({ id, sentence, checks, watch }: ClientChecker): Property {
@@ -67,7 +67,7 @@ export function clientProperty({ id, sentence, checks, watch }: ClientChecker): 
       const open = (at: number): Deadline[] => {
         const before = listedUs;
         listedUs = new Map();
-        return [...(checker.debts?.() ?? [])].map((debt) => {
+        return [...(checker.debts?.(at) ?? [])].map((debt) => {
           const name = `${debt.rule} ${debt.key}`;
           const firstUs = before.get(name) ?? at;
           listedUs.set(name, firstUs);

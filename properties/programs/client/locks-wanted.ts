@@ -10,6 +10,12 @@ export const clientLocksWanted = clientProperty({
   checks: 'locks',
   watch: (run) => ({
     freed: () => run.checked(),
+    ended(call) {
+      const holding = call.ended.code === 'NOT_GRANTED' ? grantFor(run, call) : undefined;
+      if (holding === undefined) return;
+      const what = `got NOT_GRANTED from ${callWords(call)}, but holds the lock with token ${holding.token}`;
+      run.fail('grant-denied', call.client, what, call.began, call.ended);
+    },
     *debts() {
       const unused = run.log.holdings.filter(
         ({ lock, token, freed }) => freed === undefined && run.calls.workUnder(lock, token) === undefined,
@@ -25,6 +31,14 @@ export const clientLocksWanted = clientProperty({
     },
   }),
 });
+
+/** A grant does not name its call, so this finds one only for the client's only call on that lock. */
+function grantFor({ log }: ClientRun, { client, args }: Call): Holding | undefined {
+  if (client.calls.filter((one) => one.args.lock === args.lock).length > 1) return undefined;
+  return log.holdings.find(
+    ({ lock, session, freed }) => lock === args.lock && session?.client === client.id && freed === undefined,
+  );
+}
 
 function* debtsOfHoldings(client: Client, unused: readonly Holding[]): Iterable<Debt> {
   for (const { lock, token } of unused) {

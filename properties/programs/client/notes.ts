@@ -26,6 +26,7 @@ export interface CallArguments {
   readonly guard?: { readonly lock: string; readonly token: number } | undefined;
   /** The name of a lock, or of an election. */
   readonly lock?: string;
+  readonly ttlMs?: number;
   readonly waitMs?: number;
   readonly after?: number | undefined;
   readonly participant?: string;

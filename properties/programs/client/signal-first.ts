@@ -15,6 +15,8 @@ export const clientSignalFirst = clientProperty({
   watch(run) {
     const holdingOf = ({ args, work }: CallAtWork): Holding | undefined =>
       run.log.holding(args.lock, work.token);
+    /** By call: when its lease was last known to be renewed in time. */
+    const renewedAt = new Map<string, number>();
     const fail = (rule: string, call: CallAtWork, what: string): void => {
       const { began, aborted, ended } = call.work;
       run.fail(rule, call.client, `${what}, in ${callWords(call)}`, began, aborted, ended, call.ended);
@@ -28,6 +30,14 @@ export const clientSignalFirst = clientProperty({
           call,
           `still worked ${Math.ceil((nowUs - endsUs) / 1_000)} ms after the end of its lease, without an abort`,
         );
+    };
+    /** A holder renews after a third of its lease, so a fault finds it with about two thirds left. */
+    const checkPatience = (call: CallAtWork): void => {
+      const waitedMs = (call.work.aborted!.at - (renewedAt.get(call.id) ?? -Infinity)) / 1_000;
+      const { ttlMs = 0 } = call.args;
+      if (waitedMs >= ttlMs / 2) return;
+      const what = `gave up a lease of ${ttlMs} ms only ${Math.floor(waitedMs)} ms after a fault had begun`;
+      fail('abort-too-early', call, what);
     };
     return {
       workBegan(call) {
@@ -56,6 +66,7 @@ export const clientSignalFirst = clientProperty({
         const mayBeLost = aborted!.code === 'LOST' && !run.isCalmSince(call.client, began.at - FRESH_US);
         if (!mayBeLost && stopOf(call) === undefined)
           fail('abort-without-cause', call, `had its signal aborted with ${aborted!.code}, without a cause`);
+        else if (stopOf(call) === undefined && holdingOf(call)?.freed === undefined) checkPatience(call);
       },
       workEnded(call) {
         if (call.work.aborted === undefined) checkLease(call, call.work.ended!.at);
@@ -85,9 +96,10 @@ export const clientSignalFirst = clientProperty({
             : ended.code !== undefined || (ended.result === call.id && !wasLost && !wasAborted);
         if (!isRight) fail('wrong-end', atWork, `got ${endWords(ended)}, which hides how its work has ended`);
       },
-      *debts() {
+      *debts(nowUs) {
         for (const call of run.calls.atWork) {
           const { client, work } = call;
+          if (run.isCalmSince(client, nowUs - FRESH_US)) renewedAt.set(call.id, nowUs);
           const proof = stopOf(call) ?? (holdingOf(call)?.freed && work.began);
           if (work.aborted !== undefined || proof === undefined) continue;
           const owed = `aborted the signal of the work that must stop in ${callWords(call)}`;

@@ -58,3 +58,26 @@ test('a holder that loses its lock in a pause must abort when it runs again', ()
   expect(rulesBrokenBy(...paused, ...stops, ended(call, { code: 'LOST' }), after(1))).toEqual([]);
   expect(rulesBrokenBy(...paused, after(1))).toEqual(['no-abort']);
 });
+
+test('a fault excuses a lost lock only once half of its lease has passed', () => {
+  const lostAfter = (seconds: number) =>
+    rulesBrokenBy(
+      began('withLock', { lock: 'door', ttlMs: 4_000 }),
+      granted,
+      noted('workBegan', { call: 'withLock', token: 8 }),
+      after(0.1),
+      slowFrom(HOST),
+      after(seconds),
+      noted('workAborted', { call: 'withLock', code: 'LOST' }),
+    );
+  expect(lostAfter(1)).toEqual(['abort-too-early']);
+  expect(lostAfter(2.5)).toEqual([]);
+});
+
+test('no fault excuses NOT_GRANTED for a lock that was granted', () => {
+  const asked = [slowFrom(HOST), began('withLock', { lock: 'door' })];
+  const end = (code: string) => ended('withLock', { code });
+  expect(rulesBrokenBy(...asked, granted, end('NOT_GRANTED'))).toEqual(['grant-denied']);
+  expect(rulesBrokenBy(...asked, granted, end('UNKNOWN'))).toEqual([]);
+  expect(rulesBrokenBy(...asked, end('NOT_GRANTED'))).toEqual([]);
+});

@@ -59,16 +59,29 @@ const raceForGrant = (call: CallContext): CallFields => {
   return { turns: cancels.map((cancelAfterMs) => patientTurn(call, { lock, workMs: 0, cancelAfterMs })) };
 };
 
+/** Nobody has the lock, so a request that arrives is granted, also if its response is lost. */
+const singleTry = (call: CallContext): CallFields => ({
+  turns: [patientTurn(call, { lock: call.unique(), waitMs: 0, workMs: 0 })],
+});
+
+/** It is cancelled at about the time when the session opens. The lock is a neighbour's, and mostly held. */
+const firstTurn = (call: CallContext): CallFields =>
+  patientTurn(call, {
+    lock: `desk-${(call.client + 1) % call.clients}`,
+    workMs: 0,
+    cancelAfterMs: call.random.between(1, 15),
+  });
+
 const steps: { readonly [name: string]: (call: CallContext) => CallFields } = {
   write: writeOf,
   count: () => ({}),
   lock(call) {
     // Nobody else wants a client's own lock, so most faults find that client at work.
     const isOwn = pick(call, true, false);
-    const style = pick(call, 'plain', 'plain', 'stubborn', 'throwing', 'reentrant');
+    const style = pick(call, 'plain', 'plain', 'stubborn', 'throwing', 'reentrant', 'silent');
     return {
       ...turnOf(call),
-      ...(isOwn && style !== 'reentrant' && pick(call, true, false) && { ttlMs: null }),
+      ...(isOwn && pick(call, true, false) && { ttlMs: style === 'reentrant' ? 8_000 : null }),
       lock: isOwn ? `desk-${call.client}` : 'door',
       waitMs: pick(call, 0, 300, 2_000, 10_000, 20_000),
       stopMs: pick(call, 0, 100, 700),
@@ -76,7 +89,7 @@ const steps: { readonly [name: string]: (call: CallContext) => CallFields } = {
       style,
     };
   },
-  queueUp: (call) => pick(call, slowLine, raceForGrant, raceForGrant)(call),
+  queueUp: (call) => pick(call, slowLine, raceForGrant, raceForGrant, singleTry, singleTry)(call),
   lead: (call) => ({ ...turnOf(call), lock: 'election', workMs: call.random.below(1_500) }),
   watch: (call) => ({
     ...readingOf(call),
@@ -93,6 +106,7 @@ const steps: { readonly [name: string]: (call: CallContext) => CallFields } = {
     ageMs: isLongLived(call.client) ? 25_000 : 2_500,
     method: pick(call, 'close', 'leave'),
     waitMs: pick(call, 300, 10_000),
+    firstTurn: firstTurn(call),
     write: writeOf(call),
   }),
 };
@@ -102,6 +116,6 @@ export function workload(perSecond: number): Workload {
     name,
     (call: CallContext) => ({ number: call.calls * 10 + call.client, ...draw(call) }),
   ]);
-  const weights = { write: 4, count: 1, lock: 6, queueUp: 3, lead: 2, watch: 2, observe: 1, meet: 3, end: 3 };
+  const weights = { write: 4, count: 1, lock: 6, queueUp: 5, lead: 2, watch: 2, observe: 1, meet: 3, end: 3 };
   return calls(Object.fromEntries(numbered), { perSecond, weights });
 }

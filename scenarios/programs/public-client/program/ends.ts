@@ -1,6 +1,7 @@
 /** The end of a client, in the middle of whatever it does. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { writeWith, type Write } from './keys.ts';
+import { lock as turn, type LockTurn } from './locks.ts';
 import { clientFor, type Step } from './noted-client.ts';
 
 interface End extends Step {
@@ -10,6 +11,8 @@ interface End extends Step {
   readonly waitMs: number;
   /** The program begins it just before the end, and tries it again afterwards. */
   readonly write: Write;
+  /** The first call of the next client, which has no session yet. */
+  readonly firstTurn: Omit<LockTurn, 'number'>;
 }
 
 export async function end(step: End): Promise<void> {
@@ -23,6 +26,7 @@ export async function end(step: End): Promise<void> {
   if (step.method === 'close') await client.call('close', {}, () => group.close());
   else await client.call('leave', { waitMs }, () => group.leave({ waitMs }));
   await sleep(1);
+  void turn({ ...step.firstTurn, number: step.number });
   const lock = 'door';
   await Promise.all([
     writeWith(client, write),

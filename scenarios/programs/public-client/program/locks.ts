@@ -23,12 +23,12 @@ interface Turn extends Step {
   readonly write: Write;
 }
 
-interface LockTurn extends Turn {
+export interface LockTurn extends Turn {
   readonly waitMs: number;
   /** How long the work takes to react to its signal. */
   readonly stopMs: number;
   /** `stubborn` work ignores its signal. */
-  readonly style: 'plain' | 'stubborn' | 'throwing' | 'reentrant';
+  readonly style: 'plain' | 'stubborn' | 'throwing' | 'reentrant' | 'silent';
 }
 
 const sleepUnlessAborted = (ms: number, signal: AbortSignal): Promise<void> =>
@@ -40,7 +40,7 @@ export async function lock(turn: LockTurn): Promise<void> {
   const client = clientFor(turn);
   const { lock: name, waitMs } = turn;
   let guard: Held['guard'] | undefined;
-  await client.call('withLock', { lock: name, waitMs }, (call) => {
+  await client.call('withLock', { lock: name, waitMs, ...leaseOf(turn) }, (call) => {
     const signal = cancelling(call, turn.cancelAfterMs);
     const run = (held: Held): Promise<string> => {
       guard = held.guard;
@@ -66,9 +66,11 @@ async function work(client: NotedClient, call: string, turn: LockTurn, held: Hel
   const spendTime = (): Promise<void> =>
     style === 'stubborn' ? sleep(workMs) : sleepUnlessAborted(workMs, signal);
   await (style === 'reentrant' ? held.again(spendTime).catch(() => {}) : spendTime());
-  if (style === 'stubborn' || !signal.aborted) await writeWith(client, turn.write, guard);
-  else if (turn.stopMs > 0) await sleep(turn.stopMs);
-  note('workEnded', { call, threw: style === 'throwing', mayStart: held.mayStart() });
+  // Any call would let the client notice that it was paused, so `silent` work makes none.
+  const isSilent = style === 'silent';
+  if (style === 'stubborn' || !(signal.aborted || isSilent)) await writeWith(client, turn.write, guard);
+  else if (signal.aborted && turn.stopMs > 0) await sleep(turn.stopMs);
+  note('workEnded', { call, threw: style === 'throwing', mayStart: !isSilent && held.mayStart() });
   if (style === 'throwing') throw Object.assign(new Error('The work has failed.'), { code: WORK_THREW });
   return call;
 }
@@ -76,7 +78,7 @@ async function work(client: NotedClient, call: string, turn: LockTurn, held: Hel
 export async function lead(turn: Turn): Promise<void> {
   const client = clientFor(turn);
   const { lock: election } = turn;
-  const won = await client.call('campaign', { lock: election }, async (call) => {
+  const won = await client.call('campaign', { lock: election, ...leaseOf(turn) }, async (call) => {
     const options = { signal: cancelling(call, turn.cancelAfterMs), ...leaseOf(turn) };
     const leadership = await client.group.campaign(election, call, options);
     note('workBegan', { call, token: leadership.token });
