@@ -787,3 +787,12 @@ test('a place that a finished call has not given back is a broken invariant', ()
   bench.client['tamperable'].session!.inFlight += 1;
   expect(() => bench.reply(request, { version: 5 })).toThrow('no call left, but still counts 1 as in flight');
 });
+
+test('a cancel succeeds for a call that was never sent, and not for one that has ended', () => {
+  const bench = new Bench();
+  bench.submit(7);
+  bench.ask(8, { f: 'cancelOf', id: 7 });
+  expect(bench.ended.at(-1)).toMatchObject({ id: 8, value: { cancelled: true } });
+  bench.ask(9, { f: 'cancelOf', id: 7 });
+  expect(bench.ended.at(-1)).toMatchObject({ id: 9, value: { cancelled: false } });
+});

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Applied, DeadlineSink, DueDeadline, Effects, Machine } from '../machine/contract.ts';
 import { createMachine } from '../machine/machine.ts';
+import { usualSizes } from '../sizes.ts';
 import { Alone } from './alone.test-support.ts';
 import { loseAll } from '../wal/memory-disk.test-support.ts';
 
@@ -355,3 +356,14 @@ class Wrapping implements Machine {
     return '';
   }
 }
+
+test('a replica knows its leader', () => {
+  expect(new Alone({}).lead().replica.leader).toBe(0);
+});
+
+test('a request that is too long for an entry is refused', () => {
+  const alone = new Alone({ sizes: { ...usualSizes, entryBytes: 100 } }).lead();
+  const op = { f: 'put', key: 'k', value: 'x'.repeat(101) };
+  alone.request({ kind: 'request', session: alone.open(), number: 1, floor: 0, ranges: [], op });
+  expect(alone.sent.at(-1)).toMatchObject({ type: 'refusal', code: 'ENTRY_TOO_LARGE' });
+});
