@@ -796,3 +796,15 @@ test('a cancel succeeds for a call that was never sent, and not for one that has
   bench.ask(9, { f: 'cancelOf', id: 7 });
   expect(bench.ended.at(-1)).toMatchObject({ id: 9, value: { cancelled: false } });
 });
+
+test('an acquire gives back its place, also if the cancel that withdraws it is refused for good', () => {
+  const bench = new Bench({ giveUpUs: 100 * ms });
+  bench.reply(bench.start(), { version: 1 });
+  bench.ask(2, { f: 'acquire', lock: 'red', holder: 'h', waitUs: 0 });
+  bench.take();
+  bench.wait(100 * ms);
+  bench.refuse(bench.request(), 0, 'ENTRY_TOO_LARGE');
+  expect(bench.client.isWithdrawing).toBe(false);
+  bench.submit(3);
+  expect(bench.request().command).toMatchObject({ number: 4, floor: 3 });
+});

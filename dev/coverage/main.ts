@@ -1,5 +1,6 @@
 /** `npm run coverage`: measures which functions and branches of the simulated core the catalogue runs. */
 import { parseArgs } from 'node:util';
+import { catalogue } from '../../scenarios/catalogue/index.ts';
 import { forgetCounts, measure, storedCounts, sumOf } from './measure.ts';
 import { countedPlaces } from './places.ts';
 import { readReasons, unreachedOf } from './reasons.ts';
@@ -61,7 +62,8 @@ async function main(): Promise<number> {
     if (!values.add) forgetCounts();
     const workers = values.workers === undefined ? [] : ['--workers', values.workers];
     const code = await measure(core, [
-      ...positionals,
+      // The programs of the public client load a copy of the core from a file, which has no counters.
+      ...(positionals.length > 0 ? positionals : catalogue.map(({ name }) => name)),
       '--first',
       values.first,
       '--seeds',
