@@ -103,7 +103,7 @@ function limitsOf(context: WatchContext, { inForce, ttlOfSession, firstGeneratio
   } satisfies { readonly [L in MachineLimit]: Limit };
 }
 
-/** The settings of a group or a barrier, and the lengths of entries and leases, which the machine's table lacks. */
+/** The settings of a group or a barrier, and the lengths of entries and leases, which the table lacks. */
 function rangesOf(
   context: WatchContext,
   { inForce, ttlOfSession }: Known,
