@@ -56,6 +56,7 @@ test('the blocks that are not type-checked here are those that other tests run',
     'payout-job.ts',
     'orders.ts',
     'teams.ts',
+    'lists.ts',
     'shop.ts',
   ];
   expect([...fixes.keys()].sort()).toEqual(fixed.sort());
@@ -99,6 +100,8 @@ test('all other blocks and the recipes type-check', () => {
       "invoice-numbers.ts",
       "invoices.ts",
       "kv.ts",
+      "lists-scenario.ts",
+      "lists.ts",
       "log.ts",
       "mailer-client.ts",
       "mailer.scenario.ts",
