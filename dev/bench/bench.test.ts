@@ -157,18 +157,20 @@ describe('the cost of checkers', () => {
       // These check recorded runs, histories and services: no run of the built-in Raft pays for them.
       .filter(
         (file) =>
-          !/^(run|data|programs|backends|(\w+\/)?from-(notes|messages)|raft\/near-misses|history\/(formats|consistency))\//.test(
+          !/^(run|data|programs|backends|(\w+\/)?from-(notes|messages)|raft\/near-misses|history\/(formats|consistency|isolation))\//.test(
             file,
           ),
       );
     const shared = files.filter((file) => groupOf('f', `file:///x/properties/${file}`) === sharedGroup.id);
     expect(shared.filter((file) => file.includes('/')).sort()).toEqual([
+      'history/bank.ts',
       'history/command-stamps.ts',
       'history/fault-ends.ts',
       'history/history-fault.ts',
       'history/history-handlers.ts',
       'history/history.ts',
       'history/id-table.ts',
+      'history/recorded-run.ts',
       // These are the parts of `progress`, which has no group.
       ...files.filter((file) => file.startsWith('liveness/') && !file.endsWith('waits-end.ts')).sort(),
       'locks/silences.ts',

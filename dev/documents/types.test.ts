@@ -177,6 +177,13 @@ test('all other blocks and the recipes type-check', () => {
          on(event: 'error', listener: (error: Error) => void): this;
          query(text: string, values?: unknown[]): Promise<{ rows: any[] }>;
        }
+       class Client extends Pool {
+         connect(): Promise<void>;
+         end(): Promise<void>;
+       }
+       class DatabaseError extends Error {
+         code: string | undefined;
+       }
      }`,
   );
   project.write('tsconfig.json', JSON.stringify({ compilerOptions, files: [...files, 'pg.d.ts'] }));

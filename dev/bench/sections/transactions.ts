@@ -8,8 +8,9 @@ import {
   defaultIsolationStates,
 } from '../../../properties/history/isolation/check-isolation.ts';
 import { defaultLevel } from '../../../properties/history/isolation/levels.ts';
-import { storeHistory } from '../../../properties/history/isolation/small-store.test-support.ts';
+import { storeHistory } from '../../../properties/history/isolation/small-store.ts';
 import { TransactionTable } from '../../../properties/history/isolation/transaction-table.ts';
+import { draws } from '../checker/draws.ts';
 import { timedCheck } from '../checker/timed-check.ts';
 import { figure, repeated, sized, type Figure, type Measured, type Measuring } from '../section.ts';
 
@@ -27,10 +28,14 @@ export async function measure(measuring: Measuring): Promise<Measured> {
   for (const size of SIZES) {
     const [transactions, label] = [sized(measuring, size), `${size.toLocaleString('en')} transactions`];
     const history = (): Iterable<Operation> =>
-      storeHistory(1, { kind: 'list-append', level: defaultLevel.name, transactions, ...shape });
+      storeHistory(
+        { below: draws() },
+        { kind: 'list-append', level: defaultLevel.name, transactions, ...shape },
+      );
+    // This comes first, because the garbage of the whole file would be collected at its expense.
+    const rates = await repeated(measuring, label, () => transactions / cpuSecondsToCheck(history()));
     const file = join(measuring.keepIn ?? measuring.folder, `list-append-${size}.edn`);
     await pipeline(jepsenLines([...history()]), createWriteStream(file));
-    const rates = await repeated(measuring, label, () => transactions / cpuSecondsToCheck(history()));
     const commands = await repeated(measuring, `${label}, command`, () => timedCheck(file), 0);
     violations.push(...commands.filter(({ exitCode }) => exitCode !== 0).map(({ printed }) => printed));
     figures.push(

@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Operation } from '../history.ts';
 import type { Level } from './levels.ts';
-import type { Step } from './small-store.test-support.ts';
+import type { Step } from './small-store.ts';
 import type { TransactionKind } from './transaction-table.ts';
 
 const stepsOf = ({ op, outcome, value }: Operation) =>

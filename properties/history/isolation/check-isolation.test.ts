@@ -7,7 +7,7 @@ import { checkIsolation, defaultIsolationStates } from './check-isolation.ts';
 import { explainAnomaly } from './explain.ts';
 import { implies, levelNamed, levels, levelsAllowing, type Level } from './levels.ts';
 import { smallerHistory } from './smaller-history.ts';
-import { storeHistory, type Step, type StoreShape } from './small-store.test-support.ts';
+import { storeHistory, type Step, type StoreShape } from './small-store.ts';
 import { TransactionTable, type TransactionKind } from './transaction-table.ts';
 
 const kinds = ['list-append', 'rw-register'] as const;
@@ -26,7 +26,7 @@ function smallHistory(seed: number, kind: TransactionKind): Operation[] {
   const draws = new Draws(-seed);
   const level = levels[draws.below(levels.length + 1)]?.name ?? 'read-uncommitted';
   const shape = { transactions: 3 + draws.below(5), processes: 1 + draws.below(4), keys: 1 + draws.below(3) };
-  const history = [...storeHistory(seed, { kind, level, ...shape, unknownPercent: 20 })];
+  const history = [...storeHistory(new Draws(seed), { kind, level, ...shape, unknownPercent: 20 })];
   const reads = history.flatMap(({ value }) => (value ?? []) as Step[]).filter(([name]) => name === 'r');
   const read = reads[draws.below(2 * reads.length)];
   if (read === undefined) return history;
@@ -66,7 +66,8 @@ test.each(kinds)('%s: each verdict equals that of a search of all orders', (kind
 
 describe.each(kinds)('a store of %s', (kind) => {
   const shape = { kind, transactions: 2_000, processes: 8, keys: 6, writesPerKey: 32, unknownPercent: 2 };
-  const historyOf = (level: StoreShape['level'], seed: number) => storeHistory(seed, { ...shape, level });
+  const historyOf = (level: StoreShape['level'], seed: number) =>
+    storeHistory(new Draws(seed), { ...shape, level });
 
   test.each(levels)('passes at its level $name', (level) => {
     for (const seed of [1, 2, 3])
@@ -93,7 +94,7 @@ describe.each(kinds)('a store of %s', (kind) => {
 
 test('a search for the order of writes that runs out of its budget claims nothing', () => {
   const shape = { transactions: 2_000, processes: 8, keys: 6, unknownPercent: 2 };
-  const history = storeHistory(1, { kind: 'rw-register', level: 'snapshot-isolation', ...shape });
+  const history = storeHistory(new Draws(1), { kind: 'rw-register', level: 'snapshot-isolation', ...shape });
   expect(check(history, 'rw-register', levelNamed('snapshot-isolation')!, 1)).toMatchObject({
     verdict: 'undecided',
     holding: [{ name: 'read-committed' }],

@@ -1,6 +1,5 @@
-/** A small store with versions, which runs random transactions of several processes at an isolation level. */
+/** For tests and benchmarks: a small store that runs random transactions at an isolation level. */
 import type { Operation } from '../history.ts';
-import { Draws } from '../linearizability/random-history.test-support.ts';
 import { levelNamed, type IsolationLevel } from './levels.ts';
 import type { TransactionKind } from './transaction-table.ts';
 
@@ -26,11 +25,14 @@ interface Running {
   outcome: 'ok' | 'fail' | null;
 }
 
-/** Gives each operation when it has ended. */
-export function* storeHistory(seed: number, shape: StoreShape): Iterable<Operation> {
+/** Gives each operation when it has ended. @param draws gives random whole numbers */
+export function* storeHistory(
+  draws: { below(bound: number): number },
+  shape: StoreShape,
+): Iterable<Operation> {
   const { kind, transactions, processes, writesPerKey = Infinity } = shape;
   const { forbids, order } = levelNamed(shape.level) ?? levelNamed('read-committed')!;
-  const draws = new Draws(seed);
+  const chance = (percent: number): boolean => draws.below(100) < percent;
   const committed = new Map<number, { readonly commit: number; readonly value: unknown }[]>();
   const locks = new Map<number, Running>();
   const keys = Array.from({ length: shape.keys }, (_, key) => ({ key, writes: 0 }));
@@ -44,13 +46,14 @@ export function* storeHistory(seed: number, shape: StoreShape): Iterable<Operati
   const drawStep = (): Step => {
     const slot = keys[draws.below(keys.length)]!;
     if (slot.writes === writesPerKey) Object.assign(slot, { key: slot.key + keys.length, writes: 0 });
-    if (draws.chance(50)) return ['r', slot.key, null];
+    if (chance(50)) return ['r', slot.key, null];
     return [kind === 'list-append' ? 'append' : 'w', slot.key, (slot.writes += 1)];
   };
-  const writesOf = (txn: Running | undefined, key: number) =>
+  const writesOf = (txn: Running | undefined, key: number): unknown[] =>
     (txn?.done ?? []).filter((step) => step[0] !== 'r' && step[1] === key).map((step) => step[2]);
-  const hasChanged = (txn: Running, key: number) => (committed.get(key)?.at(-1)?.commit ?? 0) > txn.snapshot;
-  const read = (txn: Running, key: number) => {
+  const hasChanged = (txn: Running, key: number): boolean =>
+    (committed.get(key)?.at(-1)?.commit ?? 0) > txn.snapshot;
+  const read = (txn: Running, key: number): unknown => {
     const seen = (committed.get(key) ?? []).filter(
       (one) => forbids === 'cycles without a miss' || one.commit <= txn.snapshot,
     );
@@ -58,7 +61,7 @@ export function* storeHistory(seed: number, shape: StoreShape): Iterable<Operati
     const all = [...seen.map(({ value }) => value), ...open];
     return kind === 'list-append' ? all : (all.at(-1) ?? null);
   };
-  const finish = (txn: Running, outcome: 'ok' | 'fail') => {
+  const finish = (txn: Running, outcome: 'ok' | 'fail'): void => {
     txn.outcome = outcome;
     if (outcome === 'ok') commits += 1;
     for (const [name, key, value] of txn.done) {
@@ -67,13 +70,13 @@ export function* storeHistory(seed: number, shape: StoreShape): Iterable<Operati
       if (outcome === 'ok') committed.set(key, [...(committed.get(key) ?? []), { commit: commits, value }]);
     }
   };
-  const advance = (txn: Running) => {
+  const advance = (txn: Running): void => {
     const step = txn.ops[txn.done.length];
     if (step === undefined) {
       const writes = txn.ops.some(([name]) => name !== 'r');
       const isOutdated =
         forbids === 'all cycles' && writes && txn.ops.some(([, key]) => hasChanged(txn, key));
-      return finish(txn, isOutdated || draws.chance(3) ? 'fail' : 'ok');
+      return finish(txn, isOutdated || chance(3) ? 'fail' : 'ok');
     }
     const [name, key] = step;
     if (name === 'r') return void txn.done.push([name, key, read(txn, key)]);
@@ -101,7 +104,7 @@ export function* storeHistory(seed: number, shape: StoreShape): Iterable<Operati
       session.txn = null;
       session.seen = commits;
       ended += 1;
-      if (draws.chance(shape.unknownPercent)) {
+      if (chance(shape.unknownPercent)) {
         session.process += processes;
         yield operation;
       } else yield { ...operation, outcome, completedAt: time, value: outcome === 'ok' ? done : undefined };
