@@ -1,5 +1,5 @@
 /** For scenarios whose faults never part a leader from a quorum (thesis 4.2.3 and 9.6). */
-import { side } from '../finding.ts';
+import { evidence, side } from '../finding.ts';
 import type { Property } from '../property.ts';
 import { timingsOf } from './timings.ts';
 
@@ -34,14 +34,16 @@ export const leaderStays: Property = {
         heartbeatArrived: ({ term }) => unheardSince.delete(term),
         // A request to sleep takes the place of a heartbeat, and shows only in its response.
         roundAnswered: ({ term }) => unheardSince.delete(term),
-        steppedDown({ term, reason }, { at }) {
-          if (!led.has(term) || at - (partedAt.get(term) ?? -Infinity) < 2 * electionMinUs) return;
+        steppedDown(o, e) {
+          const { term, reason } = o;
+          if (!led.has(term) || e.at - (partedAt.get(term) ?? -Infinity) < 2 * electionMinUs) return;
           context.fail({
             rule: 'deposed',
             message: `The leader of term ${term} stepped down (${reason}), although it could reach a quorum.`,
             about: { term },
             expected: side('it leads on', 'No fault has parted it from a quorum.'),
             observed: side('it stepped down', `The reason was ${reason}.`),
+            evidence: [evidence(o, e, `stepped down in term ${term} (${reason})`)],
           });
         },
       },
