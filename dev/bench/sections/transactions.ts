@@ -26,7 +26,7 @@ export async function measure(measuring: Measuring): Promise<Measured> {
   const figures: Figure[] = [];
   const violations: string[] = [];
   for (const size of SIZES) {
-    const [transactions, label] = [sized(measuring, size), `${size.toLocaleString('en')} transactions`];
+    const [transactions, label] = [sized(measuring, size), size.toLocaleString('en')];
     const history = (): Iterable<Operation> =>
       storeHistory(
         { below: draws() },
