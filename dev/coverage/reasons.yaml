@@ -26,6 +26,7 @@ core/client/election.ts:
   'completed: if this.isOver': Simulated clients pass no response to an observer that has ended. The client library may.
   "failed: unless error === 'WATCH_BEHIND' || error === 'MEMBER_TOO_OLD'": The watch of an observer starts at a valid lock and index, so a correct group has no other refusal.
 core/client/held-lock.ts:
+  "#nestedAnswered: if then === null && outcome !== 'ok'": Only the programs of the public client get here, and their copy of the core has no counters.
   "abort: if this.#state === 'confirming'": 'Rare: a caller aborts between a grant from the queue and its first renewal.'
   '#releaseAnswered: if this.#heldToTheEnd': 'Rare: the withdrawal of a nested acquire overtakes the last release.'
   "#nestedAnswered: if token !== undefined && (token !== this.token || this.#state === 'ended": 'Rare: a nested acquire is granted after its holder has ended.'
@@ -69,6 +70,8 @@ core/machine/barriers/barriers.ts:
   'settle: if left && !this.#rules.rechecksAfterLeaving()': Only a planted bug gets here.
   'settle: if barrier.participants.size > 0 || this.#barriers.get(barrier.name) !==': 'Rare: the entry that removes the last participant of a barrier also fills or destroys it.'
 core/machine/commands.ts:
+  "mixCommand: case 'useMachine'": Only replicas propose this command, so no client's message has it.
+  "describeCommand: case 'useMachine'": Only a printed trace of a user's machine gets here.
   "readCommand: unless request.kind === 'request'": 'Rare: our encoder writes no such bytes, so a frame of this very command must be damaged.'
   'readCommand: unless session > 0': 'Rare: our encoder writes no such bytes, so a frame of this very command must be damaged.'
   "describeCommand: case 'keepAlive'": 'Rare: inspected clients seldom idle for so long that they send one.'
@@ -87,6 +90,7 @@ core/machine/locks/locks.ts:
 core/machine/locks/requests.ts:
   'decideAcquire: if rules.evictedByNewcomer(queue.length) >= 0': Only a planted bug gets here.
 core/machine/machine.ts:
+  'keys': Only the built-in server `group()` reads the keys in this way.
   "#checkQueued: unless op.f === 'acquire'": A guard. Only an acquire or an arrival is told to wait.
   '#checkQueued: if !queue.some(isOwn)': Only a planted bug gets here.
   '#request: if session.replies.length >= limit': It bounds the memory for a client with a mistake. Ours limits its waits, and stays below it.
@@ -95,13 +99,24 @@ core/machine/machine.ts:
   noEffects.disarm: A read has no effects, so nothing calls it.
   noEffects.answer: A read has no effects, so nothing calls it.
   noEffects.observe: A read has no effects, so nothing calls it.
+core/machine/operations.ts:
+  "describeRead: if op.f === 'query'": Only a printed trace of a user's machine gets here.
+  "describeUnguarded: case 'command'": Only a printed trace of a user's machine gets here.
+core/machine/queries.ts:
+  "levelOfRead: if read.f === 'query'": No scenario has both a user's machine and an older replica.
 core/machine/registers/registers.ts:
+  'refusalOfAll: if refusal !== null': The catalogue's small machine stays within the limits.
+  'refusalOfAll: if bytes > limit': The catalogue's small machine stays within the limits.
+  'refusalOfAll: if added > 0 && this.#keys.size + added > keysMax': The catalogue's small machine stays within the limits.
+  'refusalOfAll: unless added > 0 && this.#keys.size + added > keysMax': The catalogue's small machine stays within the limits.
   'endKeysOf: if !this.#rules.keysEndWithSession(closed)': Only a planted bug gets here.
 core/machine/siblings/resolve.ts:
   'mergeAll: if merge === undefined': A guard. A machine refuses to start without its merge functions.
   'mergeAll: unless isRegisterValue(value)': The built-in merge functions return values. A user's own need not.
 core/machine/sorted-map.ts:
   'delete: if index < 0': A guard. Its caller deletes only keys that it has found.
+core/machine/state.ts:
+  'level: if this.user.inUse !== null': No scenario has both a user's machine and an older replica.
 core/message-table.ts:
   mix: The type of a list asks for it, but entries have a faster digest of their own.
   sleep.format: 'Rare: it needs such a message among the inspected ones.'
@@ -155,11 +170,17 @@ core/raft/snapshot-receiving.ts:
   'onSnapshotChunk: if m.term < s.term': 'Rare: a chunk arrives late, after a new term, its entries or another snapshot.'
   'onSnapshotChunk: if m.index > s.acceptedIndex': 'Rare: a chunk arrives late, after a new term, its entries or another snapshot.'
   'assemblyFor: if assembly !== null && assembly.leaderTerm === m.term': 'Rare: a chunk arrives late, after a new term, its entries or another snapshot.'
+core/replica/applier.ts:
+  'ran: if options.emitsKeyChanges !== true': Only a real host runs a user's machine without that option.
 core/replica/options.ts:
+  'requireLimits: if options.machine !== undefined && options.stateMachine !== undefined': It only refuses wrong options.
   wrong: It makes the error for wrong options, which a scenario refuses before any run.
 core/replica/quota.ts:
+  '#mostBytesOf: if isOfUser': "Rare: a new leader near its quota has inherited a command of a user's machine."
   '#isPending: if earlier !== null && earlier.session === own?.session && earlier.number': 'Rare: the quota refuses a repeated request whose first attempt is not applied yet.'
 core/replica/replica.ts:
+  "#request: if typeof before === 'string'": All replicas of a scenario have the same machine.
+  'keys': Only the built-in server `group()` reads the keys in this way.
   '#fail: unless thrown instanceof DiskError': 'Rare: the error is not one of the disk, as when damage has taken term and vote.'
   '#nextDeadline: if this.#silentWaiters.arePossible': 'Rare: a group falls asleep while a client waits for a lock.'
 core/replica/silent-waiters.ts:
@@ -169,6 +190,8 @@ core/replica/snapshots.ts:
 core/replica/waiters.ts:
   'add: if at.waiter.index > waiter.index': 'Rare: a server leads again after its log was cut, and clients still wait for the lost entries.'
   'add: if at === this.#last': 'Rare: a server leads again after its log was cut, and clients still wait for the lost entries.'
+core/text/machine-words.ts:
+  'callWords': Only a printed trace of a user's machine gets here.
 core/wal/record.ts:
   "codeOf: if kind === 'snapshot'": The format has a code for this kind of entry, but our replica appends none.
   'littleEndianWords: (_, i) => view.getInt32(i * 4, true)': It needs a big-endian machine, or a disk that returns unaligned bytes.

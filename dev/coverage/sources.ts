@@ -7,8 +7,8 @@ import { basename } from 'node:path';
 import ts from 'typescript';
 
 /**
- * All of `core/` but `core/host/`, which does real I/O, and the files that run a user's machine, because the
- * catalogue has none. `core/text/` holds the wording that the command line and the reports share, so a file
+ * All of `core/` but `core/host/`, which does real I/O, and the files that run a user's machine, which its
+ * own scenarios test. `core/text/` holds the wording that the command line and the reports share, so a file
  * of it counts only if the core itself imports it.
  */
 export function simulatedFiles(): readonly string[] {

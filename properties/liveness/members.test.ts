@@ -71,6 +71,17 @@ test.each<[string, string, Step[]]>([
 });
 
 test.each<[string, Step[]]>([
+  [
+    "a write whose entry is not applied, though the replica's own command before it is",
+    [
+      inOneEvent(
+        { ...read, type: 'write' },
+        ...[1, 2].map((index) => ({ kind: 'entryAppended', index, term: 1 })),
+      ),
+      { ...applied, session: 0, number: 0 },
+      1,
+    ],
+  ],
   ['a slow response', [read, 9, answer, 11]],
   ['a repair that ends', [repairs, 9, { kind: 'rejoined', index: 0 }, 11]],
   ['silence of a removed server', [read, learners(), 11]],

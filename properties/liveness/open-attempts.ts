@@ -15,9 +15,9 @@ export interface OpenAttempt {
   /** The number of that event. */
   readonly seq: number;
   readonly patienceUs: number;
-  /** The entry that the replica has appended for a write. */
-  entry: { readonly index: number; readonly term: number } | null;
-  /** The request in that entry, once it is applied. */
+  /** The entries that the replica has appended for a write, up to `index`. Some may be commands of its own. */
+  entry: { readonly first: number; readonly index: number; readonly term: number } | null;
+  /** The request among them, once it is applied. */
   request: { readonly session: number; readonly number: number } | null;
   /** The client was told to wait. Nothing more is owed until there is a result. */
   isParked: boolean;
@@ -64,11 +64,15 @@ export class OpenAttempts implements Watch {
     },
     entryAppended: ({ index, term }, { node, seq }) => {
       const newest = this.at(node).at(-1);
-      if (newest?.seq === seq && newest.type === 'write') newest.entry ??= { index, term };
+      if (newest?.seq === seq && newest.type === 'write')
+        newest.entry = { first: newest.entry?.first ?? index, index, term };
     },
     applied: ({ index, term, session, number }, { node, at }) => {
       for (const open of this.at(node)) {
-        if (open.entry?.index === index && open.entry.term === term) {
+        const { entry, request } = open;
+        // Only a client's request has a number. Without one, the result is due with the last entry.
+        const isOwn = entry?.term === term && index >= entry.first && index <= entry.index;
+        if (isOwn && request === null && (number > 0 || index === entry.index)) {
           open.request = { session, number };
           open.resultAt = at;
           // Only the newest attempt of a request that waits gets the result.

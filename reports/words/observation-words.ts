@@ -5,7 +5,8 @@
 import type { KnownObservation, Observation, ObservationOf } from '../../core/observe.ts';
 import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../core/final-check.ts';
 import { cutApart, ellipsized } from '../../core/text/cut-apart.ts';
-import { callWords, outcomeWords } from '../../core/text/machine-words.ts';
+import { callWords } from '../../core/text/machine-words.ts';
+import { outcomeWords } from '../../core/text/outcome-words.ts';
 import { gotWords, sentWords } from '../../core/text/message-words.ts';
 import { noteWords } from '../../core/text/note-words.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';

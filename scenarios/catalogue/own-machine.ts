@@ -49,7 +49,8 @@ export default replicated({
     'The group runs a small state machine whose commands write several keys, or throw, while servers restart and the network splits.',
   nodes: 3,
   durationMs: 5_000,
-  process: replica({ machine }),
+  // The quota is never reached, but it is near enough for the leader to work out what each command writes.
+  process: replica({ machine }, { options: { quotaBytes: 1_000_000 } }),
   workload,
   faults: [
     crashes({ everyMs: [500, 2_500], downMs: [50, 800], leader: 0.5, power: 0.5 }),

@@ -1,5 +1,6 @@
 /** A function may refuse its argument by throwing. An error that nobody has thrown on purpose is a bug. */
-import { atPlace, callWords } from '../../core/text/machine-words.ts';
+import { callWords } from '../../core/text/machine-words.ts';
+import { atPlace } from '../../core/text/outcome-words.ts';
 import { checkedCount } from '../../properties/checked-count.ts';
 import type { Property } from '../../properties/property.ts';
 

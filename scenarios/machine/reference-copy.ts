@@ -1,7 +1,8 @@
 /** Follows the keys of a group as the first replica that applies each entry changes them. */
 import { storedOf } from '../../core/machine/user/store.ts';
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
-import { callWords, outcomeWords } from '../../core/text/machine-words.ts';
+import { callWords } from '../../core/text/machine-words.ts';
+import { outcomeWords } from '../../core/text/outcome-words.ts';
 import type { Evidence } from '../../properties/finding.ts';
 import type { Handlers, Watch, WatchContext } from '../../properties/property.ts';
 import { KeySnapshot } from './key-snapshot.ts';
