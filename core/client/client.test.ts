@@ -808,3 +808,18 @@ test('an acquire gives back its place, also if the cancel that withdraws it is r
   bench.submit(3);
   expect(bench.request().command).toMatchObject({ number: 4, floor: 3 });
 });
+
+test('a replica is greeted again if no call has waited for the end of its lost hello', () => {
+  const bench = new Bench();
+  const first = bench.start();
+  bench.submit(2);
+  bench.refuse(bench.request(), 1);
+  bench.take();
+  // This reply brings the call back to replica 0, before its hello to replica 1 has timed out.
+  bench.reply(first, { version: 1 });
+  bench.reply(bench.request(), { version: 2 });
+  bench.wait(1_000 * ms);
+  bench.submit(3);
+  bench.refuse(bench.request(), 1);
+  expect(bench.take()).toMatchObject([{ to: 1, message: { type: 'hello' } }]);
+});

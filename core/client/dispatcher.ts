@@ -64,6 +64,7 @@ export class Dispatcher {
       boot: 0,
       attempts,
       hello: 0,
+      helloAtUs: 0,
       repliedAtUs: -1,
       open: new Map(),
     };
@@ -143,8 +144,10 @@ export class Dispatcher {
     call.attempt = 0;
     if (peer.boot > 0) return this.#send(nowUs, call, peer);
     this.#calls.enter(call, 'hello', nowUs + this.#config.attemptTimeoutUs);
-    if (peer.hello > 0) return;
+    // The calls that waited for an earlier `hello` may have moved on, so that none has noticed its loss.
+    if (peer.hello > 0 && nowUs - peer.helloAtUs <= this.#config.attemptTimeoutUs) return;
     peer.hello = this.nextNonce();
+    peer.helloAtUs = nowUs;
     this.#outputs.send(peer.node, { type: 'hello', nonce: peer.hello });
   }
 
