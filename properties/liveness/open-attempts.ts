@@ -15,7 +15,7 @@ export interface OpenAttempt {
   /** The number of that event. */
   readonly seq: number;
   readonly patienceUs: number;
-  /** The entries that the replica has appended for a write, up to `index`. Some may be commands of its own. */
+  /** The entries that the replica has appended for a write, up to `index`. Some may be its own commands. */
   entry: { readonly first: number; readonly index: number; readonly term: number } | null;
   /** The request among them, once it is applied. */
   request: { readonly session: number; readonly number: number } | null;
