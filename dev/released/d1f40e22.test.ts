@@ -25,7 +25,8 @@ test.each([
 });
 
 test("the repro of a planted bug gives another run on today's core, and breaks its rule with another timing", async () => {
-  const { code, out } = await stormglass('replay repros/planted.json --other-seeds 60');
+  // About one timing in a hundred shows this bug, and each change of the core moves those.
+  const { code, out } = await stormglass('replay repros/planted.json --other-seeds 300');
   expect(out).toMatch(/Stormglass changed since the repro was made.* still violates? committed-durable/);
   expect(code).toBe(1);
 });
