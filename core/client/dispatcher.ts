@@ -145,7 +145,8 @@ export class Dispatcher {
     if (peer.boot > 0) return this.#send(nowUs, call, peer);
     this.#calls.enter(call, 'hello', nowUs + this.#config.attemptTimeoutUs);
     // The calls that waited for an earlier `hello` may have moved on, so that none has noticed its loss.
-    if (peer.hello > 0 && nowUs - peer.helloAtUs <= this.#config.attemptTimeoutUs) return;
+    const { rules, attemptTimeoutUs } = this.#config;
+    if (peer.hello > 0 && !rules.greetsAgain(nowUs - peer.helloAtUs > attemptTimeoutUs)) return;
     peer.hello = this.nextNonce();
     peer.helloAtUs = nowUs;
     this.#outputs.send(peer.node, { type: 'hello', nonce: peer.hello });

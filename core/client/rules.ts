@@ -21,6 +21,11 @@ export const clientRules = {
     return true;
   },
 
+  /** Whether a replica gets another `hello`, if the last one is older than an attempt's timeout. */
+  greetsAgain(isOverdue: boolean): boolean {
+    return isOverdue;
+  },
+
   /**
    * Whether a client hears that a message was dropped for want of a connection, if that connection is ready
    * before the client was told.

@@ -95,9 +95,14 @@ export const watchStarvesWrites: PlantedBug = {
     "A client takes a follower's answer to a watch for the leader's, and each time starts the timeout of its waiting writes anew.",
   source: 'our own: core/client/dispatcher.ts',
   breaks: ['clients-succeed', 'progress', 'session-kept'],
-  alsoOff: 'a client hears of a message that was dropped just before its connection came back',
+  alsoOff:
+    'a client hears of a message that was dropped just before its connection came back, and repeats an overdue hello',
   scenarios: ['connections-break'],
-  parts: clientRule({ replyShowsLeader: () => true, hearsOfDropAfterReconnect: () => false }),
+  parts: clientRule({
+    replyShowsLeader: () => true,
+    hearsOfDropAfterReconnect: () => false,
+    greetsAgain: () => false,
+  }),
 };
 
 /** The write of a lock's holder is never sent, and neither is the arrival that would trip the barrier. */
