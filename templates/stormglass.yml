@@ -1,6 +1,6 @@
 # GitLab CI/CD component. GitLab requires it to be in templates/. Add this to a project that installs stormglass:
 #   include:
-#     - component: $CI_SERVER_FQDN/GROUP/stormglass/stormglass@0.11.0   (GROUP: the group that hosts this project)
+#     - component: $CI_SERVER_FQDN/GROUP/stormglass/stormglass@0.12.0   (GROUP: the group that hosts this project)
 # Parallel jobs each run a part of the seeds. A last job merges their results into the test report of the
 # merge request, and keeps the repro files and HTML reports.
 spec:
