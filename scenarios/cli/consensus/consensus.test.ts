@@ -1,9 +1,11 @@
+import { tmpdir } from 'node:os';
 import { describe, expect, test } from 'vitest';
 import type { Observation } from '../../../core/observe.ts';
 import { bugs } from '../../bugs/all.ts';
 import { plant } from '../../bugs/bug.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
+import { runCommand } from '../tests/installed-package.test-support.ts';
 import { Narrator } from './narrator.ts';
 import type { Line } from './narrator.ts';
 import { demonstration } from './script.ts';
@@ -41,6 +43,26 @@ const lineKinds = [
     'siblingsWritten',
   ],
 ];
+
+describe('the command', () => {
+  test('prints each chapter and each line of the run, and then the verdict', async () => {
+    const { code, out, err } = await runCommand(tmpdir(), ['consensus']);
+    const { chapters, lines } = reported(1);
+    const titles = chapters.map(({ title }) => title);
+    expect(out.split('\n').filter((line) => titles.includes(line))).toEqual(titles);
+    expect(out.match(/^ +\d+\.\d{3} s /gm)).toHaveLength(lines.length);
+    const unwrapped = out.replace(/\s+/g, ' ');
+    for (const { host, text } of lines) expect(unwrapped).toContain(`${host} ${text}`);
+    expect(unwrapped).toContain(`${lines.at(-1)?.text} Passed:`);
+    expect({ code, err }).toEqual({ code: 0, err: '' });
+  });
+
+  test('prints the step that a planted bug gets wrong', async () => {
+    const { code, out } = await runCommand(tmpdir(), ['consensus', '--plant', 'no-fence']);
+    expect(out).toMatch(/APPLIES A STALE WRITE[^]*Violated: no-stale-write/);
+    expect(code).toBe(1);
+  });
+});
 
 describe('the demonstration', () => {
   test('has every chapter, and violates nothing', () => {

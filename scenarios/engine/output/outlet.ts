@@ -7,11 +7,17 @@ import type { InputProblem } from '../input/input-error.ts';
 import { printed, style, wantsColour, type Style } from '../../../reports/words/style.ts';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
 import { plainJson } from '../../../reports/words/visible-text.ts';
+import { withRealConsole } from '../run/console-lines.ts';
 import { masked } from '../secrets/mask.ts';
 
 /** Default folder for repros, results and reports. */
 export const standardOut = 'stormglass-out';
 const clearLine = '\r\u001b[2K';
+
+/** A run drops all that is printed while it lasts, but a command may report on a run in its middle. */
+function write(stream: NodeJS.WriteStream, text: string): void {
+  withRealConsole(() => stream.write(text));
+}
 
 export class Outlet {
   readonly style: Style;
@@ -48,19 +54,19 @@ export class Outlet {
   #print(lines: readonly string[], text: (lines: readonly string[]) => string): void {
     if (this.#mute) return;
     this.redraw('');
-    if (lines.length > 0) this.#report.write(`${text(masked(lines))}\n`);
+    if (lines.length > 0) write(this.#report, `${text(masked(lines))}\n`);
   }
 
   /** Replaces the last line of a terminal; an empty text removes it. */
   redraw(line: string): void {
     if (!this.live || line === this.#lastLine) return;
-    this.#report.write(clearLine + printed([line]).replaceAll('\n', ' '));
+    write(this.#report, clearLine + printed([line]).replaceAll('\n', ' '));
     this.#lastLine = line;
   }
 
   /** Prints one JSON document on standard output. */
   document(value: unknown): void {
-    process.stdout.write(`${plainJson(value, 2)}\n`);
+    write(process.stdout, `${plainJson(value, 2)}\n`);
   }
 }
 
