@@ -1,4 +1,4 @@
-/** The programs of the manual of 0.10.0 that take too long for `manual.test.ts`. */
+/** The programs of the manual of 0.11.0 that take too long for `manual.test.ts`. */
 import { test } from 'vitest';
 import { expectAsShown, type Shown } from './manual.test-support.ts';
 
@@ -19,5 +19,7 @@ test.each<Shown>([
   ['payment-stub/payments.ts', '--seeds 5', null],
   ['pool-without-listener/orders-scenario.ts', '--seeds 5', 'no-crashes'],
   ['replicated-service/group-scenario.ts', '--seeds 1', null],
+  ['two-phase-bank/bank.scenario.ts', '--seeds 5', null],
   ['upsert-twice/visits-scenario.ts', '--seed 2', 'process-alive'],
+  ['write-skew/lists-scenario.ts', '--seed 1', 'isolation'],
 ])('%s gives its verdict', expectAsShown);

@@ -1,4 +1,4 @@
-/** Programs that follow the manual of 0.10.0 keep working. `manual.long.test.ts` runs the slower ones. */
+/** Programs that follow the manual of 0.11.0 keep working. `manual.long.test.ts` runs the slower ones. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -32,6 +32,8 @@ test.each<Shown>([
   ['readme/stale-read.ts', '--seeds 20', 'linearizable-register'],
   ['install/wallet-scenario.ts', '--seeds 20', 'balanceIsNotNegative'],
   ['protocols-write-a-protocol/bully.ts', '--seed 1', 'one-leader'],
+  ['protocols-write-a-protocol/rules.ts', '--seed 1', 'acks-are-durable'],
+  ['core-machine/stormglass/ledger.scenario.ts', '--seeds 3', null],
   ['testbed-scenarios/early-acks.ts', '--seed 1', 'committed-durable'],
   ['testbed-scenarios/kv.ts', '--seeds 2', null],
   ['register/register.ts', '--seed 3', 'linearizable-cas-register'],
@@ -48,4 +50,16 @@ test.each([
   'jepsen-history/partition.edn',
 ])('%s is not linearizable', async (words) => {
   expect(await manual(`check ${words}`)).toMatchObject({ code: 1, out: expect.stringContaining('Not linearizable') });
+});
+
+test('the history of transactions has a write skew', async () => {
+  const ran = await manual('check histories-transactions/skew.jsonl');
+  expect(ran).toMatchObject({ code: 1, out: expect.stringContaining('Write skew') });
+});
+
+test('Node itself loads the second version of the ledger, with the first', () => {
+  const script = `const { default: ledger } = await import('./ledger-2.mts');
+    console.log(ledger.version, ledger.previous.version, Object.keys(ledger.commands).join());`;
+  const { out } = runNode(manual.pathOf('core-machine/stormglass'), ['--input-type=module', '-e', script]);
+  expect(out).toBe('2 1 deposit,transfer,close\n');
 });
