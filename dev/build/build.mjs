@@ -45,6 +45,7 @@ const coreSections = [
 const programs = [
   'scenarios/protocol-exports',
   'scenarios/worker/main',
+  'scenarios/cli/group/machine-trial',
   'scenarios/programs/self-test/main',
   'scenarios/programs/set-up/main',
   'scenarios/programs/init-raft/worker',

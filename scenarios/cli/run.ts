@@ -167,6 +167,8 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
     acquireWorker,
     watchdogMs,
   ).finally(() => outlet.redraw(''));
+  for (const file of new Set(selected.flatMap(({ machineFiles = [] }) => machineFiles)))
+    (await import('./group/machine-file.ts')).requireServable(file);
   const varied = await (args.names?.length
     ? withVariation(selected, variation)
     : thoseThatVary(selected, variation, outlet));

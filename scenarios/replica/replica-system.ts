@@ -368,6 +368,7 @@ function withUsersMachine(given: unknown, draws: ReplicaDraws, parts: ReplicaPar
   };
   return {
     ...replicaSystem(draws, own, configureForOwnMachine),
+    machines: [given],
     properties: [...propertiesOfMachine(machine), machineLinearizable(machine)],
     // A bug that replaces the core's machine leaves no place for the user's, so it is not planted here.
     planted: (replaced) => withUsersMachine(given, draws, replaced.options?.machine ? parts : replaced),

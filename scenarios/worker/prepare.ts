@@ -10,6 +10,7 @@ import { testbedJob } from '../engine/campaign/worker-jobs.ts';
 import type { Request } from '../engine/campaign/worker-messages.ts';
 import type { Prepare, Work, WorkerTools } from '../engine/campaign/worker-service.ts';
 import { describeScenario, type LoadedScenario } from '../engine/project/load-scenario.ts';
+import { machineFilesOf } from '../engine/project/machine-files.ts';
 import {
   isClientScenario,
   plantedId,
@@ -68,7 +69,11 @@ async function describing(sources: readonly Source[]): Promise<Work> {
   for (const source of sources) all.push(...(await loadSource(source)));
   return () => ({
     type: 'described',
-    scenarios: all.map(({ ref, scenario }) => ({ ref, ...describeScenario(scenario) })),
+    scenarios: all.map((one) => ({
+      ref: one.ref,
+      ...describeScenario(one.scenario),
+      machineFiles: machineFilesOf(one),
+    })),
   });
 }
 

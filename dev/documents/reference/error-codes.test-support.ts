@@ -155,7 +155,8 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
       "The data directory is an old copy, or has lost data: replace the replica. `FOLDER_DAMAGED` can also mean that a new replica's directory is not empty, or that a backup is damaged.",
     'LOG_CORRUPT, SNAPSHOT_CORRUPT':
       'Data on the disk is damaged. The other replicas repair it if they form a majority. If a group of one replica has lost data, restore a backup.',
-    BAD_MACHINE: 'The file of `--machine` cannot be imported, or its default export is no state machine.',
+    BAD_MACHINE:
+      'Node cannot import the file of `--machine`, or its default export is no state machine. `run` reports this for the machine of a scenario, too, because no replica could load it.',
     OTHER_MACHINE:
       'The log, the group or a request needs [another state machine, or another version of it](../core/machine.md#change-a-machine). The message names both.',
     THREW: 'An unexpected exception. Restart the replica, and report the stack trace as a bug.',

@@ -101,6 +101,8 @@ export interface System<C = unknown> extends RuntimeHolder {
   readonly addons?: readonly string[];
   /** The real folders from which the places of its programs are named. @internal */
   readonly folders?: readonly string[];
+  /** The results of `stateMachine()` that its replicas run, as the user gave them. @internal */
+  readonly machines?: readonly unknown[];
   /** Number of servers, if the system needs an exact one. */
   readonly servers?: number;
   /** Names of the functions that its clients have, if known before a run. */

@@ -80,6 +80,8 @@ export interface ScenarioDescription {
   readonly card?: CardLayout;
   /** The real folders from which the places of its programs are named. */
   readonly folders?: readonly string[];
+  /** The files of its state machines, which a real replica must be able to load. */
+  readonly machineFiles?: readonly string[];
   readonly faults: readonly string[];
   readonly goals: readonly { readonly name: string; readonly sentence: string }[];
   /** Bound of the `progress` property; null if the scenario does not use it. */

@@ -48,6 +48,7 @@ export function group(options: GroupOptions = {}): Service {
         replicas: hosts,
         optionsAt: (ports) => ({ ...ofReplica, ...simulated?.optionsAt(ports) }),
       } satisfies GroupSettings,
+      machine: options.machine,
       properties: propertiesOfGroup({
         service,
         hosts: [...hosts.keys()],

@@ -28,6 +28,8 @@ export interface Hosts {
   readonly goTargets: ReadonlyMap<string, GoTarget>;
   /** The checkers that built-in servers bring. */
   readonly properties: readonly Property[];
+  /** The user's state machines that built-in servers run. */
+  readonly machines: readonly unknown[];
 }
 
 /** @throws ScenarioError if the services do not fit together */
@@ -38,6 +40,7 @@ export function hostsOf(all: readonly NamedService[], from: string, settings: Co
   const names = new Map<string, readonly number[]>();
   const programs: Program[] = [];
   const properties: Property[] = [];
+  const machines: unknown[] = [];
   for (const [at, service] of all.entries()) {
     const { name, replicas = 1, env = {}, restartMs = null, exports = false } = service;
     const files = inGo[at]?.files ?? filesOf(name, service, from);
@@ -70,6 +73,7 @@ export function hostsOf(all: readonly NamedService[], from: string, settings: Co
     if (parts === undefined) continue;
     for (const host of hosts) programs[host] = { ...programs[host]!, settings: parts.settings };
     properties.push(...parts.properties);
+    if (parts.machine !== undefined) machines.push(parts.machine);
   }
   addAliases(all, names);
   for (const { name } of all) {
@@ -81,7 +85,7 @@ export function hostsOf(all: readonly NamedService[], from: string, settings: Co
   if (programs.length > HOSTS_MAX) {
     refuse(`it has ${programs.length} hosts; the limit is ${HOSTS_MAX}`, 'Run fewer replicas.');
   }
-  return { common, programs, names, goTargets, properties };
+  return { common, programs, names, goTargets, properties, machines };
 }
 
 /** @throws ScenarioError if an alias is the name of another service or host */

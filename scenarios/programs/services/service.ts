@@ -101,6 +101,8 @@ export interface BuiltInParts {
   readonly settings: unknown;
   /** Each scenario with this service checks them. */
   readonly properties: readonly Property[];
+  /** The user's state machine, if the server runs one. */
+  readonly machine?: unknown;
 }
 
 /** A program that runs to its end before the seeds, such as a migration. */

@@ -127,6 +127,7 @@ export function services(
     addons: [
       ...new Set([...all.flatMap(({ addons = [] }) => addons), ...clientAddons, ...(setUp?.addons ?? [])]),
     ],
+    machines: hosts.machines,
     servers: programs.length,
     hostNames: programs.map((program) => program.name),
     services: all.map(({ name, run, addresses = [], versions = [], graceMs, restartMs }) => {
