@@ -66,6 +66,8 @@ export const limits = {
    * that send larger frames.
    */
   messageBytes: 4 * 1024 * 1024,
+  /** The same between replicas. The entry of a user's command has its argument, reads, writes and result. */
+  peerMessageBytes: 16 * 1024 * 1024,
   batchBytes: 256 * 1024,
   windowAppends: 16,
   /** Bytes of appends in flight to one follower before the next one waits. */

@@ -234,7 +234,7 @@ export type MachineObservation =
    */
   | { kind: 'keyChanged'; index: number; key: string; value: number | string | null; session: number }
   /**
-   * A command of a user's machine has run, with this time and seed. `args` is JSON. Only replicas with the
+   * A command of a user's machine, which ran with this time, seed and token, takes effect. `args` is JSON. Only replicas with the
    * option `emitsKeyChanges` emit it.
    */
   | (FunctionOutcome & {
@@ -244,7 +244,10 @@ export type MachineObservation =
       args?: string;
       timeMs: number;
       seed: number;
+      token: number;
     })
+  /** The entry of such a command has changed nothing, because the leader must run the command again. */
+  | { kind: 'commandStale'; index: number }
   /** A request waits for a lock that another owner holds. */
   | (OfLock & { kind: 'lockQueued'; holder: string; number: number })
   /**

@@ -26,6 +26,8 @@ const ofAnswers = {
   resultUnits: 1_024 * 1_024,
   /** What one such command may write. The quota relies on an entry storing no more than `entryBytes`. */
   commandWriteBytes: limits.entryBytes,
+  /** The names of the keys that one such command deletes. With all the rest they fit `limits.peerMessageBytes`. */
+  commandDeleteBytes: 8 * 1_024 * 1_024,
 };
 
 const others = {
@@ -39,6 +41,8 @@ const others = {
   inHeapUnitsMax: 1_024,
 
   entryBytes: limits.entryBytes,
+  /** The entry of a user's command names its reads in so many bytes. With more, it depends on all keys. */
+  commandReadBytes: 1_024 * 1_024,
   /** Expired deadlines in one entry. So many fit, whatever their names. Others wait a heartbeat. */
   expiriesPerEntry: 4_096,
   /** Waits of silent clients that one entry ends. So many fit beside all that has expired. */

@@ -72,6 +72,7 @@ export function hashBuiltIn(trace: Trace, kind: string, observation: Observation
     case 'faultEnded':
     case 'healed':
     case 'threw':
+    case 'commandStale':
     // Texts that programs print or throw may come from the engine and change with it.
     case 'commandRan':
     case 'functionVaried':

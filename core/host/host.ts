@@ -8,14 +8,16 @@
 import type { Server } from 'node:net';
 import { defined, timings } from '../errors.ts';
 import { forwardedDisk } from '../groups/forwarded-disk.ts';
-import { ownLevel } from '../level.ts';
+import { levels, ownLevel } from '../level.ts';
 import { idOf, versionsOf } from '../machine/user/versions.ts';
 import type { Envelope, Observation, ObservationOf } from '../observe.ts';
 import { DiskError } from '../ports.ts';
 import type { Disk } from '../ports.ts';
+import { peersOf } from '../raft/members.ts';
 import { Replica } from '../replica/replica.ts';
 import { folderOfGroup } from '../wal/file-names.ts';
 import { showAddress } from './network/address.ts';
+import { requireCallTimeout, TimeLimit } from './calls/time-limit.ts';
 import { systemClock, SystemTimers } from './clock.ts';
 import type { DataFolder } from './folder/data-folder.ts';
 import { FileDisk } from './folder/file-disk.ts';
@@ -70,6 +72,7 @@ export class Host implements RunningReplica {
   readonly #peers: Peers;
   readonly #network: Network;
   readonly #admin: Admin;
+  readonly #timeLimit: TimeLimit;
   readonly #log: Log;
   readonly #notice: (line: string) => void;
   readonly #router: Router;
@@ -126,6 +129,7 @@ export class Host implements RunningReplica {
       notice,
     });
     this.#admin = this.#makeAdmin(cluster);
+    this.#timeLimit = this.#makeTimeLimit();
     let recovered = { lastIndex: 0, repairing: false };
     const founding = [...known.addresses.keys()];
     // Other replicas may have joined since. If there are any, they can repair this replica's log.
@@ -154,6 +158,7 @@ export class Host implements RunningReplica {
         defaultQuota: () => this.#memory.quotaBytes,
         ...withCheckedMachine(options.replica),
         stateMachine: options.machine,
+        supervisor: options.machine && this.#timeLimit,
       },
     );
     const machines = versionsOf(options.machine).map(idOf);
@@ -165,7 +170,7 @@ export class Host implements RunningReplica {
       {
         frame: (from, frame) => this.#router.frameOfPeer(from, frame),
         reached: () => this.#replica.reached,
-        machineInUse: () => this.#replica.userMachine,
+        machineInUse: () => this.#replica.userMachine?.inUse ?? null,
         isOldCopy: (text) => this.#ban({ code: 'FOLDER_OLD', text }),
         notice,
       },
@@ -208,6 +213,23 @@ export class Host implements RunningReplica {
       format: () => this.#folder.format,
       clients: () => this.#router.clients,
       ban: (ban) => this.#ban(ban),
+      slowCall: (from, message) => {
+        this.#timeLimit.heard(message);
+        this.#replica.expectPauseOf(from, message.forMs * 1_000);
+      },
+    });
+  }
+
+  #makeTimeLimit(): TimeLimit {
+    return new TimeLimit(requireCallTimeout(this.#options.callTimeoutMs), {
+      timings: { ...timings, ...this.#options.replica?.timings },
+      tellPeers: (message) => {
+        for (const id of peersOf(this.#replica.members, this.id))
+          if ((this.#peers.levelOf(id) ?? 0) >= levels.outcomes) this.#router.sendAdmin(id, message);
+        this.#router.flush();
+      },
+      hasPaused: () => this.#replica.expectPauseOf(this.id, 0),
+      notice: this.#notice,
     });
   }
 
@@ -334,7 +356,9 @@ export class Host implements RunningReplica {
 
   #leaveSoon(): void {
     this.#leaving ??= setImmediate(() => {
+      const hasMoreCalls = this.#runCalls();
       this.#leaving = null;
+      if (hasMoreCalls) this.#leaveSoon();
       try {
         this.#options.onEvent?.();
       } catch (error) {
@@ -342,6 +366,14 @@ export class Host implements RunningReplica {
       }
       this.#router.flush();
     });
+  }
+
+  /** The calls of all inputs that have arrived together run as one batch. @returns whether more can run now */
+  #runCalls(): boolean {
+    let hasMoved = false;
+    if (this.#replica.hasCalls)
+      this.#event(() => (hasMoved = this.#timeLimit.turn(() => this.#replica.runCalls())));
+    return hasMoved && !this.#ended && this.#replica.hasCalls;
   }
 
   #observe(observation: Observation, of: number): void {

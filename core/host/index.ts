@@ -20,7 +20,7 @@ export type {
   Unchecked,
 } from '../machine/user/definition.ts';
 export type { ArgumentOf, CommandOptions, MachineClient } from './client/machine-client.ts';
-export type { ReplicaStatus, RunningReplica, Stopped } from './running-replica.ts';
+export type { MachineStatus, ReplicaStatus, RunningReplica, Stopped } from './running-replica.ts';
 export type { NetworkOptions, TlsFiles } from './network/network.ts';
 export { joinGroup } from './join.ts';
 export type { JoinOptions } from './join.ts';

@@ -56,9 +56,11 @@ export class Membership implements MemberHosts {
     return refusalOfLevel(level, assured, members, (id) => host.peers().levelOf(id), leaving);
   }
 
-  haveMachine(wanted: MachineId): readonly (boolean | null)[] {
+  haveMachine(wanted: MachineId, logsOutcomes: boolean): readonly (boolean | null)[] {
     const { incoming, outgoing, learners } = this.#host.members();
-    return [...incoming, ...outgoing, ...learners].map((id) => this.#host.peers().hasMachine(id, wanted));
+    return [...incoming, ...outgoing, ...learners].map((id) =>
+      this.#host.peers().hasMachine(id, wanted, logsOutcomes),
+    );
   }
 
   /** Connects to the members in force. Before the first change, they are those that the start named. */

@@ -10,6 +10,7 @@ export function operatorsWorkIn(message: ClientMessage): string | null {
   const command = message.command as DecodedCommand;
   const asked = command.kind === 'request' ? command.op.f : command.kind;
   if (asked === 'setLimits') return 'set limits';
+  if (asked === 'forceWrite') return 'force a write';
   if (asked === 'upgradeMachine' || asked === 'useMachine') return 'change the state machine';
   // No client of this package sends these two.
   if (command.kind === 'expire') return 'end sessions or leases';

@@ -7,6 +7,17 @@ export interface Stopped {
   readonly message: string;
 }
 
+/** The state machine that a replica runs. */
+export interface MachineStatus {
+  readonly name: string;
+  readonly version: number;
+  /**
+   * Whether its log holds commands of release 0.11.0, which each replica must run with the code of their time.
+   * `never`: the group has had none. `null`: the replica has not applied enough of its log to know.
+   */
+  readonly oldCommands: 'never' | 'left' | 'gone' | null;
+}
+
 /** One replica's view of itself and of its group. */
 export interface ReplicaStatus {
   readonly role: 'leader' | 'follower' | 'candidate' | 'learner';
@@ -25,6 +36,8 @@ export interface ReplicaStatus {
   readonly alarms: readonly string[];
   /** The number of connected clients. */
   readonly clients: number;
+  /** Your state machine, if the replica has one. */
+  readonly machine?: MachineStatus;
   /** The bytes of all keys and values. */
   readonly storedBytes?: number;
   /** While this replica leads, it refuses writes that take `storedBytes` above this. */

@@ -14,7 +14,7 @@ test.each([
   [{ name: 'm', commands: {}, version: 1.5 }, 'version must be a whole number'],
   [{ name: 'm', commands: {}, previous }, 'Write version: 2.'],
   [{ name: 'n', commands: {}, version: 2, previous }, 'previous is called "m"'],
-  [{ ...previous, version: 2, previous }, 'the fingerprint of its previous version'],
+  [{ name: 'm', commands, prefixes: 'a/' }, 'prefixes takes a list'],
 ])('refuses %o', (spec, words) => {
   expect(() => stateMachine(spec as never)).toThrow(words);
 });

@@ -1,16 +1,28 @@
-/** `stateMachine()` checks a user's machine, and computes the fingerprint of its code. */
+/** `stateMachine()` checks a user's machine, and computes the fingerprint that logs of format 5 ask for. */
 import { createHash } from 'node:crypto';
 import jsTokens from 'js-tokens';
-import { CoreError } from '../errors.ts';
+import { CoreError, limits } from '../errors.ts';
+import { fitsName } from '../machine/plain-data.ts';
 import type { Commands, Queries, StateMachine, StateMachineSpec } from '../machine/user/definition.ts';
 import { versionsOf } from '../machine/user/versions.ts';
 import { shown } from '../text/bad-option.ts';
 import { byCodeUnit } from '../text/by-code-unit.ts';
 import { isRecord } from '../text/plain-data.ts';
 
-const fields = ['name', 'commands', 'queries', 'invariants', 'version', 'previous', 'fingerprint'];
+const fields = [
+  'name',
+  'commands',
+  'queries',
+  'invariants',
+  'prefixes',
+  'version',
+  'previous',
+  'fingerprint',
+];
 /** A replica names all its versions in the first message on a connection, which is small. */
 const versionsMax = 16;
+/** Each plain write of a client is compared with all of them. */
+const prefixesMax = 100;
 const shortName = /^[A-Za-z0-9][\w-]{0,63}$/;
 
 /**
@@ -32,25 +44,20 @@ export function stateMachine<C extends Commands, Q extends Queries = Record<neve
   if (!isRecord(spec)) throw wrong(`it takes an object; got ${shown(spec)}`, 'Give { name, commands }.');
   const unknown = Object.keys(spec).find((field) => !fields.includes(field));
   if (unknown !== undefined) throw wrong(`there is no option ${unknown}`, `Use ${fields.join(', ')}.`);
-  const { name, commands, queries = {} as Q, invariants = {}, version = 1, previous } = spec;
+  const { name, commands, queries = {} as Q, invariants = {}, prefixes = [], version = 1, previous } = spec;
   checkName('name', name);
   checkFunctions('commands', commands);
   checkFunctions('queries', queries);
   checkFunctions('invariants', invariants);
   const twice = Object.keys(queries).find((one) => Object.hasOwn(commands, one));
   if (twice !== undefined) throw wrong(`${twice} is both a command and a query`, 'Rename one of them.');
+  checkPrefixes(prefixes);
   if (!Number.isSafeInteger(version) || version < 1)
     throw wrong(`version must be a whole number from 1; got ${shown(version)}`, 'Write version: 2.');
   if (previous !== undefined) checkPrevious(previous, name, version);
   const { fingerprint = fingerprintOf(version, commands, queries) } = spec;
   checkName('fingerprint', fingerprint);
-  // `...previous` would copy it, and later changes of the code would go unnoticed.
-  if (spec.fingerprint !== undefined && fingerprint === previous?.fingerprint)
-    throw wrong(
-      'it has the fingerprint of its previous version',
-      'Do not spread previous into it. Name each field.',
-    );
-  return { name, version, fingerprint, commands, queries, invariants, previous };
+  return { name, version, fingerprint, commands, queries, invariants, prefixes, previous };
 }
 
 /** Another copy of this package may have made the machine, so its class would say nothing. */
@@ -90,6 +97,15 @@ function checkFunctions(field: string, functions: unknown): void {
         'The store answers at once. Wait for anything else in the caller, and pass the result as an argument.',
       );
   }
+}
+
+function checkPrefixes(prefixes: unknown): void {
+  const fits = (one: unknown): boolean => typeof one === 'string' && fitsName(one, limits.keyBytes);
+  if (Array.isArray(prefixes) && prefixes.length <= prefixesMax && prefixes.every(fits)) return;
+  throw wrong(
+    `prefixes takes a list of up to ${prefixesMax} strings of up to ${limits.keyBytes} bytes; got ${shown(prefixes)}`,
+    "Write prefixes: ['account/'].",
+  );
 }
 
 function checkPrevious(previous: unknown, name: string, version: number): void {

@@ -25,7 +25,7 @@ const doubling = stateMachine({
   commands: { add: (store, amount: number) => store.put('sum', store.get('sum') + 2 * amount), fresh() {} },
   queries: counter.queries,
 });
-const edited = stateMachine({ name: 'counter', commands: { add() {} } });
+const other = stateMachine({ name: 'other', commands: { add() {} } });
 
 async function groupOf(size: number, machine?: StateMachine, replica = {}): Promise<RealGroup> {
   const group = await RealGroup.ofSize(size);
@@ -90,8 +90,8 @@ test('a group takes the newest version that all its replicas have for its first 
 });
 
 test('a replica that has missed an upgrade accepts peers that have dropped the old version', () => {
-  expect(refusalOfMachines([doubling], [doubling, counter], counter)).toBeNull();
-  expect(refusalOfMachines([counter], [doubling, counter], doubling)).toMatchObject({
+  expect(refusalOfMachines([doubling], [doubling, counter], counter, false)).toBeNull();
+  expect(refusalOfMachines([counter], [doubling, counter], doubling, true)).toMatchObject({
     code: 'OTHER_MACHINE',
   });
 });
@@ -102,8 +102,8 @@ test('a running group gets a machine, and then a new version, one replica after 
   const format = () => JSON.parse(readFileSync(join(group.root, 'n0/identity.json'), 'utf8')).format;
   await client.put('sum', 10);
   await expect(client.machine(counter).add(1)).rejects.toMatchObject({ code: 'OTHER_MACHINE' });
-  for (const id of [0, 1, 2]) await restart(group, id, counter);
   expect(format()).toBe(1);
+  for (const id of [0, 1, 2]) await restart(group, id, counter);
   const { add, sum, fresh } = client.machine(doubling);
   await add(1);
   for (const id of [0, 1]) await restart(group, id, doubling);
@@ -115,15 +115,15 @@ test('a running group gets a machine, and then a new version, one replica after 
   await expect.poll(() => client.upgradeMachine(doubling)).toEqual({ version: 2 });
   await add(1);
   await group.caughtUp();
-  // It runs the commands of both versions again.
-  await restart(group, 0, doubling);
-  expect([await sum(), format()]).toEqual([14, 5]);
+  // Its log has outcomes of version 1, and needs no code for them.
+  await restart(group, 0, stateMachine({ ...doubling, previous: undefined }));
+  expect([await sum(), format()]).toEqual([14, 6]);
   await expect.poll(() => new Set(group.running.map((one) => one.status().digest)).size).toBe(1);
   await expect(restart(group, 2, counter)).rejects.toThrow(/^OTHER_MACHINE: .*Start it with version 2/);
 });
 
 test.each([
-  [edited, `Its code has changed.*add fingerprint: '${counter.fingerprint}'`],
+  [other, 'Start it with the machine "counter"'],
   [undefined, 'the replica has no state machine'],
 ])('a replica does not start with another machine than its log needs', async (machine, words) => {
   const group = await groupOf(1, counter);
@@ -136,7 +136,68 @@ test.each([
 test('new replicas with different machines refuse each other', async () => {
   const group = await RealGroup.ofSize(2);
   onTestFinished(() => group.end());
-  await Promise.all([counter, edited].map((machine, id) => group.start(id, { machine })));
-  await group.noticed(new RegExp(`OTHER_MACHINE: .*${edited.fingerprint}.*${counter.fingerprint}`));
+  await Promise.all([counter, other].map((machine, id) => group.start(id, { machine })));
+  await group.noticed(/OTHER_MACHINE: .*"other".*"counter"/);
   expect(group.running.map(({ leader }) => leader)).toEqual([-1, -1]);
+});
+
+test('a restart with other code keeps what was acknowledged', async () => {
+  const shop = (fee: number) =>
+    stateMachine({
+      name: 'shop',
+      commands: { pay: (store) => store.put('balance', (store.get('balance') ?? 1_000) - 100 - fee) },
+      queries: { balance: (store): number => store.get('balance') },
+    });
+  const group = await groupOf(3, shop(1));
+  const { pay, balance } = group.client().machine(shop(1));
+  for (let i = 0; i < 3; i += 1) await pay();
+  for (const id of [0, 1, 2]) await restart(group, id, shop(50));
+  expect(await balance()).toBe(697);
+  await pay();
+  expect(await balance()).toBe(547);
+});
+
+test('the largest command fits into the log, and reaches a replica that was down', async () => {
+  const keys = Array.from({ length: 9_000 }, (_, i) => String(i).padEnd(250, '.'));
+  const large = stateMachine({
+    name: 'large',
+    commands: {
+      fill: (store, part: number) =>
+        keys.slice(part * 3_000, (part + 1) * 3_000).forEach((key) => store.put(key, 1)),
+      all(store, _argument: string) {
+        for (const key of keys) if (store.get(key) === 1) store.delete(key);
+        for (const key of 'abcdefgh') store.put(key, 'x'.repeat(130_000));
+        return '€'.repeat(1_048_574);
+      },
+    },
+  });
+  const group = await RealGroup.ofSize(3);
+  onTestFinished(() => group.end());
+  await group.startAll({ machine: large, callTimeoutMs: 60_000 });
+  const client = group.client();
+  const { fill, all } = client.machine(large);
+  for (const part of [0, 1, 2]) await fill(part);
+  expect(await all('y'.repeat(1_040_000))).toHaveLength(1_048_574);
+  await restart(group, 0, large);
+  await group.caughtUp();
+  expect((await client.list('')).entries.map(({ key }) => key).join('')).toBe('abcdefgh');
+});
+
+test("clients cannot write a machine's keys, and an operator can", async () => {
+  const owner = stateMachine({ ...counter, prefixes: ['mine/'] });
+  const client = (await groupOf(1, owner)).client();
+  const refusal = { code: 'MACHINE_KEY' };
+  await expect(client.put('mine/a', 1)).rejects.toMatchObject(refusal);
+  await client.put('sum', 1);
+  await client.machine(owner).add(1);
+  const { version } = await client.get('sum');
+  await expect(client.put('sum', 5, { ephemeral: true })).rejects.toMatchObject(refusal);
+  await expect(client.cas('sum', version, 5)).rejects.toMatchObject(refusal);
+  await expect(client.delete('sum')).rejects.toMatchObject(refusal);
+  await client.forcePut('sum', 0.5);
+  await expect(client.put('sum', 5)).rejects.toMatchObject(refusal);
+  await expect(client.forcePut('sum', NaN)).rejects.toMatchObject({ code: 'BAD_ARGUMENT' });
+  expect(await client.machine(owner).sum()).toBe(0.5);
+  expect(await client.forceDelete('sum')).toEqual({ existed: true });
+  await client.put('sum', 5);
 });

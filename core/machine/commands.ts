@@ -9,6 +9,7 @@
  * | `expire` | leader | end sessions, leases, waits and generations of barriers, each only if its version is still current |
  * | `raiseTokens` | restore | make all later fencing tokens greater by an amount |
  * | `useMachine` | leader | run this version of a user's machine from here on |
+ * | `logOutcomes` | leader | from here on only the leader runs that machine's commands, and these prefixes are the machine's |
  *
  * No deadline is a point in time: every replica counts a time to live from when it applies the entry.
  */
@@ -84,6 +85,12 @@ export interface UseMachineCommand {
   readonly isUpgrade: boolean;
 }
 
+/** Each leader with a user's machine logs this before the first outcome of its term. */
+export interface LogOutcomesCommand {
+  readonly kind: 'logOutcomes';
+  readonly prefixes: readonly string[];
+}
+
 /** A command in an entry of the log. */
 export type Command =
   | OpenCommand
@@ -91,7 +98,8 @@ export type Command =
   | KeepAliveCommand
   | ExpireCommand
   | RaiseTokensCommand
-  | UseMachineCommand;
+  | UseMachineCommand
+  | LogOutcomesCommand;
 
 const kindTag = {
   malformed: 0,
@@ -102,6 +110,7 @@ const kindTag = {
   raiseTokens: 5,
   requestBeyondWindow: 6,
   useMachine: 7,
+  logOutcomes: 8,
 } as const;
 const tagOfRequest = ({ isBeyondWindow }: RequestCommand): number =>
   isBeyondWindow === true ? kindTag.requestBeyondWindow : kindTag.request;
@@ -141,6 +150,8 @@ export function isCommand(value: unknown): value is Command {
         isCount(command.version) &&
         typeof command.fingerprint === 'string'
       );
+    case 'logOutcomes':
+      return Array.isArray(command.prefixes);
     default:
       return false;
   }
@@ -157,6 +168,7 @@ function isDue(value: unknown): value is DueDeadline {
 export function levelOfCommand(decoded: unknown): number {
   const command = decoded as DecodedCommand | null;
   const f = command?.kind === 'request' ? command.op?.f : command?.kind;
+  if (f === 'outcome' || f === 'logOutcomes' || f === 'forceWrite') return levels.outcomes;
   if (f === 'command' || f === 'upgradeMachine' || f === 'useMachine') return levels.userMachines;
   if (command?.kind === 'request' && command.isBeyondWindow === true) return levels.agents;
   if (f === 'takeOver' || f === 'withdraw') return levels.agents;
@@ -207,6 +219,10 @@ export function writeCommand(writer: ByteWriter, command: unknown): void {
       writer.u53(command.version);
       writeText(writer, command.fingerprint);
       writer.flag(command.isUpgrade);
+      return;
+    case 'logOutcomes':
+      writer.u8(kindTag.logOutcomes);
+      writePlain(writer, command.prefixes);
       return;
     case 'expire':
       writer.u8(kindTag.expire);
@@ -261,6 +277,8 @@ export function readCommand(reader: ByteReader): DecodedCommand {
         fingerprint: readText(reader),
         isUpgrade: reader.flag(),
       };
+    case kindTag.logOutcomes:
+      return { kind: 'logOutcomes', prefixes: readPlain(reader) as readonly string[] };
     case kindTag.expire: {
       const due: DueDeadline[] = [];
       for (let left = reader.u32(); left > 0; left -= 1) {
@@ -319,6 +337,8 @@ export function mixCommand(hash: number, command: unknown): number {
         command.fingerprint,
         command.isUpgrade,
       ]);
+    case 'logOutcomes':
+      return mixPlain(mixWord(hash, kindTag.logOutcomes), command.prefixes);
     case 'expire': {
       let h = mixWord(hash, kindTag.expire);
       for (const due of command.due) {
@@ -343,6 +363,8 @@ export function describeCommand(command: unknown): string {
       return `raise tokens by ${command.by}`;
     case 'useMachine':
       return `use version ${command.version} of ${command.name}`;
+    case 'logOutcomes':
+      return 'log the outcomes of commands';
     case 'expire':
       return `expire ${command.due.map((due) => `${due.kind} ${due.id}@${due.version}`).join(', ')}`;
   }

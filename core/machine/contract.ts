@@ -4,9 +4,9 @@
  */
 import type { MachineObservation } from '../observe.ts';
 import type { KeyChange } from './change.ts';
+import type { RequestCommand } from './commands.ts';
 import type { CommandCall, Execution } from './user/execute.ts';
-import type { Keys } from './user/store.ts';
-import type { MachineId } from './user/versions.ts';
+import type { UserMachine } from './user/user-machine.ts';
 
 /**
  * A durable response to a client's request, the same at every retry. An `ok` one may be a named refusal of
@@ -58,7 +58,7 @@ export interface Effects extends DeadlineSink {
   observe(observation: MachineObservation): void;
   /** A key has changed, which watches must hear. @param session the key ends with this one; 0: with none */
   changed?(change: KeyChange, session: number): void;
-  /** A command of a user's machine has run. Its changes follow. @internal */
+  /** A command of a user's machine takes effect. Its changes follow. @internal */
   readonly ran?: ((index: number, call: CommandCall, execution: Execution) => void) | undefined;
 }
 
@@ -97,10 +97,10 @@ export interface Machine {
   isReserved(command: unknown): boolean;
   /** The lowest level (core/level.ts) of a replica that can restore the present state. Default: the first. */
   level?(): number;
-  /** The user's machine that the group runs, if any. @internal */
-  userMachine?(): MachineId | null;
-  /** The keys and their values, for people who look into a run. @internal */
-  keys?(): Keys;
+  /** The part of the state that belongs to a user's machine, with the keys. @internal */
+  user?(): UserMachine;
+  /** Whether a request would reach the user's machine now, and get no answer before. @internal */
+  wouldRun?(request: RequestCommand): boolean;
   /** The bytes of all keys and values. A machine without this and `growthBy` has no quota. */
   storedBytes?(): number;
   /** What a command from `decode` would add to `storedBytes` now. */

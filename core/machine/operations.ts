@@ -272,6 +272,7 @@ function describeUnguarded(op: Operation): string {
     case 'close':
       return 'close session';
     case 'command':
+    case 'outcome':
       return callWords(op);
     default:
       return describeFields(op.f, shapeOf(op.f), op);

@@ -6,12 +6,14 @@ import type { Deadlines } from '../machine/deadlines.ts';
 import type { ConflictConfiguration } from '../machine/siblings/strategies.ts';
 import type { StateMachine } from '../machine/user/definition.ts';
 import type { Execute } from '../machine/user/execute.ts';
+import type { ReadRules } from '../machine/user/reads.ts';
 import type { MachineId } from '../machine/user/versions.ts';
 import type { Wish } from '../raft/members.ts';
 import type { RaftRules } from '../raft/rules.ts';
 import type { RaftLimits, RaftTimings } from '../raft/options.ts';
 import type { Hosts } from '../raft/sleeper.ts';
 import type { SilenceRules } from './silent-waiters.ts';
+import type { Supervisor } from './supervisor.ts';
 import type { WatchRules } from './watches.ts';
 import type { Sizes } from '../sizes.ts';
 
@@ -31,8 +33,8 @@ export interface MemberHosts {
   refusal(wish: Wish): CoreErrorCode | null;
   /** Why the log cannot take an entry of this level (core/level.ts) now, or `null`. */
   refusalOfLevel?(level: number): CoreErrorCode | null;
-  /** For each member, whether it has this version of the user's machine; `null`: unknown. @internal */
-  haveMachine?(id: MachineId): readonly (boolean | null)[];
+  /** For each member, whether it can run this version of the user's machine; `null`: unknown. @internal */
+  haveMachine?(id: MachineId, logsOutcomes: boolean): readonly (boolean | null)[];
 }
 
 /** All options have defaults. */
@@ -46,6 +48,10 @@ export interface ReplicaOptions {
   readonly stateMachine?: StateMachine | undefined;
   /** Simulations replace it to watch the user's functions. @internal */
   readonly execute?: Execute;
+  /** With it, the user's functions wait until the host calls `Replica.runCalls`. @internal */
+  readonly supervisor?: Supervisor | undefined;
+  /** Replaced to plant mistakes. @internal */
+  readonly readRules?: ReadRules;
   /**
    * How to treat concurrent values. It must be the same on all replicas. A machine from `machine` ignores it.
    */

@@ -81,10 +81,11 @@ export class Quota {
     return bytes;
   }
 
-  /** A short command of a user's machine may write much. */
+  /** A short command of a user's machine may write much, and many small keys take more room than their entry. */
   #mostBytesOf(index: number): number {
     const { raft, sizes } = this.#parts;
-    const isOfUser = requestIn(raft.entryAt(index).command)?.op.f === 'command';
+    const f = requestIn(raft.entryAt(index).command)?.op.f;
+    const isOfUser = f === 'command' || f === 'outcome';
     return isOfUser ? sizes.commandWriteBytes : raft.bodyBytesAt(index) + beyondBodyMax;
   }
 

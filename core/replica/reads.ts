@@ -4,10 +4,13 @@
  */
 import type { ReadRequest } from '../client-messages.ts';
 import { defined } from '../errors.ts';
-import { isPoll } from '../machine/queries.ts';
+import { isPoll, isQuery } from '../machine/queries.ts';
+import type { FunctionCall } from '../machine/user/operations.ts';
 import type { ReadyReads } from '../raft/pending-reads.ts';
 import type { Parts } from './parts.ts';
 import type { Attempt } from './replies.ts';
+import { identityOfQuery } from './supervisor.ts';
+import type { Supervisor } from './supervisor.ts';
 import type { Watches } from './watches.ts';
 
 interface PendingRead extends Attempt {
@@ -21,19 +24,23 @@ export class Reads {
   #lastId = 0;
   /** Reads whose index is known but not applied here yet. */
   #toApply: ReadyReads[] = [];
+  readonly #supervisor: Supervisor | undefined;
+  /** Queries of the user's machine that may be answered, and wait for the supervisor. */
+  readonly #queries: (Attempt & { readonly op: FunctionCall })[] = [];
 
-  constructor(parts: Parts, watches: Watches) {
+  constructor(parts: Parts, watches: Watches, supervisor: Supervisor | undefined) {
+    this.#supervisor = supervisor;
     this.#parts = parts;
     this.#watches = watches;
   }
 
   get pending(): number {
-    return this.#pending.size;
+    return this.#pending.size + this.#queries.length;
   }
 
   start(now: number, to: number, { attempt, op }: ReadRequest): void {
     const { raft, replies, limits } = this.#parts;
-    if (this.#pending.size >= limits.pendingReads) {
+    if (this.pending >= limits.pendingReads) {
       replies.refuse({ to, attempt }, 'TOO_MANY_READS', raft.leader);
       return;
     }
@@ -81,7 +88,31 @@ export class Reads {
     const { applied, machine } = applier;
     const leading = raft.role === 'leader';
     ports.emit({ kind: 'readServed', index: applied, leading, ...(byLease && { byLease }) });
-    if (isPoll(read.op)) this.#watches.serve(now, read, read.op);
-    else replies.send(read, machine.read(read.op), applied);
+    const { to, attempt, op } = read;
+    if (isPoll(op)) this.#watches.serve(now, read, op);
+    else if (this.#supervisor !== undefined && isQuery(op) && op.f === 'query')
+      this.#queries.push({ to, attempt, op });
+    else replies.send(read, machine.read(op), applied);
+  }
+
+  get hasQueries(): boolean {
+    return this.#queries.length > 0;
+  }
+
+  /** @returns whether it has answered any */
+  runQueries(): boolean {
+    const { applier, replies } = this.#parts;
+    const user = applier.machine.user?.();
+    if (user === undefined || this.#supervisor === undefined || !this.hasQueries) return false;
+    const results = this.#supervisor.run(
+      this.#queries.map(({ op }) => ({
+        name: op.name,
+        identity: () => identityOfQuery(op),
+        run: () => user.run(op, null, user.registers),
+      })),
+    );
+    for (const { answer } of results)
+      replies.send(defined(this.#queries.shift(), 'a result has a query'), answer, applier.applied);
+    return results.length > 0;
   }
 }

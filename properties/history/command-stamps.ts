@@ -16,8 +16,8 @@ interface Recorded {
  */
 export function stampCommands(operations: readonly Recorded[], commands: ReadonlyMap<number, Ran>): void {
   const unclaimed = new Map(commands);
-  const claim = (operation: Recorded, { index, timeMs, seed }: Ran): void => {
-    operation.op = { ...(operation.op as object), stamp: { timeMs, seed } };
+  const claim = (operation: Recorded, { index, timeMs, seed, token }: Ran): void => {
+    operation.op = { ...(operation.op as object), stamp: { timeMs, seed, token } };
     operation.place = index;
     unclaimed.delete(index);
   };

@@ -17,7 +17,7 @@ import { hostNamer } from '../words.ts';
 import { followRaft } from './from-messages/follow-raft.ts';
 import { LogBook } from './log-book.ts';
 import { inGroup, noteEvidence, type Noted } from '../from-notes/notes.ts';
-import type { Property, WatchContext } from '../property.ts';
+import type { Property } from '../property.ts';
 
 /** By rule: the beginning of a sentence that ends with the index. */
 const differences = {
@@ -67,11 +67,6 @@ function outcomeOf(note: Applied, beside: Applied): Outcome {
   return { words: `the entry (${contentWords(note, beside)})`, proof: noteEvidence(note) };
 }
 
-/** A property that can say in which keys two replicas differ sets this. Two hashes would add nothing then. */
-export function divergenceOf(context: WatchContext): { isExplained: boolean } {
-  return context.shared('divergence', () => ({ isExplained: false }));
-}
-
 /** Checks that all replicas apply the same entries, with the same results. */
 export const stateMachineSafety: Property = {
   id: 'state-machine-safety',
@@ -103,7 +98,6 @@ export const stateMachineSafety: Property = {
       theirs: string,
       how = 'applied',
     ): void => {
-      if (divergenceOf(context).isExplained) return;
       const first: Evidence = {
         at: times[index] as number,
         node: nodes[index] as number,

@@ -171,6 +171,7 @@ const userMachine = {
   commandRan: (o) => oneLine(`ran ${callWords(o)} as entry ${o.index}, which ${outcomeWords(o)}`),
   functionVaried: (o) => oneLine(`ran ${callWords(o)} twice, with two outcomes`),
   functionLeftWork: (o) => oneLine(`ran ${callWords(o)}, which ${o.work}`),
+  commandStale: (o) => `skipped entry ${o.index}, whose command the leader must run again`,
   functionCrashed: (o) => oneLine(`ran ${callWords(o)}, which crashed`),
 } satisfies Partial<Words>;
 

@@ -15,6 +15,7 @@ export * from './members.ts';
 export * from './reads.ts';
 export * from './replication.ts';
 export * from './sessions.ts';
+export * from './outcomes.ts';
 export * from './siblings.ts';
 export * from './sleeping.ts';
 export * from './snapshots.ts';

@@ -69,7 +69,7 @@ const reports = Object.keys({
   siblingsWritten: true,
   limitsSet: true,
 } satisfies Record<
-  Exclude<(ReplicaObservation | MachineObservation)['kind'], 'waitStranded' | 'commandRan'>,
+  Exclude<(ReplicaObservation | MachineObservation)['kind'], 'waitStranded' | 'commandRan' | 'commandStale'>,
   true
 >);
 

@@ -19,6 +19,7 @@ import { links } from './links.ts';
 import { locks } from './locks.ts';
 import { many } from './many.ts';
 import { members } from './members.ts';
+import changingCode from './changing-code.ts';
 import ownMachine from './own-machine.ts';
 import { requests } from './requests.ts';
 import { sizes } from './sizes.ts';
@@ -48,7 +49,7 @@ const subjects = [
   barriers,
   agentScenarios,
   clients,
-  [conflictingWrites, ownMachine, coordinationChaos, standardChaos],
+  [conflictingWrites, ownMachine, changingCode, coordinationChaos, standardChaos],
   many,
   stragglers,
   requests,

@@ -1,6 +1,10 @@
 /** Runs the part of the core that only a user's state machine reaches. */
 import { stateMachine } from '../../core/host/state-machine.ts';
+import { levels } from '../../core/level.ts';
 import type { Store } from '../../core/machine/user/definition.ts';
+import type { Ports } from '../../core/ports.ts';
+import type { MemberHosts, ReplicaOptions } from '../../core/replica/options.ts';
+import { Replica } from '../../core/replica/replica.ts';
 import { raftSafety } from '../../properties/built-in.ts';
 import { progress } from '../../properties/liveness/progress.ts';
 import { crashes } from '../../sim/faults/nemesis/crashes.ts';
@@ -43,14 +47,27 @@ const workload: Workload = {
     }),
 };
 
+/** For its first 30 entries the group seems to have an older member, so each replica runs the commands. */
+function afterUpgrade(ports: Ports, options: ReplicaOptions): Replica {
+  const memberHosts: MemberHosts = {
+    founders: '',
+    met: () => ports.servers,
+    refusal: () => null,
+    refusalOfLevel: (level) =>
+      level >= levels.outcomes && made.level < level && made.status.lastIndex < 30 ? 'MEMBER_TOO_OLD' : null,
+  };
+  const made: Replica = new Replica(ports, { ...options, memberHosts, announcesMembers: false });
+  return made;
+}
+
 export default replicated({
   name: 'own-machine',
   summary:
-    'The group runs a small state machine whose commands write several keys, or throw, while servers restart and the network splits.',
+    'The group runs a small state machine whose commands write several keys, or throw, while servers restart and the network splits. At first it runs them as release 0.11.0 did.',
   nodes: 3,
   durationMs: 5_000,
   // The quota is never reached, but it is near enough for the leader to work out what each command writes.
-  process: replica({ machine }, { options: { quotaBytes: 1_000_000 } }),
+  process: replica({ machine }, { options: { quotaBytes: 1_000_000 }, make: afterUpgrade }),
   workload,
   faults: [
     crashes({ everyMs: [500, 2_500], downMs: [50, 800], leader: 0.5, power: 0.5 }),

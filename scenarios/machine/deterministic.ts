@@ -10,17 +10,14 @@ import { atPlace } from '../../core/text/outcome-words.ts';
 import { checkedCount } from '../../properties/checked-count.ts';
 import type { Violation } from '../../properties/finding.ts';
 import type { Property } from '../../properties/property.ts';
-import { divergenceOf } from '../../properties/raft/state-machine-safety.ts';
-import { hostNamer } from '../../properties/words.ts';
 import { silently } from '../engine/run/console-lines.ts';
 import type { KeySnapshot } from './key-snapshot.ts';
-import { TIME_ZONE } from './outside-inputs.ts';
 import { callOf, isPlannedCall } from './planned-calls.ts';
 import { evidenceOf, ReferenceCopy } from './reference-copy.ts';
 import { isSameOutcome } from './watched-execute.ts';
 
 const OUTSIDE_STATE =
-  'So it depends on something outside the store, such as a variable of its module. A restart loses that, and snapshots lack it: keep it in the store.';
+  'So it depends on something outside the store, such as a variable of its module. A restart loses that, and the next leader lacks it: keep it in the store.';
 
 /** A call that has been made, to be made again. */
 interface Earlier {
@@ -38,7 +35,6 @@ export function machineDeterministic(machine: StateMachine): Property {
     needs: 'virtual-time',
     watch(context) {
       const checked = checkedCount(context, 'calls');
-      const nameOf = hostNamer(context);
       const copy = ReferenceCopy.of(context);
       /** The last call of each function. If a command changes what that call does, the two share a state. */
       const earlier = new Map<string, Earlier>();
@@ -78,19 +74,8 @@ export function machineDeterministic(machine: StateMachine): Property {
             earlier.set(call.name, { call, keys: copy.keys, outcome: outcomeNow(call, copy.keys) });
           },
           commandRan: (ran, envelope) => {
-            const first = copy.commands.get(ran.index);
+            const first = copy.firstTime(ran);
             if (first === undefined) return;
-            if (!isSameOutcome(first.ran, ran)) {
-              divergenceOf(context).isExplained = true;
-              const [one, other] = [nameOf(first.node), nameOf(envelope.node)];
-              return context.fail({
-                rule: 'outside-state',
-                message: `${callWords(ran)} did something else on ${other} than before on ${one}, at the same entry of the log. ${OUTSIDE_STATE}`,
-                details: differences([first.ran, ran], [`on ${one}`, `on ${other}`]),
-                evidence: [evidenceOf(first.ran, first), evidenceOf(ran, envelope)],
-              });
-            }
-            if (first.ran !== ran) return;
             checked.count += 1;
             for (const { call, keys, outcome } of earlier.values()) {
               const now = outcomeNow(call, keys);
@@ -119,16 +104,10 @@ function variedViolation(o: ObservationOf<'functionVaried'>): Violation {
   }
   return {
     rule: 'outside-input',
-    message: `${callWords(o)} depends on ${source}${atPlace(place)}, which differs between replicas. ${adviceFor(source)}`,
+    message: `${callWords(o)} depends on ${source}${atPlace(place)}, so a seed cannot repeat it. A command gets the time and random numbers as its third argument: { now, random }. Pass anything else in its argument.`,
     details: differences(outcomes, ['with one value', 'with another']),
     ...(place !== undefined && { place }),
   };
-}
-
-function adviceFor(source: string): string {
-  if (source === TIME_ZONE) return 'Use the methods for UTC, such as getUTCHours().';
-  if (source.startsWith('process.env')) return 'Keep the setting in the store, and change it with a command.';
-  return 'A command gets the time and random numbers as its third argument: { now, random }. Pass anything else in its argument.';
 }
 
 const valueMax = 40;

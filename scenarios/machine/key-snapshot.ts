@@ -19,8 +19,8 @@ export class KeySnapshot implements Keys {
     return entry?.[0] === key ? entry[1] : undefined;
   }
 
-  storedFrom(key: string): readonly Entry[] {
-    return this.entries.slice(placeOf(this.entries, key));
+  storedFrom(first: string, prefix: string): readonly Entry[] {
+    return this.entries.slice(placeOf(this.entries, first)).filter(([key]) => key.startsWith(prefix));
   }
 
   after(writes: Writes): KeySnapshot {

@@ -1,12 +1,11 @@
 /**
- * Gives a user's function a simulated clock, time zone, locale, `Math.random()` and environment, and notes
- * which of them it reads. Reading one is no mistake yet, because a line of a log may have the time. So each
- * can be set to two extremes, to see whether the function then does something else.
+ * Gives a user's function a simulated clock and `Math.random()`, and notes which of them it reads. Reading one
+ * is no mistake yet, because a line of a log may have the time. So each can be set to two extremes, to see
+ * whether the function then does something else.
  */
-import { localeSwaps } from './default-locale.ts';
 import { noticingSecureRandom, wrapSecureRandom } from './secure-random.ts';
 import { withSwapped, type Swap } from './swaps.ts';
-import { clockSwaps, zoneName } from './simulated-dates.ts';
+import { clockSwaps } from './simulated-dates.ts';
 
 export type Extreme = 'low' | 'high';
 
@@ -18,13 +17,12 @@ export interface Conditions {
 
 export interface Observed<T> {
   readonly value: T;
-  /** What the work has read, such as `Date.now()` or `process.env.FEE`, and the stack of the first read. */
+  /** What the work has read, such as `Date.now()`, and the stack of the first read. */
   readonly stacks: ReadonlyMap<string, Error>;
   /** The first of them that is not simulated, and so differs each time: `randomUUID()`. */
   readonly secureRandom: string | undefined;
 }
 
-export const TIME_ZONE = 'the time zone';
 /** A time in 2262, with another weekday and hour than 1970 began with. */
 const LATE_MS = 9_223_372_036_854;
 
@@ -39,15 +37,9 @@ export class OutsideInputs {
   constructor(realm: typeof globalThis) {
     wrapSecureRandom();
     this.#swaps = [
-      ...clockSwaps(realm, { timeMs: (source) => this.#time(source), zoneHours: () => this.#zoneHours() }),
-      ...localeSwaps(
-        realm,
-        () => this.#locale(),
-        () => zoneName(this.#zoneHours()),
-      ),
+      ...clockSwaps(realm, (source) => this.#time(source)),
       [realm.Math, 'random', () => this.#random()],
       [realm.performance, 'now', () => this.#time('performance.now()')],
-      [realm.process, 'env', this.#simulatedEnvironment(realm.process.env)],
     ];
   }
 
@@ -82,23 +74,5 @@ export class OutsideInputs {
     if (to !== undefined && this.#reads === 1) return { low: 0.000_001, high: 0.999_999 }[to];
     // Multiples of the golden ratio spread evenly.
     return (this.#reads * 0.618_033_988_749 + { usual: 0, low: 0.3, high: 0.7 }[to ?? 'usual']) % 1;
-  }
-
-  #zoneHours(): number {
-    return { usual: 0, low: -11, high: 14 }[this.#read(TIME_ZONE) ?? 'usual'];
-  }
-
-  #locale(): string {
-    return { usual: 'en-US', low: 'de-DE', high: 'sv-SE' }[this.#read('the locale') ?? 'usual'];
-  }
-
-  #simulatedEnvironment(real: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
-    return new Proxy(real, {
-      get: (_, name) => {
-        const to = typeof name === 'string' ? this.#read(`process.env.${name}`) : undefined;
-        return to === undefined ? real[name as string] : { low: undefined, high: '7' }[to];
-      },
-      set: (_, name, value) => Reflect.set(real, name, value),
-    });
   }
 }

@@ -11,8 +11,7 @@ export function withoutOutsideInputs(make: (group: number) => Machine): (group: 
     const apply = machine.apply.bind(machine);
     machine.apply = (...args) => {
       const { value, stacks } = inputs.observe({ timeMs: 0 }, () => apply(...args));
-      // Printing reads the environment, so that does not count.
-      const [source, stack] = [...stacks].find(([name]) => !name.startsWith('process.env')) ?? [];
+      const [[source, stack] = []] = stacks;
       if (source === undefined) return value;
       throw new Error(
         `apply() depends on ${source} at ${usersLineIn(stack)}, which differs between replicas.`,

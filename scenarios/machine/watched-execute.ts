@@ -1,6 +1,6 @@
 /**
  * Runs a user's function on a simulated replica, and finds out whether it is deterministic: it must do the
- * same a second time, and whatever the clock, `Math.random()` and the environment say.
+ * same a second time, and whatever the clock and `Math.random()` say. Otherwise a seed would not replay.
  *
  * A function with such a flaw has no effect on its replica, because its values would make the hash of the run
  * vary, too.
@@ -76,9 +76,9 @@ export class WatchedFunctions {
         reads.push(key);
         return keys.stored(key);
       },
-      storedFrom(key) {
-        reads.push(`${key}…`);
-        return keys.storedFrom(key);
+      storedFrom(first, prefix) {
+        reads.push(`${first}…`);
+        return keys.storedFrom(first, prefix);
       },
     };
     const { value, ...read } = this.#inputs.observe(conditions, () => execute(machine, call, noting));

@@ -51,9 +51,10 @@ const table: { readonly [Name in SizeName]: Values } = {
   barrierOutcomes: { extreme: [2, 3] },
   siblings: { extreme: [1, 2] },
   keyActors: { extreme: [2, 3] },
-  // Only the machines of users meet these two, and their scenarios keep the documented limits.
+  // Only the machines of users meet these three, and their scenarios keep the documented limits.
   resultUnits: {},
   commandWriteBytes: {},
+  commandDeleteBytes: {},
 
   unitsPerAnswer: { mild: [0, 128, 400] },
   pageKeys: { mild: [1, 2, 4] },
@@ -62,6 +63,8 @@ const table: { readonly [Name in SizeName]: Values } = {
   inHeapUnitsMax: { mild: [0], extreme: [-1, 0] },
 
   entryBytes: { extreme: [100, 300] },
+  // The scenario `changing-code` exceeds it.
+  commandReadBytes: {},
   defaultQuotaBytes: { mild: [64 * 1_024 * 1_024], extreme: [300, 1_000] },
   expiriesPerEntry: { extreme: [1, 2] },
   waitsPerEntry: { extreme: [1] },

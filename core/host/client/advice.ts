@@ -43,7 +43,12 @@ const next: { readonly [code: string]: string } = {
   OTHER_MACHINE: 'The group does not run this state machine. Start its replicas with it.',
   MEMBER_LACKS_MACHINE:
     'A member does not have this version of the state machine. Restart each replica with it.',
-  UNKNOWN_FUNCTION: 'The version that the group runs lacks it. If it is new, call upgradeMachine() first.',
+  UNKNOWN_FUNCTION:
+    'The code that the group runs lacks it. If it is new, restart all replicas with it first, and for a new version call upgradeMachine().',
+  TIME_LIMIT:
+    'It did not end in time, and changed nothing. Look for a loop without end, or raise --call-timeout of the replicas.',
+  MACHINE_KEY:
+    "The key belongs to the group's state machine. Change it with a command. An operator can force the write.",
   RESULT_TOO_LARGE: 'Return less, for example one page of store.list() at a time.',
   WRITES_TOO_LARGE: 'Spread the writes over several commands.',
   NO_QUORUM: 'Too few of the new voters can be reached. Start them, and ask again.',

@@ -34,7 +34,8 @@ import type { GroupMembers } from './group-members.ts';
 import type { Held, WithLockOptions } from './held.ts';
 import { leave } from './leave.ts';
 import type { LeaveOptions } from './leave.ts';
-import { machineClient } from './machine-client.ts';
+import { storedOf } from '../../machine/user/store.ts';
+import { asArgument, machineClient } from './machine-client.ts';
 import type { MachineClient } from './machine-client.ts';
 import type { MemberChange } from '../member-list.ts';
 import { changeMembers, currentMembers } from './member-requests.ts';
@@ -199,6 +200,33 @@ export class GroupClient {
   machine<C extends Commands, Q extends Queries>(machine: StateMachine<C, Q>): MachineClient<C, Q> {
     requireStateMachine('The argument of machine()', machine);
     return machineClient(machine, (operation, name) => this.#answer(operation, name));
+  }
+
+  /**
+   * Writes a key as `store.put` does in a command, even if it belongs to the state machine. It is meant for
+   * repairs, and with TLS it needs an operator's certificate.
+   * @param value anything that JSON can hold
+   * @throws OperationError; TypeError for another value
+   */
+  async forcePut(
+    key: string,
+    value: unknown,
+    options: Pick<WriteOptions, 'guard'> = {},
+  ): Promise<{ readonly version: number }> {
+    const { guard } = writeOptions('forcePut', options);
+    const stored = asArgument(() => storedOf(key, value));
+    return (await this.#answer({ f: 'forceWrite', key, ...stored, guard }, 'forcePut')) as {
+      version: number;
+    };
+  }
+
+  /** Removes a key, with the same rights as `forcePut`. @throws OperationError */
+  async forceDelete(
+    key: string,
+    options: Pick<WriteOptions, 'guard'> = {},
+  ): Promise<{ readonly existed: boolean }> {
+    const { guard } = writeOptions('forceDelete', options);
+    return (await this.#answer({ f: 'forceWrite', key, guard }, 'forceDelete')) as { existed: boolean };
   }
 
   /**

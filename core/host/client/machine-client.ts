@@ -34,7 +34,7 @@ export function machineClient<C extends Commands, Q extends Queries>(
   const method =
     (f: 'command' | 'query', name: string) =>
     async (given: unknown, options: CommandOptions = {}): Promise<unknown> => {
-      const args = jsonOf(given, name);
+      const args = asArgument(() => toOptionalJson(given, () => `The argument of ${name}`));
       const operation =
         f === 'query'
           ? { f, machine, name, args }
@@ -48,9 +48,10 @@ export function machineClient<C extends Commands, Q extends Queries>(
   ]) as MachineClient<C, Q>;
 }
 
-function jsonOf(args: unknown, name: string): string | undefined {
+/** @throws TypeError `BAD_ARGUMENT` if the value cannot be written as JSON */
+export function asArgument<T>(toJson: () => T): T {
   try {
-    return toOptionalJson(args, () => `The argument of ${name}`);
+    return toJson();
   } catch (error) {
     throw badArgument((error as Error).message);
   }

@@ -1,12 +1,18 @@
 /** One attempt to connect to a replica: the lookup of its name, TCP, TLS, and the greeting. */
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
-import { defined, limits } from '../../errors.ts';
+import { defined } from '../../errors.ts';
 import { showAddress } from './address.ts';
 import type { Address } from './address.ts';
 import { DialQueue } from './dial-queue.ts';
 import { FrameReader } from './frames.ts';
-import { decodeHandshake, encodeHandshake, encodeRefusal, handshakeBytesMax } from './handshake.ts';
+import {
+  decodeHandshake,
+  encodeHandshake,
+  encodeRefusal,
+  frameLimitOf,
+  handshakeBytesMax,
+} from './handshake.ts';
 import type { Accepted, Greeting, Refusal } from './handshake.ts';
 import { systemCode } from '../host-error.ts';
 import { hostNames } from './name-lookup.ts';
@@ -144,7 +150,7 @@ export class Dial {
     const take = (frame: Uint8Array): boolean => {
       if (this.#isAccepted) this.#events.frame(frame);
       else {
-        reader.limit = limits.messageBytes;
+        reader.limit = frameLimitOf(this.#plan.greeting);
         this.#answered(frame, socket);
       }
       return !this.#hasEnded;

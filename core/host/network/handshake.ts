@@ -7,6 +7,7 @@
  * is refused.
  */
 import { ByteReader, ByteWriter, crc32c } from '../../bytes.ts';
+import { limits } from '../../errors.ts';
 import { levels } from '../../level.ts';
 import type { MachineId } from '../../machine/user/versions.ts';
 
@@ -120,6 +121,11 @@ const headerBytes = 8;
 
 /** The limit of a greeting and of its answer. Nobody is known yet, so it is small. */
 export const handshakeBytesMax = 4_096;
+
+/** The limit of all later frames on the connection that this greeting began. */
+export function frameLimitOf({ role }: Greeting): number {
+  return role === 'replica' ? limits.peerMessageBytes : limits.messageBytes;
+}
 
 export const ping = encodeHandshake({ kind: 'ping' });
 

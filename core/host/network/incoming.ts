@@ -4,11 +4,17 @@
  */
 import type { Socket } from 'node:net';
 import { tickMs } from '../../client/silence.ts';
-import { limits } from '../../errors.ts';
 import { isOperator } from './admission.ts';
 import { showAddress } from './address.ts';
 import { FrameReader } from './frames.ts';
-import { decodeHandshake, encodeRefusal, handshakeBytesMax, isPing, ping } from './handshake.ts';
+import {
+  decodeHandshake,
+  encodeRefusal,
+  frameLimitOf,
+  handshakeBytesMax,
+  isPing,
+  ping,
+} from './handshake.ts';
 import type { Greeting, Refusal } from './handshake.ts';
 import { printable } from '../notice-limit.ts';
 import { OutQueue } from './out-queue.ts';
@@ -194,7 +200,7 @@ export class Incoming {
     const name = said.role === 'client' ? 'a client' : `replica ${said.id}`;
     const refusal = this.#events.refuses(said, this.#identities);
     if (refusal !== null) return this.#refuse(name, refusal);
-    this.#reader.limit = limits.messageBytes;
+    this.#reader.limit = frameLimitOf(said);
     const caller = { ...said, isOperator: isOperator(said, this.#identities), complain: this.#events.notice };
     const queue = new OutQueue(this.#socket);
     this.#admitted = { name, queue, receiver: this.#events.admitted(caller, queue) };

@@ -95,14 +95,16 @@ export class Peers {
     return this.#memory.levelOf(id) ?? (this.#incoming.has(id) ? levels.first : null);
   }
 
-  /** Whether a replica had this version when it last connected; `null` if it has not, since this start. */
-  hasMachine(id: number, wanted: MachineId): boolean | null {
+  /** Whether a replica could run this version when it last connected; `null` if it has not, since this start. */
+  hasMachine(id: number, wanted: MachineId, logsOutcomes: boolean): boolean | null {
     const machines = id === this.#self.id ? this.#self.report.machines : this.#machines.get(id);
-    return machines === undefined ? null : findVersion(machines, wanted) !== undefined;
+    return machines === undefined ? null : findVersion(machines, wanted, logsOutcomes) !== undefined;
   }
 
   #refusalOfMachines(report: FolderReport | null): Refusal | null {
-    return refusalOfMachines(report?.machines ?? [], this.#self.report.machines, this.#events.machineInUse());
+    const { machines } = this.#self.report;
+    const logsOutcomes = levelOf(report) >= levels.outcomes;
+    return refusalOfMachines(report?.machines ?? [], machines, this.#events.machineInUse(), logsOutcomes);
   }
 
   /** Tells the peers how far this replica's log has come. */

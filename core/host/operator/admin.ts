@@ -12,6 +12,7 @@ import type { RaftTimings } from '../../raft/options.ts';
 import { isVoter, votersOf } from '../../raft/quorum.ts';
 import type { Replica } from '../../replica/replica.ts';
 import { systemClock } from '../clock.ts';
+import type { SlowCall } from '../calls/time-limit.ts';
 import type { Ban } from '../folder/folder-bans.ts';
 import type { Caller } from '../network/listener.ts';
 import type { ReplicaStatus } from '../running-replica.ts';
@@ -61,6 +62,7 @@ export interface AdminHost {
   format(): number;
   /** Ends the replica for good. */
   ban(ban: Ban): void;
+  slowCall(from: number, message: SlowCall): void;
 }
 
 /** Older releases compare no digests, and a newer one may compute them in another way. */
@@ -136,6 +138,7 @@ export class Admin {
   /** Handles a message of another replica, during an event. */
   ofPeer(from: number, message: AdminMessage): void {
     if (message.type === 'digest') this.states.answered(from, message.index, message.digest);
+    else if (message.type === 'slowCall') this.#host.slowCall(from, message);
     else if (message.type === 'notMember') this.#heedMembers(membersOfList(message.members));
     else if (message.type === 'compare') {
       const members = this.#host.replica().committedMembers;
@@ -199,7 +202,8 @@ export class Admin {
 
   status(): ReplicaStatus {
     const host = this.#host;
-    const { term, leader, members, status } = host.replica();
+    const { term, leader, members, status, userMachine, oldCommands } = host.replica();
+    const code = userMachine?.code;
     const { commitIndex, applied, lastIndex } = status;
     const leads = status.role === 'leader';
     const following = status.role === 'follower' ? 'follower' : 'candidate';
@@ -213,6 +217,9 @@ export class Admin {
       digest: showDigest(status.digest),
       alarms: this.states.alarm === null ? [] : [this.states.alarm],
       clients: host.clients(),
+      ...(code !== undefined && {
+        machine: { name: code.name, version: code.version, oldCommands },
+      }),
       peers: peersOf(members, host.id).map((id) => ({
         id,
         votes: isVoter(members, id),

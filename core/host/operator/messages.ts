@@ -3,6 +3,7 @@
  * JSON. Only replicas of level 3 know them (core/level.ts); older ones hang up.
  */
 import { ByteWriter, crc32c, getU32 } from '../../bytes.ts';
+import type { SlowCall } from '../calls/time-limit.ts';
 import type { ReplicaStatus } from '../running-replica.ts';
 
 export type AdminMessage =
@@ -12,6 +13,8 @@ export type AdminMessage =
   | { readonly type: 'digest'; readonly index: number; readonly digest: number | null }
   /** The replica that asked is not among these committed members (`listOfMembers`). */
   | { readonly type: 'notMember'; readonly members: readonly number[] }
+  /** Only for replicas of level 6. */
+  | SlowCall
   | { readonly type: 'status' }
   | { readonly type: 'report'; readonly status: ReplicaStatus }
   /** Asks for the next chunk of a backup. The first question on a connection starts one. */
@@ -62,6 +65,8 @@ function isWellFormed(message: AdminMessage): boolean {
       return isSafeInteger(message.index) && (message.digest === null || isSafeInteger(message.digest));
     case 'notMember':
       return message.members.every(isSafeInteger);
+    case 'slowCall':
+      return typeof message.call === 'string' && isSafeInteger(message.forMs);
     case 'report':
       return isSafeInteger(message.status.applied) && Array.isArray(message.status.alarms);
     case 'status':

@@ -1,6 +1,6 @@
 /** Adds up the answers of the members to the status of their group. */
 import { majorityOf } from '../../raft/quorum.ts';
-import type { ReplicaStatus } from '../running-replica.ts';
+import type { MachineStatus, ReplicaStatus } from '../running-replica.ts';
 import { showDigest, showDigests, verdictOf } from './digests.ts';
 import { splitAlarm } from './state-check.ts';
 
@@ -21,6 +21,8 @@ export interface MemberStatus {
   /** The digest of its state after the entry `digestIndex`. All who still know it show the same entry. */
   readonly digest: string | null;
   readonly digestIndex: number | null;
+  /** The state machine that it runs; also `null` if it has none. */
+  readonly machine: MachineStatus | null;
   /** Why it is unreachable, or serves no reads although the group has a quorum. */
   readonly problem: string | null;
 }
@@ -79,6 +81,7 @@ export function summaryOf(
       lag: applied === null ? null : committed - applied,
       digest: compared === null ? (status?.digest ?? null) : showDigest(compared),
       digestIndex: compared === null ? (status?.applied ?? null) : index,
+      machine: status?.machine ?? null,
       problem: one.problem ?? (quorum && read === null ? whyNoReads(one) : null),
     };
   });

@@ -73,14 +73,23 @@ export interface Stored {
 /** The writes of one command by key. `null` removes the key. */
 export type Writes = ReadonlyMap<string, Stored | null>;
 
-interface Register extends Stored {
+export interface Register extends Stored {
   readonly version: number;
+  /** A command of the user's machine has written it, so clients may not. */
+  readonly isOwned: boolean;
   /** The register's part of the digest. */
   readonly hash: number;
 }
 
-function hashOf(key: string, value: RegisterValue, isJson: boolean, version: number): number {
-  return mixInteger(mixPlain(mixText(isJson ? 0x6a736f6e : 0x72656773, key), value), version);
+function hashOf(
+  key: string,
+  value: RegisterValue,
+  isJson: boolean,
+  isOwned: boolean,
+  version: number,
+): number {
+  const kind = (isJson ? 0x6a736f6e : 0x72656773) + Number(isOwned);
+  return mixInteger(mixPlain(mixText(kind, key), value), version);
 }
 
 /** A register is decoded for each read. Only writes need its hash, which takes long for a large value. */
@@ -88,17 +97,19 @@ class DecodedRegister implements Register {
   readonly #key: string;
   readonly value: RegisterValue;
   readonly isJson: boolean;
+  readonly isOwned: boolean;
   readonly version: number;
 
-  constructor(key: string, value: RegisterValue, isJson: boolean, version: number) {
+  constructor(key: string, value: RegisterValue, isJson: boolean, isOwned: boolean, version: number) {
     this.#key = key;
     this.value = value;
     this.isJson = isJson;
+    this.isOwned = isOwned;
     this.version = version;
   }
 
   get hash(): number {
-    return hashOf(this.#key, this.value, this.isJson, this.version);
+    return hashOf(this.#key, this.value, this.isJson, this.isOwned, this.version);
   }
 }
 
@@ -109,16 +120,18 @@ function growth(key: string, before: Register | undefined, value: RegisterValue)
 }
 
 const registerCodec = ({ smallUnitsMax }: Sizes): ValueCodec<Register> => ({
-  write(writer, { value, isJson, version }) {
-    writePlain(writer, isJson ? [value] : value);
+  write(writer, { value, isJson, isOwned, version }) {
+    // Older releases know the last two forms.
+    writePlain(writer, isOwned ? [value, isJson] : isJson ? [value] : value);
     writer.u53(version);
   },
   read(reader, key) {
     const written = readPlain(reader);
-    const isJson = Array.isArray(written);
-    const value: unknown = isJson ? written[0] : written;
+    const isList = Array.isArray(written);
+    const value: unknown = isList ? written[0] : written;
+    const isJson = isList && written[1] !== false;
     if (!isRegisterValue(value)) throw new RangeError('a register holds neither an integer nor a text');
-    return new DecodedRegister(key, value, isJson, reader.u53());
+    return new DecodedRegister(key, value, isJson, isList && written.length > 1, reader.u53());
   },
   isSmall: ({ value }) => unitsOfValue(value) <= smallUnitsMax,
 });
@@ -162,7 +175,7 @@ export class Registers {
     if (operation.f === 'cas' && !this.#rules.casHolds(current, operation.version)) {
       return { done: false, value: register === undefined ? null : register.value, version: current };
     }
-    const version = this.#write(index, key, register, { value, isJson: false }, effects, session);
+    const version = this.#write(index, key, register, { value, isJson: false }, false, effects, session);
     return operation.f === 'cas' ? { done: true, version } : { version };
   }
 
@@ -172,38 +185,60 @@ export class Registers {
     key: string,
     before: Register | undefined,
     { value, isJson }: Stored,
+    isOwned: boolean,
     effects: Effects,
     session: number,
   ): number {
     const version = this.#rules.versionOfWrite(index);
-    this.#set(key, before, { value, isJson, version, hash: hashOf(key, value, isJson, version) });
+    const hash = hashOf(key, value, isJson, isOwned, version);
+    this.#set(key, before, { value, isJson, isOwned, version, hash });
     if (session > 0) this.ephemeral.attach(key, session);
     else if (this.#rules.writeDetachesKey()) this.ephemeral.detach(key);
     effects.changed?.({ type: 'put', index, key, value }, session);
     return version;
   }
 
-  stored(key: string): Stored | undefined {
+  stored(key: string): Register | undefined {
     return this.#keys.get(key);
   }
 
-  *storedFrom(first: string): Generator<readonly [string, Stored], void> {
-    for (const { key, value } of this.#keys.from(first)) yield [key, value];
+  *storedFrom(first: string, prefix: string): Generator<readonly [string, Register], void> {
+    for (const { key, value } of this.#keys.from(first)) {
+      if (!key.startsWith(prefix)) return;
+      yield [key, value];
+    }
   }
 
   /** Why the writes of one command exceed a limit, or `null`. */
   refusalOfAll(writes: Writes): Refusal | null {
+    return this.#refusalOfSizes(writes, Infinity) ?? this.refusalOfNewKeys(writes);
+  }
+
+  /** Why these writes may not enter the log, or `null`. */
+  refusalOfOutcome(writes: Writes): Refusal | null {
+    const { commandWriteBytes, commandDeleteBytes: limit } = this.#settings.sizes;
+    let bytes = 0;
+    for (const [key, stored] of writes) if (stored === null && bytes <= limit) bytes += 10 + textBytes(key);
+    if (bytes > limit) return { error: 'WRITES_TOO_LARGE', bytes, limit };
+    // A loop can make gigabytes of strings in no time, and they take memory only once they are measured.
+    return this.#refusalOfSizes(writes, 16 * commandWriteBytes);
+  }
+
+  #refusalOfSizes(writes: Writes, countedMax: number): Refusal | null {
     const { sizes } = this.#settings;
-    const { keys: keysMax } = this.#settings.limits;
     let bytes = 0;
     for (const [key, stored] of writes) {
-      if (stored === null) continue;
+      if (stored === null || bytes > countedMax) continue;
       const refusal = this.#refusalOfKey(key) ?? this.#refusalOfValue(stored.value);
       if (refusal !== null) return { ...refusal, key: key.slice(0, sizes.keyBytes) };
       bytes += storedBytes(key, stored.value);
     }
     const limit = sizes.commandWriteBytes;
-    if (bytes > limit) return { error: 'WRITES_TOO_LARGE', bytes, limit };
+    return bytes > limit ? { error: 'WRITES_TOO_LARGE', bytes, limit } : null;
+  }
+
+  refusalOfNewKeys(writes: Writes): Refusal | null {
+    const { keys: keysMax } = this.#settings.limits;
     if (this.#keys.size + writes.size <= keysMax) return null;
     let added = 0;
     for (const [key, stored] of writes)
@@ -212,10 +247,10 @@ export class Registers {
   }
 
   /** @param writes of which `refusalOfAll` has refused none */
-  writeAll(index: number, writes: Writes, effects: Effects): void {
+  writeAll(index: number, writes: Writes, isOwned: boolean, effects: Effects): void {
     for (const [key, stored] of writes) {
       if (stored === null) this.#remove(index, key, effects);
-      else this.#write(index, key, this.#keys.get(key), stored, effects, 0);
+      else this.#write(index, key, this.#keys.get(key), stored, isOwned, effects, 0);
     }
   }
 

@@ -22,12 +22,14 @@ export interface Store<Value = unknown> extends ReadStore<Value> {
   delete(key: string): void;
 }
 
-/** What a command gets from its entry in the log. It is the same on every replica. */
+/** What a command gets from the leader that runs it. A simulation can repeat these values. */
 export interface LogEntry {
   /** The leader's time when it accepted the command, in milliseconds since 1970. It never goes back. */
   readonly now: number;
   /** The next random number, from 0 to below 1. Do not use it for secrets. */
   random(): number;
+  /** An integer that is greater than the token of each earlier command, also in a restored group. */
+  readonly token: number;
 }
 
 /** The command after which an invariant is checked. */
@@ -60,7 +62,7 @@ export interface Invariants {
   readonly [name: string]: (store: ReadStore<Unchecked>, last: LastCommand<Unchecked>) => boolean;
 }
 
-/** The argument of `stateMachine()`. All functions must be synchronous and deterministic. */
+/** The argument of `stateMachine()`. All functions must be synchronous, and keep their state in the store. */
 export interface StateMachineSpec<C extends Commands = Commands, Q extends Queries = Queries> {
   /** Up to 64 letters, digits, `-` and `_`. A group keeps the machine of this name for ever. */
   readonly name: string;
@@ -70,13 +72,18 @@ export interface StateMachineSpec<C extends Commands = Commands, Q extends Queri
   readonly queries?: Q & Queries;
   /** Rules that simulations check after each command. Real replicas never call them. */
   readonly invariants?: Invariants;
-  /** Raise it whenever a command or a query does something else than before. Default: 1. */
+  /**
+   * The keys that begin with one of these belong to the machine, so clients cannot write them. So does each key
+   * that a command has written. Default: none.
+   */
+  readonly prefixes?: readonly string[];
+  /** Raise it if all replicas shall change to new code at the same entry of the log. Default: 1. */
   readonly version?: number;
   /** The machine of the version before. Replicas run that one until the group is upgraded. */
   readonly previous?: StateMachine | undefined;
   /**
-   * Tells machines of the same name and version apart. Default: a hash of the code of the commands and
-   * queries. If that code has changed but does the same, as after a bundler's update, give the earlier hash.
+   * Identifies the code that has run the commands in a log or a backup of release 0.11.0. Default: a hash of
+   * the commands and queries. If they have changed but do the same, give the hash that the error shows.
    */
   readonly fingerprint?: string;
 }

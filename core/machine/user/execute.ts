@@ -2,6 +2,7 @@
 import { defined } from '../../errors.ts';
 import type { FunctionOutcome } from '../../observe.ts';
 import { isPromise } from '../../text/realms.ts';
+import type { Refusal } from '../answer.ts';
 import { mixInteger } from '../digest.ts';
 import type { Stored, Writes } from '../registers/registers.ts';
 import type { LogEntry, StateMachine } from './definition.ts';
@@ -9,10 +10,11 @@ import { fromOptionalJson, toOptionalJson } from './json.ts';
 import { storeOf } from './store.ts';
 import type { Keys } from './store.ts';
 
-/** What the leader has put into the entry of a command. */
+/** What the leader gives a command besides its argument. */
 export interface Stamp {
   readonly timeMs: number;
   readonly seed: number;
+  readonly token: number;
 }
 
 /** A call of a function that the machine has. */
@@ -35,7 +37,7 @@ export interface Thrown {
 }
 
 /** `value`: the result as JSON, if there is one. */
-export type FunctionAnswer = { readonly value?: string | undefined } | Thrown;
+export type FunctionAnswer = { readonly value?: string | undefined } | Thrown | Refusal;
 
 export interface Execution {
   readonly answer: FunctionAnswer;
@@ -47,6 +49,10 @@ export interface Execution {
 export type Execute = (machine: StateMachine, call: Call, keys: Keys) => Execution;
 
 export const noWrites: Writes = new Map();
+
+export function refused(answer: Refusal): Execution {
+  return { answer, writes: noWrites };
+}
 
 export const execute: Execute = (machine, { name, args, stamp }, keys) => {
   const writes = stamp === null ? null : new Map<string, Stored | null>();
@@ -68,7 +74,7 @@ export const execute: Execute = (machine, { name, args, stamp }, keys) => {
 
 const twoTo26 = 0x400_0000;
 
-function entryOf({ timeMs, seed }: Stamp): LogEntry {
+function entryOf({ timeMs, seed, token }: Stamp): LogEntry {
   let drawn = 0;
   const bits = (): number => {
     drawn += 1;
@@ -76,24 +82,31 @@ function entryOf({ timeMs, seed }: Stamp): LogEntry {
     const high = mixInteger(mixInteger(drawn, Math.floor(seed / twoTo26)), drawn);
     return mixInteger(high, seed % twoTo26) >>> 6;
   };
-  return { now: timeMs, random: () => (bits() * twoTo26 + bits()) / twoTo26 / twoTo26 };
+  return { now: timeMs, token, random: () => (bits() * twoTo26 + bits()) / twoTo26 / twoTo26 };
 }
 
 /** Sessions remember answers, so the texts of an error are cut to this length. */
 const textMax = 1_000;
 
 function answerFor(thrown: unknown): Thrown {
-  const { name = 'Error', message = thrown, code } = (hasMessage(thrown) ? thrown : {}) as Partial<Thrown>;
+  const message = fieldOf(thrown, 'message');
+  if (typeof message !== 'string') return { error: 'THREW', name: 'Error', message: textOf(thrown) };
+  const code = fieldOf(thrown, 'code');
   return {
     error: 'THREW',
-    name: textOf(name),
+    name: textOf(fieldOf(thrown, 'name') ?? 'Error'),
     message: textOf(message),
     ...(code !== undefined && { code: textOf(code) }),
   };
 }
 
-function hasMessage(thrown: unknown): boolean {
-  return typeof (thrown as Partial<Thrown> | null | undefined)?.message === 'string';
+/** A field of what a user has thrown. It may be a getter that throws in turn. */
+export function fieldOf(thrown: unknown, name: string): unknown {
+  try {
+    return (thrown as Record<string, unknown>)[name];
+  } catch {
+    return undefined;
+  }
 }
 
 /** `String` throws for some objects, and nothing that a user throws may stop a replica. */
@@ -109,6 +122,7 @@ export function outcomeOf({ answer, writes }: Execution): FunctionOutcome {
       ? { key }
       : { key, value: stored.isJson ? String(stored.value) : JSON.stringify(stored.value) },
   );
-  if ('error' in answer) return { threw: `${answer.name}: ${answer.message}`, writes: written };
+  if ('error' in answer)
+    return { threw: `${textOf(answer.name)}: ${textOf(answer.message)}`, writes: written };
   return { ...(answer.value !== undefined && { result: answer.value }), writes: written };
 }

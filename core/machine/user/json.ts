@@ -10,7 +10,8 @@ const depthMax = 64;
  */
 export function toJson(value: unknown, what: () => string): string {
   const flaw = flawIn(value, 0);
-  if (flaw === null) return JSON.stringify(value);
+  // A hidden `toJSON` could return nothing.
+  if (flaw === null) return JSON.stringify(value) ?? 'null';
   const message = `${what()} ${flaw.path === '' ? 'is' : 'has'} ${flaw.what}${flaw.path && ` at ${flaw.path}`}`;
   throw misuse(`${message}, which JSON cannot hold.`);
 }

@@ -1,15 +1,20 @@
 /**
- * The operations that call a user's machine.
+ * The operations of a user's machine.
  *
  * | operation | answer |
  * |---|---|
  * | `command` machine name args, and `query` outside the log | `{ value }` with the result as JSON, or `{ error: 'THREW', name, message, code }` |
+ * | `outcome`, which the leader logs in place of a command that it has run | that of the command |
  * | `upgradeMachine` machine version | `{ version }` that the group runs now |
+ * | `forceWrite` key [value] | that of `put`, or without a value that of `delete` |
  *
- * The refusals are `OTHER_MACHINE`, `UNKNOWN_FUNCTION`, `RESULT_TOO_LARGE`, `WRITES_TOO_LARGE`, and those of
- * registers. They change nothing.
+ * The refusals are `OTHER_MACHINE`, `UNKNOWN_FUNCTION`, `RESULT_TOO_LARGE`, `WRITES_TOO_LARGE`, `TIME_LIMIT`,
+ * and those of registers. They change nothing.
  */
 import type { OperationTable } from '../operation-table.ts';
+import type { RegisterValue, Stored, Writes } from '../registers/registers.ts';
+import type { FunctionAnswer } from './execute.ts';
+import type { Reads } from './reads.ts';
 
 /** Names a function of a user's machine. */
 export interface FunctionCall {
@@ -20,10 +25,42 @@ export interface FunctionCall {
   readonly args?: string | undefined;
 }
 
+/** The leader adds the time and the seed for random numbers. */
+export interface CommandOperation extends FunctionCall {
+  readonly f: 'command';
+  readonly timeMs?: number;
+  readonly seed?: number;
+}
+
+/** What a command did when the leader ran it. Its name, argument and seed only tell people what it was. */
+export interface OutcomeOperation extends Reads {
+  readonly f: 'outcome';
+  readonly name: string;
+  readonly args?: string | undefined;
+  readonly timeMs: number;
+  readonly seed: number;
+  /** The version of the machine that the group ran. */
+  readonly version: number;
+  readonly writes: readonly LoggedWrite[];
+  readonly answer: FunctionAnswer;
+}
+
+/** A write without a value removes its key. */
+type LoggedWrite = readonly [key: string, value?: RegisterValue | undefined, isJson?: boolean | undefined];
+
+/** An operator's write, which may also change a key of the machine. */
+export interface ForceWriteOperation {
+  readonly f: 'forceWrite';
+  readonly key: string;
+  readonly value?: RegisterValue;
+  readonly isJson?: boolean;
+}
+
 /** An operation of a user's machine that goes through the log. */
 export type UserOperation =
-  /** The leader adds the time and the seed for random numbers. */
-  | (FunctionCall & { readonly f: 'command'; readonly timeMs?: number; readonly seed?: number })
+  | CommandOperation
+  | OutcomeOperation
+  | ForceWriteOperation
   | { readonly f: 'upgradeMachine'; readonly machine: string; readonly version: number };
 
 export const callFields = { machine: 'text', name: 'text', args: 'text?' } as const;
@@ -31,4 +68,35 @@ export const callFields = { machine: 'text', name: 'text', args: 'text?' } as co
 export const userOperations = {
   command: { tag: 80, fields: { ...callFields, timeMs: 'count?', seed: 'count?' } },
   upgradeMachine: { tag: 81, fields: { machine: 'text', version: 'count' } },
+  outcome: {
+    tag: 82,
+    fields: {
+      name: 'text',
+      args: 'text?',
+      timeMs: 'count',
+      seed: 'count',
+      version: 'count',
+      basis: 'count',
+      keys: 'plain?',
+      ranges: 'plain?',
+      writes: 'plain',
+      answer: 'plain',
+    },
+  },
+  forceWrite: { tag: 83, fields: { key: 'text', value: 'value?', isJson: 'plain?' } },
 } as const satisfies OperationTable;
+
+export function loggedWrites(writes: Writes): readonly LoggedWrite[] {
+  const logged: LoggedWrite[] = [];
+  for (const [key, stored] of writes)
+    logged.push(stored === null ? [key] : [key, stored.value, stored.isJson]);
+  return logged;
+}
+
+export function writesOf(op: OutcomeOperation | ForceWriteOperation): Writes {
+  const logged: readonly LoggedWrite[] = op.f === 'outcome' ? op.writes : [[op.key, op.value, op.isJson]];
+  const writes = new Map<string, Stored | null>();
+  for (const [key, value, isJson] of logged)
+    writes.set(key, value === undefined ? null : { value, isJson: isJson === true });
+  return writes;
+}

@@ -9,8 +9,10 @@ import { misuse, toJson } from './json.ts';
 /** The keys of a group. They do not change while a function runs. */
 export interface Keys {
   stored(key: string): Stored | undefined;
-  /** This key and all later ones, in order. */
-  storedFrom(key: string): Iterable<readonly [key: string, value: Stored]>;
+  /** The same for a timeline. It is no read on which the outcome depends. */
+  peek?(key: string): Stored | undefined;
+  /** The keys from `first` on, in order, for as long as they begin with `prefix`. */
+  storedFrom(first: string, prefix: string): Iterable<readonly [key: string, value: Stored]>;
 }
 
 export function valueOf({ value, isJson }: Stored): unknown {
@@ -18,7 +20,7 @@ export function valueOf({ value, isJson }: Stored): unknown {
 }
 
 export function valuesOf(keys: Keys): Record<string, unknown> {
-  return Object.fromEntries([...keys.storedFrom('')].map(([key, stored]) => [key, valueOf(stored)]));
+  return Object.fromEntries([...keys.storedFrom('', '')].map(([key, stored]) => [key, valueOf(stored)]));
 }
 
 /** Strings and integers are stored as `GroupClient.put` stores them, so both sides can read them. */
@@ -68,9 +70,9 @@ function listed(
   const isLater = (key: string): boolean => after === undefined || key > after;
   const found: (readonly [string, Stored])[] = [];
   const first = after !== undefined && checked(after) > prefix ? after : prefix;
-  for (const entry of keys.storedFrom(first)) {
-    if (found.length >= limit || !entry[0].startsWith(prefix)) break;
+  for (const entry of keys.storedFrom(first, prefix)) {
     if (isLater(entry[0]) && !writes.has(entry[0])) found.push(entry);
+    if (found.length >= limit) break;
   }
   for (const [key, stored] of writes)
     if (stored !== null && key.startsWith(prefix) && isLater(key)) found.push([key, stored]);

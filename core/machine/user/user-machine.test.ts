@@ -8,7 +8,7 @@ import type { Commands, Queries, StateMachine, Store } from './definition.ts';
 import { idOf } from './versions.ts';
 import { valuesOf } from './store.ts';
 
-/** One replica's machine, with an open session. */
+/** One replica's machine, with an open session. It runs each command itself, as in a log of format 5. */
 function benchOf(own: StateMachine, sizes = {}) {
   const machine = machineOfSizes({ ...usualSizes, ...sizes }, 0, undefined, { stateMachine: own });
   const changes: KeyChange[] = [];
@@ -31,7 +31,16 @@ function benchOf(own: StateMachine, sizes = {}) {
   const command = (name: string, args?: unknown, more = {}, number?: number) =>
     ask({ f: 'command', machine: own.name, name, args: JSON.stringify(args), ...more }, number);
   const query = (name: string) => machine.read({ f: 'query', machine: own.name, name });
-  return { machine, changes, effects, apply, ask, command, query, keys: () => valuesOf(machine.keys!()) };
+  return {
+    machine,
+    changes,
+    effects,
+    apply,
+    ask,
+    command,
+    query,
+    keys: () => valuesOf(machine.user!().registers),
+  };
 }
 
 const bench = (commands: Commands, queries: Queries = {}, sizes = {}) =>
@@ -53,6 +62,10 @@ describe('a command', () => {
     [Object.assign(new RangeError('no'), { code: 7 }), { name: 'RangeError', message: 'no', code: '7' }],
     ['text', { name: 'Error', message: 'text' }],
     [undefined, { name: 'Error', message: 'undefined' }],
+    [
+      Object.defineProperty(new Error('no'), 'code', { get: () => JSON.parse('') }),
+      { name: 'Error', message: 'no' },
+    ],
     [Object.create(null), { name: 'Error', message: 'an object that is no Error' }],
   ])('that throws %o changes nothing', (thrown, error) => {
     const { command, keys, changes } = bench({
@@ -144,7 +157,7 @@ describe('the store', () => {
     command('put', values);
     const restored = benchOf(own).machine;
     restored.restore(machine.snapshot(), effects);
-    expect(valuesOf(restored.keys!())).toEqual(values);
+    expect(valuesOf(restored.user!().registers)).toEqual(values);
     expect([restored.digest(), restored.level!()]).toEqual([machine.digest(), levels.userMachines]);
     expect(changes.map((one) => 'value' in one && one.value).slice(0, 3)).toEqual(['{"a":1}', -3, '0.1']);
     expect(new Set(changes.map(({ index }) => index)).size).toBe(1);
@@ -210,7 +223,7 @@ describe('the version', () => {
       /^OTHER_MACHINE: .* Start it with version 2/,
     );
     expect(() => machine.restore(benchOf(previous).machine.snapshot(), effects)).toThrow(
-      `add fingerprint: '${previous.fingerprint}'`,
+      `give version 1 fingerprint: '${previous.fingerprint}'`,
     );
   });
 });

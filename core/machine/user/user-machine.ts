@@ -1,26 +1,33 @@
 /**
- * The part of the replicated state that runs a user's machine. Its data are the keys of the group.
+ * The part of the replicated state that belongs to a user's machine: its name, its version, and its prefixes.
+ * Its data are the keys of the group.
  *
- * The log says which version runs: the leader writes a `useMachine` entry before the first command, and
- * another one for each upgrade. So all replicas change at the same entry, and one that lacks the version
- * stops instead of running other code.
+ * The leader runs each command (core/replica/command-queue.ts), and the log holds the outcome. So applying an
+ * entry runs none of the user's code, and nothing that the code does later can change what was acknowledged.
+ *
+ * Logs of format 5 hold the commands themselves, up to their first `logOutcomes` entry. Each replica must run
+ * those, and needs the very code that first ran them, which a fingerprint identifies.
  */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
-import { CoreError } from '../../errors.ts';
+import { defined } from '../../errors.ts';
 import type { Steps } from '../../slices.ts';
-import type { Sizes } from '../../sizes.ts';
 import type { Refusal } from '../answer.ts';
 import type { UseMachineCommand } from '../commands.ts';
 import type { Effects } from '../contract.ts';
 import { mixInteger, mixText } from '../digest.ts';
-import { readText, writeText } from '../plain-data.ts';
-import type { Registers, Writes } from '../registers/registers.ts';
+import type { Operation } from '../operations.ts';
+import { mixPlain, readPlain, readText, writePlain, writeText } from '../plain-data.ts';
+import type { Registers } from '../registers/registers.ts';
 import { inOneStep } from '../sections.ts';
+import type { Settings } from '../settings/settings.ts';
 import type { StateMachine } from './definition.ts';
-import { execute as executeOnce, noWrites } from './execute.ts';
-import type { CommandCall, Execute, FunctionAnswer } from './execute.ts';
-import type { FunctionCall, UserOperation } from './operations.ts';
-import { adviceForMissing, describeVersions, findVersion, versionsOf } from './versions.ts';
+import { execute as executeOnce, refused } from './execute.ts';
+import type { Execute, Execution, Stamp } from './execute.ts';
+import { writesOf } from './operations.ts';
+import type { CommandOperation, FunctionCall, OutcomeOperation, UserOperation } from './operations.ts';
+import { areCurrent } from './reads.ts';
+import type { Keys } from './store.ts';
+import { idOf, requireVersion, takesEffect } from './versions.ts';
 import type { MachineId } from './versions.ts';
 
 /** The code that a replica was started with. */
@@ -29,102 +36,157 @@ export interface UserCode {
   readonly execute?: Execute | undefined;
 }
 
-type CommandOperation = Extract<UserOperation, { readonly f: 'command' }>;
+/** The operations by which a client writes a key without a command. */
+const plainWrites: ReadonlySet<string> = new Set([
+  ...['put', 'delete', 'cas', 'putEphemeral'],
+  ...['putSiblings', 'deleteSiblings', 'casSiblings'],
+]);
 
-/** Whether the entry changes the machine of a group that runs this one. */
-export function takesEffect(
-  inUse: MachineId | null,
-  { isUpgrade, name, version }: UseMachineCommand,
-): boolean {
-  return inUse === null || (isUpgrade && name === inUse.name && version > inUse.version);
-}
-
-/** @throws CoreError OTHER_MACHINE if a replica with this machine lacks that version */
-export function requireVersion(machine: StateMachine | undefined, needed: MachineId): StateMachine {
-  const versions = versionsOf(machine);
-  const found = findVersion(versions, needed);
-  if (found !== undefined) return found;
-  const what = `The log of this replica needs ${describeVersions([needed])}, and the replica has ${describeVersions(versions)}.`;
-  throw new CoreError('OTHER_MACHINE', what, adviceForMissing(needed, versions));
+export function plainlyWrittenKey(op: Operation): string | null {
+  return plainWrites.has(op.f) && 'key' in op ? op.key : null;
 }
 
 export class UserMachine {
   /** `null` until the log has named one. */
-  inUse: StateMachine | null = null;
+  inUse: MachineId | null = null;
+  /** False in a group without a machine, and in one that still logs the commands themselves. */
+  logsOutcomes = false;
+  /** Entries before this index may hold commands that each replica must run; 0 if there were none. */
+  oldCommandsEnd = 0;
   /** The time of the last command. The next leader's clock may be behind. */
-  #timeMs = 0;
+  timeMs = 0;
+  readonly registers: Registers;
+  #prefixes: readonly string[] = [];
   #idDigest = 0;
+  #outcomesDigest = 0;
+  /** The version that this replica runs. Before the group's first command, that is its newest. */
+  #code: StateMachine | undefined;
   readonly #newest: StateMachine | undefined;
   readonly #execute: Execute;
-  readonly #registers: Registers;
-  readonly #sizes: Sizes;
+  readonly #settings: Settings;
 
-  constructor({ stateMachine, execute = executeOnce }: UserCode, registers: Registers, sizes: Sizes) {
+  constructor({ stateMachine, execute = executeOnce }: UserCode, registers: Registers, settings: Settings) {
+    this.#code = stateMachine;
     this.#newest = stateMachine;
     this.#execute = execute;
-    this.#registers = registers;
-    this.#sizes = sizes;
+    this.registers = registers;
+    this.#settings = settings;
   }
 
   get digest(): number {
-    return mixInteger(this.#idDigest, this.#timeMs);
+    return mixInteger(this.#idDigest ^ this.#outcomesDigest, this.timeMs);
+  }
+
+  get code(): StateMachine | undefined {
+    return this.#code;
   }
 
   /** @throws CoreError OTHER_MACHINE */
   use(command: UseMachineCommand): void {
-    if (takesEffect(this.inUse, command)) this.#switchTo(command);
+    if (takesEffect(this.inUse, command)) this.#switchTo(idOf(command));
   }
 
   #switchTo(id: MachineId): void {
-    this.inUse = requireVersion(this.#newest, id);
+    this.#code = requireVersion(this.#newest, id, this.logsOutcomes);
+    this.inUse = id;
     this.#idDigest = mixText(mixInteger(mixText(0x75736572, id.name), id.version), id.fingerprint);
   }
 
+  logOutcomes(index: number, prefixes: readonly string[]): void {
+    const endsOldCommands = !this.logsOutcomes && this.inUse !== null;
+    this.#logOutcomes(endsOldCommands ? index : this.oldCommandsEnd, prefixes);
+  }
+
+  #logOutcomes(oldCommandsEnd: number, prefixes: readonly string[]): void {
+    this.logsOutcomes = true;
+    this.oldCommandsEnd = oldCommandsEnd;
+    this.#prefixes = prefixes;
+    this.#outcomesDigest = mixPlain(oldCommandsEnd, prefixes);
+  }
+
+  /** Refuses a client's plain write to a key of the machine. */
+  refusalOfWrite(op: Operation): Refusal | null {
+    const key = this.logsOutcomes ? plainlyWrittenKey(op) : null;
+    if (key === null || !this.#owns(key)) return null;
+    return { error: 'MACHINE_KEY', key: key.slice(0, this.#settings.sizes.keyBytes) };
+  }
+
+  #owns(key: string): boolean {
+    return (
+      this.#prefixes.some((prefix) => key.startsWith(prefix)) || this.registers.stored(key)?.isOwned === true
+    );
+  }
+
+  /** Whether the leader must run the command, because the entry at `index` has no outcome that still holds. */
+  isStale(index: number, op: Operation): boolean {
+    if (op.f !== 'outcome') return op.f === 'command' && this.logsOutcomes;
+    return op.version !== this.inUse?.version || !areCurrent(op, index, this.registers);
+  }
+
+  /** @param op is not stale */
   apply(index: number, op: UserOperation, effects: Effects): unknown {
-    const machine = this.inUse;
-    if (machine?.name !== op.machine) return otherMachine(op, machine);
-    if (op.f === 'upgradeMachine') return { version: machine.version };
-    if (!Object.hasOwn(machine.commands, op.name)) return unknownFunction(op, machine);
-    const call = this.#callOf(op);
-    const execution = this.#execute(machine, call, this.#registers);
-    const refusal = this.#refusalOf(execution.answer) ?? this.#registers.refusalOfAll(execution.writes);
+    switch (op.f) {
+      case 'outcome':
+        return this.#commit(index, op, op.timeMs, { answer: op.answer, writes: writesOf(op) }, effects);
+      case 'command': {
+        const stamp = this.stampOf(index, op);
+        return this.#commit(index, op, stamp.timeMs, this.run(op, stamp, this.registers), effects);
+      }
+      case 'upgradeMachine':
+        return this.inUse?.name === op.machine ? { version: this.inUse.version } : this.#otherMachine(op);
+      case 'forceWrite': {
+        const writes = writesOf(op);
+        const existed = this.registers.stored(op.key) !== undefined;
+        const refusal = this.registers.refusalOfAll(writes);
+        if (refusal === null) this.registers.writeAll(index, writes, this.#owns(op.key), effects);
+        return refusal ?? (op.value === undefined ? { existed } : { version: index });
+      }
+    }
+  }
+
+  #commit(
+    index: number,
+    op: CommandOperation | OutcomeOperation,
+    timeMs: number,
+    execution: Execution,
+    effects: Effects,
+  ): unknown {
+    const { answer, writes } = execution;
+    const refusal =
+      'error' in answer && answer.error !== 'THREW' ? answer : this.registers.refusalOfAll(writes);
     if (refusal !== null) return refusal;
-    this.#timeMs = call.stamp.timeMs;
-    effects.ran?.(index, call, execution);
-    this.#registers.writeAll(index, execution.writes, effects);
-    return execution.answer;
+    this.timeMs = Math.max(this.timeMs, timeMs);
+    effects.ran?.(index, { name: op.name, args: op.args, stamp: this.stampOf(index, op) }, execution);
+    this.registers.writeAll(index, writes, this.logsOutcomes, effects);
+    return answer;
   }
 
-  #callOf({ name, args, timeMs = 0, seed = 0 }: CommandOperation): CommandCall {
-    return { name, args, stamp: { timeMs: Math.max(timeMs, this.#timeMs), seed } };
+  /** What a command gets as its third argument, if its entry has this index. */
+  stampOf(index: number, { timeMs = 0, seed = 0 }: Partial<Stamp>): Stamp {
+    return { timeMs: Math.max(timeMs, this.timeMs), seed, token: index + this.#settings.tokenOffset };
   }
 
-  /** Before the group's first command, the newest version answers. */
-  query(op: FunctionCall): unknown {
-    const machine = this.inUse ?? this.#newest ?? null;
-    if (machine?.name !== op.machine) return otherMachine(op, machine);
-    if (!Object.hasOwn(machine.queries, op.name)) return unknownFunction(op, machine);
-    const { answer } = this.#execute(machine, { name: op.name, args: op.args, stamp: null }, this.#registers);
-    return this.#refusalOf(answer) ?? answer;
+  /** Runs a command, or without a stamp a query. It changes nothing. */
+  run(op: FunctionCall, stamp: Stamp | null, keys: Keys): Execution {
+    const { name, args } = op;
+    const machine = this.#code;
+    if (machine?.name !== op.machine) return refused(this.#otherMachine(op));
+    if (!Object.hasOwn(stamp === null ? machine.queries : machine.commands, name))
+      return refused({ error: 'UNKNOWN_FUNCTION', name, version: machine.version });
+    const execution = this.#execute(machine, { name, args, stamp }, keys);
+    // A result must fit into one message.
+    const limit = this.#settings.sizes.resultUnits;
+    const { length } = ('error' in execution.answer ? undefined : execution.answer.value) ?? '';
+    return length > limit ? refused({ error: 'RESULT_TOO_LARGE', length, limit }) : execution;
   }
 
-  /** What a command would write now. */
-  writesOf(op: CommandOperation): Writes {
-    const machine = this.inUse ?? this.#newest;
-    if (machine === undefined || !Object.hasOwn(machine.commands, op.name)) return noWrites;
-    return this.#execute(machine, this.#callOf(op), this.#registers).writes;
-  }
-
-  /** A result must fit into one message. */
-  #refusalOf(answer: FunctionAnswer): Refusal | null {
-    const limit = this.#sizes.resultUnits;
-    const length = 'value' in answer ? (answer.value?.length ?? 0) : 0;
-    return length > limit ? { error: 'RESULT_TOO_LARGE', length, limit } : null;
+  #otherMachine({ machine }: { readonly machine: string }): Refusal {
+    return { error: 'OTHER_MACHINE', asked: machine, group: this.#code?.name ?? 'none' };
   }
 
   save(writer: ByteWriter): Steps {
-    const { name, version, fingerprint } = this.inUse as MachineId;
-    const timeMs = this.#timeMs;
+    const { name, version, fingerprint } = defined(this.inUse, 'only a machine in use is saved');
+    const { timeMs } = this;
     return inOneStep(() => {
       writeText(writer, name);
       writer.u53(version);
@@ -137,15 +199,17 @@ export class UserMachine {
   restore(reader: ByteReader): Steps {
     return inOneStep(() => {
       this.#switchTo({ name: readText(reader), version: reader.u53(), fingerprint: readText(reader) });
-      this.#timeMs = reader.u53();
+      this.timeMs = reader.u53();
     });
   }
-}
 
-function otherMachine({ machine }: { readonly machine: string }, inUse: MachineId | null): Refusal {
-  return { error: 'OTHER_MACHINE', asked: machine, group: inUse?.name ?? 'none' };
-}
-
-function unknownFunction({ name }: FunctionCall, { version }: MachineId): Refusal {
-  return { error: 'UNKNOWN_FUNCTION', name, version };
+  /** A snapshot has this section first, because it says whether the fingerprint in the other one counts. */
+  readonly outcomes = {
+    save: (writer: ByteWriter): Steps => {
+      const saved = [this.oldCommandsEnd, this.#prefixes];
+      return inOneStep(() => writePlain(writer, saved));
+    },
+    restore: (reader: ByteReader): Steps =>
+      inOneStep(() => this.#logOutcomes(...(readPlain(reader) as [number, readonly string[]]))),
+  };
 }

@@ -5,6 +5,7 @@ import type { Change } from '../../../core/host/index.ts';
 import type { Guard } from '../../../core/machine/locks/operations.ts';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
 import { plainJson } from '../../../reports/words/visible-text.ts';
+import { jsonIn } from '../../../core/text/plain-data.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { stopOnSignal } from '../../engine/input/stop-on-signal.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
@@ -39,11 +40,13 @@ export async function put(args: ArgumentsOf<'put'>, outlet: Outlet): Promise<num
   const version = wanted === undefined ? null : wholeNumber(wanted, '--if-version');
   const given = args.value ?? (await valueOfInput());
   const value = args.integer ? integerOf(given) : given;
+  if (args.force && version !== null)
+    throw new InputError('BAD_OPTION', '--force does not go with --if-version.', ['Give one of them.']);
+  const forced = args.force ? jsonOf(given) : undefined;
   return withClient(args, async (client) => {
+    const put = () => (args.force ? client.forcePut(key, forced, options) : client.put(key, value, options));
     const written =
-      version === null
-        ? { done: true, ...(await client.put(key, value, options)) }
-        : await client.cas(key, version, value, options);
+      version === null ? { done: true, ...(await put()) } : await client.cas(key, version, value, options);
     if (args.json) outlet.document({ schema: 1, key, done: written.done, version: written.version });
     else if (written.done) outlet.say([`version ${written.version}`]);
     else complain(`nothing was written: ${plainJson(key)} has version ${written.version}, not ${version}`);
@@ -55,7 +58,7 @@ export function remove(args: ArgumentsOf<'delete'>, outlet: Outlet): Promise<num
   const { name: key } = args;
   const options = guardOf(args.guard);
   return withClient(args, async (client) => {
-    const { existed } = await client.delete(key, options);
+    const { existed } = await (args.force ? client.forceDelete(key, options) : client.delete(key, options));
     if (args.json) outlet.document({ schema: 1, key, existed });
     else outlet.say([existed ? 'deleted' : 'there was no such key']);
     return done;
@@ -120,6 +123,15 @@ function integerOf(text: string): number {
   if (/^-?\d+$/.test(text.trim()) && Number.isSafeInteger(Number(text))) return Number(text);
   throw new InputError('BAD_OPTION', `--integer takes a safe integer as the value; got "${text}".`, [
     'Leave --integer out to store a text.',
+  ]);
+}
+
+/** A machine that expects the number 100 would otherwise get the text "100". */
+function jsonOf(text: string): unknown {
+  const value = jsonIn(text);
+  if (value !== undefined) return value;
+  throw new InputError('BAD_OPTION', `--force takes JSON as the value; got ${plainJson(text)}.`, [
+    `Write a number as 100, and a text with its quotes, as '"paid"'.`,
   ]);
 }
 

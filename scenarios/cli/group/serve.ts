@@ -15,6 +15,7 @@ import type { Outlet } from '../../engine/output/outlet.ts';
 import { stopOnSignal } from '../../engine/input/stop-on-signal.ts';
 import { wholeNumber } from '../../engine/input/whole-number.ts';
 import type { ArgumentsOf } from '../commands.ts';
+import { wallTime } from '../arguments.ts';
 import { asInputError } from './connect.ts';
 import type { HttpRoutes } from './http-routes.ts';
 import { machineIn } from './machine-file.ts';
@@ -32,6 +33,7 @@ export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promis
     ...networkOf(given),
     replica: replicaOptionsOf(given),
     machine: given.machine === undefined ? undefined : await machineIn(given.machine),
+    callTimeoutMs: wallTime(given['call-timeout'], '--call-timeout', 'BAD_TIME'),
     onLog: log,
     onNotice: (line: string) => log('warn', line),
     ...(given.cluster !== undefined && { cluster: given.cluster }),
@@ -50,7 +52,8 @@ export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promis
     running = await startAt(place, { ...options, ...hooksOf(record, routes), onEvent }, stop);
     if (routes !== null) routes.replica = running;
     const { id, address, boot } = running;
-    if (options.machine !== undefined) log('info', `it has ${describeVersions(versionsOf(options.machine))}`);
+    if (options.machine !== undefined)
+      log('info', `it has ${describeVersions(versionsOf(options.machine), true)}`);
     log(
       'info',
       `replica ${id} listens on ${address}; start ${boot} in ${place.folder}; SIGTERM or Ctrl-C stops it`,

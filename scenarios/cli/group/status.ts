@@ -21,16 +21,18 @@ export async function status(args: ArgumentsOf<'status'>, outlet: Outlet): Promi
 
 function formatStatus(found: GroupStatus): string[] {
   const { replicas, alarms, knowsMembers } = found;
-  const head = ['replica', 'address', 'role', 'level', 'term', 'applied', 'lag', 'digest'];
+  const hasMachine = replicas.some(({ machine }) => machine !== null);
+  const head = ['replica', 'address', 'role', 'level', 'term', 'applied', 'lag', 'digest', 'machine'];
   const notes = [
     ...replicas.flatMap(noteOf),
+    ...whetherCodeMayChange(replicas),
     ...(knowsMembers ? [] : ['no replica could name the members, so only the given addresses count']),
     ...alarms.map((alarm) => `alarm ${alarm}`),
   ];
   return [
     headline(found),
     '',
-    ...table([head, ...replicas.map(rowOf)]),
+    ...table([head, ...replicas.map(rowOf)].map((row) => (hasMachine ? row : row.slice(0, -1)))),
     ...(notes.length > 0 ? ['', ...notes] : []),
   ];
 }
@@ -53,9 +55,22 @@ function rowOf({
   lag,
   digest,
   digestIndex,
+  machine,
 }: MemberStatus): string[] {
   const state = digest === null ? null : `${digest} at ${digestIndex}`;
-  return [id, address, role, level, term, applied, lag, state].map((cell) => String(cell ?? '-'));
+  const code = machine && `${machine.name}, version ${machine.version}`;
+  return [id, address, role, level, term, applied, lag, state, code].map((cell) => String(cell ?? '-'));
+}
+
+/** A replica that is down may be the one whose log still needs the present code. */
+function whetherCodeMayChange(replicas: readonly MemberStatus[]): string[] {
+  const states = replicas.map(({ machine }) => machine?.oldCommands);
+  if (!states.includes('left') && !states.includes('gone') && !states.includes('never')) return [];
+  const ids = replicas.filter((_, i) => states[i] !== 'gone').map(({ id, address }) => id ?? address);
+  if (ids.length === 0 || states.includes('never')) return ["the machine's code may change"];
+  return [
+    `the machine's code must not change yet: replica ${ids.join(', ')} may still have to run commands of release 0.11.0`,
+  ];
 }
 
 function noteOf({ id, address, problem, role, term }: MemberStatus): string[] {

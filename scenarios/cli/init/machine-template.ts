@@ -6,6 +6,7 @@ import { stateMachine } from 'stormglass/host';
 
 export default stateMachine({
   name: 'ledger',
+  prefixes: ['account/', 'deposited'], // only commands may write these keys
   commands: {
     deposit(store, { to, amount }: { to: string; amount: number }) {
       store.put(\`account/\${to}\`, (store.get(\`account/\${to}\`) ?? 0) + amount);

@@ -1,0 +1,247 @@
+/**
+ * The leader runs the commands of a user's machine, and logs their outcomes in their place.
+ *
+ * It runs them in batches, on its keys and the writes of the outcomes that it has not applied yet. If an
+ * entry does not do what the leader has expected, it holds back all requests until it has applied its whole
+ * log, so that no command sees keys that could never be together. Then it first runs the commands whose
+ * outcomes were *stale* (core/machine/user/reads.ts). Nothing comes before the oldest, so no command starves.
+ * Other requests stand in the same queue, so that they keep their order.
+ *
+ * A command that the machine will not execute, such as a retry or one with a stale guard, is logged without
+ * running. It gets its answer as any request does. If it does reach the user's machine, it counts as stale.
+ */
+import { defined } from '../errors.ts';
+import type { CoreErrorCode } from '../errors.ts';
+import { isCommand } from '../machine/commands.ts';
+import type { RequestCommand } from '../machine/commands.ts';
+import type { Writes } from '../machine/registers/registers.ts';
+import { noWrites, refused } from '../machine/user/execute.ts';
+import type { Execution, Stamp } from '../machine/user/execute.ts';
+import { loggedWrites } from '../machine/user/operations.ts';
+import type { CommandOperation } from '../machine/user/operations.ts';
+import { PendingWrites, readRules, RecordedKeys } from '../machine/user/reads.ts';
+import type { ReadRules, Reads } from '../machine/user/reads.ts';
+import type { UserMachine } from '../machine/user/user-machine.ts';
+import type { ReplicaOptions } from './options.ts';
+import type { Parts } from './parts.ts';
+import type { Attempt } from './replies.ts';
+import { unsupervised } from './supervisor.ts';
+import type { Supervisor } from './supervisor.ts';
+import type { UserCommands } from './user-commands.ts';
+
+/** An attempt of a client. `command` is anything that it has sent. */
+export interface Asked extends Attempt {
+  readonly command: unknown;
+}
+
+interface AskedCall extends Attempt {
+  readonly command: RequestCommand & { readonly op: CommandOperation };
+}
+
+/** A command whose entry is not applied yet. */
+interface Logged {
+  readonly asked: AskedCall;
+  readonly index: number;
+  readonly timeMs: number;
+  /** What the leader expects the entry to write. */
+  readonly writes: Writes;
+  hasWritten?: boolean;
+}
+
+interface Ran extends Execution {
+  readonly reads?: Reads;
+  readonly expectedWrites?: Writes;
+}
+
+/** Appends an entry, or sends its refusal. @returns whether it has appended it */
+export type Propose = (asked: Asked, isOutcome: boolean) => boolean;
+
+export class CommandQueue {
+  readonly #parts: Parts;
+  readonly #userCommands: UserCommands;
+  readonly #propose: Propose;
+  readonly #supervisor: Supervisor;
+  readonly #rules: ReadRules;
+  #waiting: Asked[] = [];
+  /** Both are in the order of the log, and of the term `#term`. */
+  #logged: Logged[] = [];
+  #stale: AskedCall[] = [];
+  #term = 0;
+
+  constructor(parts: Parts, userCommands: UserCommands, propose: Propose, options: ReplicaOptions) {
+    this.#parts = parts;
+    this.#userCommands = userCommands;
+    this.#propose = propose;
+    this.#supervisor = options.supervisor ?? unsupervised;
+    this.#rules = options.readRules ?? readRules;
+  }
+
+  get isEmpty(): boolean {
+    return this.#waiting.length === 0 && this.#stale.length === 0;
+  }
+
+  /** Whether this request must stand in the queue. Any other is proposed at once. */
+  takes(asked: Asked): boolean {
+    return !this.isEmpty || (this.#userCommands.outcomesFrom > 0 && isCall(asked));
+  }
+
+  /** @returns why it is refused, or `null` */
+  add(asked: Asked): CoreErrorCode | null {
+    const { limits, sizes, applier, replies, raft } = this.#parts;
+    // Behind slow commands, clients repeat their requests. The newest attempt takes the place of the first.
+    const twin = this.#waiting.find((one) => isSameRequest(one, asked));
+    if (twin !== undefined) {
+      this.#waiting[this.#waiting.indexOf(twin)] = asked;
+      replies.refuse(twin, 'TOO_MANY_PROPOSALS', raft.leader);
+      return null;
+    }
+    const isReserved = isCommand(asked.command) && applier.machine.isReserved(asked.command);
+    if (this.#waiting.length >= limits.pendingProposals - (isReserved ? 0 : limits.reservedProposals))
+      return 'TOO_MANY_PROPOSALS';
+    if (applier.machine.encode(asked.command).length > sizes.entryBytes) return 'ENTRY_TOO_LARGE';
+    this.#waiting.push(asked);
+    return null;
+  }
+
+  /** The entry at `index` has changed nothing, and its request is still unanswered. */
+  wasStale(index: number): void {
+    const logged = this.#logged.find((one) => one.index === index);
+    if (logged !== undefined && this.#parts.raft.termAt(index) === this.#term) this.#stale.push(logged.asked);
+  }
+
+  /** The entry at `index` has written keys. */
+  hasWritten(index: number): void {
+    const logged = this.#logged.find((one) => one.index === index);
+    if (logged !== undefined) logged.hasWritten = true;
+  }
+
+  /** Logs or refuses as many requests as it can. @returns whether there were any */
+  advance(): boolean {
+    const { raft, applier } = this.#parts;
+    const leads = raft.role === 'leader';
+    const isSurprise = ({ index, writes, hasWritten = false }: Logged): boolean =>
+      index <= applier.applied && hasWritten !== writes.size > 0;
+    const mustCatchUp = this.#stale.length > 0 || this.#logged.some(isSurprise);
+    if (leads && applier.applied < (mustCatchUp ? raft.lastIndex : this.#userCommands.outcomesFrom))
+      return false;
+    const isSameTerm = leads && raft.term === this.#term;
+    this.#logged = this.#logged.filter(({ index }) => isSameTerm && index > applier.applied);
+    this.#term = raft.term;
+    this.#waiting.unshift(...this.#stale.splice(0));
+    let done = 0;
+    while (done < this.#waiting.length) {
+      const batch = this.#batchFrom(done);
+      const count = batch.length > 0 ? this.#run(batch) : this.#logAsItIs(this.#waiting[done] as Asked);
+      if (count === 0) break;
+      done += count;
+    }
+    this.#waiting.splice(0, done);
+    return done > 0;
+  }
+
+  /** The next commands that must run, as far as the log has room for them. */
+  #batchFrom(first: number): readonly AskedCall[] {
+    const { raft, applier, limits } = this.#parts;
+    const batch: AskedCall[] = [];
+    if (this.#userCommands.outcomesFrom === 0 || raft.refusalOf(1, false) !== null) return batch;
+    const room = limits.pendingProposals - limits.reservedProposals - (raft.lastIndex - raft.commitIndex);
+    for (const asked of this.#waiting.slice(first, first + Math.max(1, room))) {
+      if (!isCall(asked) || applier.machine.wouldRun?.(asked.command) !== true) break;
+      if (batch.some((one) => isSameRequest(one, asked))) break;
+      if (this.#logged.some((one) => isSameRequest(one.asked, asked))) break;
+      batch.push(asked);
+    }
+    return batch;
+  }
+
+  #logAsItIs(asked: Asked): 1 {
+    if (this.#propose(asked, false) && isCall(asked))
+      this.#logged.push({ asked, index: this.#parts.raft.lastIndex, timeMs: 0, writes: noWrites });
+    return 1;
+  }
+
+  /** @returns how many of the commands it has logged or refused */
+  #run(batch: readonly AskedCall[]): number {
+    const { raft, applier } = this.#parts;
+    const user = defined(applier.machine.user?.(), 'a machine that would run a command has its part');
+    const pending = new PendingWrites();
+    let timeMs = 0;
+    for (const logged of this.#logged) {
+      pending.add(logged.index, logged.writes);
+      timeMs = Math.max(timeMs, logged.timeMs);
+    }
+    const calls = batch.map((asked, i) => {
+      const { session, number, op } = asked.command;
+      const index = raft.lastIndex + 1 + i;
+      timeMs = Math.max(timeMs, op.timeMs ?? 0);
+      const stamp = user.stampOf(index, { timeMs, seed: op.seed ?? 0 });
+      const run = (): Ran => {
+        const ran = this.#runOne(user, op, stamp, pending);
+        pending.add(index, ran.expectedWrites ?? noWrites);
+        return ran;
+      };
+      return { asked, stamp, name: op.name, identity: () => `${session} ${number}`, run };
+    });
+    const results: readonly Ran[] = this.#supervisor.run(calls);
+    // The commands behind a refused one have read its writes, and would get other indexes. They run again.
+    const refusedAt = results.findIndex(
+      (ran, i) => !this.#log(user, defined(calls[i], 'a result has a call'), ran),
+    );
+    return refusedAt < 0 ? results.length : refusedAt + 1;
+  }
+
+  #runOne(user: UserMachine, op: CommandOperation, stamp: Stamp, pending: PendingWrites): Ran {
+    const { applier, sizes } = this.#parts;
+    const keys = new RecordedKeys(user.registers, pending, sizes.commandReadBytes, this.#rules);
+    const { answer, writes, thrown } = user.run(op, stamp, keys);
+    const reads = keys.reads(applier.applied, writes.size);
+    const tooLarge = user.registers.refusalOfOutcome(writes);
+    if (tooLarge !== null) return { ...refused(tooLarge), reads };
+    // Only the entry can tell whether there are too many keys, because earlier entries may remove some.
+    const expectedWrites = user.registers.refusalOfNewKeys(writes) === null ? writes : noWrites;
+    return { answer, writes, thrown, reads, expectedWrites };
+  }
+
+  #log(user: UserMachine, { asked, stamp }: { asked: AskedCall; stamp: Stamp }, ran: Ran): boolean {
+    const { raft, applier } = this.#parts;
+    const { name, args, guard } = asked.command.op;
+    const { timeMs, seed } = stamp;
+    const { basis, keys, ranges } = ran.reads ?? { basis: applier.applied, keys: [] };
+    const { version } = defined(user.inUse, 'a command runs only in a group that uses a machine');
+    const { answer, expectedWrites = noWrites } = ran;
+    const writes = loggedWrites(ran.writes);
+    const op = {
+      f: 'outcome',
+      name,
+      args,
+      timeMs,
+      seed,
+      version,
+      basis,
+      keys,
+      ranges,
+      writes,
+      answer,
+      guard,
+    };
+    const { to, attempt, command } = asked;
+    if (!this.#propose({ to, attempt, command: { ...command, op } }, true)) return false;
+    this.#logged.push({ asked, index: raft.lastIndex, timeMs, writes: expectedWrites });
+    return true;
+  }
+}
+
+function isCall(asked: Asked): asked is AskedCall {
+  const { command } = asked;
+  return (
+    (command as Partial<RequestCommand> | null)?.op?.f === 'command' &&
+    isCommand(command) &&
+    command.kind === 'request'
+  );
+}
+
+function isSameRequest(one: Asked, other: Asked): boolean {
+  const a = one.command as Partial<RequestCommand> | null;
+  const b = other.command as Partial<RequestCommand> | null;
+  return a?.number !== undefined && a.number === b?.number && a.session === b.session;
+}
