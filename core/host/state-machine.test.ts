@@ -14,7 +14,7 @@ test.each([
   [{ name: 'm', commands: {}, version: 1.5 }, 'version must be a whole number'],
   [{ name: 'm', commands: {}, previous }, 'Write version: 2.'],
   [{ name: 'n', commands: {}, version: 2, previous }, 'previous is called "m"'],
-  [{ name: 'm', commands, prefixes: 'a/' }, 'prefixes takes a list'],
+  [{ name: 'm', commands: {}, prefixes: 'a/' }, 'prefixes takes a list'],
 ])('refuses %o', (spec, words) => {
   expect(() => stateMachine(spec as never)).toThrow(words);
 });

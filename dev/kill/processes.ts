@@ -4,7 +4,9 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import type { GroupClient } from '../../core/host/index.ts';
 
 /**
  * The disk of the replicas: the real one, one that loses data that was not durable, or one that also ignores
@@ -13,10 +15,13 @@ import { fileURLToPath } from 'node:url';
 export type DiskMode = 'real' | 'cut-back' | 'lying';
 
 /** The built files, also if this code runs from source. */
-const built = fileURLToPath(new URL('../../', import.meta.url)).replace(/(dist\/)?$/, 'dist/');
+export const built = fileURLToPath(new URL('../../', import.meta.url)).replace(/(dist\/)?$/, 'dist/');
 
 /** A process that still runs after this time was not refused. */
 const refusalMs = 15_000;
+/** How long each replica leads in `letEachLead`. */
+const turnMs = 600;
+const backWithinMs = 30_000;
 
 /** One replica of a group, across restarts of its process. */
 export class ReplicaProcess {
@@ -32,6 +37,8 @@ export class ReplicaProcess {
   #ended: Promise<void> = Promise.resolve();
   /** Where a founder listens, if something else stands at its address. */
   bind: string | undefined;
+  /** The file of its state machine, for the next start on the real disk. */
+  machine: string | undefined;
   /** Observation files, one for each start. */
   readonly observed: string[] = [];
   /** The latest term and its leader, as reported by the process. */
@@ -133,6 +140,7 @@ export class ReplicaProcess {
     const place = this.isFounder
       ? ['--id', id, '--peers', peers, ...(this.bind === undefined ? [] : ['--bind', this.bind])]
       : ['--join', peers, '--listen', this.address];
+    if (this.machine !== undefined) place.push('--machine', this.machine);
     return this.#disk === 'real'
       ? [join(this.#built, 'scenarios/cli/main.js'), 'serve', ...place, '--dir', folder, '--observe', record]
       : [join(built, 'dev/kill/replica-process.js'), this.#disk, id, peers, folder, record];
@@ -144,5 +152,23 @@ export class ReplicaProcess {
       if (this.#startedMs !== null) this.backMs.push(performance.now() - this.#startedMs);
       this.#startedMs = null;
     }
+  }
+}
+
+export async function allBack(replicas: readonly ReplicaProcess[]): Promise<void> {
+  const endMs = performance.now() + backWithinMs;
+  for (;;) {
+    const late = replicas.find(({ isBack }) => !isBack);
+    if (late === undefined) return;
+    if (performance.now() > endMs) throw new Error(`replica ${late.id} found no leader. ${late.complaints}`);
+    await sleep(50);
+  }
+}
+
+export async function letEachLead(operator: GroupClient, replicas: readonly ReplicaProcess[]): Promise<void> {
+  for (const { id } of replicas) {
+    // A replica that is still catching up may miss its first transfer.
+    await operator.transfer(id).catch(() => operator.transfer(id));
+    await sleep(turnMs);
   }
 }

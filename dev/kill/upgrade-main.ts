@@ -2,6 +2,7 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { machineUpgradeRun } from './machine-runs.ts';
 import { mixedQuotaRun } from './mixed-quota-run.ts';
 import { upgradeRun } from './upgrade-run.ts';
 
@@ -18,6 +19,7 @@ let problems: readonly string[];
 try {
   problems = [
     ...(await upgradeRun(resolve(release), folder, say)),
+    ...(await machineUpgradeRun(resolve(release), mkdtempSync(join(folder, 'machine-')), say)),
     ...(await mixedQuotaRun(resolve(release), folder, say)),
   ];
 } finally {

@@ -1,6 +1,5 @@
 /** A rolling upgrade from an older release under load, the way back, and the upgrade again. */
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { GroupClient } from '../../core/host/index.ts';
 import { groupStatus } from '../../core/host/operator/group-status.ts';
@@ -11,12 +10,9 @@ import { Ledger } from './ledger.ts';
 import { Load } from './load.ts';
 import { tryBackup, tryBarriers } from './mixed-levels.ts';
 import type { Release } from './mixed-levels.ts';
-import { ReplicaProcess } from './processes.ts';
+import { allBack, letEachLead, ReplicaProcess } from './processes.ts';
 
 const clients = 4;
-/** How long each replica leads in each mix of releases. */
-const turnMs = 600;
-const backWithinMs = 30_000;
 
 /**
  * @param release the folder of the older package
@@ -62,6 +58,7 @@ export async function upgradeRun(
     say(`old and new clients: ${ok} operations ok, ${fail} failed, ${info} unknown`);
     say(`${lost} of ${ledger.acknowledged.size} acknowledged keys lost`);
     say(`${ledger.tokens.length} turns under a lock; tokens ${ledger.doTokensRise ? 'rose' : 'fell'}`);
+    if (fail + info > 0) problems.push('operations failed');
     if (lost > 0 || ledger.acknowledged.size === 0)
       problems.push('writes were lost, or none was acknowledged');
     if (!ledger.doTokensRise) problems.push('a fencing token fell');
@@ -78,24 +75,6 @@ export async function upgradeRun(
   } finally {
     operator.close();
     await Promise.all(replicas.map((replica) => replica.kill()));
-  }
-}
-
-async function allBack(replicas: readonly ReplicaProcess[]): Promise<void> {
-  const endMs = performance.now() + backWithinMs;
-  for (;;) {
-    const late = replicas.find(({ isBack }) => !isBack);
-    if (late === undefined) return;
-    if (performance.now() > endMs) throw new Error(`replica ${late.id} found no leader. ${late.complaints}`);
-    await sleep(50);
-  }
-}
-
-async function letEachLead(operator: GroupClient, replicas: readonly ReplicaProcess[]): Promise<void> {
-  for (const { id } of replicas) {
-    // A replica that is still catching up may miss its first transfer.
-    await operator.transfer(id).catch(() => operator.transfer(id));
-    await sleep(turnMs);
   }
 }
 

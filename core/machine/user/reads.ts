@@ -71,8 +71,13 @@ export function areCurrent(
   });
 }
 
+interface PendingWrite {
+  readonly stored: Stored | null;
+  readonly index: number;
+}
+
 /** The writes that a leader expects of the entries that it has not applied yet. */
-export class PendingWrites extends Map<string, { readonly stored: Stored | null; readonly index: number }> {
+export class PendingWrites extends Map<string, PendingWrite> {
   add(index: number, writes: Writes): void {
     for (const [key, stored] of writes) this.set(key, { stored, index });
   }

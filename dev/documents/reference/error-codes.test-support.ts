@@ -240,7 +240,11 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
     MEMBER_LACKS_MACHINE:
       'A member was not started with this version of the state machine. Restart it with that.',
     'RESULT_TOO_LARGE, WRITES_TOO_LARGE':
-      'A function of your state machine returned more than a million characters, or wrote more than 1 MiB. It changed nothing.',
+      'A function of your state machine returned more than a million characters, wrote more than 1 MiB, or deleted too many keys. It changed nothing.',
+    TIME_LIMIT:
+      'A function of your state machine [ran for too long](../core/machine.md#limits), or its replica was lost during a slow call. It changed nothing.',
+    MACHINE_KEY:
+      'The key [belongs to your state machine](../core/machine.md#its-keys), so only its commands may write it.',
     NOT_OPERATOR: 'The request needs an operator certificate.',
     'WATCH_BEHIND, WATCH_AHEAD':
       'The log index that a watch needs is too old, or lies in the future. List the keys, and watch from the index of that listing.',

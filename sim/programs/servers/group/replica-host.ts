@@ -49,7 +49,7 @@ export class ReplicaHost {
     this.#clients = new ClientConnections(front, ports, this.#uses, (work) =>
       machine.later(0, () => this.#event(() => work(this.#replica))),
     );
-    // The user's machine runs as no program, and so does the recovery, which runs its commands again.
+    // The replica and the user's machine run as no program.
     machine.later(0, () => this.#start(front));
     return this.#clients;
   }
