@@ -5,7 +5,7 @@
  * entry does not do what the leader has expected, it holds back all requests until it has applied its whole
  * log, so that no command sees keys that could never be together. Then it first runs the commands whose
  * outcomes were *stale* (core/machine/user/reads.ts). Nothing comes before the oldest, so no command starves.
- * Other requests stand in the same queue, so that they keep their order.
+ * Other requests stand in the same queue, so that they keep their order. They pass only a slow command.
  *
  * A command that the machine will not execute, such as a retry or one with a stale guard, is logged without
  * running. It gets its answer as any request does. If it does reach the user's machine, it counts as stale.
@@ -32,9 +32,10 @@ import type { UserCommands } from './user-commands.ts';
 /** An attempt of a client. `command` is anything that it has sent. */
 export interface Asked extends Attempt {
   readonly command: unknown;
+  readonly wasStale?: boolean;
 }
 
-interface AskedCall extends Attempt {
+interface AskedCall extends Asked {
   readonly command: RequestCommand & { readonly op: CommandOperation };
 }
 
@@ -91,7 +92,7 @@ export class CommandQueue {
     // Behind slow commands, clients repeat their requests. The newest attempt takes the place of the first.
     const twin = this.#waiting.find((one) => isSameRequest(one, asked));
     if (twin !== undefined) {
-      this.#waiting[this.#waiting.indexOf(twin)] = asked;
+      this.#waiting[this.#waiting.indexOf(twin)] = { ...twin, ...asked };
       replies.refuse(twin, 'TOO_MANY_PROPOSALS', raft.leader);
       return null;
     }
@@ -106,7 +107,8 @@ export class CommandQueue {
   /** The entry at `index` has changed nothing, and its request is still unanswered. */
   wasStale(index: number): void {
     const logged = this.#logged.find((one) => one.index === index);
-    if (logged !== undefined && this.#parts.raft.termAt(index) === this.#term) this.#stale.push(logged.asked);
+    if (logged !== undefined && this.#parts.raft.termAt(index) === this.#term)
+      this.#stale.push({ ...logged.asked, wasStale: true });
   }
 
   /** The entry at `index` has written keys. */
@@ -128,15 +130,21 @@ export class CommandQueue {
     this.#logged = this.#logged.filter(({ index }) => isSameTerm && index > applier.applied);
     this.#term = raft.term;
     this.#waiting.unshift(...this.#stale.splice(0));
-    let done = 0;
-    while (done < this.#waiting.length) {
-      const batch = this.#batchFrom(done);
-      const count = batch.length > 0 ? this.#run(batch) : this.#logAsItIs(this.#waiting[done] as Asked);
-      if (count === 0) break;
-      done += count;
+    const before = this.#waiting.length;
+    for (let next = 0; next < this.#waiting.length;) {
+      const batch = this.#batchFrom(next);
+      const [first] = batch;
+      const count = first === undefined ? this.#logAsItIs(this.#waiting[next] as Asked) : this.#run(batch);
+      if (count > 0) this.#waiting.splice(next, count);
+      else if (first !== undefined && this.#mayBePassed(first)) next += 1;
+      else break;
     }
-    this.#waiting.splice(0, done);
-    return done > 0;
+    return this.#waiting.length < before;
+  }
+
+  /** A command that was stale must not find new entries in front of it. */
+  #mayBePassed({ command, wasStale = false }: AskedCall): boolean {
+    return !wasStale && this.#supervisor.isSlow({ identity: () => identityOf(command) });
   }
 
   /** The next commands that must run, as far as the log has room for them. */
@@ -171,7 +179,7 @@ export class CommandQueue {
       timeMs = Math.max(timeMs, logged.timeMs);
     }
     const calls = batch.map((asked, i) => {
-      const { session, number, op } = asked.command;
+      const { op } = asked.command;
       const index = raft.lastIndex + 1 + i;
       timeMs = Math.max(timeMs, op.timeMs ?? 0);
       const stamp = user.stampOf(index, { timeMs, seed: op.seed ?? 0 });
@@ -180,7 +188,7 @@ export class CommandQueue {
         pending.add(index, ran.expectedWrites ?? noWrites);
         return ran;
       };
-      return { asked, stamp, name: op.name, identity: () => `${session} ${number}`, run };
+      return { asked, stamp, name: op.name, identity: () => identityOf(asked.command), run };
     });
     const results: readonly Ran[] = this.#supervisor.run(calls);
     // The commands behind a refused one have read its writes, and would get other indexes. They run again.
@@ -238,6 +246,10 @@ function isCall(asked: Asked): asked is AskedCall {
     isCommand(command) &&
     command.kind === 'request'
   );
+}
+
+function identityOf({ session, number }: RequestCommand): string {
+  return `${session} ${number}`;
 }
 
 function isSameRequest(one: Asked, other: Asked): boolean {

@@ -104,15 +104,21 @@ export class Reads {
     const { applier, replies } = this.#parts;
     const user = applier.machine.user?.();
     if (user === undefined || this.#supervisor === undefined || !this.hasQueries) return false;
-    const results = this.#supervisor.run(
-      this.#queries.map(({ op }) => ({
-        name: op.name,
-        identity: () => identityOfQuery(op),
-        run: () => user.run(op, null, user.registers),
-      })),
-    );
-    for (const { answer } of results)
-      replies.send(defined(this.#queries.shift(), 'a result has a query'), answer, applier.applied);
-    return results.length > 0;
+    const supervisor = this.#supervisor;
+    const before = this.#queries.length;
+    const calls = this.#queries.map(({ op }) => ({
+      name: op.name,
+      identity: () => identityOfQuery(op),
+      run: () => user.run(op, null, user.registers),
+    }));
+    for (let next = 0; next < calls.length;) {
+      const results = supervisor.run(calls.slice(next));
+      if (results.length === 0 && !supervisor.isSlow(defined(calls[next], 'a call is left'))) break;
+      if (results.length === 0) next += 1;
+      calls.splice(next, results.length);
+      for (const [i, read] of this.#queries.splice(next, results.length).entries())
+        replies.send(read, results[i]?.answer, applier.applied);
+    }
+    return this.#queries.length < before;
   }
 }

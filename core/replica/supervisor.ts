@@ -18,6 +18,8 @@ export interface Supervisor {
    * @returns their results. The last one may be the refusal of a call that was interrupted
    */
   run<Result extends Execution>(calls: readonly UserCall<Result>[]): readonly (Result | Execution)[];
+  /** Whether the call waits for a turn of its own. Later ones should pass it meanwhile. */
+  isSlow(call: Pick<UserCall<Execution>, 'identity'>): boolean;
 }
 
 /** A query has no number, so equal queries count as one call. */
@@ -25,4 +27,7 @@ export function identityOfQuery({ name, args = '' }: FunctionCall): string {
   return `${name}(${args})`;
 }
 
-export const unsupervised: Supervisor = { run: (calls) => calls.map((call) => call.run()) };
+export const unsupervised: Supervisor = {
+  run: (calls) => calls.map((call) => call.run()),
+  isSlow: () => false,
+};

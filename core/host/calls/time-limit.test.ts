@@ -52,6 +52,16 @@ test.each(['loop', 'spin', 'throwLoop'] as const)(
   },
 );
 
+test('other requests pass the calls that wait for their whole time', async () => {
+  const { client, calls } = await groupWith(200);
+  await calls.refuse().catch(() => {});
+  let ended = 0;
+  const loops = [1, 2, 3].map(() => calls.loop().catch(() => (ended += 1)));
+  await client.put('between', 1);
+  expect(ended).toBeLessThan(3);
+  await Promise.all(loops);
+});
+
 test('a crash and an exceeded limit are logged, and a refusal is not', async () => {
   const { group, calls } = await groupWith(60_000);
   await expect(calls.refuse()).rejects.toMatchObject({ code: 'THREW' });

@@ -23,6 +23,8 @@ import type { Trouble } from './call-log.ts';
 export const callTimeoutMsMax = 60_000;
 /** A client repeats a call for so long, by default. */
 const refusedForMs = 5_000;
+/** More than can wait at a replica. The others were never run, because their leader has stepped down. */
+const slowMax = 2_000;
 
 /** A replica begins a slow call, and may be silent for so long. With 0, the call has ended in time. */
 export interface SlowCall {
@@ -54,11 +56,11 @@ export class TimeLimit implements Supervisor {
   /** The least time of a call in a batch. */
   readonly #quickMs: number;
   #sandbox: { readonly script: Script; readonly context: Context } | undefined;
-  /** The call that a batch has interrupted last. */
-  #slow: string | null = null;
+  /** The calls that a batch has interrupted, and that wait for their own turn. */
+  readonly #slow = new Set<string>();
   /** The slow calls of all replicas that have not ended in time, with the end of their limits. */
   readonly #begun = new Map<string, number>();
-  /** Between two slow calls, the answers of the first must get out. */
+  /** Before each slow call, other clients are served for a while. */
   #restsUntilMs = 0;
   #turn = { endsAtMs: 0, hasRun: false, hasInterrupted: false, hasPaused: false };
 
@@ -94,24 +96,30 @@ export class TimeLimit implements Supervisor {
     else this.#begun.set(call, performance.now() + forMs + this.#quickMs);
   }
 
+  isSlow(call: Pick<UserCall<Execution>, 'identity'>): boolean {
+    if (this.#slow.size === 0 && this.#begun.size === 0) return false;
+    const id = idOf(call);
+    return this.#slow.has(id) || this.#begun.has(id);
+  }
+
   run<Result extends Execution>(calls: readonly UserCall<Result>[]): readonly (Result | Execution)[] {
     const nowMs = performance.now();
     const [first] = calls;
     if (first === undefined || (this.#turn.hasRun && nowMs > this.#turn.endsAtMs)) return [];
-    const isKnown = (id: string): boolean => id === this.#slow || this.#begun.has(id);
-    const known =
-      this.#slow === null && this.#begun.size === 0 ? -1 : calls.findIndex((one) => isKnown(idOf(one)));
-    if (known !== 0) return this.#runBatch(known < 0 ? calls : calls.slice(0, known));
+    const slow = calls.findIndex((one) => this.isSlow(one));
+    if (slow !== 0) return this.#runBatch(slow < 0 ? calls : calls.slice(0, slow));
     const endMs = this.#begun.get(idOf(first));
     if (endMs !== undefined) return nowMs < endMs ? [] : [this.#refusal()];
-    return this.#turn.hasRun || nowMs < this.#restsUntilMs ? [] : [this.#runSlow(first)];
+    return nowMs < this.#restsUntilMs ? [] : [this.#runSlow(first)];
   }
 
   #runBatch<Result extends Execution>(calls: readonly UserCall<Result>[]): readonly Result[] {
     const { results, isInterrupted } = this.#within(this.#quickMs * 1.2, calls);
     const interrupted = isInterrupted ? calls[results.length] : undefined;
     if (interrupted !== undefined) {
-      this.#slow = idOf(interrupted);
+      if (this.#slow.size >= slowMax) this.#slow.clear();
+      this.#slow.add(idOf(interrupted));
+      this.#restsUntilMs = performance.now() + this.#quickMs;
       this.#turn.hasInterrupted = true;
     }
     return results;
@@ -119,7 +127,7 @@ export class TimeLimit implements Supervisor {
 
   #runSlow(call: UserCall<Execution>): Execution {
     const message = { type: 'slowCall', call: idOf(call), forMs: this.#limitMs } as const;
-    this.#slow = null;
+    this.#slow.delete(message.call);
     this.#host.tellPeers(message);
     const [result] = this.#within(this.#limitMs, [call]).results;
     this.#turn.hasPaused = true;
@@ -168,6 +176,6 @@ export class TimeLimit implements Supervisor {
   }
 }
 
-function idOf(call: UserCall<Execution>): string {
+function idOf(call: Pick<UserCall<Execution>, 'identity'>): string {
   return hash('sha256', call.identity(), 'base64');
 }
