@@ -234,8 +234,8 @@ export type MachineObservation =
    */
   | { kind: 'keyChanged'; index: number; key: string; value: number | string | null; session: number }
   /**
-   * A command of a user's machine, which ran with this time, seed and token, takes effect. `args` is JSON. Only replicas with the
-   * option `emitsKeyChanges` emit it.
+   * A command of a user's machine, which ran with this time, seed and token, takes effect. `args` is JSON.
+   * Only replicas with the option `emitsKeyChanges` emit it.
    */
   | (FunctionOutcome & {
       kind: 'commandRan';

@@ -368,7 +368,7 @@ export class Host implements RunningReplica {
     });
   }
 
-  /** The calls of all inputs that have arrived together run as one batch. @returns whether more can run now */
+  /** Calls that have arrived together run as one batch. @returns whether more can run now */
   #runCalls(): boolean {
     let hasMoved = false;
     if (this.#replica.hasCalls)

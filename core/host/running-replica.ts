@@ -12,7 +12,7 @@ export interface MachineStatus {
   readonly name: string;
   readonly version: number;
   /**
-   * Whether its log holds commands of release 0.11.0, which each replica must run with the code of their time.
+   * Whether its log holds commands of release 0.11.0, which each replica must run with their old code.
    * `never`: the group has had none. `null`: the replica has not applied enough of its log to know.
    */
   readonly oldCommands: 'never' | 'left' | 'gone' | null;

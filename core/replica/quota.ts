@@ -81,7 +81,7 @@ export class Quota {
     return bytes;
   }
 
-  /** A short command of a user's machine may write much, and many small keys take more room than their entry. */
+  /** A short command of a user's machine may write much, and small keys outgrow their entry. */
   #mostBytesOf(index: number): number {
     const { raft, sizes } = this.#parts;
     const f = requestIn(raft.entryAt(index).command)?.op.f;

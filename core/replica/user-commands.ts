@@ -49,8 +49,8 @@ export class UserCommands {
   }
 
   /**
-   * A command of the user's machine gets the time and a seed. What only a leader may log becomes `null`, which
-   * is logged as malformed. All else is returned as it is.
+   * A command of the user's machine gets the time and a seed. What only a leader may log becomes `null`,
+   * which is logged as malformed. All else is returned as it is.
    */
   stamped(asked: unknown): unknown {
     const request = asked as Partial<RequestCommand> | null | undefined;

@@ -22,6 +22,7 @@ export const proofs = [
   ['committed-durable', 'storage-ack-aba', 'crash-during-fsync', 136],
   ['monotonic', 'vote-not-persisted', 'crash-during-fsync', 2],
   ['exactly-once', 'reply-memo-not-in-snapshot', 'follower-behind-snapshot', 1],
+  ['outcomes-kept', 'phantom-in-listing', 'changing-code', 1],
   ['linearizable-register', 'read-by-role', 'follower-reads', 2],
   ['lock-exclusion', 'unlock-by-name', 'zombie-holder', 1],
   ['fencing-monotonic', 'fence-by-enqueue', 'lock-storm', 1],
@@ -100,6 +101,8 @@ export const wrongAnswers = [
 
 /** All others. */
 export const others = [
+  ['outcomes-kept', 'absent-key-not-read', 'changing-code', 1],
+  ['outcomes-kept', 'answer-without-writes-unchecked', 'changing-code', 1],
   ['exactly-once', 'earlier-boot-answered', 'leader-crash', 1],
   ['progress', 'stuck-learner-blocks-changes', 'changes-asked-again', 1],
   ['fencing-monotonic', 'fence-unordered', 'lock-storm', 1],

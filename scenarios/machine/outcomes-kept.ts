@@ -13,7 +13,7 @@ import { callOf, isPlannedCall, type PlannedCall, type Response } from './planne
 import { evidenceOf, ReferenceCopy } from './reference-copy.ts';
 import { isSameOutcome } from './watched-execute.ts';
 
-/** @param codeOf a deterministic machine that makes the same choices as the code that has given this outcome */
+/** @param codeOf a deterministic machine that makes the choices which have led to this outcome */
 export function outcomesKept(codeOf: (outcome?: FunctionOutcome) => StateMachine): Property {
   return {
     id: 'outcomes-kept',

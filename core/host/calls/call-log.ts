@@ -1,4 +1,4 @@
-/** Tells the operator of functions that exceed a limit or crash. An error that one throws on purpose is routine. */
+/** Tells the operator of functions that exceed a limit or crash. An error on purpose is routine. */
 import { readFileSync } from 'node:fs';
 import { fieldOf } from '../../machine/user/execute.ts';
 import type { Execution, FunctionAnswer } from '../../machine/user/execute.ts';

@@ -95,7 +95,7 @@ export class Peers {
     return this.#memory.levelOf(id) ?? (this.#incoming.has(id) ? levels.first : null);
   }
 
-  /** Whether a replica could run this version when it last connected; `null` if it has not, since this start. */
+  /** Whether a replica can run this version; `null` if it has not connected since this start. */
   hasMachine(id: number, wanted: MachineId, logsOutcomes: boolean): boolean | null {
     const machines = id === this.#self.id ? this.#self.report.machines : this.#machines.get(id);
     return machines === undefined ? null : findVersion(machines, wanted, logsOutcomes) !== undefined;

@@ -73,8 +73,8 @@ export interface StateMachineSpec<C extends Commands = Commands, Q extends Queri
   /** Rules that simulations check after each command. Real replicas never call them. */
   readonly invariants?: Invariants;
   /**
-   * The keys that begin with one of these belong to the machine, so clients cannot write them. So does each key
-   * that a command has written. Default: none.
+   * The keys that begin with one of these belong to the machine, so clients cannot write them. So does each
+   * key that a command has written. Default: none.
    */
   readonly prefixes?: readonly string[];
   /** Raise it if all replicas shall change to new code at the same entry of the log. Default: 1. */

@@ -83,7 +83,7 @@ export class PendingWrites extends Map<string, PendingWrite> {
   }
 }
 
-/** In an entry, a read takes at most three bytes for each UTF-16 unit of what it asks for, and so many more. */
+/** In an entry, a read takes at most three bytes for each UTF-16 unit of its key, and so many more. */
 const bytesPer = { key: 20, range: 700 } as const;
 
 /** Gives one command the keys with the pending writes, and records what it reads. */

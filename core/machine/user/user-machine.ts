@@ -117,7 +117,7 @@ export class UserMachine {
     );
   }
 
-  /** Whether the leader must run the command, because the entry at `index` has no outcome that still holds. */
+  /** Whether the leader must run the command, because this entry has no outcome that still holds. */
   isStale(index: number, op: Operation): boolean {
     if (op.f !== 'outcome') return op.f === 'command' && this.logsOutcomes;
     return op.version !== this.inUse?.version || !areCurrent(op, index, this.registers);
