@@ -46,6 +46,7 @@ const checked = [
   commitsAcknowledged,
   votersWait,
   readsConfirmed,
+  ...catalogued('changing-code').properties.filter(({ id }) => id === 'outcomes-kept'),
 ];
 const ids = [...new Set(checked.map((property) => property.id))];
 
