@@ -68,6 +68,20 @@ describe('a folder', () => {
     expect(['..', '.', 'a', 'a/b', 'a/b/c'].filter(isSynced)).toEqual(['.', 'a', 'a/b', 'a/b/c']);
   });
 
+  test('opens below a parent that it may not read', () => {
+    const { openSync } = fs;
+    const spy = vi.spyOn(fs, 'openSync').mockImplementation((path, ...rest) => {
+      if (path === root) throw Object.assign(new Error(), { code: 'EACCES' });
+      return openSync(path, ...rest);
+    });
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      spy.mockRestore();
+      syncBuiltinESMExports();
+    });
+    expect(readdirSync(made())).toContain('identity.json');
+  });
+
   test('remembers the peers that it met', () => {
     const path = made();
     const first = DataFolder.open(path, 'c', 1, founding(3));

@@ -14,13 +14,11 @@ export function syncFolder(path: string): void {
 
 /** Any parent may be new: a start that failed, or the operator, may have made it just now. */
 export function syncParents(path: string): void {
-  const parent = resolve(path, '..');
-  syncFolder(parent);
-  for (let folder = parent; folder !== dirname(folder); folder = dirname(folder)) {
+  for (let folder = resolve(path); folder !== dirname(folder); folder = dirname(folder)) {
     try {
       syncFolder(dirname(folder));
     } catch (error) {
-      // An outer folder may be unreadable, or on a file system without fsync.
+      // A parent may be unreadable, as with mode 0711, or on a file system without fsync.
       if (systemCode(error) === 'EIO') throw error;
     }
   }
