@@ -4,6 +4,7 @@
  */
 import type { ClientMessage, Refusal } from '../client-messages.ts';
 import { replicaCodec } from '../codec.ts';
+import { readForLevel } from '../machine/queries.ts';
 import type { Client } from './client.ts';
 import { refusalToSend } from './unsendable.ts';
 
@@ -38,9 +39,10 @@ export class ConnectedClient {
   }
 
   /** The `send` of the client's outputs. */
-  send(to: number, message: ClientMessage): void {
+  send(to: number, asked: ClientMessage): void {
     const link = this.#around.linkTo(to);
     if (link === undefined) return;
+    const message = asked.type === 'read' ? { ...asked, op: readForLevel(asked.op, link.level) } : asked;
     const frame = replicaCodec.encode(message);
     const refusal = refusalToSend(message, frame.length, link.isUp ? link.level : null);
     if (refusal !== null) this.#refusals.push({ from: to, refusal });

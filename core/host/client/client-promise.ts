@@ -8,7 +8,7 @@ import type { Leader } from '../../client/election.ts';
 import { defined } from '../../errors.ts';
 import type { Change, WatchSubject } from '../../machine/change.ts';
 import type { Guard, Inspected } from '../../machine/locks/operations.ts';
-import type { BarrierEntry, BarrierPage, KeyEntry, Page } from '../../machine/queries.ts';
+import type { BarrierEntry, BarrierPage } from '../../machine/queries.ts';
 import type { RegisterValue } from '../../machine/registers/registers.ts';
 import type { GroupLimits } from '../../machine/settings/operations.ts';
 import { limitRanges } from '../../machine/settings/settings.ts';
@@ -34,6 +34,8 @@ import type { GroupMembers } from './group-members.ts';
 import type { Held, WithLockOptions } from './held.ts';
 import { leave } from './leave.ts';
 import type { LeaveOptions } from './leave.ts';
+import { listKeys } from './listing.ts';
+import type { Listing, ListOptions } from './listing.ts';
 import { storedOf } from '../../machine/user/store.ts';
 import { asArgument, machineClient } from './machine-client.ts';
 import type { MachineClient } from './machine-client.ts';
@@ -48,14 +50,6 @@ export interface WriteOptions {
   readonly guard?: Guard | undefined;
   /** The key is removed when this client's session ends: at `close()`, or 30 s after the client has died. */
   readonly ephemeral?: boolean | undefined;
-}
-
-/** The keys with a prefix. */
-export interface Listing {
-  /** The entries are sorted by the UTF-16 code units of their keys. */
-  readonly entries: readonly KeyEntry[];
-  /** The log index that the listing shows. A watch with this as `after` reports all later changes. */
-  readonly index: number;
 }
 
 /** A client of a running group. */
@@ -137,20 +131,10 @@ export class GroupClient {
   /**
    * The keys that begin with `prefix`, and their values. A listing of more than about 500,000 characters is
    * read in several steps, and later steps may show newer writes than `index`.
-   * @throws OperationError
+   * @throws OperationError; TypeError `BAD_ARGUMENT`
    */
-  list(prefix: string): Promise<Listing> {
-    return this.#driver.asOneCall(async () => {
-      const { outcome, value, place: index } = await this.execute({ f: 'list', prefix });
-      requireDone('list', outcome, value, this.#driver.links.problem);
-      const first = value as Page;
-      const pages = [first];
-      for (let page = first; page.more; pages.push(page)) {
-        const { key } = defined(page.entries.at(-1), 'only the last page can be empty');
-        page = (await this.#answer({ f: 'list', prefix, after: key })) as Page;
-      }
-      return { entries: pages.flatMap(({ entries }) => entries), index };
-    });
+  list(prefix: string, options: ListOptions = {}): Promise<Listing> {
+    return this.#driver.asOneCall(() => listKeys(this.#driver, prefix, options));
   }
 
   /**

@@ -274,8 +274,8 @@ export class Registers {
     for (const key of this.ephemeral.keysOf(session)) this.#remove(index, key, effects);
   }
 
-  list(prefix: string, after: string | undefined): Page {
-    const listed = this.#listed(prefix, after);
+  list(prefix: string, after: string | undefined, limit = Infinity): Page {
+    const listed = this.#listed(prefix, after).take(limit);
     const { unitsPerAnswer } = this.#settings.sizes;
     const { items, more } = oneAnswerOf(
       listed,

@@ -69,7 +69,7 @@ export class KeyUses {
       this.#ofCommands.delete(callKey(request, index));
       return uses;
     }
-    if (request.f === 'list') return entries.map(read);
+    if (request.f === 'list' || request.f === 'page') return entries.map(read);
     if (request.f === 'get' || (request.f === 'cas' && value !== undefined))
       return [read({ key: request.key, value })];
     const change = 'key' in request ? this.#ofEntries.get(index) : undefined;
