@@ -6,6 +6,7 @@
  * observation is known before any other process can act on it.
  */
 import type { Server } from 'node:net';
+import { join } from 'node:path';
 import { defined, timings } from '../errors.ts';
 import { forwardedDisk } from '../groups/forwarded-disk.ts';
 import { levels, ownLevel } from '../level.ts';
@@ -20,6 +21,7 @@ import { showAddress } from './network/address.ts';
 import { requireCallTimeout, TimeLimit } from './calls/time-limit.ts';
 import { systemClock, SystemTimers } from './clock.ts';
 import type { DataFolder } from './folder/data-folder.ts';
+import { reportDiscarded } from './folder/discarded-tail.ts';
 import { FileDisk } from './folder/file-disk.ts';
 import type { SyncEnded } from './folder/file-disk.ts';
 import type { Ban } from './folder/folder-bans.ts';
@@ -156,6 +158,8 @@ export class Host implements RunningReplica {
         founders: founders === 0 ? [] : founding,
         memberHosts: this.#membership,
         defaultQuota: () => this.#memory.quotaBytes,
+        onDiscarded: (tail) =>
+          reportDiscarded(join(folder.path, folderOfGroup(group)), tail, 'replica', options),
         ...withCheckedMachine(options.replica),
         stateMachine: options.machine,
         supervisor: options.machine && this.#timeLimit,
@@ -291,6 +295,7 @@ export class Host implements RunningReplica {
       () => this.#options.onEvent?.(),
       () => Promise.all([this.#peers.close(), this.#listener.close()]),
       () => this.#network.close(),
+      () => this.#failure === null && this.#replica.seal(),
       () => this.#disk.shut(),
       () => this.#folder.release(),
     ];

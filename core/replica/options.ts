@@ -16,6 +16,7 @@ import type { SilenceRules } from './silent-waiters.ts';
 import type { Supervisor } from './supervisor.ts';
 import type { WatchRules } from './watches.ts';
 import type { Sizes } from '../sizes.ts';
+import type { DiscardedTail } from '../wal/contract.ts';
 
 /** The log must have room for this many entries besides its reserve. */
 const usableEntriesMin = 16;
@@ -99,6 +100,8 @@ export interface ReplicaOptions {
   readonly quotaBytes?: number;
   /** The quota without `quotaBytes`. It changes as other replicas of the process grow. @internal */
   readonly defaultQuota?: () => number;
+  /** Hears what recovery has cut from the log. It is no observation, since only operators need it. @internal */
+  readonly onDiscarded?: (tail: DiscardedTail) => void;
   /** Seeds shrink them. A machine from `machine` ignores them. @internal */
   readonly sizes?: Sizes;
   /** Replaced to plant mistakes. @internal */

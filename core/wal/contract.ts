@@ -53,6 +53,20 @@ export interface RecoveredLog extends KeptLog {
   readonly damage: CoreError | null;
 }
 
+/** The end of a log that recovery has cut, because it looks like an interrupted write. */
+export interface DiscardedTail {
+  /** The number of its segment. */
+  readonly file: number;
+  readonly bytes: number;
+  /** The entries and the new vote in it, as far as the headers of its records can be read. */
+  readonly indexes: readonly number[];
+  readonly vote: Pick<KeptLog, 'term' | 'votedFor'> | null;
+  /** A header cannot be read, so there may have been more. */
+  readonly hasBadHeader: boolean;
+  /** The index of the last entry that is kept. */
+  readonly lastKept: number;
+}
+
 /** The result of a completed fsync. */
 export type WalEvent =
   /** Recovery's own writes are durable, so the replica may vote and acknowledge. */

@@ -14,11 +14,12 @@ import { levels } from '../../level.ts';
 import { encodeCommand } from '../../machine/commands.ts';
 import type { DiskError } from '../../ports.ts';
 import { entryOfMembers, membersOfEntry, membersOfList } from '../../raft/members.ts';
-import type { RecoveredLog } from '../../wal/contract.ts';
+import type { DiscardedTail, RecoveredLog } from '../../wal/contract.ts';
 import { folderOfGroup, segmentsAmong } from '../../wal/file-names.ts';
 import { Wal } from '../../wal/wal.ts';
 import { parseAddress } from '../network/address.ts';
 import { contentsOf, folderFormat, makeFolder, unusable } from './data-folder.ts';
+import { reportDiscarded } from './discarded-tail.ts';
 import { FileDisk } from './file-disk.ts';
 import { HostError } from '../host-error.ts';
 import { writeJoined } from '../join.ts';
@@ -47,6 +48,8 @@ export interface RestoreOptions {
    * the old group wrote after the backup, or new tokens are smaller than some that it gave out.
    */
   readonly tokenMargin?: number;
+  /** Receives a line if the end of a copied log is discarded. By default, the process gets a warning. */
+  readonly onNotice?: (line: string) => void;
 }
 
 export const usualTokenMargin = 1_000_000_000;
@@ -89,7 +92,9 @@ export async function restoreAs(options: RestoreOptions): Promise<number> {
   const isNew = makeEmpty(folder);
   try {
     await source.writeTo(folder);
-    const hosts = await withLog(folder, replica, async (wal, recovered, durable) => {
+    const hosts = await withLog(folder, replica, async (wal, recovered, durable, discarded) => {
+      if (discarded !== null)
+        reportDiscarded(join(from, folderOfGroup(group)), discarded, 'restore', options);
       const list = showMemberList({
         next: nextIdAfter(source, recovered),
         addresses: new Map([[replica, own]]),
@@ -190,12 +195,17 @@ function writeLog(folder: string, { replica, snapshot, entries }: Backup): Promi
 async function withLog<T>(
   folder: string,
   replica: number,
-  work: (wal: Wal, recovered: RecoveredLog, durable: () => Promise<void>) => Promise<T>,
+  work: (
+    wal: Wal,
+    recovered: RecoveredLog,
+    durable: () => Promise<void>,
+    discarded: DiscardedTail | null,
+  ) => Promise<T>,
 ): Promise<T> {
   let heard: (token: number, error: DiskError | null) => void = () => {};
   const disk = new FileDisk(folder, (token, error) => heard(token, error));
   try {
-    const { wal, recovered } = Wal.open(disk, { group, replica }, () => null);
+    const { wal, recovered, discarded } = Wal.open(disk, { group, replica }, () => null);
     const durable = (): Promise<void> =>
       new Promise((resolve, reject) => {
         heard = (token, error) => {
@@ -207,7 +217,7 @@ async function withLog<T>(
         };
       });
     await durable();
-    return await work(wal, recovered, durable);
+    return await work(wal, recovered, durable, discarded);
   } finally {
     await disk.shut();
   }

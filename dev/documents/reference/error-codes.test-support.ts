@@ -155,6 +155,8 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
       "The data directory is an old copy, or has lost data: replace the replica. `FOLDER_DAMAGED` can also mean that a new replica's directory is not empty, or that a backup is damaged.",
     'LOG_CORRUPT, SNAPSHOT_CORRUPT':
       'Data on the disk is damaged. The other replicas repair it if they form a majority. If a group of one replica has lost data, restore a backup.',
+    LOG_TAIL_DISCARDED:
+      'A warning: the last write of the log was incomplete or damaged, so the replica or `restore` went on without it. That is harmless if a crash interrupted the write. Otherwise a group of one has lost the entries that the message names.',
     BAD_MACHINE:
       'Node cannot import the file of `--machine`, or its default export is no state machine. `run` reports this for the machine of a scenario, too, because no replica could load it.',
     OTHER_MACHINE:

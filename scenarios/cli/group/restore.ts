@@ -5,7 +5,7 @@ import { restoreAs, usualTokenMargin } from '../../../core/host/folder/restore.t
 import { InputError } from '../../engine/input/input-error.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ArgumentsOf } from '../commands.ts';
-import { asInputError, wholeNumber } from './connect.ts';
+import { asInputError, complain, wholeNumber } from './connect.ts';
 
 export async function restore(
   { from, dir, cluster, listen, 'token-margin': margin }: ArgumentsOf<'restore'>,
@@ -14,7 +14,7 @@ export async function restore(
   const tokenMargin = margin === undefined ? usualTokenMargin : wholeNumber(margin, '--token-margin');
   let id: number;
   try {
-    id = await restoreAs({ from, folder: dir, cluster, address: listen, tokenMargin });
+    id = await restoreAs({ from, folder: dir, cluster, address: listen, tokenMargin, onNotice: complain });
   } catch (error) {
     if (!(error instanceof RangeError)) throw asInputError(error);
     throw new InputError('BAD_OPTION', error.message, ['Give a smaller --token-margin.']);
