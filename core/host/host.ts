@@ -194,6 +194,9 @@ export class Host implements RunningReplica {
     this.#peers.follow(known.addresses, false);
     this.#progressTimer = setInterval(() => this.#sendProgress(), progressIntervalMs);
     this.#admin.start();
+    // A start with the wrong machine has failed by now, and must not replace the right file.
+    const { machineFile } = options;
+    if (machineFile !== folder.settings.machineFile) this.#event(() => folder.remember({ machineFile }));
     this.#event(() => this.#membership.follow());
   }
 
@@ -215,6 +218,7 @@ export class Host implements RunningReplica {
       },
       met: () => this.#folder.met,
       format: () => this.#folder.format,
+      machineFile: this.#options.machineFile,
       clients: () => this.#router.clients,
       ban: (ban) => this.#ban(ban),
       slowCall: (from, message) => {

@@ -5,7 +5,7 @@
  * | file | holds |
  * |---|---|
  * | `identity.json` | format version, cluster, replica id, and a random *instance* |
- * | `boots.json` | how often a replica started here, marks of its last starts, the number and addresses of its group's founders, and whether the log was ever durable |
+ * | `boots.json` | how often a replica started here, marks of its last starts, the number and addresses of its group's founders, whether the log was ever durable, and `Settings` |
  * | `peers.json` | the instance of each known peer, by id |
  * | `known.json` | the last start of each peer, and how far its log had come (peer-memory.ts) |
  * | `joined.json` | of a replica that joined a group: its id, and where the members were (join.ts) |
@@ -48,8 +48,14 @@ interface Identity {
   readonly instance: string;
 }
 
+/** What a folder remembers of how its replica is run. Older releases keep these fields, and ignore them. */
+export interface Settings {
+  /** The absolute path that `serve --machine` was given last. */
+  readonly machineFile?: string | undefined;
+}
+
 /** `boots.json`. Older folders have the first field alone, until they are opened. */
-interface Boots {
+interface Boots extends Settings {
   readonly boots: number;
   /** The last starts, this one included. Starts of older versions are missing. */
   readonly starts?: readonly Start[];
@@ -150,8 +156,16 @@ export class DataFolder {
    * @throws HostError `FOLDER_UNUSABLE`
    */
   rememberLog(): void {
-    if (this.#boots.log === true) return;
-    const boots: Boots = { ...this.#boots, log: true };
+    if (this.#boots.log !== true) this.remember({ log: true });
+  }
+
+  get settings(): Settings {
+    return this.#boots;
+  }
+
+  /** @throws HostError `FOLDER_UNUSABLE` */
+  remember(change: Partial<Boots>): void {
+    const boots: Boots = { ...this.#boots, ...change };
     writeDurably(this.path, 'boots.json', boots);
     this.#boots = boots;
   }
@@ -215,8 +229,14 @@ export class DataFolder {
 /**
  * Makes the folder of a replica whose log is there already (restore.ts). Its group has changed its members.
  */
-export function makeFolder(path: string, cluster: string, replica: number, format: number): void {
-  const boots: Boots = { boots: 1, replicas: 0, log: true };
+export function makeFolder(
+  path: string,
+  cluster: string,
+  replica: number,
+  format: number,
+  settings: Settings,
+): void {
+  const boots: Boots = { boots: 1, replicas: 0, log: true, ...settings };
   writeDurably(path, 'boots.json', boots);
   const identity: Identity = { format, cluster, replica, instance: randomUUID() };
   syncParents(path);

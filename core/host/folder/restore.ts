@@ -19,6 +19,7 @@ import { folderOfGroup, segmentsAmong } from '../../wal/file-names.ts';
 import { Wal } from '../../wal/wal.ts';
 import { parseAddress } from '../network/address.ts';
 import { contentsOf, folderFormat, makeFolder, unusable } from './data-folder.ts';
+import type { Settings } from './data-folder.ts';
 import { reportDiscarded } from './discarded-tail.ts';
 import { FileDisk } from './file-disk.ts';
 import { HostError } from '../host-error.ts';
@@ -60,7 +61,7 @@ const tokenMarginMax = 1_000_000_000_000_000;
 const group = 0;
 
 /** The data of the old group. */
-interface Source extends Pick<Backup, 'level' | 'cluster' | 'replica' | 'met'> {
+interface Source extends Pick<Backup, 'level' | 'cluster' | 'replica' | 'met' | 'machineFile'> {
   /** Writes its log into the new folder. */
   writeTo(folder: string): Promise<void> | void;
 }
@@ -74,8 +75,10 @@ export async function restoreGroup(options: RestoreOptions): Promise<void> {
   await restoreAs(options);
 }
 
-/** @returns the id of the new group's replica */
-export async function restoreAs(options: RestoreOptions): Promise<number> {
+/** What the command that starts a restored replica needs. */
+export type Restored = Pick<Backup, 'level' | 'replica' | 'machineFile'>;
+
+export async function restoreAs(options: RestoreOptions): Promise<Restored> {
   const { from, folder, cluster, tokenMargin = usualTokenMargin } = options;
   const own = parseAddress(options.address);
   if (!Number.isInteger(tokenMargin) || tokenMargin < 0 || tokenMargin > tokenMarginMax) {
@@ -88,7 +91,7 @@ export async function restoreAs(options: RestoreOptions): Promise<number> {
     const what = `the copy belongs to cluster "${cluster}".`;
     throw new HostError('FOLDER_OF_ANOTHER', what, 'Give the new group another name.');
   }
-  const { replica } = source;
+  const { level, replica, machineFile } = source;
   const isNew = makeEmpty(folder);
   try {
     await source.writeTo(folder);
@@ -105,8 +108,8 @@ export async function restoreAs(options: RestoreOptions): Promise<number> {
     });
     writeJoined(folder, { id: replica, hosts });
     // The entry that raises the tokens has level 3.
-    makeFolder(folder, cluster, replica, Math.max(levels.fleets, source.level));
-    return replica;
+    makeFolder(folder, cluster, replica, Math.max(levels.fleets, level), { machineFile });
+    return { level, replica, machineFile };
   } catch (error) {
     clear(folder, isNew);
     if (error instanceof CoreError)
@@ -165,8 +168,9 @@ function copyAt(from: string): Source {
   const met = existsSync(join(from, 'peers.json'))
     ? Object.keys(read('peers.json') as object).map(Number)
     : [];
+  const { machineFile } = (existsSync(join(from, 'boots.json')) ? read('boots.json') : {}) as Settings;
   const writeTo = (folder: string): void => copyLog(join(from, log), join(folder, log));
-  return { level: format, cluster, replica, met, writeTo };
+  return { level: format, cluster, replica, met, machineFile, writeTo };
 }
 
 /** A copy gets the mode of its source, which anybody may be allowed to read. */

@@ -47,6 +47,7 @@ export interface AdminHost {
   readonly cluster: string;
   readonly timings: RaftTimings;
   readonly log: Log;
+  readonly machineFile: string | undefined;
   replica(): Replica;
   /** Runs a function as one event of the host. */
   event(react: () => void): void;
@@ -186,6 +187,7 @@ export class Admin {
         cluster,
         replica: id,
         met: host.met(),
+        machineFile: host.machineFile,
         ...replica.lazyCommittedLog(),
       }),
     );

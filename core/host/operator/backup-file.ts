@@ -18,12 +18,14 @@ export interface Backup<Entries extends LazyEntries = readonly Entry[]> {
   readonly replica: number;
   /** The other replicas that it had met. */
   readonly met: readonly number[];
+  /** The file of its `serve --machine`, if it had one. Older releases neither write nor read it. */
+  readonly machineFile?: string | undefined;
   readonly snapshot: Snapshot | null;
   readonly entries: Entries;
 }
 
 /** The first line of the file. */
-export interface BackupHeader extends Pick<Backup, 'cluster' | 'replica' | 'met'> {
+export interface BackupHeader extends Pick<Backup, 'cluster' | 'replica' | 'met' | 'machineFile'> {
   /** The lowest level (core/level.ts) of a release that can restore it. Backups began with level 3. */
   readonly stormglassBackup: number;
   /** The last entry that it holds. */
@@ -63,6 +65,7 @@ function* partsOf({
   cluster,
   replica,
   met,
+  machineFile,
   snapshot,
   entries,
 }: Backup<LazyEntries>): Generator<Uint8Array, void> {
@@ -72,6 +75,7 @@ function* partsOf({
     cluster,
     replica,
     met,
+    machineFile,
     index: (snapshot?.index ?? 0) + entries.length,
     snapshot: snapshot && {
       index: snapshot.index,
@@ -130,7 +134,7 @@ function parse(path: string, file: number): Backup {
     const what = `${path} has level ${header.stormglassBackup}; this version knows levels up to ${ownLevel}.`;
     throw new HostError('FOLDER_NEWER', what, 'Restore it with the newer version that wrote it.');
   }
-  const { cluster, replica, met, snapshot: found } = header;
+  const { cluster, replica, met, machineFile, snapshot: found } = header;
   const snapshot = found && {
     index: found.index,
     term: found.term,
@@ -143,7 +147,7 @@ function parse(path: string, file: number): Backup {
     const body = take(bytes);
     entries.push({ index, term, kind, body, sum: crc32c(body), command: null });
   }
-  return { level: header.stormglassBackup, cluster, replica, met, snapshot, entries };
+  return { level: header.stormglassBackup, cluster, replica, met, machineFile, snapshot, entries };
 }
 
 /** @returns fewer bytes at the end of the file */

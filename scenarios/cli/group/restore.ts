@@ -1,7 +1,10 @@
 /** `stormglass restore`: a backup becomes a new group. */
+import { existsSync } from 'node:fs';
 import { isLoopback, parseAddress } from '../../../core/host/network/address.ts';
 import { command } from '../../../core/host/join-advice.ts';
 import { restoreAs, usualTokenMargin } from '../../../core/host/folder/restore.ts';
+import type { Restored } from '../../../core/host/folder/restore.ts';
+import { levels } from '../../../core/level.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ArgumentsOf } from '../commands.ts';
@@ -12,24 +15,47 @@ export async function restore(
   outlet: Outlet,
 ): Promise<number> {
   const tokenMargin = margin === undefined ? usualTokenMargin : wholeNumber(margin, '--token-margin');
-  let id: number;
+  let restored: Restored;
   try {
-    id = await restoreAs({ from, folder: dir, cluster, address: listen, tokenMargin, onNotice: complain });
+    restored = await restoreAs({
+      from,
+      folder: dir,
+      cluster,
+      address: listen,
+      tokenMargin,
+      onNotice: complain,
+    });
   } catch (error) {
     if (!(error instanceof RangeError)) throw asInputError(error);
     throw new InputError('BAD_OPTION', error.message, ['Give a smaller --token-margin.']);
   }
-  const lines = startCommands(id, listen, dir, cluster).map((words) => `  ${command(...words)}`);
+  const lines = startCommands(restored, listen, dir, cluster).map((words) => `  ${command(...words)}`);
   outlet.say([
-    `${dir} holds a new group of one replica, with id ${id}. Its fencing tokens are raised by ${tokenMargin}. Start it:`,
+    `${dir} holds a new group of one replica, with id ${restored.replica}. Its fencing tokens are raised by ${tokenMargin}. Start it:`,
     ...lines,
+    ...adviceOnMachine(restored),
   ]);
   return 0;
 }
 
+function adviceOnMachine({ level, machineFile }: Restored): readonly string[] {
+  if (machineFile !== undefined) {
+    const advice = `${machineFile} does not exist here. Copy your state machine there, or change --machine.`;
+    return existsSync(machineFile) ? [] : [advice];
+  }
+  const advice = 'The group has used a state machine, whose file is not known. Add --machine FILE to serve.';
+  return level < levels.userMachines ? [] : [advice];
+}
+
 /** Beyond loopback, the new group needs certificates with its own name. */
-function startCommands(id: number, listen: string, dir: string, cluster: string): readonly string[][] {
-  const serve = ['serve', '--listen', listen, '--dir', dir, '--cluster', cluster];
+function startCommands(
+  { replica: id, machineFile }: Restored,
+  listen: string,
+  dir: string,
+  cluster: string,
+): readonly string[][] {
+  const machine = machineFile === undefined ? [] : ['--machine', machineFile];
+  const serve = ['serve', '--listen', listen, '--dir', dir, '--cluster', cluster, ...machine];
   if (isLoopback(parseAddress(listen))) return [serve];
   const certs = `certs-${cluster}`;
   const own = `${certs}/replica-${id}`;

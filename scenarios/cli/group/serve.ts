@@ -1,4 +1,5 @@
 /** `stormglass serve`: runs one replica of a real cluster as a process, until a signal stops it. */
+import { resolve } from 'node:path';
 import { limits } from '../../../core/errors.ts';
 import { joinGroup, startReplica } from '../../../core/host/index.ts';
 import type { RunningReplica, StartOptions, Stopped } from '../../../core/host/index.ts';
@@ -34,6 +35,7 @@ export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promis
     replica: replicaOptionsOf(given),
     machine: given.machine === undefined ? undefined : await machineIn(given.machine),
     callTimeoutMs: wallTime(given['call-timeout'], '--call-timeout', 'BAD_TIME'),
+    machineFile: given.machine && resolve(given.machine),
     onLog: log,
     onNotice: (line: string) => log('warn', line),
     ...(given.cluster !== undefined && { cluster: given.cluster }),
@@ -205,8 +207,8 @@ function endedBy({ reason }: AbortSignal): number {
 }
 
 function aborted(signal: AbortSignal): Promise<'signal'> {
-  return new Promise((resolve) => {
-    if (signal.aborted) resolve('signal');
-    else signal.addEventListener('abort', () => resolve('signal'));
+  return new Promise((end) => {
+    if (signal.aborted) end('signal');
+    else signal.addEventListener('abort', () => end('signal'));
   });
 }
