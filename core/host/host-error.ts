@@ -4,6 +4,12 @@ export type HostErrorCode =
   | 'BAD_ADDRESS'
   /** A TLS file cannot be read, or the files do not fit each other or this replica. */
   | 'BAD_TLS'
+  /** The file with the user's secret cannot be made or read, or is not this user's alone. */
+  | 'BAD_SECRET'
+  /** The group that a replica wants to join admits only another user. */
+  | 'OTHER_USER'
+  /** A group of an older release could not be closed to other users. */
+  | 'STILL_OPEN'
   /** There are too few or too many peers, or none with the given id. */
   | 'BAD_PEERS'
   /** Another process uses the address, or this machine does not have it. */

@@ -329,7 +329,8 @@ describe('an unexpected connection is refused with one line, and the group conti
     decodeHandshake(await emit(0, encodeHandshake({ ...greeting, cluster: group.cluster, ...change })));
 
   beforeEach(async () => {
-    await group.startAll();
+    // These tests send raw greetings, and prove no secret.
+    await group.startAll({ insecure: true });
     await group.client().put('a', 1);
     const metBy = (id: number) =>
       Object.keys(JSON.parse(readFileSync(join(group.root, `n${id}`, 'peers.json'), 'utf8')));
@@ -376,7 +377,7 @@ describe('an unexpected connection is refused with one line, and the group conti
   test('of a replica that lost its folder, with its old id', async () => {
     await group.stop(group.running.find((replica) => replica.id === 2)!);
     rmSync(join(group.root, 'n2'), { recursive: true });
-    await group.start(2);
+    await group.start(2, { insecure: true });
     await group.noticed(/n[01]: replica 2 was refused: CLAIMED_ID/);
     await group.noticed(/n2: replica [01] at .* refused: CLAIMED_ID/);
   });

@@ -17,7 +17,7 @@ import type { Disk } from '../ports.ts';
 import { peersOf } from '../raft/members.ts';
 import { Replica } from '../replica/replica.ts';
 import { folderOfGroup } from '../wal/file-names.ts';
-import { showAddress } from './network/address.ts';
+import { parseAddress, showAddress } from './network/address.ts';
 import { requireCallTimeout, TimeLimit } from './calls/time-limit.ts';
 import { systemClock, SystemTimers } from './clock.ts';
 import type { DataFolder } from './folder/data-folder.ts';
@@ -220,6 +220,13 @@ export class Host implements RunningReplica {
       format: () => this.#folder.format,
       machineFile: this.#options.machineFile,
       clients: () => this.#router.clients,
+      admits: () => this.#network.admits,
+      admitOwnerOnly: () => {
+        this.#folder.remember({ ownerOnly: true });
+        this.#network.admitOwnerOnly([parseAddress(this.address)]);
+        this.#listener.hangUp();
+        this.#log('info', 'from now on, this replica admits only the user who runs it');
+      },
       ban: (ban) => this.#ban(ban),
       slowCall: (from, message) => {
         this.#timeLimit.heard(message);

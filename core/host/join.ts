@@ -15,9 +15,10 @@ import { listeningAddress, listenOn } from './network/listen.ts';
 import { logTo } from './log-to.ts';
 import { parseMemberList, showMemberList } from './member-list.ts';
 import type { MemberList } from './member-list.ts';
-import { OperationError } from './client/operation-error.ts';
+import { isAboutSecret, OperationError } from './client/operation-error.ts';
 import { Network } from './network/network.ts';
 import type { TlsFiles } from './network/network.ts';
+import { isOpenGroup } from './operator/open-group.ts';
 import { clusterOf, startAs } from './start.ts';
 import type { RunningReplica } from './running-replica.ts';
 import type { StartOptions } from './start.ts';
@@ -39,6 +40,8 @@ interface Joined {
   readonly hosts: string;
   /** Until the first start has written `identity.json`, only this says whose id it is. */
   readonly cluster?: string;
+  /** The group admitted all local users then. */
+  readonly isOpen?: boolean;
 }
 
 const fileName = 'joined.json';
@@ -68,7 +71,7 @@ export async function joinGroup({
     requireUsable(options.folder, () =>
       writeJoined(options.folder, { ...joined, cluster, hosts: showMemberList(known) }),
     );
-  return startAs(options, origin, { peers: [] });
+  return startAs(options, origin, { peers: [], isOpen: joined.isOpen });
 }
 
 export function writeJoined(folder: string, joined: Joined): void {
@@ -109,7 +112,8 @@ async function waitForId(
   // Report a bad folder, address or certificate now, before the group changes.
   requireUsable(options.folder);
   const bound = listeningAddress(listen, bind);
-  new Network(access).requireAllowed([listen, bound]);
+  const network = new Network(access);
+  network.requireAllowed([listen, bound]);
   let certified = tls === undefined ? null : certifiedId(tls, cluster);
   (await listenOn(bound)).close();
   const client = new GroupClient({ ...access, onNotice: (line) => logTo(options)('warn', line) });
@@ -117,10 +121,19 @@ async function waitForId(
   try {
     for (let text = ''; signal?.aborted !== true;) {
       const found = await client.members().catch((error: unknown) => error as OperationError);
+      if (found instanceof OperationError && isAboutSecret(found.code))
+        throw new HostError(
+          found.code,
+          found.message.slice(found.code.length + 2),
+          'Then start this replica again.',
+        );
       if (tls !== undefined) certified = renewedId(tls, cluster) ?? certified;
       if (!(found instanceof OperationError) && found.areFinal) {
         const own = placeAt(address, found);
-        if (own !== undefined && own.id === (certified ?? own.id)) return { id: own.id, hosts: found.hosts };
+        if (own !== undefined && own.id === (certified ?? own.id)) {
+          const isOpen = network.admits === 'localUsers' && (await isOpenGroup(access));
+          return { id: own.id, hosts: found.hosts, isOpen };
+        }
       }
       const line =
         found instanceof OperationError

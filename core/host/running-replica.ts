@@ -34,6 +34,11 @@ export interface ReplicaStatus {
   readonly digest: string;
   /** Each alarm begins with its code, and says what to do. */
   readonly alarms: readonly string[];
+  /**
+   * Who may connect: holders of a certificate, the user who runs it, anybody (`insecure`), or all users of
+   * this machine, in a group that began with 0.11.0 or older. Those releases do not tell.
+   */
+  readonly admits?: 'certified' | 'owner' | 'anybody' | 'localUsers';
   /** The number of connected clients. */
   readonly clients: number;
   /** Your state machine, if the replica has one. */

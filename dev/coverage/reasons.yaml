@@ -9,6 +9,7 @@ core/client/answers.ts:
 core/client/client.ts:
   'receive: default': No replica sends a client any other kind of message.
   tamperable: Only a planted bug gets here.
+  giveUpAll: Only core/host refuses a handshake. A simulated connection has none to refuse.
   '#askAgainSoon: if call.dueUs !== never && call.dueUs > dueUs': 'Rare: the leader changes while a client has so many waits that they rest for longer than usual.'
   'sessionUntilUs: unless this.#session?.id === id': 'Rare: a holder must outlive the news that its session has ended, and its lease mostly ends first.'
   'pending: unless this.#renewing === null': 'Rare: a client is inspected while its keep-alive is in flight.'
@@ -179,6 +180,7 @@ core/replica/quota.ts:
   '#mostBytesOf: if isOfUser': "Rare: a new leader near its quota has inherited a command of a user's machine."
   '#isPending: if earlier !== null && earlier.session === own?.session && earlier.number': 'Rare: the quota refuses a repeated request whose first attempt is not applied yet.'
 core/replica/replica.ts:
+  seal: Only a real host stops in order. A simulated replica crashes.
   "#request: if typeof before === 'string'": All replicas of a scenario have the same machine.
   'keys': Only the built-in server `group()` reads the keys in this way.
   '#fail: unless thrown instanceof DiskError': 'Rare: the error is not one of the disk, as when damage has taken term and vote.'
@@ -211,4 +213,5 @@ core/wal/snapshot-file.ts:
   'decodeSnapshot: if reader.u32() !== identity.group || reader.u32() !== identity.replica': It needs a file with a right checksum from another release or replica. Damage breaks the checksum first.
   'decodeSnapshot: unless reader.u32() === reader.left': It needs a file with a right checksum from another release or replica. Damage breaks the checksum first.
 core/wal/wal.ts:
+  seal: Only a real host stops in order. A simulated replica crashes.
   'snapshotIsWhole: if error instanceof DiskError': 'Rare: a read fails just when a leader checks its snapshot for a follower.'

@@ -35,7 +35,7 @@ export class ReplicaProcess {
   #built = built;
   #child: ChildProcess | null = null;
   #ended: Promise<void> = Promise.resolve();
-  /** Where a founder listens, if something else stands at its address. */
+  /** Where a founder listens, if a relay stands at its address. No proof of the user's secret passes one. */
   bind: string | undefined;
   /** The file of its state machine, for the next start on the real disk. */
   machine: string | undefined;
@@ -138,7 +138,13 @@ export class ReplicaProcess {
     const id = String(this.id);
     const peers = addresses.join(',');
     const place = this.isFounder
-      ? ['--id', id, '--peers', peers, ...(this.bind === undefined ? [] : ['--bind', this.bind])]
+      ? [
+          '--id',
+          id,
+          '--peers',
+          peers,
+          ...(this.bind === undefined ? [] : ['--bind', this.bind, '--insecure']),
+        ]
       : ['--join', peers, '--listen', this.address];
     if (this.machine !== undefined) place.push('--machine', this.machine);
     return this.#disk === 'real'

@@ -153,6 +153,7 @@ export class ClientDriver {
       frame: (from, frame) => this.#frame(from, frame),
       up: (...replica) => this.#linkChanged((nowUs) => this.#wired.up(nowUs, ...replica)),
       lost: (from) => this.#linkChanged((nowUs) => this.#wired.down(nowUs, from)),
+      shutOut: () => this.#input((nowUs) => this.#client.giveUpAll(nowUs)),
       notice: (line) => {
         onNotice?.(line);
         this.#tellOfLinks();
@@ -304,7 +305,8 @@ export class ClientDriver {
         this.streams.completed(id, outcome, value, place);
         const resolve = this.#waiting.get(id);
         this.#waiting.delete(id);
-        resolve?.({ outcome, value, place, session, number });
+        const error = outcome === 'fail' ? this.links.secretRefusal : null;
+        resolve?.({ outcome, value: error === null ? value : { error }, place, session, number });
       },
     });
     this.links.flush();

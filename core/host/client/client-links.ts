@@ -7,6 +7,7 @@ import { greetingOf } from '../network/handshake.ts';
 import { Link } from '../network/link.ts';
 import { LinkSet } from '../network/link-set.ts';
 import type { Network } from '../network/network.ts';
+import { isAboutSecret } from './operation-error.ts';
 
 /** `node` is the client's number for a connection. */
 export interface ClientLinksEvents {
@@ -15,6 +16,8 @@ export interface ClientLinksEvents {
   /** The replica with this id and level has accepted the client. */
   up(node: number, id: number, level: number): void;
   lost(node: number): void;
+  /** An attempt to connect was refused, and `secretRefusal` has a code. */
+  shutOut(): void;
   notice(line: string): void;
 }
 
@@ -24,7 +27,7 @@ export class ClientLinks {
   /** The replica that the client expects at each connection. */
   readonly #ids = new Map<number, number>();
   #connected!: () => void;
-  /** Resolves when a replica has accepted this client. */
+  /** Resolves when a replica has accepted this client, or `secretRefusal` has a code. */
   readonly connected: Promise<void> = new Promise((resolve) => (this.#connected = resolve));
 
   constructor(cluster: string, client: number, network: Network, events: ClientLinksEvents) {
@@ -43,6 +46,11 @@ export class ClientLinks {
         up: ({ id }) => {
           this.#connected();
           events.up(node, id, link.level);
+        },
+        refused: () => {
+          if (this.secretRefusal === null) return;
+          this.#connected();
+          events.shutOut();
         },
         down: () => events.lost(node),
         frame: (frame) => events.frame(node, frame),
@@ -80,6 +88,12 @@ export class ClientLinks {
   get lastingRefusal(): string | null {
     if (!this.haveAllFailed) return null;
     return this.#links.all.find(({ problem }) => problem?.willLast)?.problem?.text ?? null;
+  }
+
+  /** The code of a refusal for the user's secret, if no replica is connected. */
+  get secretRefusal(): string | null {
+    if (!this.haveAllFailed) return null;
+    return this.#links.all.map(({ problem }) => problem?.code).find(isAboutSecret) ?? null;
   }
 
   /** Why no replica is connected; `null` if one is. A refusal says more than a replica that is down. */

@@ -23,6 +23,11 @@ export function badArgument(message: string): TypeError {
   return Object.assign(new TypeError(message), { code: 'BAD_ARGUMENT' });
 }
 
+/** The client cannot show that it runs as the group's user. Trying again does not help. */
+export function isAboutSecret(code: string | null | undefined): code is 'OTHER_USER' | 'BAD_SECRET' {
+  return code === 'OTHER_USER' || code === 'BAD_SECRET';
+}
+
 /** Replicas send these before the request enters the log. They say more than `FAILED`. */
 const namedFailures: ReadonlySet<string | null> = new Set([
   'NOT_OPERATOR',
@@ -72,6 +77,7 @@ export function requireDone(
   if (outcome === 'ok' || (outcome === 'fail' && namedFailures.has(code))) {
     throw refused(operation, value, outcome);
   }
+  if (isAboutSecret(code)) throw new OperationError(code, outcome, `${operation} did not happen: ${cutOff}.`);
   const refusal = code === null ? '' : ` The last refusal was ${code}.${nextAfter(code)}`;
   const last = cutOff === null ? refusal : `${refusal} No replica is connected: ${cutOff}.`;
   throw outcome === 'fail'

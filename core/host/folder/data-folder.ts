@@ -52,6 +52,8 @@ interface Identity {
 export interface Settings {
   /** The absolute path that `serve --machine` was given last. */
   readonly machineFile?: string | undefined;
+  /** Without TLS, callers need the user's secret. It is missing in a group that an older release began. */
+  readonly ownerOnly?: boolean;
 }
 
 /** `boots.json`. Older folders have the first field alone, until they are opened. */
@@ -249,7 +251,7 @@ function openLocked(path: string, cluster: string, replica: number, founding: Fo
   else if (typeof found.format !== 'number' || typeof found.instance !== 'string') {
     throw damaged(path, 'identity.json');
   }
-  const before: Boots = found === null ? { boots: 0 } : bootsOf(path);
+  const before: Boots = found === null ? { boots: 0, ownerOnly: founding.isOpen !== true } : bootsOf(path);
   const peers = new Map<number, string>();
   for (const [id, known] of Object.entries((readJson(path, 'peers.json') ?? {}) as Record<string, unknown>)) {
     if (typeof known !== 'string') throw damaged(path, 'peers.json');

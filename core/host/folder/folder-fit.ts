@@ -24,6 +24,8 @@ export interface Founding {
   readonly peers: readonly string[];
   /** The founders' addresses before the group moved. */
   readonly movedFrom?: readonly string[] | undefined;
+  /** The replica joins a group that admits all local users. */
+  readonly isOpen?: boolean | undefined;
 }
 
 /** The replica that is being started. */

@@ -108,7 +108,7 @@ export async function restoreAs(options: RestoreOptions): Promise<Restored> {
     });
     writeJoined(folder, { id: replica, hosts });
     // The entry that raises the tokens has level 3.
-    makeFolder(folder, cluster, replica, Math.max(levels.fleets, level), { machineFile });
+    makeFolder(folder, cluster, replica, Math.max(levels.fleets, level), { machineFile, ownerOnly: true });
     return { level, replica, machineFile };
   } catch (error) {
     clear(folder, isNew);

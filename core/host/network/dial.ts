@@ -13,10 +13,12 @@ import {
   frameLimitOf,
   handshakeBytesMax,
 } from './handshake.ts';
-import type { Accepted, Greeting, Refusal } from './handshake.ts';
+import type { Accepted, Greeting, Handshake, Refusal } from './handshake.ts';
 import { systemCode } from '../host-error.ts';
 import { hostNames } from './name-lookup.ts';
 import type { Network } from './network.ts';
+import { isOwnUserAt, mark, markOf, Proofs } from './same-user.ts';
+import { secretFile } from './secret.ts';
 import { mismatchOf, replicaIdentity } from '../tls/identity.ts';
 import type { Identity } from '../tls/identity.ts';
 import type { MutualTls } from '../tls/mutual-tls.ts';
@@ -62,6 +64,9 @@ export class Dial {
   #deadline: NodeJS.Timeout | undefined;
   /** The identities come from the certificate of the other end; `null` without TLS. */
   #identities: readonly Identity[] | null = null;
+  /** `null` until the replica has sent a challenge. */
+  #proofs: Proofs | null = null;
+  #isProven = false;
   #isAccepted = false;
   #hasEnded = false;
 
@@ -165,6 +170,7 @@ export class Dial {
 
   #answered(frame: Uint8Array, socket: Socket): void {
     const answer = decodeHandshake(frame);
+    if (!this.#isProven && !this.#mayBelieve(answer, socket)) return;
     const { cluster, role, target } = this.#plan.greeting;
     if (answer?.kind === 'refused') return this.end({ kind: 'refused', refusal: answer });
     if (answer?.kind !== 'accepted' || (role === 'replica' && answer.id !== target)) {
@@ -177,6 +183,37 @@ export class Dial {
     this.#isAccepted = true;
     this.#leaveQueue();
     this.#events.accepted(answer, socket);
+  }
+
+  /**
+   * Takes a step in the exchange of proofs (same-user.ts). Even a refusal needs one, since `OLD_COPY` ends a
+   * replica for good.
+   * @returns true if the replica needs no proof, and so this is its answer to the greeting
+   */
+  #mayBelieve(said: Handshake | null, socket: Socket): boolean {
+    const { address, network } = this.#plan;
+    const refused = said?.kind === 'refused' ? said : null;
+    if (this.#proofs?.believes(said) === true) {
+      this.#isProven = true;
+      mark(address);
+    } else if (this.#proofs !== null) {
+      if (refused?.code === 'OTHER_USER') {
+        const text = `${refused.text}. To let this user in, copy that file to ${secretFile()}, with this user as its owner and mode 600`;
+        this.end({ kind: 'refused', refusal: { code: refused.code, text } });
+      } else if (refused?.code === 'BAD_SECRET') this.end({ kind: 'refused', refusal: refused });
+      else this.fail(`is not trusted: it does not know the secret in ${secretFile()}`);
+    } else if (refused?.nonce !== undefined) {
+      this.#proofs = new Proofs(socket);
+      const answer = this.#proofs.answer(refused.nonce);
+      if ('proof' in answer) socket.write(encodeHandshake(answer));
+      else this.end({ kind: 'refused', refusal: answer });
+    } else if (!network.expectsProofAt(address) || isOwnUserAt(socket)) return true;
+    else {
+      this.fail(
+        `is not trusted: it runs as another user, and gives no proof of the secret. If a group that admits all users runs there now, remove ${markOf(address)}`,
+      );
+    }
+    return false;
   }
 }
 

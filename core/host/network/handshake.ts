@@ -1,6 +1,7 @@
 /**
  * The first messages on a connection. The process that connects sends `greeting`. The other one answers
- * `accepted`, or `refused` with a code and a reason, and closes the connection.
+ * `accepted`, or `refused` with a code and a reason, and closes the connection. Without TLS, both first
+ * prove that they run as the same user (same-user.ts).
  *
  * A greeting has the random *instance* of the replica's folder. A replica that lost its folder and starts
  * again with an empty one has forgotten votes and entries that others count on. It has another instance, and
@@ -96,6 +97,8 @@ export type RefusalCode =
   /** One side speaks TLS, and the other one does not. */
   | 'TLS_MISMATCH'
   | 'BAD_CERTIFICATE'
+  | 'OTHER_USER'
+  | 'BAD_SECRET'
   | 'TOO_MANY_CLIENTS';
 
 /** Why a replica refuses a connection. */
@@ -106,6 +109,14 @@ export interface Refusal {
 
 interface Refused extends Refusal {
   readonly kind: 'refused';
+  /** Makes it a challenge, which the caller answers with a `Proof`. */
+  readonly nonce?: string;
+}
+
+export interface Proof {
+  readonly kind: 'proof';
+  readonly nonce: string;
+  readonly proof: string;
 }
 
 /** Shows that a connection is alive (link.ts). Only releases of level 3 know it. */
@@ -113,10 +124,10 @@ interface Ping {
   readonly kind: 'ping';
 }
 
-export type Handshake = Greeting | Accepted | Refused | Reached | Ping;
+export type Handshake = Greeting | Accepted | Refused | Reached | Ping | Proof;
 
 /** Kinds of frames. Messages have other kinds (core/codec.ts). */
-const tag = { greeting: 200, accepted: 201, refused: 202, reached: 203, ping: 204 } as const;
+const tag = { greeting: 200, accepted: 201, refused: 202, reached: 203, ping: 204, proof: 205 } as const;
 const headerBytes = 8;
 
 /** The limit of a greeting and of its answer. Nobody is known yet, so it is small. */
@@ -166,6 +177,11 @@ export function encodeHandshake(h: Handshake): Uint8Array {
     case 'refused':
       w.text(h.code);
       w.text(h.text);
+      if (h.nonce !== undefined) w.text(h.nonce);
+      break;
+    case 'proof':
+      w.text(h.nonce);
+      w.text(h.proof);
       break;
     case 'ping':
       break;
@@ -193,7 +209,14 @@ export function decodeHandshake(frame: Uint8Array): Handshake | null {
       case tag.reached:
         return { kind: 'reached', index: r.u53() };
       case tag.refused:
-        return { kind: 'refused', code: r.text() as RefusalCode, text: r.text() };
+        return {
+          kind: 'refused',
+          code: r.text() as RefusalCode,
+          text: r.text(),
+          ...(r.left > 0 && { nonce: r.text() }),
+        };
+      case tag.proof:
+        return { kind: 'proof', nonce: r.text(), proof: r.text() };
       default:
         return null;
     }

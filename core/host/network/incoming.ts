@@ -1,6 +1,6 @@
 /**
  * A connection that another process made. That one is a *stranger* until its greeting is accepted. A stranger
- * has little time, and may send only one small frame.
+ * has little time, and may send only small frames: the greeting, and a proof if it is asked for one.
  */
 import type { Socket } from 'node:net';
 import { tickMs } from '../../client/silence.ts';
@@ -9,6 +9,7 @@ import { showAddress } from './address.ts';
 import { FrameReader } from './frames.ts';
 import {
   decodeHandshake,
+  encodeHandshake,
   encodeRefusal,
   frameLimitOf,
   handshakeBytesMax,
@@ -18,6 +19,7 @@ import {
 import type { Greeting, Refusal } from './handshake.ts';
 import { printable } from '../notice-limit.ts';
 import { OutQueue } from './out-queue.ts';
+import { Proofs } from './same-user.ts';
 import { showIdentity } from '../tls/identity.ts';
 import type { Identity } from '../tls/identity.ts';
 import type { MutualTls } from '../tls/mutual-tls.ts';
@@ -49,6 +51,8 @@ export interface Receiver {
 }
 
 export interface IncomingEvents {
+  /** Whether a caller must prove that it knows the user's secret. */
+  needsProof(): boolean;
   refuses(greeting: Greeting, identities: readonly Identity[] | null): Refusal | null;
   admitted(caller: Caller, queue: OutQueue): Receiver;
   /** The connection's incomplete frame takes so many bytes more. */
@@ -66,6 +70,8 @@ export class Incoming {
   readonly #events: IncomingEvents;
   readonly #reader = new FrameReader(handshakeBytesMax);
   #identities: readonly Identity[] | null = null;
+  /** The greeting that waits for the caller's proof. */
+  #challenged: { readonly greeting: Greeting; readonly proofs: Proofs } | null = null;
   #admitted: { readonly name: string; readonly queue: OutQueue; readonly receiver: Receiver } | null = null;
   /** The connection was refused or closed, so nothing that it sends counts. */
   #isOver = false;
@@ -196,7 +202,19 @@ export class Incoming {
   #greeted(frame: Uint8Array): void {
     const said = decodeHandshake(frame);
     if (said?.kind === 'refused') return this.drop(`does not trust this replica, and says: ${said.text}`);
+    if (this.#challenged !== null) {
+      const answer = this.#challenged.proofs.check(said);
+      if (!('proof' in answer)) return this.#refuse('a stranger', answer);
+      this.#socket.write(encodeHandshake(answer));
+      return this.#admit(this.#challenged.greeting);
+    }
     if (said?.kind !== 'greeting') return this.drop('does not speak this protocol');
+    if (!this.#events.needsProof()) return this.#admit(said);
+    this.#challenged = { greeting: said, proofs: new Proofs(this.#socket) };
+    this.#socket.write(encodeHandshake(this.#challenged.proofs.challenge));
+  }
+
+  #admit(said: Greeting): void {
     const name = said.role === 'client' ? 'a client' : `replica ${said.id}`;
     const refusal = this.#events.refuses(said, this.#identities);
     if (refusal !== null) return this.#refuse(name, refusal);

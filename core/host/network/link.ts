@@ -17,7 +17,7 @@ import { showAddress } from './address.ts';
 import { Dial } from './dial.ts';
 import type { Ending } from './dial.ts';
 import { isPing, levelOf, ping } from './handshake.ts';
-import type { Accepted, Greeting, Refusal } from './handshake.ts';
+import type { Accepted, Greeting, Refusal, RefusalCode } from './handshake.ts';
 import type { Network } from './network.ts';
 import { printable } from '../notice-limit.ts';
 import { OutQueue } from './out-queue.ts';
@@ -51,7 +51,8 @@ export class Link {
   /** The level of the replica that answered last (core/level.ts). */
   level = 0;
   /** Why the link is down, with the replica's address; `null` while it is up, or has not failed yet. */
-  problem: { readonly text: string; readonly willLast: boolean } | null = null;
+  problem: { readonly text: string; readonly willLast: boolean; readonly code: RefusalCode | null } | null =
+    null;
   #dial: Dial;
   /** `null` while the link is down. */
   #queue: OutQueue | null = null;
@@ -149,7 +150,7 @@ export class Link {
     this.#timer = setTimeout(() => (this.#dial = this.#newDial()), waitMs);
     const reason = printable(reasonOf(ending));
     const text = `${this.#name} ${willLast ? reason : `cannot be reached (${reason})`}`;
-    this.problem = { text, willLast };
+    this.problem = { text, willLast, code: ending.kind === 'refused' ? ending.refusal.code : null };
     if (willLast) this.#notice(text);
     if (ending.kind === 'refused') this.#events.refused?.(ending.refusal);
     if (this.#reportedDown || this.#closed) return;

@@ -73,8 +73,13 @@ export class Listener {
     clearInterval(this.#timer);
     this.#notices.close();
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
-    for (const one of this.#all) one.close();
+    this.hangUp();
     await closed;
+  }
+
+  /** Closes all connections. Their callers connect again. */
+  hangUp(): void {
+    for (const one of this.#all) one.close();
   }
 
   get #all(): readonly Incoming[] {
@@ -88,6 +93,7 @@ export class Listener {
       );
     }
     const one: Incoming = new Incoming(socket, this.#events.network.tls, {
+      needsProof: () => this.#events.network.admits === 'owner',
       refuses: (said, identities) => refusalOf(said, identities, this.#events.self) ?? this.#refuses(said),
       admitted: (caller, queue) => this.#admit(one, caller, queue),
       grew: (bytes) => {

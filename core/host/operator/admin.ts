@@ -15,12 +15,14 @@ import { systemClock } from '../clock.ts';
 import type { SlowCall } from '../calls/time-limit.ts';
 import type { Ban } from '../folder/folder-bans.ts';
 import type { Caller } from '../network/listener.ts';
+import { proves } from '../network/secret.ts';
 import type { ReplicaStatus } from '../running-replica.ts';
 import { chunksOf } from './backup-file.ts';
 import { Contacts } from './contacts.ts';
 import { showDigest } from './digests.ts';
 import type { Log } from '../log-to.ts';
 import { HeldRequests } from './held-requests.ts';
+import { ownerOnlyClaim } from './messages.ts';
 import type { AdminMessage } from './messages.ts';
 import { anyRead, Questions } from './questions.ts';
 import { QuorumWatch } from './quorum-watch.ts';
@@ -59,6 +61,9 @@ export interface AdminHost {
   isConnected(id: number): boolean;
   met(): readonly number[];
   clients(): number;
+  admits(): NonNullable<ReplicaStatus['admits']>;
+  /** Demands the user's secret from now on, also of those who are connected. */
+  admitOwnerOnly(): void;
   /** The format of the replica's folder (data-folder.ts). */
   format(): number;
   /** Ends the replica for good. */
@@ -153,6 +158,11 @@ export class Admin {
     if (message.type === 'status') this.#host.send(from, { type: 'report', status: this.status() });
     else if (message.type === 'compare') this.#sendDigest(from, message.index);
     else if (message.type === 'backup') this.#backUp(from, caller);
+    else if (message.type === 'ownerOnly') {
+      const isSame = proves(message.proof, ownerOnlyClaim);
+      if (isSame && !message.isTrial) this.#host.admitOwnerOnly();
+      else this.#host.send(from, { type: isSame ? 'sameSecret' : 'otherSecret' });
+    }
   }
 
   clientLeft(client: number): void {
@@ -218,6 +228,7 @@ export class Admin {
       lastIndex,
       digest: showDigest(status.digest),
       alarms: this.states.alarm === null ? [] : [this.states.alarm],
+      admits: host.admits(),
       clients: host.clients(),
       ...(code !== undefined && {
         machine: { name: code.name, version: code.version, oldCommands },

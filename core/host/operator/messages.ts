@@ -17,11 +17,17 @@ export type AdminMessage =
   | SlowCall
   | { readonly type: 'status' }
   | { readonly type: 'report'; readonly status: ReplicaStatus }
+  /** Makes the replica demand the user's secret. A trial only asks whether it has the same one. */
+  | { readonly type: 'ownerOnly'; readonly proof: string; readonly isTrial: boolean }
+  | { readonly type: 'sameSecret' | 'otherSecret' }
   /** Asks for the next chunk of a backup. The first question on a connection starts one. */
   | { readonly type: 'backup' }
   /** An empty chunk ends the backup. */
   | { readonly type: 'chunk'; readonly bytes: Uint8Array }
   | { readonly type: 'noBackup'; readonly code: 'NOT_OPERATOR' | 'NO_QUORUM' };
+
+/** What the proof in `ownerOnly` is made of (network/secret.ts). */
+export const ownerOnlyClaim = ['ownerOnly'] as const;
 
 const kinds = { json: 210, chunk: 211 } as const;
 /** Length and checksum. */
@@ -69,6 +75,10 @@ function isWellFormed(message: AdminMessage): boolean {
       return typeof message.call === 'string' && isSafeInteger(message.forMs);
     case 'report':
       return isSafeInteger(message.status.applied) && Array.isArray(message.status.alarms);
+    case 'ownerOnly':
+      return typeof message.proof === 'string';
+    case 'sameSecret':
+    case 'otherSecret':
     case 'status':
     case 'backup':
     case 'noBackup':

@@ -39,6 +39,8 @@ export interface GroupStatus {
   readonly voters: { readonly all: number; readonly reachable: number; readonly needed: number };
   /** Each alarm begins with its code, and says what to do. */
   readonly alarms: readonly string[];
+  /** The group began with 0.11.0 or older, and a member still admits all users of its machine. */
+  readonly isOpen: boolean;
   readonly replicas: readonly MemberStatus[];
   /** If false, no replica could name the members, and the given addresses stand for the voters. */
   readonly knowsMembers: boolean;
@@ -99,6 +101,7 @@ export function summaryOf(
       needed: majorityOf(voters.length),
     },
     alarms,
+    isOpen: seen.some(({ status }) => status?.admits === 'localUsers'),
     replicas,
   };
 }

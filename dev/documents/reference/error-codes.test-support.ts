@@ -141,6 +141,8 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
       'An option is invalid, and the message says which. Addresses other than loopback need TLS.',
     BAD_TLS:
       "A TLS file cannot be read or used, and the message says why. For example, the key does not match the certificate, or the replica's certificate has expired.",
+    BAD_SECRET:
+      "[The user's secret](../core/deploy.md#other-users) cannot be created or read, belongs to another user, or is open to others. Clients get this code, too.",
     ADDRESS_NOT_BOUND:
       'The replica cannot listen on its address, for example because the port is in use. See `--bind`.',
     FOLDER_UNUSABLE:
@@ -173,6 +175,8 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
   'Refused connections': {
     OTHER_CLUSTER: 'The two sides have different cluster names. Give them the same `--cluster`.',
     OTHER_PROTOCOL: 'The two sides run incompatible releases. Upgrade the older one.',
+    OTHER_USER:
+      'Without TLS, a group admits only the user who runs it, and the caller has another secret, runs 0.11.0 or older, or connects through a proxy. [Let it in](../core/deploy.md#other-users). Operations of such a client fail with this code.',
     TLS_MISMATCH: 'Only one of the two sides uses TLS.',
     'OTHER_REPLICA, UNKNOWN_ID':
       'The replicas disagree about their ids. Give all of them the same `--peers`, in the same order. `OTHER_REPLICA` is harmless while a new replica replaces an old one at the same address.',
@@ -201,6 +205,8 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
     LEARNER_BEHIND:
       'A new replica did not catch up with the log in time. Check that it is running, and try again with a longer `--within`.',
     NO_QUORUM: 'Too few of the new voters are reachable. Start them, and try again.',
+    STILL_OPEN:
+      '`members --owner-only` could not close the group, because a member is down, is not upgraded, or has another secret. The message names it.',
     TRANSFER_GIVEN_UP:
       'The leader stopped waiting for the target to take over, but the transfer may still happen. Check who leads with `status`.',
   },

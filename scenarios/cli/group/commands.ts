@@ -175,6 +175,9 @@ export const groupCommands = {
       add: text('addresses of new voting replicas; start them with serve --join'),
       'add-learner': text('addresses of new replicas that serve reads and do not vote'),
       remove: text('ids of replicas to remove permanently, such as 0,2'),
+      'owner-only': flag(
+        'close a group that began with 0.11.0 or older to all users but the one who runs it',
+      ),
       within: text('how long new replicas may take to catch up with the log (default: 30s)'),
       json,
     },

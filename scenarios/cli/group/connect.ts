@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { GroupClient, HostError, OperationError } from '../../../core/host/index.ts';
 import type { ConnectOptions } from '../../../core/host/index.ts';
+import { isAboutSecret } from '../../../core/host/client/operation-error.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { parseDigits } from '../../engine/input/whole-number.ts';
 import { networkOf } from './network-flags.ts';
@@ -60,7 +61,7 @@ export async function withClient(
 export async function reach(client: GroupClient, signal: AbortSignal): Promise<void> {
   if (signal.aborted) return;
   await Promise.race([client.get('stormglass'), once(signal, 'abort')]).catch((error: unknown) => {
-    if (!(error instanceof OperationError)) throw error;
+    if (!(error instanceof OperationError) || isAboutSecret(error.code)) throw error;
     const next = 'Check --peers; stormglass status shows the group.';
     throw new OperationError('FAILED', 'fail', `the group did not answer a first read. ${next}`);
   });

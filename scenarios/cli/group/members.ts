@@ -1,6 +1,7 @@
 /** `stormglass members`: shows the members of a real group, or changes them. */
-import { GroupClient, OperationError } from '../../../core/host/index.ts';
+import { GroupClient, HostError, OperationError } from '../../../core/host/index.ts';
 import type { GroupMembers, MemberChange } from '../../../core/host/index.ts';
+import { makeOwnerOnly } from '../../../core/host/operator/open-group.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import { wallTime } from '../arguments.ts';
@@ -13,14 +14,20 @@ export async function members(args: ArgumentsOf<'members'>, outlet: Outlet): Pro
   const withinMs = wallTime(args.within ?? '30s', '--within', 'BAD_TIME');
   let client: GroupClient | null = null;
   try {
+    if (args['owner-only']) await makeOwnerOnly(groupOf(args));
     client = new GroupClient({ ...groupOf(args), onNotice: complain });
     const isChange = Object.values(change).some((list) => list.length > 0);
     const now = await (isChange ? client.changeMembers(change, { withinMs }) : client.members());
     if (args.json) outlet.document({ schema: 1, members: now.members });
-    else outlet.say(format(now));
+    else
+      outlet.say([
+        ...format(now),
+        ...(args['owner-only'] ? ['The group admits only the user who runs it.'] : []),
+      ]);
     return 0;
   } catch (error) {
-    if (!(error instanceof OperationError)) throw asInputError(error);
+    const isStillOpen = error instanceof HostError && error.code === 'STILL_OPEN';
+    if (!isStillOpen && !(error instanceof OperationError)) throw asInputError(error);
     complain(error.message);
     return 1;
   } finally {

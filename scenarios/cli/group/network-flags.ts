@@ -8,7 +8,7 @@ export const networkFlags = {
   ca: text("TLS: PEM file with the authority's certificate"),
   cert: text("TLS: PEM file with this process's certificate"),
   key: text('TLS: PEM file with its private key'),
-  insecure: flag('allow addresses beyond loopback without TLS'),
+  insecure: flag('without TLS, allow addresses beyond loopback, and admit anybody'),
 } as const;
 
 export const certsCommand = {

@@ -1,4 +1,5 @@
 /** `stormglass status`: the leader, the quorum, and the progress of each replica. */
+import { command } from '../../../core/host/join-advice.ts';
 import { groupStatus } from '../../../core/host/operator/group-status.ts';
 import type { GroupStatus, MemberStatus } from '../../../core/host/operator/summary.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
@@ -15,8 +16,17 @@ export async function status(args: ArgumentsOf<'status'>, outlet: Outlet): Promi
     throw asInputError(error);
   });
   if (args.json) outlet.document({ schema: 1, ...found });
-  else outlet.say(formatStatus(found));
+  else outlet.say([...formatStatus(found), ...(found.isOpen ? adviceToClose(args) : [])]);
   return exitCodeOf[found.health];
+}
+
+function adviceToClose({ peers, cluster }: ArgumentsOf<'status'>): string[] {
+  const named = cluster === undefined ? [] : ['--cluster', cluster];
+  return [
+    '',
+    'Every user of this machine can read and change this group. When all its replicas and clients are upgraded, admit only the user who runs it:',
+    `  ${command('members', '--peers', peers, ...named, '--owner-only')}`,
+  ];
 }
 
 function formatStatus(found: GroupStatus): string[] {

@@ -52,6 +52,8 @@ export default function setup(project: TestProject): () => void {
     mkdirSync(dirname(link), { recursive: true });
     symlinkSync(join(root, 'node_modules', name), link, 'dir');
   }
+  // Replicas of tests must not make their secret in the real home folder. Workers inherit the variable.
+  process.env['STORMGLASS_SECRET_DIR'] = join(folder, 'secrets');
   project.provide('installed', installed);
   return () => rmSync(folder, { recursive: true, force: true });
 }
