@@ -100,7 +100,7 @@ export interface ReplicaOptions {
   readonly quotaBytes?: number;
   /** The quota without `quotaBytes`. It changes as other replicas of the process grow. @internal */
   readonly defaultQuota?: () => number;
-  /** Hears what recovery has cut from the log. It is no observation, since only operators need it. @internal */
+  /** Hears what recovery has cut from the log. An observation would change the hashes of runs. @internal */
   readonly onDiscarded?: (tail: DiscardedTail) => void;
   /** Seeds shrink them. A machine from `machine` ignores them. @internal */
   readonly sizes?: Sizes;

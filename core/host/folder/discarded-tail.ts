@@ -5,9 +5,10 @@ import { segmentName } from '../../wal/file-names.ts';
 import type { LogOptions } from '../log-to.ts';
 import { logTo } from '../log-to.ts';
 
+const code = 'LOG_TAIL_DISCARDED';
 const adviceFor = {
   replica:
-    'In a group of several, the leader sends lost entries again: keep the others running until status shows no lag. In a group of one, they are gone: check your latest writes, and repeat them.',
+    'In a group of several, the others have them: keep those running until status shows no lag, and replace this replica if they refuse it. In a group of one, they are gone: check your latest writes, and repeat them.',
   restore: 'The new group lacks them: check your latest writes, or restore the copy of another replica.',
 } as const;
 
@@ -25,9 +26,10 @@ export function reportDiscarded(
     hasBadHeader && 'a record whose header cannot be read',
   ].filter((part) => part !== false);
   const line =
-    `LOG_TAIL_DISCARDED: the last ${bytes} bytes of ${join(folder, segmentName(file))} are incomplete or damaged, and were discarded. ` +
+    `${code}: the last ${bytes} bytes of ${join(folder, segmentName(file))} are incomplete or damaged, and were discarded. ` +
     `They held ${held.join(' and ') || 'no entry'}, and the log now ends at entry ${lastKept}. ` +
     `If a crash or a full disk interrupted that write, it was never acknowledged. Otherwise the disk has damaged it, and acknowledged writes may be lost. ${adviceFor[by]}`;
-  if ((options.onLog ?? options.onNotice) === undefined) process.emitWarning(line, 'StormglassWarning');
+  if ((options.onLog ?? options.onNotice) === undefined)
+    process.emitWarning(line, { type: 'StormglassWarning', code });
   else logTo(options)('warn', line);
 }

@@ -16,6 +16,7 @@ import {
 } from 'node:fs';
 import { homedir, userInfo } from 'node:os';
 import { join } from 'node:path';
+import { syncParents } from '../folder/durable-folder.ts';
 import { fileMode, makeOwnFolder } from '../folder/owner-only.ts';
 import { HostError, systemCode } from '../host-error.ts';
 
@@ -89,6 +90,7 @@ function create(file: string): void {
   try {
     writeFileSync(aside, `${randomBytes(32).toString('hex')}\n`, { mode: fileMode, flush: true });
     linkSync(aside, file);
+    syncParents(file);
   } catch (error) {
     if (systemCode(error) !== 'EEXIST') throw error;
   } finally {

@@ -54,8 +54,10 @@ function startCommands(
   dir: string,
   cluster: string,
 ): readonly string[][] {
+  // A word that begins with a dash would be taken for a flag.
+  const folder = dir.replace(/^-/, './-');
   const machine = machineFile === undefined ? [] : ['--machine', machineFile];
-  const serve = ['serve', '--listen', listen, '--dir', dir, '--cluster', cluster, ...machine];
+  const serve = ['serve', '--listen', listen, '--dir', folder, '--cluster', cluster, ...machine];
   if (isLoopback(parseAddress(listen))) return [serve];
   const certs = `certs-${cluster}`;
   const own = `${certs}/replica-${id}`;
