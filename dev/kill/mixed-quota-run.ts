@@ -21,6 +21,8 @@ export async function mixedQuotaRun(
   const old = (await import(pathToFileURL(join(release, 'dist/core/host/index.js')).href)) as typeof current;
   const peers = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
   const place = (id: number) => ({ id, peers, folder: join(folder, `quota-${id}`) });
+  // As in a real upgrade, the older release makes each folder. A new one would refuse its clients.
+  await (await old.startReplica(place(0))).stop();
   const replicas = await Promise.all([
     current.startReplica({ ...place(0), replica: { quotaBytes } }),
     old.startReplica(place(1)),
