@@ -26,8 +26,8 @@ const ofAnswers = {
   resultUnits: 1_024 * 1_024,
   /** What one such command may write. The quota relies on an entry storing no more than `entryBytes`. */
   commandWriteBytes: limits.entryBytes,
-  /** The names of the keys that it deletes. With all the rest they fit `limits.peerMessageBytes`. */
-  commandDeleteBytes: 8 * 1_024 * 1_024,
+  /** All that it has read, written, deleted and answered, as JSON. It must fit `limits.peerMessageBytes`. */
+  outcomeBytes: 14 * 1_024 * 1_024,
 };
 
 const others = {

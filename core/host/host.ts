@@ -18,6 +18,7 @@ import { peersOf } from '../raft/members.ts';
 import { Replica } from '../replica/replica.ts';
 import { folderOfGroup } from '../wal/file-names.ts';
 import { parseAddress, showAddress } from './network/address.ts';
+import { Batching } from './calls/batching.ts';
 import { requireCallTimeout, TimeLimit } from './calls/time-limit.ts';
 import { systemClock, SystemTimers } from './clock.ts';
 import type { DataFolder } from './folder/data-folder.ts';
@@ -75,6 +76,7 @@ export class Host implements RunningReplica {
   readonly #network: Network;
   readonly #admin: Admin;
   readonly #timeLimit: TimeLimit;
+  readonly #batching = new Batching(() => this.#event(() => {}));
   readonly #log: Log;
   readonly #notice: (line: string) => void;
   readonly #router: Router;
@@ -384,12 +386,15 @@ export class Host implements RunningReplica {
     });
   }
 
-  /** Calls that have arrived together run as one batch. @returns whether more can run now */
+  /** @returns whether more calls of the user's machine can run now */
   #runCalls(): boolean {
+    const replica = this.#replica;
+    const { commands, queries, uncommitted } = replica.waitingCalls;
+    if (queries === 0 && (commands === 0 || !this.#batching.isDue(commands, uncommitted))) return false;
     let hasMoved = false;
-    if (this.#replica.hasCalls)
-      this.#event(() => (hasMoved = this.#timeLimit.turn(() => this.#replica.runCalls())));
-    return hasMoved && !this.#ended && this.#replica.hasCalls;
+    this.#event(() => (hasMoved = this.#timeLimit.turn(() => replica.runCalls())));
+    const left = replica.waitingCalls;
+    return hasMoved && !this.#ended && left.commands + left.queries > 0;
   }
 
   #observe(observation: Observation, of: number): void {

@@ -33,6 +33,7 @@ import { siblingOperations } from './siblings/operations.ts';
 import type { SiblingOperation } from './siblings/operations.ts';
 import { userOperations } from './user/operations.ts';
 import type { UserOperation } from './user/operations.ts';
+import { outcomeIn } from './user/outcome.ts';
 
 /**
  * The operation of a request: on registers, siblings, locks or barriers, or the end of its session. With a
@@ -272,8 +273,9 @@ function describeUnguarded(op: Operation): string {
     case 'close':
       return 'close session';
     case 'command':
-    case 'outcome':
       return callWords(op);
+    case 'outcome':
+      return callWords({ name: op.name, args: outcomeIn(op.text).args });
     default:
       return describeFields(op.f, shapeOf(op.f), op);
   }

@@ -128,23 +128,14 @@ test('tokens rise with each command', () => {
 
 test('a client cannot send an outcome of its own', () => {
   const { ask, keys } = leaderOf();
-  const forged = {
-    f: 'outcome',
-    name: 'add',
-    timeMs: 0,
-    seed: 0,
-    version: 1,
-    basis: 0,
-    keys: [],
-    answer: {},
-  };
-  expect([ask({ ...forged, writes: [['n', 9]] })(), keys()]).toEqual([{ error: 'BAD_COMMAND' }, {}]);
+  const text = JSON.stringify([1, 0, { basis: 0, keys: [] }, [['n', 9]], {}, 0]);
+  expect([ask({ f: 'outcome', name: 'add', text })(), keys()]).toEqual([{ error: 'BAD_COMMAND' }, {}]);
 });
 
 test('deleting too much is refused before it enters the log', () => {
-  const sizes = { ...usualSizes, commandDeleteBytes: 100 };
-  const { call } = leaderOf({ wipe: (store) => store.delete('k'.repeat(200)) }, { sizes });
-  expect(call('wipe')()).toMatchObject({ error: 'WRITES_TOO_LARGE', limit: 100 });
+  const sizes = { ...usualSizes, outcomeBytes: 200 };
+  const { call } = leaderOf({ wipe: (store) => store.delete('k'.repeat(250)) }, { sizes });
+  expect(call('wipe')()).toMatchObject({ error: 'WRITES_TOO_LARGE', limit: 200 });
 });
 
 test('after an upgrade, the commands of the older release leave the log, and the code may change', () => {

@@ -12,13 +12,15 @@
  */
 import { defined } from '../errors.ts';
 import type { CoreErrorCode } from '../errors.ts';
+import type { Refusal } from '../machine/answer.ts';
 import { isCommand } from '../machine/commands.ts';
 import type { RequestCommand } from '../machine/commands.ts';
+import { fitsName, textBytes } from '../machine/plain-data.ts';
 import type { Writes } from '../machine/registers/registers.ts';
 import { noWrites, refused } from '../machine/user/execute.ts';
 import type { Execution, Stamp } from '../machine/user/execute.ts';
-import { loggedWrites } from '../machine/user/operations.ts';
 import type { CommandOperation } from '../machine/user/operations.ts';
+import { outcomeText } from '../machine/user/outcome.ts';
 import { PendingWrites, readRules, RecordedKeys } from '../machine/user/reads.ts';
 import type { ReadRules, Reads } from '../machine/user/reads.ts';
 import type { UserMachine } from '../machine/user/user-machine.ts';
@@ -46,15 +48,16 @@ interface Logged {
   readonly timeMs: number;
   /** What the leader expects the entry to write. */
   readonly writes: Writes;
-  hasWritten?: boolean;
+  hasWritten: boolean;
 }
 
+/** Its writes are those that the leader expects to take effect. */
 interface Ran extends Execution {
-  readonly reads?: Reads;
-  readonly expectedWrites?: Writes;
+  /** The outcome for the log. Missing if the supervisor has refused the call. */
+  readonly text?: string;
 }
 
-/** Appends an entry, or sends its refusal. @returns whether it has appended it */
+/** Appends an entry, or sends its refusal. It holds an outcome back. @returns whether it has appended it */
 export type Propose = (asked: Asked, isOutcome: boolean) => boolean;
 
 export class CommandQueue {
@@ -77,13 +80,13 @@ export class CommandQueue {
     this.#rules = options.readRules ?? readRules;
   }
 
-  get isEmpty(): boolean {
-    return this.#waiting.length === 0 && this.#stale.length === 0;
+  get length(): number {
+    return this.#waiting.length + this.#stale.length;
   }
 
   /** Whether this request must stand in the queue. Any other is proposed at once. */
   takes(asked: Asked): boolean {
-    return !this.isEmpty || (this.#userCommands.outcomesFrom > 0 && isCall(asked));
+    return this.length > 0 || (this.#userCommands.outcomesFrom > 0 && isCall(asked));
   }
 
   /** @returns why it is refused, or `null` */
@@ -121,7 +124,7 @@ export class CommandQueue {
   advance(): boolean {
     const { raft, applier } = this.#parts;
     const leads = raft.role === 'leader';
-    const isSurprise = ({ index, writes, hasWritten = false }: Logged): boolean =>
+    const isSurprise = ({ index, writes, hasWritten }: Logged): boolean =>
       index <= applier.applied && hasWritten !== writes.size > 0;
     const mustCatchUp = this.#stale.length > 0 || this.#logged.some(isSurprise);
     if (leads && applier.applied < (mustCatchUp ? raft.lastIndex : this.#userCommands.outcomesFrom))
@@ -164,13 +167,19 @@ export class CommandQueue {
 
   #logAsItIs(asked: Asked): 1 {
     if (this.#propose(asked, false) && isCall(asked))
-      this.#logged.push({ asked, index: this.#parts.raft.lastIndex, timeMs: 0, writes: noWrites });
+      this.#logged.push({
+        asked,
+        index: this.#parts.raft.lastIndex,
+        timeMs: 0,
+        writes: noWrites,
+        hasWritten: false,
+      });
     return 1;
   }
 
   /** @returns how many of the commands it has logged or refused */
   #run(batch: readonly AskedCall[]): number {
-    const { raft, applier } = this.#parts;
+    const { ports, raft, applier } = this.#parts;
     const user = defined(applier.machine.user?.(), 'a machine that would run a command has its part');
     const pending = new PendingWrites();
     let timeMs = 0;
@@ -185,7 +194,7 @@ export class CommandQueue {
       const stamp = user.stampOf(index, { timeMs, seed: op.seed ?? 0 });
       const run = (): Ran => {
         const ran = this.#runOne(user, op, stamp, pending);
-        pending.add(index, ran.expectedWrites ?? noWrites);
+        pending.add(index, ran.writes);
         return ran;
       };
       return { asked, stamp, name: op.name, identity: () => identityOf(asked.command), run };
@@ -195,48 +204,58 @@ export class CommandQueue {
     const refusedAt = results.findIndex(
       (ran, i) => !this.#log(user, defined(calls[i], 'a result has a call'), ran),
     );
+    raft.step(ports.clock.monotonicUs(), { kind: 'replicate' });
     return refusedAt < 0 ? results.length : refusedAt + 1;
   }
 
   #runOne(user: UserMachine, op: CommandOperation, stamp: Stamp, pending: PendingWrites): Ran {
     const { applier, sizes } = this.#parts;
-    const keys = new RecordedKeys(user.registers, pending, sizes.commandReadBytes, this.#rules);
-    const { answer, writes, thrown } = user.run(op, stamp, keys);
+    const { registers } = user;
+    const keys = new RecordedKeys(registers, pending, sizes.commandReadBytes, this.#rules);
+    const execution = user.run(op, stamp, keys);
+    const { answer, writes, thrown } = execution;
     const reads = keys.reads(applier.applied, writes.size);
-    const tooLarge = user.registers.refusalOfOutcome(writes);
-    if (tooLarge !== null) return { ...refused(tooLarge), reads };
+    const refusedWith = (refusal: Refusal): Ran => ({
+      ...refused(refusal),
+      text: loggedText(user, op, stamp, reads, refused(refusal)),
+    });
+    // A loop can make gigabytes of strings in no time. They take memory only once they are measured.
+    const tooLarge = registers.refusalOfSizes(writes, sizes.outcomeBytes);
+    if (tooLarge !== null) return refusedWith(tooLarge);
+    const text = loggedText(user, op, stamp, reads, execution);
+    if (!fitsName(text, sizes.outcomeBytes))
+      return refusedWith({ error: 'WRITES_TOO_LARGE', bytes: textBytes(text), limit: sizes.outcomeBytes });
     // Only the entry can tell whether there are too many keys, because earlier entries may remove some.
-    const expectedWrites = user.registers.refusalOfNewKeys(writes) === null ? writes : noWrites;
-    return { answer, writes, thrown, reads, expectedWrites };
+    return { answer, thrown, text, writes: registers.refusalOfNewKeys(writes) === null ? writes : noWrites };
   }
 
   #log(user: UserMachine, { asked, stamp }: { asked: AskedCall; stamp: Stamp }, ran: Ran): boolean {
     const { raft, applier } = this.#parts;
-    const { name, args, guard } = asked.command.op;
-    const { timeMs, seed } = stamp;
-    const { basis, keys, ranges } = ran.reads ?? { basis: applier.applied, keys: [] };
-    const { version } = defined(user.inUse, 'a command runs only in a group that uses a machine');
-    const { answer, expectedWrites = noWrites } = ran;
-    const writes = loggedWrites(ran.writes);
-    const op = {
-      f: 'outcome',
-      name,
-      args,
-      timeMs,
-      seed,
-      version,
-      basis,
-      keys,
-      ranges,
-      writes,
-      answer,
-      guard,
-    };
     const { to, attempt, command } = asked;
-    if (!this.#propose({ to, attempt, command: { ...command, op } }, true)) return false;
-    this.#logged.push({ asked, index: raft.lastIndex, timeMs, writes: expectedWrites });
+    const { name, guard } = command.op;
+    const { text = loggedText(user, command.op, stamp, { basis: applier.applied, keys: [] }, ran) } = ran;
+    const outcome = { ...command, op: { f: 'outcome', name, text, guard } };
+    if (!this.#propose({ to, attempt, command: outcome }, true)) return false;
+    this.#logged.push({
+      asked,
+      index: raft.lastIndex,
+      timeMs: stamp.timeMs,
+      writes: ran.writes,
+      hasWritten: false,
+    });
     return true;
   }
+}
+
+function loggedText(
+  { inUse }: UserMachine,
+  { args }: CommandOperation,
+  { timeMs, seed }: Stamp,
+  reads: Reads,
+  { answer, writes }: Execution,
+): string {
+  const { version } = defined(inUse, 'a command runs only in a group that uses a machine');
+  return outcomeText({ version, timeMs, reads, writes, answer, seed, args });
 }
 
 function isCall(asked: Asked): asked is AskedCall {

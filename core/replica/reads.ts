@@ -95,15 +95,15 @@ export class Reads {
     else replies.send(read, machine.read(op), applied);
   }
 
-  get hasQueries(): boolean {
-    return this.#queries.length > 0;
+  get queries(): number {
+    return this.#queries.length;
   }
 
   /** @returns whether it has answered any */
   runQueries(): boolean {
     const { applier, replies } = this.#parts;
     const user = applier.machine.user?.();
-    if (user === undefined || this.#supervisor === undefined || !this.hasQueries) return false;
+    if (user === undefined || this.#supervisor === undefined || this.queries === 0) return false;
     const supervisor = this.#supervisor;
     const before = this.#queries.length;
     const calls = this.#queries.map(({ op }) => ({

@@ -79,7 +79,10 @@ async function withReplicas(
   }
 }
 
-/** Each start has another fee. Every tenth time, all replicas are killed. @returns what went wrong */
+/**
+ * @forTests Each start has another fee. Every tenth time, all replicas are killed.
+ * @returns what went wrong
+ */
 export function changingCodeRun(kills: number, folder: string, say: Say): Promise<readonly string[]> {
   return withReplicas(folder, async (replicas, peers) => {
     let fee = 0;

@@ -54,7 +54,7 @@ const table: { readonly [Name in SizeName]: Values } = {
   // Only the machines of users meet these three, and their scenarios keep the documented limits.
   resultUnits: {},
   commandWriteBytes: {},
-  commandDeleteBytes: {},
+  outcomeBytes: {},
 
   unitsPerAnswer: { mild: [0, 128, 400] },
   pageKeys: { mild: [1, 2, 4] },

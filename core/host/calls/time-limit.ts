@@ -1,24 +1,22 @@
 /**
  * Limits the time of each command and query of a user's machine.
  *
- * A `timeout` of `node:vm` can stop a loop, but starts a thread for each use. So one use covers a batch of
- * calls, and ends well before followers would start an election. A call that it interrupts is *slow*. That
+ * One timeout covers a batch of calls, and ends well before followers would start an election.
+ * A call that it interrupts is *slow*. That
  * one runs again, alone and with the whole limit, after this replica has told the others. They then wait for
  * it without an election. If they do not hear that it has ended in time, they refuse the same call instead of
  * trying it, too. So a call that exhausts the memory ends one replica, and not one after the other.
  */
 import { hash } from 'node:crypto';
-import { createContext, Script } from 'node:vm';
-import type { Context } from 'node:vm';
 import { CoreError } from '../../errors.ts';
 import { refused } from '../../machine/user/execute.ts';
 import type { Execution } from '../../machine/user/execute.ts';
 import type { RaftTimings } from '../../raft/options.ts';
 import type { Supervisor, UserCall } from '../../replica/supervisor.ts';
 import { shown } from '../../text/bad-option.ts';
-import { systemCode } from '../host-error.ts';
 import { CallLog, troubleIn } from './call-log.ts';
 import type { Trouble } from './call-log.ts';
+import { interruptAfter } from './interrupt.ts';
 
 export const callTimeoutMsMax = 60_000;
 /** A client repeats a call for so long, by default. */
@@ -55,7 +53,6 @@ export class TimeLimit implements Supervisor {
   readonly #limitMs: number;
   /** The least time of a call in a batch. */
   readonly #quickMs: number;
-  #sandbox: { readonly script: Script; readonly context: Context } | undefined;
   /** The calls that a batch has interrupted, and that wait for their own turn. */
   readonly #slow = new Set<string>();
   /** The slow calls of all replicas that have not ended in time, with the end of their limits. */
@@ -151,26 +148,15 @@ export class TimeLimit implements Supervisor {
     calls: readonly UserCall<Result>[],
   ): { readonly results: readonly Result[]; readonly isInterrupted: boolean } {
     const ended: (readonly [Result, Trouble | null, name: string])[] = [];
-    const { script, context } = (this.#sandbox ??= {
-      script: new Script('work()'),
-      context: createContext(),
-    });
     const turn = this.#turn;
     turn.hasRun = true;
-    context['work'] = (): void => {
+    const isInterrupted = interruptAfter(Math.ceil(limitMs), () => {
       for (const call of calls) {
         const result = call.run();
         ended.push([result, troubleIn(result), call.name]);
         if (performance.now() > turn.endsAtMs) return;
       }
-    };
-    let isInterrupted = false;
-    try {
-      script.runInContext(context, { timeout: Math.ceil(limitMs) });
-    } catch (error) {
-      if (systemCode(error) !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
-      isInterrupted = true;
-    }
+    });
     for (const [, trouble, name] of ended) if (trouble !== null) this.#log.add(name, trouble);
     return { results: ended.map(([result]) => result), isInterrupted };
   }

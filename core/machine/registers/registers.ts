@@ -211,20 +211,11 @@ export class Registers {
 
   /** Why the writes of one command exceed a limit, or `null`. */
   refusalOfAll(writes: Writes): Refusal | null {
-    return this.#refusalOfSizes(writes, Infinity) ?? this.refusalOfNewKeys(writes);
+    return this.refusalOfSizes(writes, Infinity) ?? this.refusalOfNewKeys(writes);
   }
 
-  /** Why these writes may not enter the log, or `null`. */
-  refusalOfOutcome(writes: Writes): Refusal | null {
-    const { commandWriteBytes, commandDeleteBytes: limit } = this.#settings.sizes;
-    let bytes = 0;
-    for (const [key, stored] of writes) if (stored === null && bytes <= limit) bytes += 10 + textBytes(key);
-    if (bytes > limit) return { error: 'WRITES_TOO_LARGE', bytes, limit };
-    // A loop can make gigabytes of strings in no time, and they take memory only once they are measured.
-    return this.#refusalOfSizes(writes, 16 * commandWriteBytes);
-  }
-
-  #refusalOfSizes(writes: Writes, countedMax: number): Refusal | null {
+  /** @param countedMax it stops counting there */
+  refusalOfSizes(writes: Writes, countedMax: number): Refusal | null {
     const { sizes } = this.#settings;
     let bytes = 0;
     for (const [key, stored] of writes) {

@@ -12,9 +12,7 @@
  * and those of registers. They change nothing.
  */
 import type { OperationTable } from '../operation-table.ts';
-import type { RegisterValue, Stored, Writes } from '../registers/registers.ts';
-import type { FunctionAnswer } from './execute.ts';
-import type { Reads } from './reads.ts';
+import type { RegisterValue, Writes } from '../registers/registers.ts';
 
 /** Names a function of a user's machine. */
 export interface FunctionCall {
@@ -32,21 +30,12 @@ export interface CommandOperation extends FunctionCall {
   readonly seed?: number;
 }
 
-/** What a command did when the leader ran it. Its name, argument and seed only tell people what it was. */
-export interface OutcomeOperation extends Reads {
+/** `text` is what the command did when the leader ran it (outcome.ts). */
+export interface OutcomeOperation {
   readonly f: 'outcome';
   readonly name: string;
-  readonly args?: string | undefined;
-  readonly timeMs: number;
-  readonly seed: number;
-  /** The version of the machine that the group ran. */
-  readonly version: number;
-  readonly writes: readonly LoggedWrite[];
-  readonly answer: FunctionAnswer;
+  readonly text: string;
 }
-
-/** A write without a value removes its key. */
-type LoggedWrite = readonly [key: string, value?: RegisterValue | undefined, isJson?: boolean | undefined];
 
 /** An operator's write, which may also change a key of the machine. */
 export interface ForceWriteOperation {
@@ -68,35 +57,10 @@ export const callFields = { machine: 'text', name: 'text', args: 'text?' } as co
 export const userOperations = {
   command: { tag: 80, fields: { ...callFields, timeMs: 'count?', seed: 'count?' } },
   upgradeMachine: { tag: 81, fields: { machine: 'text', version: 'count' } },
-  outcome: {
-    tag: 82,
-    fields: {
-      name: 'text',
-      args: 'text?',
-      timeMs: 'count',
-      seed: 'count',
-      version: 'count',
-      basis: 'count',
-      keys: 'plain?',
-      ranges: 'plain?',
-      writes: 'plain',
-      answer: 'plain',
-    },
-  },
+  outcome: { tag: 82, fields: { name: 'text', text: 'text' } },
   forceWrite: { tag: 83, fields: { key: 'text', value: 'value?', isJson: 'plain?' } },
 } as const satisfies OperationTable;
 
-export function loggedWrites(writes: Writes): readonly LoggedWrite[] {
-  const logged: LoggedWrite[] = [];
-  for (const [key, stored] of writes)
-    logged.push(stored === null ? [key] : [key, stored.value, stored.isJson]);
-  return logged;
-}
-
-export function writesOf(op: OutcomeOperation | ForceWriteOperation): Writes {
-  const logged: readonly LoggedWrite[] = op.f === 'outcome' ? op.writes : [[op.key, op.value, op.isJson]];
-  const writes = new Map<string, Stored | null>();
-  for (const [key, value, isJson] of logged)
-    writes.set(key, value === undefined ? null : { value, isJson: isJson === true });
-  return writes;
+export function forcedWrites({ key, value, isJson }: ForceWriteOperation): Writes {
+  return new Map([[key, value === undefined ? null : { value, isJson: isJson === true }]]);
 }

@@ -17,14 +17,22 @@ import type { Effects } from '../contract.ts';
 import { mixInteger, mixText } from '../digest.ts';
 import type { Operation } from '../operations.ts';
 import { mixPlain, readPlain, readText, writePlain, writeText } from '../plain-data.ts';
-import type { Registers } from '../registers/registers.ts';
+import type { Registers, Writes } from '../registers/registers.ts';
 import { inOneStep } from '../sections.ts';
 import type { Settings } from '../settings/settings.ts';
 import type { StateMachine } from './definition.ts';
-import { execute as executeOnce, refused } from './execute.ts';
-import type { Execute, Execution, Stamp } from './execute.ts';
-import { writesOf } from './operations.ts';
-import type { CommandOperation, FunctionCall, OutcomeOperation, UserOperation } from './operations.ts';
+import { execute as executeOnce, noWrites, refused } from './execute.ts';
+import type { CommandCall, Execute, Execution, Stamp } from './execute.ts';
+import { forcedWrites } from './operations.ts';
+import type {
+  CommandOperation,
+  ForceWriteOperation,
+  FunctionCall,
+  OutcomeOperation,
+  UserOperation,
+} from './operations.ts';
+import { outcomeIn } from './outcome.ts';
+import type { CommandOutcome } from './outcome.ts';
 import { areCurrent } from './reads.ts';
 import type { Keys } from './store.ts';
 import { idOf, requireVersion, takesEffect } from './versions.ts';
@@ -57,6 +65,7 @@ export class UserMachine {
   timeMs = 0;
   readonly registers: Registers;
   #prefixes: readonly string[] = [];
+  #parsed: { readonly op: OutcomeOperation; readonly outcome: CommandOutcome } | null = null;
   #idDigest = 0;
   #outcomesDigest = 0;
   /** The version that this replica runs. Before the group's first command, that is its newest. */
@@ -120,22 +129,38 @@ export class UserMachine {
   /** Whether the leader must run the command, because this entry has no outcome that still holds. */
   isStale(index: number, op: Operation): boolean {
     if (op.f !== 'outcome') return op.f === 'command' && this.logsOutcomes;
-    return op.version !== this.inUse?.version || !areCurrent(op, index, this.registers);
+    const { version, reads } = this.#outcomeOf(op);
+    return version !== this.inUse?.version || !areCurrent(reads, index, this.registers);
+  }
+
+  #outcomeOf(op: OutcomeOperation): CommandOutcome {
+    if (this.#parsed?.op !== op) this.#parsed = { op, outcome: outcomeIn(op.text) };
+    return this.#parsed.outcome;
+  }
+
+  /** What an operation would write now. */
+  writesOf(op: CommandOperation | OutcomeOperation | ForceWriteOperation): Writes {
+    if (op.f === 'outcome') return this.#outcomeOf(op).writes;
+    if (op.f === 'forceWrite') return forcedWrites(op);
+    return this.logsOutcomes ? noWrites : this.run(op, this.stampOf(0, op), this.registers).writes;
   }
 
   /** @param op is not stale */
   apply(index: number, op: UserOperation, effects: Effects): unknown {
     switch (op.f) {
-      case 'outcome':
-        return this.#commit(index, op, op.timeMs, { answer: op.answer, writes: writesOf(op) }, effects);
+      case 'outcome': {
+        const outcome = this.#outcomeOf(op);
+        const call = { name: op.name, args: outcome.args, stamp: this.stampOf(index, outcome) };
+        return this.#commit(index, call, outcome, effects);
+      }
       case 'command': {
-        const stamp = this.stampOf(index, op);
-        return this.#commit(index, op, stamp.timeMs, this.run(op, stamp, this.registers), effects);
+        const call = { name: op.name, args: op.args, stamp: this.stampOf(index, op) };
+        return this.#commit(index, call, this.run(op, call.stamp, this.registers), effects);
       }
       case 'upgradeMachine':
         return this.inUse?.name === op.machine ? { version: this.inUse.version } : this.#otherMachine(op);
       case 'forceWrite': {
-        const writes = writesOf(op);
+        const writes = forcedWrites(op);
         const existed = this.registers.stored(op.key) !== undefined;
         const refusal = this.registers.refusalOfAll(writes);
         if (refusal === null) this.registers.writeAll(index, writes, this.#owns(op.key), effects);
@@ -144,19 +169,13 @@ export class UserMachine {
     }
   }
 
-  #commit(
-    index: number,
-    op: CommandOperation | OutcomeOperation,
-    timeMs: number,
-    execution: Execution,
-    effects: Effects,
-  ): unknown {
+  #commit(index: number, call: CommandCall, execution: Execution, effects: Effects): unknown {
     const { answer, writes } = execution;
     const refusal =
       'error' in answer && answer.error !== 'THREW' ? answer : this.registers.refusalOfAll(writes);
     if (refusal !== null) return refusal;
-    this.timeMs = Math.max(this.timeMs, timeMs);
-    effects.ran?.(index, { name: op.name, args: op.args, stamp: this.stampOf(index, op) }, execution);
+    this.timeMs = call.stamp.timeMs;
+    effects.ran?.(index, call, execution);
     this.registers.writeAll(index, writes, this.logsOutcomes, effects);
     return answer;
   }

@@ -10,9 +10,12 @@ type Names = Record<string, unknown>;
 
 const real = createRequire(import.meta.url);
 
+export const inspectorAdvice =
+  'Switch off the profiler or debugger that calls it, or replace its package with `modules`.';
+
 /** The advice for a refused call, by module or by name. */
 const instead: { readonly [name: string]: string } = {
-  inspector: 'Switch off the profiler or debugger that calls it, or replace its package with `modules`.',
+  inspector: inspectorAdvice,
   'worker_threads.moveMessagePortToContext': 'Send messages through a MessagePort.',
 };
 

@@ -156,8 +156,8 @@ export const modules: { readonly [module: string]: NamesByVersion } = {
   },
   https: { simulated: 'Agent Server createServer get globalAgent request' },
   inspector: {
-    simulated: 'close url',
-    refused: 'Network Session console open waitForDebugger',
+    simulated: 'Session close url',
+    refused: 'Network console open waitForDebugger',
     22: { refused: 'NetworkResources' },
     24: { refused: 'DOMStorage' },
   },
