@@ -1,7 +1,7 @@
 /**
  * Gives a user's function a simulated clock and `Math.random()`, and notes which of them it reads. Reading
- * one is no mistake yet, because a line of a log may have the time. So each can be set to two extremes, to see
- * whether the function then does something else.
+ * one is no mistake yet, because a line of a log may have the time. So each can be set to two extremes, to
+ * see whether the function then does something else.
  */
 import { noticingSecureRandom, wrapSecureRandom } from './secure-random.ts';
 import { withSwapped, type Swap } from './swaps.ts';

@@ -1,8 +1,8 @@
 /**
- * Decides when a leader runs the commands that wait. A batch costs a timeout, a message to each follower and an
- * fsync on each replica, which is more than several commands cost. So a command that arrives while others are on
- * their way waits for those, and briefly for their clients to send the next ones. A lone client never waits.
- * PostgreSQL's `commit_delay` with `commit_siblings` does the same.
+ * Decides when a leader runs the commands that wait, which databases call group commit. A batch costs a
+ * timeout, a message to each follower and an fsync on each replica, and that is more than several commands
+ * cost. So a command that arrives while others are on their way waits for those, and briefly for their
+ * clients to send the next ones. A lone client never waits.
  */
 
 /** A batch begins at most so long after the one before, also if entries take longer to commit. */

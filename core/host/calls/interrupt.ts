@@ -1,6 +1,6 @@
 /**
- * Stops synchronous code that runs for too long. A `timeout` of `node:vm` can do that, but it starts and joins
- * a thread for each use, which took 0.25 ms, against 0.03 ms for the timeout of the inspector. That one uses a
+ * Stops synchronous code that runs for too long. A `timeout` of `node:vm` can do that, but it starts and
+ * joins a thread for each use. That took 0.25 ms, and the timeout of the inspector 0.03 ms, because it uses a
  * thread that V8 has anyway. The session stays within this process, and opens no port.
  */
 import { Session } from 'node:inspector';

@@ -1,11 +1,11 @@
 /**
  * Limits the time of each command and query of a user's machine.
  *
- * One timeout covers a batch of calls, and ends well before followers would start an election.
- * A call that it interrupts is *slow*. That
- * one runs again, alone and with the whole limit, after this replica has told the others. They then wait for
- * it without an election. If they do not hear that it has ended in time, they refuse the same call instead of
- * trying it, too. So a call that exhausts the memory ends one replica, and not one after the other.
+ * One timeout covers a batch of calls, and ends well before followers would start an election. A call that it
+ * interrupts is *slow*. That one runs again, alone and with the whole limit, after this replica has told the
+ * others. They then wait for it without an election. If they do not hear that it has ended in time, they
+ * refuse the same call instead of trying it, too. So a call that exhausts the memory ends one replica, and
+ * not one after the other.
  */
 import { hash } from 'node:crypto';
 import { CoreError } from '../../errors.ts';

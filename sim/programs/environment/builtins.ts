@@ -17,7 +17,7 @@ import { makeHttp2Module } from '../node/http2/http2.ts';
 import { makeOs } from '../node/os/os.ts';
 import { makePerformanceHooks } from '../node/performance/perf-hooks.ts';
 import { makeWorkerThreads } from '../node/threads/worker-threads.ts';
-import { makeInspector } from '../node/process/inspector.ts';
+import { makeInspector } from '../node/vm/inspector.ts';
 import { makeTerminal } from '../node/tty/tty.ts';
 import { makeUtil } from '../node/util/util.ts';
 import { makeV8 } from '../node/v8/v8.ts';

@@ -4,7 +4,7 @@ import type { runInThisContext } from 'node:vm';
 import { unsupported } from '../../errors/errors.ts';
 import { inspectorAdvice } from '../../names/exports.ts';
 import type { Guest } from '../../program/guest.ts';
-import { makeVm } from '../vm/vm.ts';
+import { makeVm } from './vm.ts';
 
 export function makeInspector(guest: Guest): object {
   const vm = makeVm(guest) as { readonly runInThisContext: typeof runInThisContext };
