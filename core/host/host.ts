@@ -245,6 +245,7 @@ export class Host implements RunningReplica {
           if ((this.#peers.levelOf(id) ?? 0) >= levels.outcomes) this.#router.sendAdmin(id, message);
         this.#router.flush();
       },
+      wake: () => this.#event(() => {}),
       hasPaused: () => this.#replica.expectPauseOf(this.id, 0),
       notice: this.#notice,
     });

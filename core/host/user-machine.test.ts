@@ -201,3 +201,11 @@ test("clients cannot write a machine's keys, and an operator can", async () => {
   expect(await client.forceDelete('sum')).toEqual({ existed: true });
   await client.put('sum', 5);
 });
+
+test('a machine that is taken away before its first command leaves no prefix behind', async () => {
+  const group = await groupOf(1, stateMachine({ ...counter, prefixes: ['mine/'] }));
+  const client = group.client();
+  await expect(client.put('mine/a', 1)).rejects.toMatchObject({ code: 'MACHINE_KEY' });
+  await restart(group, 0);
+  await expect.poll(() => client.put('mine/a', 1)).toHaveProperty('version');
+});

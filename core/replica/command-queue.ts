@@ -147,7 +147,9 @@ export class CommandQueue {
 
   /** A command that was stale must not find new entries in front of it. */
   #mayBePassed({ command, wasStale = false }: AskedCall): boolean {
-    return !wasStale && this.#supervisor.isSlow({ identity: () => identityOf(command) });
+    return (
+      !wasStale && this.#supervisor.isSlow({ name: command.op.name, identity: () => identityOf(command) })
+    );
   }
 
   /** The next commands that must run, as far as the log has room for them. */

@@ -2,11 +2,14 @@
 import type { Execution } from '../machine/user/execute.ts';
 import type { FunctionCall } from '../machine/user/operations.ts';
 
-/** One call of a command or a query. */
-export interface UserCall<Result extends Execution> {
+/** Tells one call of a command or a query from the others. */
+export interface CallName {
   readonly name: string;
   /** The same text at each replica that a client asks for this call. */
   identity(): string;
+}
+
+export interface UserCall<Result extends Execution> extends CallName {
   /** It may be interrupted anywhere, so it changes nothing that outlives its batch. */
   run(): Result;
 }
@@ -19,7 +22,7 @@ export interface Supervisor {
    */
   run<Result extends Execution>(calls: readonly UserCall<Result>[]): readonly (Result | Execution)[];
   /** Whether the call waits for a turn of its own. Later ones should pass it meanwhile. */
-  isSlow(call: Pick<UserCall<Execution>, 'identity'>): boolean;
+  isSlow(call: CallName): boolean;
 }
 
 /** A query has no number, so equal queries count as one call. */

@@ -35,12 +35,14 @@ export class UserCommands {
 
   /**
    * A leader with a machine logs `logOutcomes` once in its term, as soon as no member is of an older release.
-   * Each leader does so, because its code may declare other prefixes than that of the last one.
+   * Each leader does so, because its code may declare other prefixes than that of the last one. One without a
+   * machine releases the prefixes of a machine that was taken away before its first command.
    */
   announce(now: number): void {
     const { stateMachine, memberHosts } = this.#options;
-    if (stateMachine === undefined || this.outcomesFrom > 0) return;
     const { raft, applier } = this.#parts;
+    if (stateMachine === undefined && applier.machine.user?.().hasPrefixes !== true) return;
+    if (this.outcomesFrom > 0) return;
     this.#obstacle = raft.refusalOf(1, true) ?? memberHosts?.refusalOfLevel?.(levels.outcomes) ?? null;
     if (this.#obstacle !== null) return;
     const command = applier.proposalOf({ kind: 'logOutcomes', prefixes: this.#prefixes });

@@ -12,13 +12,14 @@ const sleep = (ms: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(
 function forEver(): never {
   for (;;);
 }
+const runs: string[] = [];
 const deep = (n: number): number => 1 + deep(n + 1);
 
 const machine = stateMachine({
   name: 'wild',
   commands: {
     loop: (store) => (store.put('half', 1), forEver()),
-    slow: (store) => (sleep(400), store.put('slow', 1)),
+    slow: (store) => (runs.push('slow'), sleep(100), store.put('slow', 1)),
     recurse: () => deep(0),
     throwLoop() {
       throw Object.defineProperty(new Error('no'), 'code', { get: forEver });
@@ -62,12 +63,18 @@ test('other requests pass the calls that wait for their whole time', async () =>
   await Promise.all(loops);
 });
 
+test('a function that is always slow is interrupted only once', async () => {
+  const { calls } = await groupWith(60_000);
+  for (let i = 0; i < 4; i += 1) await calls.slow();
+  // On a busy machine, the first call may have been interrupted before it began.
+  expect([4, 5]).toContain(runs.length);
+});
+
 test('a crash and an exceeded limit are logged, and a refusal is not', async () => {
   const { group, calls } = await groupWith(60_000);
   await expect(calls.refuse()).rejects.toMatchObject({ code: 'THREW' });
   await expect(calls.recurse()).rejects.toThrow('recurse changed nothing, because it threw RangeError');
   await expect(calls.flood()).rejects.toMatchObject({ code: 'WRITES_TOO_LARGE' });
-  await Promise.all([calls.slow(), calls.slow()]);
   expect(group.notices.filter((line) => /\(\)/.test(line))).toEqual([
     expect.stringMatching(
       /recurse\(\) crashed at .*time-limit\.test\.ts:\d+:\d+, and changed nothing: RangeError/,
@@ -79,10 +86,17 @@ test('a crash and an exceeded limit are logged, and a refusal is not', async () 
 test('a call that another replica has begun and not ended is refused without running', async () => {
   const told: SlowCall[] = [];
   const [first, next] = [0, 1].map(
-    () => new TimeLimit(20, { timings, tellPeers: (one) => told.push(one), hasPaused() {}, notice() {} }),
+    () =>
+      new TimeLimit(20, {
+        timings,
+        tellPeers: (one) => told.push(one),
+        hasPaused() {},
+        wake() {},
+        notice() {},
+      }),
   ) as [TimeLimit, TimeLimit];
-  let runs = 0;
-  const call = { name: 'loop', identity: () => '1 1', run: () => ((runs += 1), forEver()) };
+  let tries = 0;
+  const call = { name: 'loop', identity: () => '1 1', run: () => ((tries += 1), forEver()) };
   const resultAt = (limit: TimeLimit) => {
     let results: readonly unknown[] = [];
     limit.turn(() => (results = limit.run([call])).length > 0);
@@ -91,10 +105,10 @@ test('a call that another replica has begun and not ended is refused without run
   const refusal = [refused({ error: 'TIME_LIMIT', limitMs: 20 })];
   await expect.poll(() => resultAt(first)).toEqual(refusal);
   expect(told).toMatchObject([{ forMs: 20 }]);
-  runs = 0;
+  tries = 0;
   next.heard(told[0]!);
   await expect.poll(() => resultAt(next)).toEqual(refusal);
-  expect(runs).toBe(0);
+  expect(tries).toBe(0);
 });
 
 test.each([0, NaN, '3', 60_001])('callTimeoutMs %o is refused', async (callTimeoutMs) => {

@@ -4,7 +4,7 @@
  * One timeout covers a batch of calls, and ends well before followers would start an election. A call that it
  * interrupts is *slow*. That one runs again, alone and with the whole limit, after this replica has told the
  * others. They then wait for it without an election. If they do not hear that it has ended in time, they
- * refuse the same call instead of trying it, too. So a call that exhausts the memory ends one replica, and
+ * refuse the same call instead of trying it, too. So a loop that fills the memory ends one replica, and
  * not one after the other.
  */
 import { hash } from 'node:crypto';
@@ -12,7 +12,7 @@ import { CoreError } from '../../errors.ts';
 import { refused } from '../../machine/user/execute.ts';
 import type { Execution } from '../../machine/user/execute.ts';
 import type { RaftTimings } from '../../raft/options.ts';
-import type { Supervisor, UserCall } from '../../replica/supervisor.ts';
+import type { CallName, Supervisor, UserCall } from '../../replica/supervisor.ts';
 import { shown } from '../../text/bad-option.ts';
 import { CallLog, troubleIn } from './call-log.ts';
 import type { Trouble } from './call-log.ts';
@@ -37,6 +37,8 @@ export interface TimeLimitHost {
   tellPeers(message: SlowCall): void;
   /** This process was busy for longer than Raft expects. */
   hasPaused(): void;
+  /** Asks for another turn. */
+  wake(): void;
   notice(line: string): void;
 }
 
@@ -47,6 +49,14 @@ export function requireCallTimeout(limitMs: unknown = 1_000): number {
   throw new CoreError('BAD_CONFIGURATION', what, 'Change callTimeoutMs.');
 }
 
+interface Turn {
+  readonly endsAtMs: number;
+  hasRun: boolean;
+  hasPaused: boolean;
+  /** The slow call that has ended in time. */
+  ended: string | null;
+}
+
 export class TimeLimit implements Supervisor {
   readonly #host: TimeLimitHost;
   readonly #log: CallLog;
@@ -55,11 +65,15 @@ export class TimeLimit implements Supervisor {
   readonly #quickMs: number;
   /** The calls that a batch has interrupted, and that wait for their own turn. */
   readonly #slow = new Set<string>();
+  /** Functions whose last call was slow, and has ended in time. Their next one skips the batch. */
+  readonly #slowFunctions = new Set<string>();
   /** The slow calls of all replicas that have not ended in time, with the end of their limits. */
   readonly #begun = new Map<string, number>();
   /** Before each slow call, other clients are served for a while. */
   #restsUntilMs = 0;
-  #turn = { endsAtMs: 0, hasRun: false, hasInterrupted: false, hasPaused: false };
+  /** Interruptions prolong the rest until then, so that quick calls get past many slow ones. */
+  #restsAtMostUntilMs = Infinity;
+  #turn: Turn = { endsAtMs: 0, hasRun: false, hasPaused: false, ended: null };
 
   constructor(limitMs: number, host: TimeLimitHost) {
     const { electionMinUs, heartbeatUs } = host.timings;
@@ -76,16 +90,14 @@ export class TimeLimit implements Supervisor {
   turn(work: () => boolean): boolean {
     const nowMs = performance.now();
     for (const [call, endMs] of this.#begun) if (nowMs > endMs + refusedForMs) this.#begun.delete(call);
-    const turn = {
-      endsAtMs: nowMs + this.#quickMs / 5,
-      hasRun: false,
-      hasInterrupted: false,
-      hasPaused: false,
-    };
+    const turn: Turn = { endsAtMs: nowMs + this.#quickMs / 5, hasRun: false, hasPaused: false, ended: null };
     this.#turn = turn;
+    const slowBefore = this.#slow.size;
     const hasMoved = work();
+    // Only now, because logging a large outcome takes time, too.
+    if (turn.ended !== null) this.#host.tellPeers({ type: 'slowCall', call: turn.ended, forMs: 0 });
     if (turn.hasPaused) this.#host.hasPaused();
-    return hasMoved || turn.hasInterrupted;
+    return hasMoved || this.#slow.size > slowBefore;
   }
 
   heard({ call, forMs }: SlowCall): void {
@@ -93,7 +105,8 @@ export class TimeLimit implements Supervisor {
     else this.#begun.set(call, performance.now() + forMs + this.#quickMs);
   }
 
-  isSlow(call: Pick<UserCall<Execution>, 'identity'>): boolean {
+  isSlow(call: CallName): boolean {
+    if (this.#slowFunctions.has(call.name)) return true;
     if (this.#slow.size === 0 && this.#begun.size === 0) return false;
     const id = idOf(call);
     return this.#slow.has(id) || this.#begun.has(id);
@@ -107,7 +120,7 @@ export class TimeLimit implements Supervisor {
     if (slow !== 0) return this.#runBatch(slow < 0 ? calls : calls.slice(0, slow));
     const endMs = this.#begun.get(idOf(first));
     if (endMs !== undefined) return nowMs < endMs ? [] : [this.#refusal()];
-    return nowMs < this.#restsUntilMs ? [] : [this.#runSlow(first)];
+    return nowMs < this.#restsUntilMs || this.#turn.hasPaused ? [] : [this.#runSlow(first)];
   }
 
   #runBatch<Result extends Execution>(calls: readonly UserCall<Result>[]): readonly Result[] {
@@ -116,24 +129,36 @@ export class TimeLimit implements Supervisor {
     if (interrupted !== undefined) {
       if (this.#slow.size >= slowMax) this.#slow.clear();
       this.#slow.add(idOf(interrupted));
-      this.#restsUntilMs = performance.now() + this.#quickMs;
-      this.#turn.hasInterrupted = true;
+      const nowMs = performance.now();
+      this.#restsAtMostUntilMs = Math.min(this.#restsAtMostUntilMs, nowMs + 10 * this.#quickMs);
+      this.#restUntil(Math.min(nowMs + this.#quickMs / 5, this.#restsAtMostUntilMs));
     }
     return results;
   }
 
+  #restUntil(endMs: number): void {
+    this.#restsUntilMs = endMs;
+    // A timer may fire a millisecond early.
+    setTimeout(() => this.#host.wake(), Math.max(0, endMs - performance.now()) + 1).unref();
+  }
+
   #runSlow(call: UserCall<Execution>): Execution {
-    const message = { type: 'slowCall', call: idOf(call), forMs: this.#limitMs } as const;
-    this.#slow.delete(message.call);
-    this.#host.tellPeers(message);
+    const id = idOf(call);
+    const beganMs = performance.now();
+    this.#slow.delete(id);
+    this.#host.tellPeers({ type: 'slowCall', call: id, forMs: this.#limitMs });
     const [result] = this.#within(this.#limitMs, [call]).results;
+    const endMs = performance.now();
     this.#turn.hasPaused = true;
-    this.#restsUntilMs = performance.now() + this.#quickMs;
+    this.#restsAtMostUntilMs = Infinity;
+    this.#restUntil(endMs + Math.min(this.#quickMs, (endMs - beganMs) / 10));
+    if (result !== undefined && endMs - beganMs > this.#quickMs) this.#slowFunctions.add(call.name);
+    else this.#slowFunctions.delete(call.name);
     if (result !== undefined) {
-      this.#host.tellPeers({ ...message, forMs: 0 });
+      this.#turn.ended = id;
       return result;
     }
-    this.#begun.set(message.call, performance.now());
+    this.#begun.set(id, endMs);
     this.#log.add(call.name, { exceeded: this.#refusal().answer });
     return this.#refusal();
   }
@@ -162,6 +187,6 @@ export class TimeLimit implements Supervisor {
   }
 }
 
-function idOf(call: Pick<UserCall<Execution>, 'identity'>): string {
+function idOf(call: CallName): string {
   return hash('sha256', call.identity(), 'base64');
 }

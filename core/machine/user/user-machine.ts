@@ -86,6 +86,10 @@ export class UserMachine {
     return mixInteger(this.#idDigest ^ this.#outcomesDigest, this.timeMs);
   }
 
+  get hasPrefixes(): boolean {
+    return this.#prefixes.length > 0;
+  }
+
   get code(): StateMachine | undefined {
     return this.#code;
   }

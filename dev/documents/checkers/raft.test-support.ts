@@ -212,7 +212,7 @@ export const raft: Section = {
     {
       id: 'state-machine-safety',
       promise:
-        'All servers apply the same entry at each index. For the core, the checker also compares hashes of the state and of the response after each entry. It therefore catches a state machine that is not deterministic, such as one that reads the clock.',
+        'All servers apply the same entry at each index. For the core, the checker also compares hashes of the state and of the response after each entry. It therefore catches a replica that applies an entry in its own way, for example by its clock.',
       history: [
         ['n0 applies an entry from term 1 at index 5.', (run) => run.apply(n0, 5, 1)],
         ['n1 applies an entry from term 2 at index 5.', (run) => run.apply(n1, 5, 2)],

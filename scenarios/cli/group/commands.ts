@@ -29,7 +29,9 @@ export const groupCommands = {
       bind: text('where to listen, if that is not the address that the others know, such as 0.0.0.0:7000'),
       dir: text('folder for its data; created if missing'),
       machine: text('file whose default export is your state machine, from stateMachine()'),
-      'call-timeout': text('a command or a query of that machine fails if it runs for longer (default: 1s)'),
+      'call-timeout': text(
+        'a command or a query of that machine fails if it runs for longer, up to 60s (default: 1s)',
+      ),
       cluster: text('name of the cluster; replicas of other clusters are refused (default: stormglass)'),
       ...networkFlags,
       http: text('serve /livez, /readyz and /metrics on this address, in plain HTTP, such as 127.0.0.1:9100'),

@@ -1,4 +1,7 @@
 /** `stormglass serve`: runs one replica of a real cluster as a process, until a signal stops it. */
+import { inspect } from 'node:util';
+import { callTimeoutMsMax } from '../../../core/host/calls/time-limit.ts';
+import { printable } from '../../../core/host/notice-limit.ts';
 import { resolve } from 'node:path';
 import { limits } from '../../../core/errors.ts';
 import { joinGroup, startReplica } from '../../../core/host/index.ts';
@@ -34,7 +37,7 @@ export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promis
     ...networkOf(given),
     replica: replicaOptionsOf(given),
     machine: given.machine === undefined ? undefined : await machineIn(given.machine),
-    callTimeoutMs: wallTime(given['call-timeout'], '--call-timeout', 'BAD_TIME'),
+    callTimeoutMs: callTimeoutOf(given['call-timeout']),
     machineFile: given.machine && resolve(given.machine),
     onLog: log,
     onNotice: (line: string) => log('warn', line),
@@ -43,6 +46,11 @@ export async function serve(given: ArgumentsOf<'serve'>, outlet: Outlet): Promis
   };
   const record = given.observe === undefined ? null : new ObservationFile(given.observe);
   const stop = stopOnSignal();
+  // An async helper that a function does not await rejects after the call, and must not end the replica.
+  if (options.machine !== undefined)
+    process.on('unhandledRejection', (error) =>
+      log('error', printable(`a promise was rejected, and nothing awaited it: ${inspect(error)}`)),
+    );
   const routes = await routesAt(given.http, log);
   let running: RunningReplica | null = null;
   const logLeader = leaderLog(log, routes);
@@ -95,6 +103,16 @@ function replicaOptionsOf(given: ArgumentsOf<'serve'>): ReplicaOptions {
       ),
     }),
   };
+}
+
+function callTimeoutOf(text: string | undefined): number | undefined {
+  const ms = wallTime(text, '--call-timeout', 'BAD_TIME');
+  if (ms === undefined || ms <= callTimeoutMsMax) return ms;
+  throw new InputError(
+    'BAD_TIME',
+    `--call-timeout takes at most ${callTimeoutMsMax / 1_000}s; got "${text}".`,
+    ['try: … --call-timeout 500ms'],
+  );
 }
 
 function lineOf(level: Parameters<Log>[0], line: string): string {

@@ -75,11 +75,14 @@ function rowOf({
 /** A replica that is down may be the one whose log still needs the present code. */
 function whetherCodeMayChange(replicas: readonly MemberStatus[]): string[] {
   const states = replicas.map(({ machine }) => machine?.oldCommands);
-  if (!states.includes('left') && !states.includes('gone') && !states.includes('never')) return [];
   const ids = replicas.filter((_, i) => states[i] !== 'gone').map(({ id, address }) => id ?? address);
   if (ids.length === 0 || states.includes('never')) return ["the machine's code may change"];
+  const old = 'commands that release 0.11.0 has logged';
+  if (states.includes('left'))
+    return [`the machine's code must not change yet: replica ${ids.join(', ')} may still have to run ${old}`];
+  if (!states.includes('gone')) return [];
   return [
-    `the machine's code must not change yet: replica ${ids.join(', ')} may still have to run commands of release 0.11.0`,
+    `replica ${ids.join(', ')} cannot say if it still has ${old}; that matters only until the machine's code has first been allowed to change`,
   ];
 }
 
