@@ -160,6 +160,11 @@ export type ReplicaObservation =
     }
   /** A replica was told that it is no member any more. `since`: the entry that removed it, or a later one. */
   | { kind: 'removed'; since: number }
+  /**
+   * An attempt waits behind the commands of a user's machine, or again because its outcome was stale. With an
+   * `entry`, it has left that queue for the log.
+   */
+  | { kind: 'attemptQueued'; client: number; attempt: number; entry?: { index: number; term: number } }
   /** A client's command was refused before it entered the log. */
   | { kind: 'refused'; code: string; client: number; attempt: number };
 

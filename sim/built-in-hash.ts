@@ -73,6 +73,7 @@ export function hashBuiltIn(trace: Trace, kind: string, observation: Observation
     case 'healed':
     case 'threw':
     case 'commandStale':
+    case 'attemptQueued':
     // Texts that programs print or throw may come from the engine and change with it.
     case 'commandRan':
     case 'functionVaried':

@@ -96,6 +96,7 @@ export class CommandQueue {
     const twin = this.#waiting.find((one) => isSameRequest(one, asked));
     if (twin !== undefined) {
       this.#waiting[this.#waiting.indexOf(twin)] = { ...twin, ...asked };
+      this.#emitQueued(asked);
       replies.refuse(twin, 'TOO_MANY_PROPOSALS', raft.leader);
       return null;
     }
@@ -104,14 +105,31 @@ export class CommandQueue {
       return 'TOO_MANY_PROPOSALS';
     if (applier.machine.encode(asked.command).length > sizes.entryBytes) return 'ENTRY_TOO_LARGE';
     this.#waiting.push(asked);
+    this.#emitQueued(asked);
     return null;
+  }
+
+  #emitQueued({ to, attempt }: Attempt): void {
+    this.#parts.ports.emit({ kind: 'attemptQueued', client: to, attempt });
+  }
+
+  #append(asked: Asked, isOutcome: boolean): boolean {
+    if (!this.#propose(asked, isOutcome)) return false;
+    const { ports, raft } = this.#parts;
+    const entry = { index: raft.lastIndex, term: raft.term };
+    ports.emit({ kind: 'attemptQueued', client: asked.to, attempt: asked.attempt, entry });
+    return true;
   }
 
   /** The entry at `index` has changed nothing, and its request is still unanswered. */
   wasStale(index: number): void {
-    const logged = this.#logged.find((one) => one.index === index);
-    if (logged !== undefined && this.#parts.raft.termAt(index) === this.#term)
-      this.#stale.push({ ...logged.asked, wasStale: true });
+    const { raft, replies } = this.#parts;
+    const waiter = replies.waiters.take(index);
+    if (waiter?.term !== raft.termAt(index)) return;
+    const logged = this.#logged.find((one) => one.index === index && waiter.term === this.#term);
+    if (logged === undefined) return replies.refuse(waiter, 'NOT_LEADER', raft.leader);
+    this.#stale.push({ ...logged.asked, wasStale: true });
+    this.#emitQueued(waiter);
   }
 
   /** The entry at `index` has written keys. */
@@ -168,7 +186,7 @@ export class CommandQueue {
   }
 
   #logAsItIs(asked: Asked): 1 {
-    if (this.#propose(asked, false) && isCall(asked))
+    if (this.#append(asked, false) && isCall(asked))
       this.#logged.push({
         asked,
         index: this.#parts.raft.lastIndex,
@@ -237,7 +255,7 @@ export class CommandQueue {
     const { name, guard } = command.op;
     const { text = loggedText(user, command.op, stamp, { basis: applier.applied, keys: [] }, ran) } = ran;
     const outcome = { ...command, op: { f: 'outcome', name, text, guard } };
-    if (!this.#propose({ to, attempt, command: outcome }, true)) return false;
+    if (!this.#append({ to, attempt, command: outcome }, true)) return false;
     this.#logged.push({
       asked,
       index: raft.lastIndex,

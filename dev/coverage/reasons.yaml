@@ -71,6 +71,8 @@ core/machine/barriers/barriers.ts:
   'settle: if left && !this.#rules.rechecksAfterLeaving()': Only a planted bug gets here.
   'settle: if barrier.participants.size > 0 || this.#barriers.get(barrier.name) !==': 'Rare: the entry that removes the last participant of a barrier also fills or destroys it.'
 core/machine/commands.ts:
+  "mixCommand: case 'logOutcomes'": Only replicas propose this command, so no client's message has it.
+  "describeCommand: case 'logOutcomes'": Only a printed trace of a user's machine gets here.
   "mixCommand: case 'useMachine'": Only replicas propose this command, so no client's message has it.
   "describeCommand: case 'useMachine'": Only a printed trace of a user's machine gets here.
   "readCommand: unless request.kind === 'request'": 'Rare: our encoder writes no such bytes, so a frame of this very command must be damaged.'
@@ -91,7 +93,6 @@ core/machine/locks/locks.ts:
 core/machine/locks/requests.ts:
   'decideAcquire: if rules.evictedByNewcomer(queue.length) >= 0': Only a planted bug gets here.
 core/machine/machine.ts:
-  'keys': Only the built-in server `group()` reads the keys in this way.
   "#checkQueued: unless op.f === 'acquire'": A guard. Only an acquire or an arrival is told to wait.
   '#checkQueued: if !queue.some(isOwn)': Only a planted bug gets here.
   '#request: if session.replies.length >= limit': It bounds the memory for a client with a mistake. Ours limits its waits, and stays below it.
@@ -101,15 +102,14 @@ core/machine/machine.ts:
   noEffects.answer: A read has no effects, so nothing calls it.
   noEffects.observe: A read has no effects, so nothing calls it.
 core/machine/operations.ts:
+  "describeUnguarded: case 'outcome'": Only a printed trace of a user's machine gets here.
   "describeRead: if op.f === 'query'": Only a printed trace of a user's machine gets here.
   "describeUnguarded: case 'command'": Only a printed trace of a user's machine gets here.
 core/machine/queries.ts:
+  "levelOfRead: if read.f === 'page'": No scenario has both a listing with a limit and an older replica.
+  "readForLevel: if isQuery(read) && read.f === 'page' && level < levelOfRead(read)": No scenario has both a listing with a limit and an older replica.
   "levelOfRead: if read.f === 'query'": No scenario has both a user's machine and an older replica.
 core/machine/registers/registers.ts:
-  'refusalOfAll: if refusal !== null': The catalogue's small machine stays within the limits.
-  'refusalOfAll: if bytes > limit': The catalogue's small machine stays within the limits.
-  'refusalOfAll: if added > 0 && this.#keys.size + added > keysMax': The catalogue's small machine stays within the limits.
-  'refusalOfAll: unless added > 0 && this.#keys.size + added > keysMax': The catalogue's small machine stays within the limits.
   'endKeysOf: if !this.#rules.keysEndWithSession(closed)': Only a planted bug gets here.
 core/machine/siblings/resolve.ts:
   'mergeAll: if merge === undefined': A guard. A machine refuses to start without its merge functions.
@@ -173,6 +173,10 @@ core/raft/snapshot-receiving.ts:
   'assemblyFor: if assembly !== null && assembly.leaderTerm === m.term': 'Rare: a chunk arrives late, after a new term, its entries or another snapshot.'
 core/replica/applier.ts:
   'ran: if options.emitsKeyChanges !== true': Only a real host runs a user's machine without that option.
+core/replica/command-queue.ts:
+  'add: if applier.machine.encode(asked.command).length > sizes.entryBytes': 'Rare: a long argument must meet a seed with tiny entries.'
+  '#runOne: if !fitsName(text, sizes.outcomeBytes)': It takes an outcome of 14 MiB.
+  'wasStale: if logged === undefined': 'Rare: a deposed leader refuses its queue, and then applies a stale outcome of its own.'
 core/replica/options.ts:
   'requireLimits: if options.machine !== undefined && options.stateMachine !== undefined': It only refuses wrong options.
   wrong: It makes the error for wrong options, which a scenario refuses before any run.
@@ -180,8 +184,9 @@ core/replica/quota.ts:
   '#mostBytesOf: if isOfUser': "Rare: a new leader near its quota has inherited a command of a user's machine."
   '#isPending: if earlier !== null && earlier.session === own?.session && earlier.number': 'Rare: the quota refuses a repeated request whose first attempt is not applied yet.'
 core/replica/replica.ts:
+  'runCalls: if this.#stopped !== null': 'Rare: a replica stops while calls wait.'
+  'oldCommands: if user.oldCommandsEnd === 0': Only the status of a real host asks a group that has had no older member.
   seal: Only a real host stops in order. A simulated replica crashes.
-  "#request: if typeof before === 'string'": All replicas of a scenario have the same machine.
   'keys': Only the built-in server `group()` reads the keys in this way.
   '#fail: unless thrown instanceof DiskError': 'Rare: the error is not one of the disk, as when damage has taken term and vote.'
   '#nextDeadline: if this.#silentWaiters.arePossible': 'Rare: a group falls asleep while a client waits for a lock.'
@@ -189,6 +194,8 @@ core/replica/silent-waiters.ts:
   '#forget: if now - atUs > rememberedUs': 'Rare: one leader must outlast the last request of a session by two minutes, with waiters.'
 core/replica/snapshots.ts:
   "saved: if purpose === 'rewrite'": 'Rare: a leader finds its own snapshot rotted when a follower needs it.'
+core/replica/supervisor.ts:
+  unsupervised.isSlow: The type asks for it, but this supervisor leaves no call waiting.
 core/replica/waiters.ts:
   'add: if at.waiter.index > waiter.index': 'Rare: a server leads again after its log was cut, and clients still wait for the lost entries.'
   'add: if at === this.#last': 'Rare: a server leads again after its log was cut, and clients still wait for the lost entries.'
@@ -202,6 +209,7 @@ core/wal/record.ts:
   'readSegmentHeader: if words[9] !== format || !isOf(words, 0, identity, file)': It needs a file with a right checksum from another release or replica. Damage breaks the checksum first.
   'read: if kind === undefined || entryKind === undefined': It needs a file with a right checksum from another release or replica. Damage breaks the checksum first.
 core/wal/recovery.ts:
+  '#discarded: if votedFor >= 0 && (term !== this.#term || votedFor !== this.#votedFor)': 'Rare: a torn write keeps the header of a new vote, and loses its body or a record before it.'
   'countedSegments: if found === null': 'Rare: damage takes the header of the newest segment, and all of its records.'
 core/wal/restart.ts:
   identityLost: 'Rare: damage takes every copy of term and vote.'

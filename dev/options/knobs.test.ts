@@ -14,10 +14,11 @@ const exempt = {
     'rules',
     'watchRules',
     'silenceRules',
+    'readRules',
     'deadlines',
   ],
-  "It runs a user's machine, which the catalogue has none of.": ['stateMachine', 'execute'],
-  'The host provides it.': ['memberHosts', 'hosts', 'servers', 'node', 'boot'],
+  "It runs a user's machine, which only two scenarios have.": ['stateMachine', 'execute'],
+  'The host provides it.': ['memberHosts', 'hosts', 'supervisor', 'onDiscarded', 'servers', 'node', 'boot'],
   "A scenario's load and properties are written for its value.": [
     'conflicts',
     'founders',

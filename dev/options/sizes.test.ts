@@ -16,10 +16,15 @@ const fixedLimits = {
   'Seeds lower it through `valueBytesMax`, and with the request `setLimits`.': ['valueBytes'],
   'Operators in the catalogue ask for one member more than it allows.': ['clusterSize'],
   'The scenario `fifty-one-nodes` exceeds it.': ['votersAskedOnce'],
-  'It is the largest frame of a real connection, and simulated ones have no frames.': ['messageBytes'],
+  'The scenario `changing-code` exceeds it.': ['commandReadBytes'],
+  'It is the largest frame of a real connection, and simulated ones have no frames.': [
+    'messageBytes',
+    'peerMessageBytes',
+  ],
   'It bounds an allocation. With a larger state, no follower could ever catch up.': ['snapshotBytes'],
   'Only the machine of a user meets it, and that may rely on the documented limit.': [
     'commandWriteBytes',
+    'outcomeBytes',
     'resultUnits',
   ],
 };
@@ -39,6 +44,7 @@ const fixedNumbers: Record<string, Record<string, string>> = {
     'machine/barriers/queries.ts': 'unitsPerName',
     'machine/queries.ts': 'unitsPerItem',
     'machine/registers/registers.ts': '#refusalOfValue',
+    'machine/user/reads.ts': 'bytesPer',
     'raft/packed-entries.ts': 'logPacking',
     'replica/backlog.ts': 'sliceBytesPerEntry sliceBytesPerPackedEntry',
     'replica/quota.ts': 'beyondBodyMax',

@@ -17,6 +17,8 @@ export interface OpenAttempt {
   readonly patienceUs: number;
   /** The entries that the replica has appended for a write, up to `index`. Some may be its own commands. */
   entry: { readonly first: number; readonly index: number; readonly term: number } | null;
+  /** It has stood in the leader's queue, so the event of its arrival does not tell its entry. */
+  wasQueued?: true;
   /** The request among them, once it is applied. */
   request: { readonly session: number; readonly number: number } | null;
   /** The client was told to wait. Nothing more is owed until there is a result. */
@@ -64,8 +66,14 @@ export class OpenAttempts implements Watch {
     },
     entryAppended: ({ index, term }, { node, seq }) => {
       const newest = this.at(node).at(-1);
-      if (newest?.seq === seq && newest.type === 'write')
+      if (newest?.seq === seq && newest.type === 'write' && newest.wasQueued !== true)
         newest.entry = { first: newest.entry?.first ?? index, index, term };
+    },
+    attemptQueued: ({ client, attempt, entry }, { node }) => {
+      const open = this.at(node).findLast((one) => one.attempt === attempt && one.client === client);
+      if (open === undefined) return;
+      open.wasQueued = true;
+      open.entry = entry === undefined ? null : { first: entry.index, ...entry };
     },
     applied: ({ index, term, session, number }, { node, at }) => {
       for (const open of this.at(node)) {

@@ -171,6 +171,8 @@ const userMachine = {
   commandRan: (o) => oneLine(`ran ${callWords(o)} as entry ${o.index}, which ${outcomeWords(o)}`),
   functionVaried: (o) => oneLine(`ran ${callWords(o)} twice, with two outcomes`),
   functionLeftWork: (o) => oneLine(`ran ${callWords(o)}, which ${o.work}`),
+  attemptQueued: ({ entry }) =>
+    entry === undefined ? 'put a request into its queue' : `logged a queued request as entry ${entry.index}`,
   commandStale: (o) => `skipped entry ${o.index}, whose command the leader must run again`,
   functionCrashed: (o) => oneLine(`ran ${callWords(o)}, which crashed`),
 } satisfies Partial<Words>;

@@ -2,16 +2,15 @@
 import { stateMachine } from '../../core/host/state-machine.ts';
 import type { StateMachine, Store } from '../../core/machine/user/definition.ts';
 import type { FunctionOutcome } from '../../core/observe.ts';
-import { Replica } from '../../core/replica/replica.ts';
 import { raftSafety } from '../../properties/built-in.ts';
 import { progress } from '../../properties/liveness/progress.ts';
 import { crashes } from '../../sim/faults/nemesis/crashes.ts';
 import { partitions } from '../../sim/faults/nemesis/partitions.ts';
 import { drawExponential, oneOf, type Words } from '../../sim/random/distributions.ts';
-import { seen } from '../engine/author/coverage-goal.ts';
 import type { Workload } from '../engine/author/scenario.ts';
 import { closedLoop } from '../engine/author/workload.ts';
 import { outcomesKept } from '../machine/outcomes-kept.ts';
+import { SupervisedReplica } from '../machine/supervised-replica.ts';
 import { replica, type ReplicaParts, type ReplicaSystem } from '../replica/replica-system.ts';
 import { replicated } from './standards.ts';
 
@@ -32,6 +31,11 @@ const commands: Record<string, Command> = {
   close: (store, key) => store.delete(`account/${key}`),
   look: (store, key) => store.get(`inbox/${key}`) ?? null,
   count: (store) => store.list('').length,
+  flood(store, key) {
+    const keys =
+      key === 'a' ? [key.repeat(300)] : Array.from({ length: 4_000 }, (_, i) => String(i).padEnd(250));
+    for (const one of keys) store.put(one, 1);
+  },
   // Its entry has no room for the name of this key.
   lookFar: (store, key) => store.get(key.repeat(400_000)) ?? store.get(`inbox/${key}`) ?? null,
 };
@@ -57,7 +61,7 @@ function codeOf({ result, threw }: Partial<FunctionOutcome> = {}): StateMachine 
 }
 
 function withChangingCode(parts: ReplicaParts): ReplicaSystem {
-  const { make = (ports, options) => new Replica(ports, options) } = parts;
+  const { make = (ports, options) => new SupervisedReplica(ports, options) } = parts;
   const own: ReplicaParts = {
     ...parts,
     options: { ...parts.options, stateMachine: codeOf(), emitsKeyChanges: true },
@@ -80,6 +84,11 @@ function drawOperation(random: Words): object {
   const rare = [
     command('lookFar'),
     command('close'),
+    { ...command('look'), args: key.repeat(300) },
+    command('flood'),
+    { f: 'setLimits', keys: oneOf([4, 10_000, 10_000], random) },
+    { f: 'put', key: 'other', value },
+    { f: 'page', prefix: 'inbox/', limit: 2 },
     { ...command('book'), guard: { lock: 'never-held', token: 1 } },
     { f: 'put', key: `account/${key}`, value },
     { f: 'forceWrite', key: `account/${key}`, value },
@@ -119,13 +128,5 @@ export default replicated({
     partitions({ everyMs: [1_000, 3_000], lastMs: [100, 800] }),
   ],
   properties: [...raftSafety, outcomesKept(codeOf), progress],
-  coverageGoals: [
-    're-elected',
-    seen(
-      'outcome-stale',
-      'A command has read keys that changed before its entry',
-      'commandStale',
-      (o) => o.index > 20,
-    ),
-  ],
+  coverageGoals: ['re-elected', 'outcome-stale'],
 });

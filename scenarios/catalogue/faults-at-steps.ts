@@ -69,7 +69,10 @@ const reports = Object.keys({
   siblingsWritten: true,
   limitsSet: true,
 } satisfies Record<
-  Exclude<(ReplicaObservation | MachineObservation)['kind'], 'waitStranded' | 'commandRan' | 'commandStale'>,
+  Exclude<
+    (ReplicaObservation | MachineObservation)['kind'],
+    'waitStranded' | 'commandRan' | 'commandStale' | 'attemptQueued'
+  >,
   true
 >);
 

@@ -54,7 +54,9 @@ function afterUpgrade(ports: Ports, options: ReplicaOptions): Replica {
     met: () => ports.servers,
     refusal: () => null,
     refusalOfLevel: (level) =>
-      level >= levels.outcomes && made.level < level && made.status.lastIndex < 30 ? 'MEMBER_TOO_OLD' : null,
+      (made.oldCommands ?? 'left') === 'left' && level >= levels.outcomes && made.status.lastIndex < 30
+        ? 'MEMBER_TOO_OLD'
+        : null,
   };
   const made: Replica = new Replica(ports, { ...options, memberHosts, announcesMembers: false });
   return made;

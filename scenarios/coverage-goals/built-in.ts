@@ -433,6 +433,13 @@ export const builtInGoals: readonly CoverageGoal[] = [
     'completed',
     (o) => typeof o.value === 'object' && o.value !== null && 'rejected' in o.value,
   ),
+  // A group's first command is stale, too, because the log must first name the machine.
+  seen(
+    'outcome-stale',
+    'The leader had to run a command of a state machine again.',
+    'commandStale',
+    (o) => o.index > 20,
+  ),
   seen('healed', 'The run reached the recovery that follows its fault phase.', 'healed'),
 ];
 

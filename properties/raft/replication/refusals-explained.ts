@@ -20,9 +20,12 @@ export function refusalsExplained(context: WatchContext, fail: (violation: Viola
   const applied: number[] = [];
   /** By server: the instants at which it has refused for a transfer whose time was over. */
   const lateAt: Set<number>[] = [];
+  /** By server: the attempts that wait behind the commands of a user's machine. */
+  const queued: Set<string>[] = [];
 
   /** @returns why the refusal is untrue; null if it may be true */
   const objectionTo = (code: string, leader: LeaderState, node: number, at: number): string | null => {
+    if (code === 'TOO_MANY_PROPOSALS' && (queued[node]?.size ?? 0) > 0) return null;
     if (code === 'TOO_MANY_PROPOSALS' || code === 'UNCOMMITTED_FULL')
       // Near the quota, a leader also refuses until it has applied what it has committed.
       return leader.appended > 0 && (applied[node] ?? 0) >= leader.appended
@@ -40,10 +43,15 @@ export function refusalsExplained(context: WatchContext, fail: (violation: Viola
     applied({ index }, { node }) {
       applied[node] = index;
     },
+    attemptQueued({ client, attempt, entry }, { node }) {
+      queued[node] ??= new Set();
+      queued[node][entry === undefined ? 'add' : 'delete'](`${client} ${attempt}`);
+    },
     transferStarted: (_o, { node }) => (lateAt[node] = new Set()),
     refused(o, e) {
       const leader = leaders.at(e.node);
       const objection = leader === undefined ? null : objectionTo(o.code, leader, e.node, e.at);
+      queued[e.node]?.delete(`${o.client} ${o.attempt}`);
       if (leader === undefined || objection === null) return;
       const name = hostNamer(context)(e.node);
       fail({
