@@ -22,7 +22,7 @@ export const proofs = [
   ['committed-durable', 'storage-ack-aba', 'crash-during-fsync', 136],
   ['monotonic', 'vote-not-persisted', 'crash-during-fsync', 2],
   ['exactly-once', 'reply-memo-not-in-snapshot', 'follower-behind-snapshot', 1],
-  ['outcomes-kept', 'phantom-in-listing', 'changing-code', 1],
+  ['outcomes-kept', 'phantom-in-listing', 'changing-code', 2],
   ['linearizable-register', 'read-by-role', 'follower-reads', 2],
   ['lock-exclusion', 'unlock-by-name', 'zombie-holder', 1],
   ['fencing-monotonic', 'fence-by-enqueue', 'lock-storm', 1],

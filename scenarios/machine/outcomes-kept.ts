@@ -7,6 +7,7 @@ import type { FunctionOutcome } from '../../core/observe.ts';
 import { callWords } from '../../core/text/machine-words.ts';
 import { outcomeWords } from '../../core/text/outcome-words.ts';
 import { checkedCount } from '../../properties/checked-count.ts';
+import { side } from '../../properties/finding.ts';
 import type { Property } from '../../properties/property.ts';
 import type { KeySnapshot } from './key-snapshot.ts';
 import { callOf, isPlannedCall, type PlannedCall, type Response } from './planned-calls.ts';
@@ -53,7 +54,15 @@ export function outcomesKept(codeOf: (outcome?: FunctionOutcome) => StateMachine
             context.fail({
               rule: isFirst ? 'stale-reads' : 'rewritten',
               message: `As entry ${ran.index}, ${callWords(ran)} ${outcomeWords(ran)}. ${other} ${outcomeWords(expected)}.`,
-              evidence: [evidenceOf(ran, envelope)],
+              expected: side(
+                outcomeWords(expected),
+                isFirst ? 'The keys before the entry give that.' : 'It first did that.',
+              ),
+              observed: side(outcomeWords(ran), 'The replica has applied that.'),
+              // The mistake is the core's, so the timeline must show its steps, and not only the commands.
+              evidence: [
+                { ...evidenceOf(ran, envelope), observation: { kind: 'applied', index: ran.index } },
+              ],
             });
           },
           invoked({ id, op }) {
