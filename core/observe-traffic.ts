@@ -98,3 +98,18 @@ export type ProtocolObservation =
   | { kind: 'readArrived'; reader: number; mayUseLease: boolean }
   /** The latest read of this client or follower got its result. */
   | { kind: 'readAnswered'; reader: number };
+
+/** An invariant of the core that does not hold (invariants.ts). */
+export interface BrokenCheck {
+  readonly invariant: string;
+  readonly values: string;
+  /** The input after which the check was made: `a timer`. */
+  readonly input: string;
+  /** Set if inputs since this time were not checked, so that an earlier one may be the cause. */
+  readonly sinceUs?: number | undefined;
+}
+
+/** A replica or a client has checked its whole state, or a recovery of a replica was rehearsed. */
+export type SelfCheckObservation =
+  | { kind: 'stateChecked'; breach: BrokenCheck | null }
+  | { kind: 'recoveryRehearsed'; breach: BrokenCheck | null };

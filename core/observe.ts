@@ -8,7 +8,7 @@
 import type { CardObservation } from './observe-card.ts';
 import type { MessageObservation } from './observe-messages.ts';
 import type { DetailObservation, ProgramObservation } from './observe-programs.ts';
-import type { ProtocolObservation, TrafficObservation } from './observe-traffic.ts';
+import type { ProtocolObservation, SelfCheckObservation, TrafficObservation } from './observe-traffic.ts';
 
 export type * from './observe-programs.ts';
 /** The limits of the replicated machine, for the checker that checks them all. */
@@ -484,6 +484,7 @@ export type KnownObservation =
   | CardObservation
   | TrafficObservation
   | ProtocolObservation
+  | SelfCheckObservation
   | WorldObservation;
 /** `emit` accepts a known kind, or your own. */
 export type Observation = KnownObservation | CustomObservation;

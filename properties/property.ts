@@ -240,6 +240,8 @@ export interface Property {
   readonly hearsMessages?: boolean;
   /** Whether it needs the messages of the built-in replica from the start of the run. @internal */
   readonly hearsProtocol?: boolean;
+  /** Whether it needs the built-in replicas and clients to check themselves. @internal */
+  readonly inspectsCore?: boolean;
   /** Whether it needs the state of each server of a user's protocol after each step. @internal */
   readonly readsStates?: boolean;
   /** Whether it needs each message that the processes of a user's protocol send and receive. @internal */

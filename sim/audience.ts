@@ -1,4 +1,5 @@
 /** Calls the observers of a world, and gives them the time, the host and the number of the event. */
+import type { SelfChecking } from '../core/invariants.ts';
 import type { Envelope, Observation } from '../core/ports.ts';
 import type { Host } from './host.ts';
 import { allOf, type MissedMessage, type Observer, type Transit } from './observer.ts';
@@ -29,6 +30,12 @@ export class Audience {
   sent(from: Host, to: number, message: unknown, transit: Transit): void {
     this.isRunning = true;
     this.hooks.sent?.(to, message, this.envelopeOf(from), transit);
+    this.isRunning = false;
+  }
+
+  inspect(host: Host, part: SelfChecking, group: number): void {
+    this.isRunning = true;
+    this.hooks.inspect?.(part, this.envelopeOf(host, group));
     this.isRunning = false;
   }
 

@@ -8,6 +8,7 @@
  * clocks and its disk go on, and inputs wait in order. The process cannot notice. A process that throws is
  * stopped as if killed.
  */
+import type { SelfChecking } from '../core/invariants.ts';
 import type { Observation, Ports, Process } from '../core/ports.ts';
 import type { HostClock } from './clocks.ts';
 import type { SimDisk } from './disk/disk.ts';
@@ -39,6 +40,7 @@ export interface Surroundings {
   readonly lan: object;
   send(from: Host, to: number, message: unknown): void;
   observe(host: Host, observation: Observation, group: number, isBuiltIn: boolean): void;
+  offer(host: Host, part: SelfChecking, group: number): void;
   readonly note?: ((host: Host, observation: Observation) => void) | undefined;
   readonly isTold: boolean;
   readonly probe?: Probe | undefined;
@@ -210,6 +212,7 @@ export function portsOf(host: Host, around: Surroundings): HostPorts {
       around.observe(host, observation, group, origin === BUILT_IN);
     },
     note: note && ((observation) => note(host, observation)),
+    inspect: (part, group) => around.offer(host, part, group),
     isTold: around.isTold,
     supervisor: host.supervisor,
     hiccups: host.hiccups,

@@ -2,6 +2,7 @@
  * How anything listens to a world: checkers, recorders, selectors and traces are all observers. They change
  * nothing in a run, and the world does the work for a hook only if some observer has it.
  */
+import type { SelfChecking } from '../core/invariants.ts';
 import type { Envelope, Observation, Process } from '../core/ports.ts';
 import type { Withholding } from './streams/withheld.ts';
 
@@ -21,6 +22,8 @@ export interface Observer {
   readonly missed?: ((message: MissedMessage, envelope: Envelope) => void) | undefined;
   /** Called when a process has handled an input, or has thrown. */
   readonly stepped?: ((process: Process, envelope: Envelope) => void) | undefined;
+  /** Called when a part of the core offers itself for a check, near the end of its step. */
+  readonly inspect?: ((part: SelfChecking, envelope: Envelope) => void) | undefined;
   /** Gets each event as text, after it has ended. This costs time, so only a replay uses it. */
   readonly ended?: ((event: RecordedEvent, delivered: DeliveredMessage | null) => void) | undefined;
 }
@@ -87,6 +90,7 @@ export function allOf(observers: readonly Observer[]): Observer {
       delivered: both(first.delivered, second.delivered),
       missed: both(first.missed, second.missed),
       stepped: both(first.stepped, second.stepped),
+      inspect: both(first.inspect, second.inspect),
       ended: both(first.ended, second.ended),
     }),
     {},

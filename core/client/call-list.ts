@@ -3,6 +3,7 @@
  * at all the others: the list counts them, and finds them by their state, their deadline and their attempts.
  */
 import { DeadlineQueue } from '../deadline-queue.ts';
+import { broken } from '../invariants.ts';
 import { never } from '../never.ts';
 import type { Attempt, CallState, Peer, PendingCall } from './calls.ts';
 
@@ -129,6 +130,20 @@ export class CallList {
     return [...this.#started, ...this.#notStarted].sort(byAge);
   }
 
+  /** A place that is never given back would show only after thousands of calls, as a client that hangs. */
+  check(): void {
+    const again = new CallList();
+    const all = this.all();
+    for (const call of all) again.#count(call, 1);
+    again.size = all.length;
+    again.operations = all.filter(({ kind }) => kind === 'operation').length;
+    again.withdrawals = all.filter(({ withdraws }) => withdraws !== null).length;
+    for (const name of counts) {
+      if (this[name] !== again[name])
+        throw broken('the counts of a client agree with its calls', { [name]: this[name], calls: again[name] });
+    }
+  }
+
   #move(call: PendingCall, from: Set<PendingCall>, to: Set<PendingCall>): void {
     from.delete(call);
     to.add(call);
@@ -155,6 +170,7 @@ export class CallList {
   }
 }
 
+const counts = ['size', 'operations', 'withdrawals', 'outsideLog', 'running', 'waits', 'repeating'] as const;
 const none: readonly PendingCall[] = [];
 
 function byAge(a: PendingCall, b: PendingCall): number {

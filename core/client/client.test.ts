@@ -37,7 +37,8 @@ class Bench {
       done: (id, outcome, value, _place, _session, number) =>
         void this.ended.push({ id, outcome, value, number }),
     });
-    this.client.checkBooks();
+    this.client.checkInvariants();
+    this.client.checkWholeState();
   }
 
   submit(id: number, giveUpAtUs?: number): void {

@@ -10,7 +10,7 @@ export function commonPorts(
   ports: Ports,
   { id, voters }: Group,
 ): Omit<Ports, 'timers' | 'transport' | 'disk'> {
-  const { node, boot, clock, random } = ports;
+  const { node, boot, clock, random, inspect } = ports;
   return {
     node,
     group: id,
@@ -19,6 +19,7 @@ export function commonPorts(
     clock,
     random: new DerivedRandom(random),
     emit: (observation) => ports.emit(observation, id),
+    inspect,
   };
 }
 

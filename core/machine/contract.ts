@@ -101,6 +101,8 @@ export interface Machine {
   user?(): UserMachine;
   /** Whether a request would reach the user's machine now, and get no answer before. @internal */
   wouldRun?(request: RequestCommand): boolean;
+  /** Checks the invariants of its state, and arms each deadline that the state has. @internal */
+  checkWholeState?(deadlines: DeadlineSink): void;
   /** The bytes of all keys and values. A machine without this and `growthBy` has no quota. */
   storedBytes?(): number;
   /** What a command from `decode` would add to `storedBytes` now. */

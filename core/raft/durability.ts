@@ -31,7 +31,8 @@ export function takeWrite(s: RaftState): WriteBatch | null {
   s.hardPending = votedFor !== s.votedFor;
   s.truncatePending = 0;
   s.issuedIndex = lastIndex;
-  s.inFlight = { seq: s.issuedSeq, term: s.term, lastIndex, lastTerm: log.lastTerm };
+  const { truncateFrom } = batch;
+  s.inFlight = { seq: s.issuedSeq, term: s.term, lastIndex, lastTerm: log.lastTerm, truncateFrom };
   return batch;
 }
 

@@ -4,6 +4,7 @@
  */
 import type { ReadRequest } from '../client-messages.ts';
 import { defined } from '../errors.ts';
+import { broken } from '../invariants.ts';
 import { isPoll, isQuery } from '../machine/queries.ts';
 import type { FunctionCall } from '../machine/user/operations.ts';
 import type { ReadyReads } from '../raft/pending-reads.ts';
@@ -47,6 +48,15 @@ export class Reads {
     this.#lastId += 1;
     this.#pending.set(this.#lastId, { to, attempt, op });
     raft.step(now, { kind: 'read', id: this.#lastId });
+  }
+
+  check(): void {
+    const open = [...this.#parts.raft.openReads, ...this.#toApply.flatMap(({ ids }) => ids)];
+    if (open.length !== this.#pending.size || !open.every((id) => this.#pending.has(id)))
+      throw broken('each read that has no answer waits for Raft or for an entry', {
+        unanswered: [...this.#pending.keys()],
+        waiting: open,
+      });
   }
 
   /** Whether `answer` has anything to look at. */

@@ -29,6 +29,18 @@ export interface WriteBatch {
   readonly entries: readonly Entry[];
 }
 
+/** The part of Raft's state that the log on disk must agree with (core/raft/state.ts). */
+export interface WrittenState {
+  readonly term: number;
+  readonly votedFor: number;
+  readonly termDurable: boolean;
+  readonly log: { readonly base: number };
+  readonly issuedIndex: number;
+  readonly writePending: boolean;
+  readonly inFlight: object | null;
+  readonly installing: object | null;
+}
+
 /** A log holds term, vote, and entries base + 1 … base + entries.length. */
 export interface KeptLog {
   readonly term: number;

@@ -4,11 +4,11 @@ import { inOrder } from '../in-order.ts';
 import type { Watch } from '../property.ts';
 import type { Setting } from './health.ts';
 import { membersRespond } from './members-respond.ts';
-import { Deadlines, type Fail } from './obligation.ts';
+import { Deadlines, type Fail, type Postpone } from './obligation.ts';
 import { leaderIsElected, membersApply, repairsEnd } from './servers.ts';
 
 /** @param groupBoundUs for what needs the whole group: an election, and a repair */
-export function watchMembers(setting: Setting, groupBoundUs: number, fail: Fail): Watch {
+export function watchMembers(setting: Setting, groupBoundUs: number, fail: Fail, postpone?: Postpone): Watch {
   const ofGroup = { ...setting, boundUs: groupBoundUs };
   const rules = [
     leaderIsElected(ofGroup),
@@ -16,7 +16,7 @@ export function watchMembers(setting: Setting, groupBoundUs: number, fail: Fail)
     repairsEnd(ofGroup),
     membersRespond(setting),
   ];
-  const deadlines = new Deadlines(setting.context, rules, fail);
+  const deadlines = new Deadlines(setting.context, rules, fail, postpone);
   const look = (_o: unknown, { at }: Envelope): void => deadlines.lookIfDue(at);
   const looks = { campaigned: look, heartbeatArrived: look, attemptArrived: look };
   return { on: inOrder([looks, ...rules.map(({ on = {} }) => on)]), end: ({ at }) => deadlines.look(at) };

@@ -38,6 +38,9 @@ export interface Rule {
 
 export type Fail = (violation: Violation) => void;
 
+/** Gives an overdue deadline more time, if the debtor has got nearer to it. */
+export type Postpone = (overdue: Deadline) => Deadline;
+
 /** @param span how long the debtor has had: `10.200 s` */
 export function unmet(context: WatchContext, obligation: Obligation, at: number, span: string): Violation {
   const { rule, debtor, owed, since, note = '', about } = obligation;
@@ -63,11 +66,13 @@ export class Deadlines {
   readonly #context: WatchContext;
   readonly #rules: readonly Rule[];
   readonly #fail: Fail;
+  readonly #postpone: Postpone;
   /** The run goes on if the user ignores a finding. */
   readonly #reported = new Set<string>();
   #nextLookUs = 0;
 
-  constructor(context: WatchContext, rules: readonly Rule[], fail: Fail) {
+  constructor(context: WatchContext, rules: readonly Rule[], fail: Fail, postpone: Postpone = (one) => one) {
+    this.#postpone = postpone;
     this.#context = context;
     this.#rules = rules;
     this.#fail = fail;
@@ -80,7 +85,8 @@ export class Deadlines {
   look(at: number): void {
     this.#nextLookUs = at + Math.min(LOOK_EVERY_US, this.#context.progressBoundUs);
     for (const rule of this.#rules)
-      for (const one of rule.open(at)) {
+      for (const open of rule.open(at)) {
+        const one = at <= open.dueUs ? open : this.#postpone(open);
         if (at <= one.dueUs) this.#nextLookUs = Math.min(this.#nextLookUs, one.dueUs);
         else this.#report(one, at);
       }

@@ -10,12 +10,14 @@ import { deadWaiterPassedOver } from '../../properties/locks/dead-waiter-passed-
 import { barrierNotLate } from '../../properties/barriers/barrier-not-late.ts';
 import { deadlineNotLate } from '../../properties/sessions/deadline-not-late.ts';
 import { fifoGrants } from '../../properties/locks/fifo-grants.ts';
+import { givenUpTakenBack } from '../../properties/locks/given-up-taken-back.ts';
 import { sessionKept } from '../../properties/sessions/session-kept.ts';
 import { waitNotEarly } from '../../properties/locks/wait-not-early.ts';
 import { readsConfirmed } from '../../properties/raft/reads-confirmed.ts';
 import { repairAbstains } from '../../properties/raft/repair-abstains.ts';
 import { replicationAdvances } from '../../properties/raft/replication/replication-advances.ts';
 import { reportedAtEnd } from '../../properties/raft/reported-at-end.ts';
+import { invariantsHold, recoveryRehearsed } from '../../properties/raft/self-checks.ts';
 import { votersWait } from '../../properties/raft/voters-wait.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 
@@ -38,6 +40,7 @@ export function impliedCheckers(scenario: Scenario): readonly Property[] {
     ...(properties.includes(deadlineNotLate) ? [sessionKept] : []),
     ...(properties.includes(fifoGrants) || properties.includes(barrierNotLate) ? [waitsEnd] : []),
     ...(properties.includes(waitNotEarly) ? [deadWaiterPassedOver] : []),
+    ...(properties.includes(fifoGrants) ? [givenUpTakenBack] : []),
     ...(transfers ? [reportingAtEnd(caughtUpFirst)] : []),
     ...(damages ? [reportingAtEnd(repairAbstains)] : []),
     replicationAdvances,
@@ -45,6 +48,8 @@ export function impliedCheckers(scenario: Scenario): readonly Property[] {
     votersWait,
     readsConfirmed,
     keepsMoving,
+    invariantsHold,
+    recoveryRehearsed,
   ];
   return implied.filter(({ id }) => !properties.some((listed) => listed.id === id));
 }

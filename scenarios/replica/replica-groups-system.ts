@@ -16,6 +16,7 @@ import { count, finite, integer, orRange } from '../../sim/faults/nemesis/number
 import { checkList, checkNumbers } from '../engine/author/check-numbers.ts';
 import { CoordinationSelectors } from './coordination-selectors.ts';
 import { withDamagedChunks } from './damaged-chunks.ts';
+import { inspector } from './inspector.ts';
 import { GroupSelectors } from './raft-selectors.ts';
 import { replicaKnobs } from './knobs.ts';
 import { ProtocolTap } from './protocol-tap.ts';
@@ -174,6 +175,7 @@ export function replicaGroups(
     tap: (show, { sizes }) => new ReplicaTap(show, sizes),
     protocolTap: (show, configuration) =>
       new ProtocolTap(show, optionsOf(configuration, parts.options ?? {}, [])),
+    inspector,
     rotsAtOnce: 'snapshot-',
     selectors: (all) => new GroupSelectors(all, (voters) => new CoordinationSelectors(voters)),
     planted: (replaced) => replicaGroups(groups, draws, replaced),

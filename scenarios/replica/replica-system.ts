@@ -43,6 +43,7 @@ import { CancelledWaits } from './cancelled-waits.ts';
 import { withDamagedChunks } from './damaged-chunks.ts';
 import { FencedResource, isStore, ResourceCalls } from './fenced-resource.ts';
 import { endWhenRemoved, FollowingLinks } from './following.ts';
+import { inspector } from './inspector.ts';
 import { isTurn, LockTasks } from './lock-tasks.ts';
 import type { Ask, ClientProcess, Done, System, Waits } from '../engine/author/scenario.ts';
 import { traitsOfReplica } from '../engine/author/traits.ts';
@@ -303,7 +304,7 @@ export class ReplicaClient implements ClientProcess, ClientOutputs {
 
   protected flush(): void {
     this.client.drain(this);
-    this.client.checkBooks();
+    this.#ports.inspect?.(this.client, this.#ports.group);
     const atUs = Math.min(
       this.client.nextWakeUs(),
       this.#tasks.nextWakeUs(),
@@ -409,6 +410,7 @@ function replicaSystem(draws: ReplicaDraws, parts: ReplicaParts, draw: typeof co
     tap: (show, { sizes }) => new ReplicaTap(show, sizes),
     protocolTap: (show, configuration) =>
       new ProtocolTap(show, optionsOf(configuration, parts.options ?? {}, [])),
+    inspector,
     // Another machine may not know these operations.
     ...(parts.options?.machine === undefined && { probes }),
     rotsAtOnce: 'snapshot-',

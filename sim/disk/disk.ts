@@ -74,6 +74,8 @@ import type { ProgramDisk } from './program-disk.ts';
 const BYTES_AT_FIRST = 1024;
 const BYTES_GROWN = 32_768;
 
+const noDelay: DelaySpec = { minUs: 0, maxUs: 0, tailPpm: 0, tailMaxUs: 0 };
+
 export interface DiskHooks {
   /** Virtual time, in microseconds. */
   nowUs(): number;
@@ -204,6 +206,9 @@ export class SimDisk {
   private readonly savedFiles: SavedFiles | null;
   /** See `ProgramDisk.spare`. */
   isSpared = false;
+  /** Rises when a file is renamed or removed, and when names become durable. */
+  reshapings = 0;
+  isDamagedSinceMount = false;
 
   /**
    * @param fsync how long an fsync takes
@@ -284,6 +289,7 @@ export class SimDisk {
   mount(): Disk {
     this.mounted?.unmount();
     this.mounted = new MountedDisk(this, this.cached);
+    this.isDamagedSinceMount = false;
     return this.mounted;
   }
 
@@ -311,6 +317,7 @@ export class SimDisk {
     if (this.newNames !== null) this.noteSync(this.newNames, done);
     if (done.node === null) {
       done.makeNamesDurable?.();
+      this.reshapings += 1;
       return done;
     }
     if (this.keepsNewNames) this.durability.commit?.(done.namedBy);
@@ -361,6 +368,7 @@ export class SimDisk {
   damage(how: DamageKind, random: Random): readonly Damage[] {
     if (this.rotsAtOnce === null)
       throw new Error('the plan does not name this host as one whose disk may be damaged');
+    this.isDamagedSinceMount = true;
     const files: Damageable[] = [];
     for (const [path, node] of this.cached.files) {
       if (how === 'snapshot-rot' && !this.isWhole(path)) continue;
@@ -509,7 +517,9 @@ export class SimDisk {
     if (node instanceof FileNode && kind !== 'unlink') node.namedBy = change.number;
     if (path !== to) this.noteSavedFiles(path, to);
     applyChange(this.cached, change);
-    if (kind !== 'link' && kind !== 'folder') this.hooks.renamed?.();
+    if (kind === 'link' || kind === 'folder') return;
+    this.reshapings += 1;
+    this.hooks.renamed?.();
   }
 
   /** For the mounted disk: the number of the next file or folder. */
@@ -628,6 +638,26 @@ export class SimDisk {
     node.truncations += 1;
     // The bytes that the failed fsync lost are removed.
     if (node.lostFrom !== null && length <= node.lostFrom) node.lostFrom = null;
+  }
+
+  /**
+   * Another disk with what a power cut could leave of this one, which stays as it is. It is for logs, so
+   * overwritten bytes are not torn.
+   */
+  afterPowerCut(random: Words, hooks: DiskHooks): SimDisk {
+    const left = new SimDisk(noDelay, random, random, hooks, null, this.leavesHoles);
+    const { folders, files } = this.durability.copy().cutPower(-Infinity, random);
+    for (const [path, folder] of folders) left.cached.folders.set(path, folder);
+    for (const [path, { id, bytes, length, durable, image }] of files) {
+      const node = new FileNode(id);
+      node.bytes = bytes.slice(0, length);
+      node.length = length;
+      node.durable = durable;
+      node.image = image?.slice() ?? null;
+      left.tear(node);
+      left.cached.files.set(path, node);
+    }
+    return left;
   }
 
   private cutPower(): void {

@@ -83,6 +83,12 @@ export class NamesInAnyOrder<File> implements NameDurability<File> {
     return files;
   }
 
+  copy(): NameDurability<File> {
+    const copy = new NamesInAnyOrder(this.cached);
+    copy.unsynced = this.unsynced;
+    return copy;
+  }
+
   cutPower(writtenUntilUs: number, random: Words): Names<File> {
     const { files, folders } = this.cached;
     const lost = drawLost(

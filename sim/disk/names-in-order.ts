@@ -4,7 +4,7 @@ import type { FolderNode, NameChange, NameDurability, Names } from './names.ts';
 import type { Words } from '../random/distributions.ts';
 
 export class NamesInOrder<File> implements NameDurability<File> {
-  private readonly platter = namesAtFirst<File>();
+  private platter = namesAtFirst<File>();
   private changes: NameChange<File>[] = [];
   /** The newest change to several folders. It becomes durable only together with all earlier ones. */
   private lastShared = 0;
@@ -44,6 +44,13 @@ export class NamesInOrder<File> implements NameDurability<File> {
     const files: File[] = [];
     for (const [path, file] of this.platter.files) if (isIn(folder, path)) files.push(file);
     return files;
+  }
+
+  copy(): NameDurability<File> {
+    const copy = new NamesInOrder<File>();
+    copy.platter = { files: new Map(this.platter.files), folders: new Map(this.platter.folders) };
+    copy.changes = this.changes;
+    return copy;
   }
 
   cutPower(writtenUntilUs: number, random: Words): Names<File> {

@@ -42,6 +42,8 @@ export interface NameDurability<File> {
   isDurable(path: string, file: File): boolean;
   /** The files that have a durable name in this folder. */
   durableIn(folder: string): readonly File[];
+  /** A copy that shares the files, for a power cut that is only rehearsed. */
+  copy(): NameDurability<File>;
   /** @returns the names that survive. Changes until `writtenUntilUs` have been written back. */
   cutPower(writtenUntilUs: number, random: Words): Names<File>;
 }

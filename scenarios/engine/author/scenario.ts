@@ -14,6 +14,8 @@ import type { DrawnOption } from '../../../reports/words/shrunk-words.ts';
 import type { Words } from '../../../sim/random/distributions.ts';
 import type { Fault, Nemesis, Selectors, ServiceFacts } from '../../../sim/faults/faults.ts';
 import type { MessageTap } from '../../../sim/message-tap.ts';
+import type { Observer } from '../../../sim/observer.ts';
+import type { World } from '../../../sim/world.ts';
 import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
 import type { CoverageGoal } from './coverage-goal.ts';
 import type { RuntimeHolder } from './traits.ts';
@@ -129,6 +131,8 @@ export interface System<C = unknown> extends RuntimeHolder {
   tap?(show: (observation: Observation, envelope: Envelope) => void, configuration: C): MessageTap;
   /** The same for the messages between servers, if a property has `hearsProtocol`. @internal */
   protocolTap?(show: (observation: Observation, envelope: Envelope) => void, configuration: C): MessageTap;
+  /** Lets its processes check themselves, if a property has `inspectsCore`. @internal */
+  inspector?(inspection: Inspection): Observer;
   /** A write and a read that disturb no workload, and that succeed whenever a quorum works. @internal */
   readonly probes?: readonly unknown[];
   /**
@@ -424,4 +428,15 @@ export interface ScenarioPlan {
   readonly isBaselineIdle?: true;
   /** Outcomes of single messages. A repro keeps them beside its plan. */
   readonly decisions?: readonly Decision[];
+}
+
+/** The run in which the processes of a system check themselves. @internal */
+export interface Inspection {
+  readonly world: () => World;
+  readonly groups: readonly Group[];
+  /** Makes a process of a server that is no part of the world. */
+  readonly process: (ports: Ports, groups: readonly Group[]) => Process;
+  readonly show: (observation: Observation, envelope: Envelope) => void;
+  /** From this time on, even the costly checks follow each input. */
+  readonly checksAllFromUs: number;
 }

@@ -33,8 +33,22 @@ export interface Simulation {
 export function makeWorld(run: Run, observe: Observe): Simulation {
   const clients = new Clients(run, () => world);
   const revival = run.plan.ignore === undefined ? null : new Revival(() => world);
-  const world: World = new World(worldSpecOf(run, clients, observe, revival));
+  const spec = worldSpecOf(run, clients, observe, revival);
+  const observers = [...spec.observers, inspectorOf(run, observe, () => world)];
+  const world: World = new World({ ...spec, observers });
   return { world, clients };
+}
+
+function inspectorOf({ scenario, plan, options }: Run, observe: Observe, world: () => World): Observer {
+  const { system, properties } = scenario;
+  if (system.inspector === undefined || !properties.some((one) => one.inspectsCore === true)) return {};
+  return system.inspector({
+    world,
+    groups: plan.groups ?? [],
+    process: (ports, groups) => system.process(ports, plan.configuration, groups),
+    show: (observation, envelope) => observe(observation, envelope, observation.kind),
+    checksAllFromUs: options.checksAllFromUs ?? Infinity,
+  });
 }
 
 /** @param revival starts a process again that has thrown, if the run goes on past such a violation */

@@ -49,6 +49,8 @@ export interface RunOptions {
   readonly findIsolation?: boolean;
   /** `inForce` has all faults of the run, and not only those near its violation. @internal */
   readonly listsAllFaults?: boolean;
+  /** From this virtual time on, the core checks its whole state after each input. @internal */
+  readonly checksAllFromUs?: number;
   /** Called with every message that is sent. */
   readonly onSend?: (sent: SentMessage) => void;
   /** Called after each step of a process of a user's protocol. @internal */

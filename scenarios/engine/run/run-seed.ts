@@ -15,6 +15,7 @@ import { propertiesFor } from './properties-for.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
 import { runToEnd } from './run-to-end.ts';
 import { askingAgain } from './second-runs/ask-again.ts';
+import { withFirstBreach } from './second-runs/first-breach.ts';
 import { following } from './second-runs/follow-up.ts';
 import { syncingLostFolders } from './second-runs/lost-folders.ts';
 import { finishingNearMisses } from './second-runs/near-misses.ts';
@@ -54,16 +55,20 @@ function runAndCheck(run: Run): SeedResult {
 
   // In `isolated`, the time zone is UTC, and a process that leaves a real timer or a promise behind fails.
   return isolated(() => {
-    const checkers = new Checkers(run, propertiesFor(run));
-    const simulation = makeWorld(run, checkers.observe);
-    runToEnd(run, simulation, checkers);
-    const result = checkers.resultOf(simulation.world);
+    const result = withFirstBreach(run, simulate(run), simulate);
 
     // A campaign asks for timelines later, and only for the violations that it shows.
     const [violation] = result.findings;
     if (violation === undefined || options.withTimeline === false) return result;
     return { ...result, ...explainFinding(run, violation) };
   });
+}
+
+function simulate(run: Run): SeedResult {
+  const checkers = new Checkers(run, propertiesFor(run));
+  const simulation = makeWorld(run, checkers.observe);
+  runToEnd(run, simulation, checkers);
+  return checkers.resultOf(simulation.world);
 }
 
 /** Each of these runs the seed again if the first run leaves its question open. */

@@ -1,0 +1,57 @@
+/**
+ * Reports what the built-in replicas and clients find when they check themselves (core/invariants.ts). The
+ * run goes on, because harm to a client, if it follows, is the better finding.
+ */
+import type { BrokenCheck, SelfCheckObservation } from '../../core/observe-traffic.ts';
+import type { Envelope } from '../../core/observe.ts';
+import { checkedCount } from '../checked-count.ts';
+import { side, type Violation } from '../finding.ts';
+import type { Property, Watch, WatchContext } from '../property.ts';
+import { hostNamer } from '../words.ts';
+import { reportedAtEnd } from './reported-at-end.ts';
+
+const ofCore = { family: 'raft', assumes: ['damage<=f'], needs: 'virtual-time', inspectsCore: true } as const;
+
+export const invariantsHold: Property = {
+  id: 'invariants-hold',
+  sentence: 'After each input, the state of each built-in replica and client keeps its own invariants.',
+  ...ofCore,
+  watch: (context) => watch(context, 'stateChecked', 'states', (name) => `${name} broke an invariant`),
+};
+
+export const recoveryRehearsed: Property = {
+  id: 'recovery-rehearsed',
+  sentence:
+    'Whenever the files of a built-in replica change their shape, a recovery from a power cut at that moment would find all that was acknowledged, and nothing that was removed.',
+  ...ofCore,
+  watch: (context) =>
+    watch(context, 'recoveryRehearsed', 'recoveries', (name) => `${name} would not survive a power cut`),
+};
+
+function watch(
+  context: WatchContext,
+  kind: SelfCheckObservation['kind'],
+  things: string,
+  headline: (name: string) => string,
+): Watch {
+  const checked = checkedCount(context, things);
+  const nameOf = hostNamer(context);
+  const violationOf = ({ invariant, values, input, sinceUs }: BrokenCheck, { at, node }: Envelope): Violation => ({
+    rule: invariant.toLowerCase().replaceAll(/\W+/g, '-'),
+    message: `${headline(nameOf(node))} after ${input}. It must hold that ${invariant}, but the values are: ${values}.`,
+    about: { host: nameOf(node) },
+    expected: side(invariant, 'The core states this in its code.'),
+    observed: side(values, `These are the values at ${nameOf(node)} after ${input}.`),
+    evidence: [
+      // second-runs/first-breach.ts looks for the input between the two.
+      ...(sinceUs === undefined ? [] : [{ at: sinceUs, node, text: 'still kept all invariants' }]),
+      { at, node, text: `handled ${input}, after which it no longer held that ${invariant}` },
+    ],
+  });
+  return reportedAtEnd(context, (fail) => ({
+    [kind]({ breach }: SelfCheckObservation, e: Envelope) {
+      checked.count += 1;
+      if (breach !== null) fail(violationOf(breach, e));
+    },
+  }));
+}
