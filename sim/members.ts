@@ -50,10 +50,10 @@ export class Members {
    * Follows the built-in Raft. A replica goes by a change of members that is not committed, even if the
    * present leader has never heard of it. Without a majority of those members, it may block each election.
    */
-  noticed(host: number, observation: Observation): void {
-    const o = observation as Change | { readonly kind: 'committed'; readonly index: number };
-    if (o.kind === 'committed') this.committed = Math.max(this.committed, o.index);
-    else if (o.kind === 'membersChanged') this.changes.set(host, o);
+  noticed(host: number, observation: Observation, kind = observation.kind): void {
+    if (kind === 'committed')
+      this.committed = Math.max(this.committed, (observation as { index: number }).index);
+    else if (kind === 'membersChanged') this.changes.set(host, observation as Change);
   }
 
   /**

@@ -14,19 +14,27 @@ export interface MessageTap {
   delivered(from: number, message: unknown, envelope: Envelope): void;
 }
 
-/** Lets a tap read all messages. */
-export function tapped(tap: MessageTap): Observer {
-  return {
-    sent: (to, message, envelope) => tap.sent(to, message, envelope),
-    delivered: (from, message, envelope) => tap.delivered(from, message, envelope),
+/**
+ * One observer for the taps of a run, because each further one would cost a call for each message.
+ * @param ofClients reads only what clients send, whose hosts come after the `servers`
+ */
+export function tapped(
+  first: MessageTap | undefined,
+  second: MessageTap | undefined,
+  ofClients: MessageTap | undefined,
+  servers: number,
+): Observer {
+  const sent: Observer['sent'] = (to, message, envelope) => {
+    if (envelope.node >= servers) ofClients?.clientSent?.(message, envelope);
+    first?.sent(to, message, envelope);
+    second?.sent(to, message, envelope);
   };
-}
-
-/** Lets a tap read what clients send. @param servers how many hosts come before the clients */
-export function tappedAtClients(tap: MessageTap, servers: number): Observer {
+  if (first === undefined && second === undefined) return ofClients?.clientSent === undefined ? {} : { sent };
   return {
-    sent(_to, message, envelope) {
-      if (envelope.node >= servers) tap.clientSent?.(message, envelope);
+    sent,
+    delivered(from, message, envelope) {
+      first?.delivered(from, message, envelope);
+      second?.delivered(from, message, envelope);
     },
   };
 }

@@ -140,7 +140,10 @@ export class CallList {
     again.withdrawals = all.filter(({ withdraws }) => withdraws !== null).length;
     for (const name of counts) {
       if (this[name] !== again[name])
-        throw broken('the counts of a client agree with its calls', { [name]: this[name], calls: again[name] });
+        throw broken('the counts of a client agree with its calls', {
+          [name]: this[name],
+          calls: again[name],
+        });
     }
   }
 

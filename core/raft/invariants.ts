@@ -59,11 +59,19 @@ function checkMayCampaign({ id, role, members, isNeeded, removedBy, repair }: Ra
       voters: members.incoming,
       outgoing: members.outgoing,
     });
-  if (removedBy !== null) throw broken('a removed server does not campaign', { role, since: removedBy.since });
+  if (removedBy !== null)
+    throw broken('a removed server does not campaign', { role, since: removedBy.since });
   if (repair !== null) throw broken('a server that repairs its log does not campaign', { role });
 }
 
-function checkIndexes({ log, snapshot, commitIndex, acceptedIndex, issuedIndex, durableIndex }: RaftState): void {
+function checkIndexes({
+  log,
+  snapshot,
+  commitIndex,
+  acceptedIndex,
+  issuedIndex,
+  durableIndex,
+}: RaftState): void {
   const { base, lastIndex } = log;
   const snapshotIndex = snapshot === null ? 0 : snapshot.index;
   if (base > snapshotIndex || snapshotIndex > commitIndex)
@@ -86,7 +94,11 @@ function checkIndexes({ log, snapshot, commitIndex, acceptedIndex, issuedIndex, 
 function checkDurability(s: RaftState): void {
   const { issuedSeq, persistedSeq, term, writtenTerm, durableIndex, held } = s;
   if (issuedSeq - persistedSeq !== (s.inFlight === null ? 0 : 1))
-    throw broken('only the write in flight is not durable', { issuedSeq, persistedSeq, inFlight: s.inFlight });
+    throw broken('only the write in flight is not durable', {
+      issuedSeq,
+      persistedSeq,
+      inFlight: s.inFlight,
+    });
   if (term !== writtenTerm && !s.hardPending) throw broken('a new term is written', { term, writtenTerm });
   if (s.inFlight !== null || s.writePending) return;
   if (durableIndex < s.log.lastIndex || held.length > 0)
@@ -114,7 +126,8 @@ function checkLeader(s: RaftState): void {
     if ((mode === 'snapshot') !== (sending !== null))
       throw broken('a snapshot is on its way to just those followers that wait for one', { peer, mode });
     if (inFlight.length > 0) continue;
-    if (bytesInFlight !== 0) throw broken('without an append, no bytes are in flight', { peer, bytesInFlight });
+    if (bytesInFlight !== 0)
+      throw broken('without an append, no bytes are in flight', { peer, bytesInFlight });
     if (mode !== 'snapshot' && match < log.lastIndex)
       throw broken('something is on its way to a follower that lacks entries', {
         peer,
@@ -170,7 +183,11 @@ export function checkWholeRaft(s: RaftState): void {
     throw broken('the latest members in the log are in force', { inForce: members.since, latest: since });
   for (const { seq } of s.held) {
     if (seq <= persistedSeq || seq > coveringSeq)
-      throw broken('a message is held back only for a write that will end', { seq, persistedSeq, coveringSeq });
+      throw broken('a message is held back only for a write that will end', {
+        seq,
+        persistedSeq,
+        coveringSeq,
+      });
   }
   if (assembly !== null && assembly.index <= commitIndex)
     throw broken('a snapshot that arrives is ahead of the log', { index: assembly.index, commitIndex });

@@ -2,6 +2,7 @@
  * Older entries of a long log, in one buffer. An entry with its decoded command is about ten objects. With a
  * million keys the log has over 100,000 entries, and each full garbage collection would visit them all.
  */
+import { BytePool } from '../byte-pool.ts';
 import { ByteReader, ByteWriter, getU32 } from '../bytes.ts';
 import { defined } from '../errors.ts';
 import type { Entry } from './entry.ts';
@@ -47,6 +48,7 @@ function decodedAtEachUse({ index, term, kind, body, sum }: Entry, decode: LogPa
 }
 
 const scratch = new ByteWriter();
+const pool = new BytePool();
 
 /** Commands of one term. A block never changes. */
 class PackedEntries {
@@ -70,7 +72,7 @@ class PackedEntries {
       scratch.i32(sum);
       scratch.raw(body);
     }
-    this.#bytes = scratch.finish();
+    this.#bytes = pool.copyOf(scratch);
   }
 
   bodyBytesAt(index: number): number {
@@ -79,7 +81,8 @@ class PackedEntries {
 
   at(index: number): Entry {
     const reader = new ByteReader(this.#bytes, this.#offsets[index - this.#first]);
-    const [length, sum] = [reader.u32(), reader.i32()];
+    const length = reader.u32();
+    const sum = reader.i32();
     const body = this.#bytes.subarray(reader.offset, reader.offset + length);
     return { index, term: this.term, kind: 'command', body, sum, command: this.#decode(body) };
   }

@@ -61,7 +61,8 @@ export class Approach {
       const server = this.#server(follower);
       // Another snapshot is no news while the first one is still needed.
       if (server.arriving?.term === term && server.arriving.index > server.applied.index) return;
-      if (index > server.applied.index) server.arriving = { term, index, size, held: 0, at, isDamaged: false };
+      if (index > server.applied.index)
+        server.arriving = { term, index, size, held: 0, at, isDamaged: false };
     },
     chunkDamaged: ({ follower }) => {
       const { arriving } = this.#server(follower);
@@ -69,7 +70,8 @@ export class Approach {
     },
     chunkAnswered: ({ follower, held }, { at }) => {
       const { arriving } = this.#server(follower);
-      if (arriving === null || held === arriving.held || (held < arriving.held && !arriving.isDamaged)) return;
+      if (arriving === null || held === arriving.held || (held < arriving.held && !arriving.isDamaged))
+        return;
       arriving.held = held;
       arriving.at = at;
     },
@@ -91,7 +93,9 @@ export class Approach {
       if (arriving === null || applied.index >= Math.min(debt.entry, arriving.index)) return;
       const { index, held, size, at } = arriving;
       debt.nearedAt = Math.max(debt.nearedAt, at + (held < size ? 0 : size * this.#installUsPerByte));
-      notes.push(`A snapshot up to entry ${index} is on its way to ${nameOf(node)}: ${held} of ${size} bytes.`);
+      notes.push(
+        `A snapshot up to entry ${index} is on its way to ${nameOf(node)}: ${held} of ${size} bytes.`,
+      );
     });
     return { ...deadline, note: notes.join(' '), dueUs: dueUs + debt.nearedAt - fromUs };
   }

@@ -60,18 +60,20 @@ export function unmet(context: WatchContext, obligation: Obligation, at: number,
 
 /** Asking all rules for their open deadlines is too much for each event. */
 const LOOK_EVERY_US = 100_000;
+/** Deadlines that can be postponed are those of slow groups, and none is shorter than this. */
+const SLOW_LOOK_EVERY_US = 400_000;
 
 /** A property has no timer, so it calls `look` before observations that come often. */
 export class Deadlines {
   readonly #context: WatchContext;
   readonly #rules: readonly Rule[];
   readonly #fail: Fail;
-  readonly #postpone: Postpone;
+  readonly #postpone: Postpone | undefined;
   /** The run goes on if the user ignores a finding. */
   readonly #reported = new Set<string>();
   #nextLookUs = 0;
 
-  constructor(context: WatchContext, rules: readonly Rule[], fail: Fail, postpone: Postpone = (one) => one) {
+  constructor(context: WatchContext, rules: readonly Rule[], fail: Fail, postpone?: Postpone) {
     this.#postpone = postpone;
     this.#context = context;
     this.#rules = rules;
@@ -83,10 +85,11 @@ export class Deadlines {
   }
 
   look(at: number): void {
-    this.#nextLookUs = at + Math.min(LOOK_EVERY_US, this.#context.progressBoundUs);
+    const everyUs = this.#postpone === undefined ? LOOK_EVERY_US : SLOW_LOOK_EVERY_US;
+    this.#nextLookUs = at + Math.min(everyUs, this.#context.progressBoundUs);
     for (const rule of this.#rules)
       for (const open of rule.open(at)) {
-        const one = at <= open.dueUs ? open : this.#postpone(open);
+        const one = at <= open.dueUs ? open : (this.#postpone?.(open) ?? open);
         if (at <= one.dueUs) this.#nextLookUs = Math.min(this.#nextLookUs, one.dueUs);
         else this.#report(one, at);
       }

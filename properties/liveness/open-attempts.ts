@@ -47,14 +47,21 @@ export class OpenAttempts implements Watch {
   readonly on: Handlers = {
     attemptArrived: ({ client, attempt, type, watched, patienceUs: asked }, { node, at, seq }) => {
       // A repeated change of the members waits for as long as the first request allowed.
-      const patienceUs = Math.max(
-        asked,
-        ...(type === 'change' ? this.at(node) : []).map((a) => a.patienceUs),
-      );
-      const open = { client, attempt, type, watched, arrivedAt: at, seq, patienceUs };
-      this.at(node).push(
-        Object.assign(open, { entry: null, request: null, isParked: false, resultAt: null }),
-      );
+      const all = this.at(node);
+      const patienceUs = type === 'change' ? Math.max(asked, ...all.map((one) => one.patienceUs)) : asked;
+      all.push({
+        client,
+        attempt,
+        type,
+        watched,
+        arrivedAt: at,
+        seq,
+        patienceUs,
+        entry: null,
+        request: null,
+        isParked: false,
+        resultAt: null,
+      });
     },
     attemptAnswered: ({ client, attempt, how }, { node }) => {
       const all = this.at(node);
@@ -62,6 +69,7 @@ export class OpenAttempts implements Watch {
       this.answered = all[place];
       if (this.answered === undefined) return;
       if (how === 'waits') Object.assign(this.answered, { isParked: true, resultAt: null });
+      else if (place === all.length - 1) all.pop();
       else all.splice(place, 1);
     },
     entryAppended: ({ index, term }, { node, seq }) => {

@@ -90,10 +90,16 @@ export const givenUpTakenBack: Property = {
           } else if (lock !== undefined && outcome === 'info' && number > 0) {
             if (errorOf(value) === 'SESSION_NOT_OPEN' || errorOf(value) === 'STALE_REQUEST') return;
             checked.count += 1;
-            const since = { ...evidence(o, e, `gave up its request ${number} for lock ${lock}`), operation: id };
+            const since = {
+              ...evidence(o, e, `gave up its request ${number} for lock ${lock}`),
+              operation: id,
+            };
             const owed = `cancelled its request ${number} for lock ${lock}, which it has given up,`;
             const request = { lock, session, number, about: { lock, session, request: number } };
-            debts = [...debts, { rule: 'not-cancelled', step: 'cancel', debtor: e.node, owed, since, answers: 0, ...request }];
+            debts = [
+              ...debts,
+              { rule: 'not-cancelled', step: 'cancel', debtor: e.node, owed, since, answers: 0, ...request },
+            ];
           }
         },
         lockGranted: order.first((o) => holders.set(o.lock, o)),

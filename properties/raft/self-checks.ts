@@ -36,7 +36,10 @@ function watch(
 ): Watch {
   const checked = checkedCount(context, things);
   const nameOf = hostNamer(context);
-  const violationOf = ({ invariant, values, input, sinceUs }: BrokenCheck, { at, node }: Envelope): Violation => ({
+  const violationOf = (
+    { invariant, values, input, sinceUs }: BrokenCheck,
+    { at, node }: Envelope,
+  ): Violation => ({
     rule: invariant.toLowerCase().replaceAll(/\W+/g, '-'),
     message: `${headline(nameOf(node))} after ${input}. It must hold that ${invariant}, but the values are: ${values}.`,
     about: { host: nameOf(node) },

@@ -5,21 +5,28 @@ import type { SelfCheckObservation } from '../../core/observe-traffic.ts';
 import type { Envelope } from '../../core/observe.ts';
 import { Replica } from '../../core/replica/replica.ts';
 import { defined } from '../../sim/defined.ts';
+import type { SimDisk } from '../../sim/disk/disk.ts';
 import { DELIVER, FSYNCED, SYNC_NOTICE, TIMER } from '../../sim/events.ts';
 import type { Observer } from '../../sim/observer.ts';
 import { hostName } from '../../sim/plan.ts';
-import { streamOf } from '../../sim/random/random.ts';
+import { streamOf, type Stream } from '../../sim/random/random.ts';
 import type { Inspection } from '../engine/author/scenario.ts';
 import { rehearseRecovery } from './rehearsal.ts';
 
 /** The whole state is checked after one in so many inputs. If that fails, a second run finds the input. */
-const WHOLE_STATE_EVERY = 64;
-/** A host with more groups than this rehearses only a share of its changes, because each copies its disk. */
-const GROUPS_ALWAYS_REHEARSED = 4;
+const WHOLE_STATE_EVERY = 128;
+/**
+ * A rehearsal costs as much as hundreds of events, and some seeds take a snapshot after each entry. So the
+ * n-th usual change of a run is rehearsed with a chance of 4 in n, and of at least 1 in 32. Any other always is.
+ */
+const USUAL_CHANGES = { first: 4, every: 32 };
 
 /** One replica or client, in one boot. */
 interface Watched {
   readonly part: SelfChecking;
+  /** The same part, unless that is a client. */
+  readonly replica: Replica | null;
+  readonly disk: SimDisk;
   inputs: number;
   /** When its whole state was last found in order. */
   wholeAt: number;
@@ -28,30 +35,29 @@ interface Watched {
   isBroken: boolean;
 }
 
-/** One host, in one boot. */
-interface Boot {
-  readonly number: number;
-  /** By group. */
-  readonly parts: Watched[];
-  /** The count of its disk at the last rehearsal. */
-  reshapings: number;
-}
-
 export function inspector(inspection: Inspection): Observer {
   const { world, show, groups, checksAllFromUs } = inspection;
-  const boots: Boot[] = [];
-  let sender = 0;
-  let message: unknown = null;
+  /** By host, then by group. */
+  const parts: Watched[][] = [];
+  /** By host: the count of its disk at its last change of shape. */
+  const reshapings: number[] = [];
+  let usualChanges = 0;
+  let random: Stream | undefined;
 
   const input = (): string => {
-    const { lastKind, plan } = world();
+    const { lastKind, lastSender, lastMessage, plan } = world();
     if (lastKind === TIMER) return 'a timer';
     if (lastKind === FSYNCED || lastKind === SYNC_NOTICE) return 'the end of an fsync';
     if (lastKind !== DELIVER) return 'its start';
-    return `the message “${replicaCodec.describe(message)}” from ${hostName(sender, plan)}`;
+    return `the message “${replicaCodec.describe(lastMessage)}” from ${hostName(lastSender, plan)}`;
   };
 
-  const report = (kind: SelfCheckObservation['kind'], error: unknown, e: Envelope, sinceUs?: number): void => {
+  const report = (
+    kind: SelfCheckObservation['kind'],
+    error: unknown,
+    e: Envelope,
+    sinceUs?: number,
+  ): void => {
     if (!(error instanceof BrokenInvariant)) throw error;
     const { invariant, values } = error;
     show({ kind, breach: { invariant, values, input: input(), sinceUs } }, e);
@@ -62,7 +68,7 @@ export function inspector(inspection: Inspection): Observer {
     try {
       watched.part.checkInvariants();
       watched.inputs += 1;
-      if (watched.inputs % WHOLE_STATE_EVERY !== 1 && e.at < checksAllFromUs) return;
+      if (watched.inputs % WHOLE_STATE_EVERY !== 0 && e.at < checksAllFromUs) return;
       if (e.at < checksAllFromUs) sinceUs = watched.wholeAt;
       watched.part.checkWholeState();
     } catch (error) {
@@ -71,18 +77,22 @@ export function inspector(inspection: Inspection): Observer {
     }
     watched.wholeAt = e.at;
     // A second run must count the same, or it would show in the reports.
-    if (watched.inputs % WHOLE_STATE_EVERY === 1) show({ kind: 'stateChecked', breach: null }, e);
+    if (watched.inputs % WHOLE_STATE_EVERY === 0) show({ kind: 'stateChecked', breach: null }, e);
   };
 
-  const rehearse = (replica: Replica, watched: Watched, boot: Boot, e: Envelope): void => {
-    const { disk } = defined(world().hosts[e.node], 'a replica has a host');
-    const changes = disk.reshapings - boot.reshapings + replica.truncations - watched.truncations;
-    if (changes === 0 || changes * GROUPS_ALWAYS_REHEARSED < groups.length) return;
-    boot.reshapings = disk.reshapings;
+  const rehearse = (replica: Replica, watched: Watched, e: Envelope): void => {
+    const { disk } = watched;
+    reshapings[e.node] = disk.reshapings;
     watched.truncations = replica.truncations;
     // The replica cannot know of damage before its next start.
     if (disk.isDamagedSinceMount) return;
     const { plan, servers } = world();
+    random ??= streamOf(plan.seed, 'rehearsals');
+    if (replica.hasUsualFiles) {
+      usualChanges += 1;
+      const { first, every } = USUAL_CHANGES;
+      if (random.below(Math.min(usualChanges, first * every)) >= first) return;
+    }
     const own = groups.filter(({ id }) => id === e.group);
     try {
       rehearseRecovery(replica, {
@@ -90,7 +100,7 @@ export function inspector(inspection: Inspection): Observer {
         boot: e.boot,
         servers,
         disk,
-        random: streamOf(plan.seed, `rehearsal/${e.seq}`),
+        random,
         start: (ports) => inspection.process(ports, own),
       });
     } catch (error) {
@@ -99,26 +109,21 @@ export function inspector(inspection: Inspection): Observer {
     show({ kind: 'recoveryRehearsed', breach: null }, e);
   };
 
-  const bootOf = ({ node, boot: number }: Envelope): Boot => {
-    if (boots[node]?.number === number) return boots[node];
-    boots[node] = { number, parts: [], reshapings: 0 };
-    return boots[node];
-  };
-
   return {
-    delivered(from, delivered) {
-      sender = from;
-      message = delivered;
-    },
     inspect(part, e) {
-      const boot = bootOf(e);
-      let watched = boot.parts[e.group];
+      const ofHost = (parts[e.node] ??= []);
+      let watched = ofHost[e.group];
       if (watched?.part !== part) {
-        watched = { part, inputs: 0, wholeAt: e.at, truncations: 0, isBroken: false };
-        boot.parts[e.group] = watched;
+        const { disk } = defined(world().hosts[e.node], 'a part of the core has a host');
+        const replica = part instanceof Replica ? part : null;
+        watched = { part, replica, disk, inputs: 0, wholeAt: e.at, truncations: 0, isBroken: false };
+        ofHost[e.group] = watched;
       }
       if (!watched.isBroken) checkState(watched, e);
-      if (!watched.isBroken && part instanceof Replica) rehearse(part, watched, boot, e);
+      const { replica, disk } = watched;
+      if (replica === null || watched.isBroken) return;
+      if (disk.reshapings !== reshapings[e.node] || replica.truncations !== watched.truncations)
+        rehearse(replica, watched, e);
     },
   };
 }

@@ -1,6 +1,6 @@
 /**
  * Rehearses a recovery without a crash. A real crash seldom hits the moment at which the files change their
- * shape, and a rehearsal is made at each such moment. It changes nothing in the world.
+ * shape, and a rehearsal can be made at any moment. It changes nothing in the world.
  */
 import { broken } from '../../core/invariants.ts';
 import type { KnownObservation } from '../../core/observe.ts';

@@ -10,7 +10,6 @@ import type { TrafficObservation } from '../../core/observe-traffic.ts';
 import type { Envelope } from '../../core/observe.ts';
 import type { RaftMessage } from '../../core/raft/messages.ts';
 import { errorOf } from '../../properties/liveness/terms.ts';
-import { madeAt } from '../../properties/map-entries.ts';
 import type { MessageTap } from '../../sim/message-tap.ts';
 
 type Response = Welcome | ReplyMessage | Refusal;
@@ -25,8 +24,6 @@ type Show = (observation: TrafficObservation, envelope: Envelope) => void;
 const usualMemory = { rememberedAttempts: 128, rememberedClients: 4_096 };
 /** The machine has no answer for the commands that replicas propose, also if a client forges one. */
 const unanswered: ReadonlySet<unknown> = new Set(['expire', 'raiseTokens', 'useMachine']);
-/** More hosts than any world has. */
-const HOSTS_BOUND = 65_536;
 /** A `hello` has no attempt of its own. A response to any of them serves the client. */
 const HELLO_ATTEMPT = -1;
 
@@ -50,7 +47,8 @@ interface Member {
 
 export class ReplicaTap implements MessageTap {
   readonly #show: Show;
-  readonly #members = new Map<number, Member>();
+  /** By group and host. */
+  readonly #members: Member[][] = [];
   readonly #memory: typeof usualMemory;
   /** The last attempt that has arrived for an earlier boot, with the number of that event. */
   #stale: { readonly seq: number; readonly client: number; readonly attempt: number } | null = null;
@@ -139,6 +137,7 @@ export class ReplicaTap implements MessageTap {
     const member = this.#member(group, node);
     if (member.clientsBoot !== boot) member.clients.clear();
     member.clientsBoot = boot;
+    if (member.clients.has(client)) return true;
     if (member.clients.size < this.#memory.rememberedClients) member.clients.add(client);
     return member.clients.has(client);
   }
@@ -148,12 +147,10 @@ export class ReplicaTap implements MessageTap {
   }
 
   #member(group: number, host: number): Member {
-    return madeAt(this.#members, group * HOSTS_BOUND + host, () => ({
-      readyBoot: 0,
-      links: [],
-      clients: new Set(),
-      clientsBoot: 0,
-    }));
+    this.#members[group] ??= [];
+    const members = this.#members[group];
+    members[host] ??= { readyBoot: 0, links: [], clients: new Set(), clientsBoot: 0 };
+    return members[host];
   }
 
   #link(group: number, server: number, client: number): Link {

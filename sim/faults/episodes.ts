@@ -181,8 +181,7 @@ export class Episodes {
   }
 
   /** @param name that of a note */
-  observed(observation: Observation, host: number, nowUs: number): void {
-    const { kind } = observation;
+  observed(observation: Observation, host: number, nowUs: number, kind = observation.kind): void {
     const isNote = kind === 'recorded';
     this.heard(kind, host, nowUs, isNote ? (observation as { name?: unknown }).name : undefined);
     const meant = isNote || kind === 'raftSent' ? kindOfNote(observation) : undefined;

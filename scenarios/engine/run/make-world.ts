@@ -4,7 +4,7 @@ import type { Process } from '../../../core/ports.ts';
 import { isError } from '../../../core/text/realms.ts';
 import { plainCodec } from '../../../sim/digest.ts';
 import { selectorOf } from '../../../sim/faults/targets.ts';
-import { tapped, tappedAtClients } from '../../../sim/message-tap.ts';
+import { tapped } from '../../../sim/message-tap.ts';
 import { sentTo, type Observer } from '../../../sim/observer.ts';
 import { hostName } from '../../../sim/plan.ts';
 import { World } from '../../../sim/world.ts';
@@ -99,7 +99,7 @@ export function worldSpecOf(
       ...listenersOf(run),
       { observe: revival?.observe.bind(revival) },
       { observe },
-      ...tapsOf(run, show),
+      tapsOf(run, show),
       messages?.observer ?? {},
       { stepped: statesShown(run, show) },
     ],
@@ -134,18 +134,13 @@ function listenersOf({ scenario, options }: Run): Observer[] {
 }
 
 /** A tap turns the messages between hosts into observations, for the properties that check messages. */
-function tapsOf({ scenario: { system, properties }, plan }: Run, show: Show): Observer[] {
+function tapsOf({ scenario: { system, properties }, plan }: Run, show: Show): Observer {
   const { servers, phases } = plan.world;
   const ofRequests = system.tap?.(show, plan.configuration);
   const hearsProtocol = properties.some((property) => property.hearsProtocol === true);
   const ofProtocol = hearsProtocol ? system.protocolTap?.(show, plan.configuration) : undefined;
-  return [
-    ofRequests?.clientSent === undefined ? {} : tappedAtClients(ofRequests, servers),
-    ofProtocol === undefined ? {} : tapped(ofProtocol),
-    ofRequests !== undefined && (hearsProtocol || phases.quorumUs + phases.allUs > 0)
-      ? tapped(ofRequests)
-      : {},
-  ];
+  const hearsRequests = hearsProtocol || phases.quorumUs + phases.allUs > 0;
+  return tapped(ofProtocol, hearsRequests ? ofRequests : undefined, ofRequests, servers);
 }
 
 /** After each step of a server of a user's protocol, the invariants get the state of its process. */
