@@ -21,6 +21,11 @@ export const clientRules = {
     return true;
   },
 
+  /** Whether an acquire that is given up with an unknown outcome is withdrawn (withdrawal.ts). */
+  withdrawsGivenUp(): boolean {
+    return true;
+  },
+
   /** Whether a replica gets another `hello`, if the last one is older than an attempt's timeout. */
   greetsAgain(isOverdue: boolean): boolean {
     return isOverdue;

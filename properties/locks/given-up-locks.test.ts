@@ -1,6 +1,7 @@
 /** Requests for locks that a client cancelled, or no longer waits for. */
 import { describe, expect, test } from 'vitest';
 import { ObservedRun } from '../observed-run.test-support.ts';
+import { givenUpTakenBack } from './given-up-taken-back.ts';
 import { noLateGrant } from './no-late-grant.ts';
 import { noLockAfterAbort } from './no-lock-after-abort.ts';
 
@@ -148,5 +149,30 @@ describe('no-lock-after-abort', () => {
       rule: 'work-after-abort',
       proof: ['waitAborted', 'completed', 'workStarted'],
     });
+  });
+});
+
+describe('given-up-taken-back', () => {
+  const givenUp = (value: object | null = null): Script =>
+    new Script([givenUpTakenBack]).invoked(1, acquire).completed(1, 1, value, 0, 'info');
+  const cancelled = (run: Script, cancelled: boolean): Script =>
+    run.invoked(2, { f: 'cancel', number: 1 }).completed(2, 2, { cancelled }, 9);
+  const rulesAfterWork = (run: Script): unknown[] => {
+    for (let id = 10; id < 22; id += 1)
+      run.wait(1_000_000).invoked(id, { f: 'get' }).completed(id, id, {}, id);
+    return run.end().findings.map(({ rule }) => rule);
+  };
+
+  test('reports a request that is not cancelled, and a late grant that is not released', () => {
+    expect(rulesAfterWork(givenUp())).toEqual(['not-cancelled']);
+    expect(rulesAfterWork(cancelled(givenUp().granted(8, 1), false))).toEqual(['not-released']);
+  });
+
+  test('accepts a cancel, a release, the end of the lease and the end of the session', () => {
+    const late = (): Script => cancelled(givenUp().granted(8, 1), false);
+    expect(rulesAfterWork(cancelled(givenUp(), true))).toEqual([]);
+    expect(rulesAfterWork(late().invoked(3, { f: 'release', lock: 'red', token: 8 }))).toEqual([]);
+    expect(rulesAfterWork(late().freed(10, 8, 'expired'))).toEqual([]);
+    expect(rulesAfterWork(givenUp({ error: 'SESSION_NOT_OPEN' }))).toEqual([]);
   });
 });

@@ -2,8 +2,8 @@
  * A request for a lock whose outcome is unknown may still wait, or hold the lock. Nobody would use or release
  * that lock, so the client owes a cancel, and a release if the cancel comes too late (core/client/withdrawal.ts).
  *
- * The clock is the client's own work: how many of the calls that it began later the group has answered. So the
- * rule also holds during faults.
+ * The clock counts the seconds in which the group answers other calls of that client, so the rule also holds
+ * during faults.
  */
 import type { Envelope } from '../../core/observe.ts';
 import { checkedCount } from '../checked-count.ts';
@@ -13,9 +13,10 @@ import { errorOf } from '../liveness/terms.ts';
 import { LogOrder } from '../log-order.ts';
 import type { Property } from '../property.ts';
 import { heldBack } from '../raft/reported-at-end.ts';
+import { seconds } from '../words.ts';
 
 /** A client begins its cancel at once. To learn of a grant it asks again, which the network may lose. */
-const ANSWERS_MAX = { cancel: 0, release: 100 };
+const SECONDS_MAX = { cancel: 0, release: 10 };
 
 interface Debt extends Obligation {
   readonly step: 'cancel' | 'release';
@@ -24,7 +25,8 @@ interface Debt extends Obligation {
   readonly number: number;
   /** The id of the cancel, once the client has begun it. */
   cancel?: number;
-  answers: number;
+  seconds: number;
+  countedAt: number;
 }
 
 interface Fields {
@@ -59,9 +61,18 @@ export const givenUpTakenBack: Property = {
     const answered = (session: number, { node, at }: Envelope): void => {
       for (const debt of debts) {
         if (debt.debtor !== node || debt.session !== session || debt.cancel !== undefined) continue;
-        debt.answers += 1;
-        if (debt.answers > ANSWERS_MAX[debt.step])
-          held.fail(unmet(context, debt, at, `${debt.answers} further calls of its session`));
+        if (at < debt.countedAt + 1_000_000) continue;
+        debt.countedAt = at;
+        debt.seconds += 1;
+        if (debt.seconds > SECONDS_MAX[debt.step])
+          held.fail(
+            unmet(
+              context,
+              debt,
+              at,
+              `${seconds(at - debt.since.at)}, although the group answers its other calls`,
+            ),
+          );
       }
     };
 
@@ -85,7 +96,7 @@ export const givenUpTakenBack: Property = {
             settle((debt) => debt === cancelled);
             if (outcome !== 'ok' || !isHolder(cancelled)) return;
             const { cancel: _, ...debt } = cancelled;
-            const owed = `released lock ${debt.lock}, which it got for request ${debt.number} that it had given up,`;
+            const owed = `released lock ${debt.lock} of its abandoned request ${debt.number}`;
             debts = [...debts, { ...debt, step: 'release', rule: 'not-released', owed }];
           } else if (lock !== undefined && outcome === 'info' && number > 0) {
             if (errorOf(value) === 'SESSION_NOT_OPEN' || errorOf(value) === 'STALE_REQUEST') return;
@@ -94,11 +105,20 @@ export const givenUpTakenBack: Property = {
               ...evidence(o, e, `gave up its request ${number} for lock ${lock}`),
               operation: id,
             };
-            const owed = `cancelled its request ${number} for lock ${lock}, which it has given up,`;
+            const owed = `cancelled its abandoned request ${number} for lock ${lock}`;
             const request = { lock, session, number, about: { lock, session, request: number } };
             debts = [
               ...debts,
-              { rule: 'not-cancelled', step: 'cancel', debtor: e.node, owed, since, answers: 0, ...request },
+              {
+                rule: 'not-cancelled',
+                step: 'cancel',
+                debtor: e.node,
+                owed,
+                since,
+                seconds: 0,
+                countedAt: -Infinity,
+                ...request,
+              },
             ];
           }
         },

@@ -16,7 +16,11 @@ export const invariantsHold: Property = {
   id: 'invariants-hold',
   sentence: 'After each input, the state of each built-in replica and client keeps its own invariants.',
   ...ofCore,
-  watch: (context) => watch(context, 'stateChecked', 'states', (name) => `${name} broke an invariant`),
+  watch: (context) =>
+    watch(context, 'stateChecked', 'states', {
+      opening: (host, input) => `After ${input}, ${host} has broken an invariant`,
+      step: 'broke the invariant',
+    }),
 };
 
 export const recoveryRehearsed: Property = {
@@ -25,14 +29,23 @@ export const recoveryRehearsed: Property = {
     'Whenever the files of a built-in replica change their shape, a recovery from a power cut at that moment would find all that was acknowledged, and nothing that was removed.',
   ...ofCore,
   watch: (context) =>
-    watch(context, 'recoveryRehearsed', 'recoveries', (name) => `${name} would not survive a power cut`),
+    watch(context, 'recoveryRehearsed', 'recoveries', {
+      opening: (host, input) => `If ${host} lost power after ${input}, its recovery would break a promise`,
+      step: 'had files from which it would not recover correctly',
+    }),
 };
+
+interface Words {
+  readonly opening: (host: string, input: string) => string;
+  /** For the timeline, which names the input by itself. */
+  readonly step: string;
+}
 
 function watch(
   context: WatchContext,
   kind: SelfCheckObservation['kind'],
   things: string,
-  headline: (name: string) => string,
+  words: Words,
 ): Watch {
   const checked = checkedCount(context, things);
   const nameOf = hostNamer(context);
@@ -41,14 +54,14 @@ function watch(
     { at, node }: Envelope,
   ): Violation => ({
     rule: invariant.toLowerCase().replaceAll(/\W+/g, '-'),
-    message: `${headline(nameOf(node))} after ${input}. It must hold that ${invariant}, but the values are: ${values}.`,
+    message: `${words.opening(nameOf(node), input)}: ${invariant}. The values are ${values}.`,
     about: { host: nameOf(node) },
     expected: side(invariant, 'The core states this in its code.'),
-    observed: side(values, `These are the values at ${nameOf(node)} after ${input}.`),
+    observed: side(values, `${nameOf(node)} had these values.`),
     evidence: [
       // second-runs/first-breach.ts looks for the input between the two.
       ...(sinceUs === undefined ? [] : [{ at: sinceUs, node, text: 'still kept all invariants' }]),
-      { at, node, text: `handled ${input}, after which it no longer held that ${invariant}` },
+      { at, node, text: words.step },
     ],
   });
   return reportedAtEnd(context, (fail) => ({

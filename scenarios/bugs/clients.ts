@@ -115,3 +115,14 @@ export const waitsFillWindow: PlantedBug = {
   scenarios: ['busy-clients'],
   parts: clientRule({ waitsLeaveRoom: () => false }),
 };
+
+/** The request may get the lock later. Nobody uses or releases it then, so others wait for a whole lease. */
+export const timedOutAcquireStays: PlantedBug = {
+  id: 'timed-out-acquire-stays',
+  mistake: 'A client gives up a request for a lock, and does not take it back.',
+  source: 'atomix#544',
+  breaks: ['given-up-taken-back'],
+  scenarios: ['deadlines-after-restarts', 'lease-failover'],
+  needsVariation: true,
+  parts: clientRule({ withdrawsGivenUp: () => false }),
+};

@@ -147,7 +147,7 @@ export const replayRevivesTruncatedTail: PlantedBug = {
   mistake:
     'Recovery skips a truncation of the log that starts within the snapshot, so removed entries after the snapshot come back.',
   source: 'etcd#22442',
-  breaks: ['log-matching', 'leader-completeness', 'committed-durable'],
+  breaks: ['recovery-rehearsed', 'log-matching', 'leader-completeness', 'committed-durable'],
   scenarios: ['changes-undone', 'leader-churn'],
   needsVariation: true,
   parts: {

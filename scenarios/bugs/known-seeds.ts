@@ -59,6 +59,9 @@ export const proofs = [
   ['replication-advances', 'append-below-snapshot-refused', 'follower-behind-snapshot', 2],
   ['session-kept', 'reads-silence-keep-alive', 'deadlines-after-restarts', 1],
   ['voters-wait', 'restarted-voter-breaks-lease', 'leader-crash', 1],
+  ['invariants-hold', 'learner-campaigns', 'changes-interrupted', 1],
+  ['recovery-rehearsed', 'replay-revives-truncated-tail', 'changes-undone', 1],
+  ['given-up-taken-back', 'timed-out-acquire-stays', 'deadlines-after-restarts', 2],
 ] as const;
 
 /** Bugs that clients can see. A linearizability property reports them. */
@@ -181,7 +184,7 @@ export const others = [
   ['limits-exact', 'longest-wait-refused', 'any-lock-request', 1],
   ['caught-up-first', 'learner-promoted-early', 'group-grows-and-shrinks', 4],
   ['committed-durable', 'step-down-drops-uncommitted-tail', 'leader-isolated', 1],
-  ['log-matching', 'replay-revives-truncated-tail', 'changes-undone', 3],
+  ['invariants-hold', 'outgoing-voter-omits-own-vote', 'power-cuts-in-changes', 4],
   ['progress', 'snapshot-never-rewinds', 'snapshot-chunks', 101],
   ['configuration-order', 'truncated-members-stay', 'changes-undone', 8],
   ['lease-not-late', 'expiry-proposed-only-once', 'waiters-die', 32],

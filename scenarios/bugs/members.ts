@@ -5,7 +5,8 @@ import type { KnownObservation } from '../../core/observe.ts';
 import type { Ports } from '../../core/ports.ts';
 import { majorityOf, quorumIndexOf, voteResult, votersOf } from '../../core/raft/quorum.ts';
 import type { Configuration } from '../../core/raft/quorum.ts';
-import { raftRules } from '../../core/raft/rules.ts';
+import { raftRules, type RaftRules } from '../../core/raft/rules.ts';
+import type { RaftState } from '../../core/raft/state.ts';
 import { Replica } from '../../core/replica/replica.ts';
 import { folderOfGroup } from '../../core/wal/file-names.ts';
 import { raftRule, replace, tamperedRaft, type PlantedBug } from './bug.ts';
@@ -315,3 +316,39 @@ export const stuckLearnerBlocksChanges: PlantedBug = {
     });
   }),
 };
+
+/** The voters give it their votes, so a server that counts for no quorum becomes the leader. */
+export const learnerCampaigns: PlantedBug = {
+  id: 'learner-campaigns',
+  mistake: 'A learner asks for votes when its election timeout has passed.',
+  source: 'redpanda#8495',
+  breaks: ['invariants-hold'],
+  scenarios: ['changes-interrupted', 'members-replaced'],
+  parts: rulesWithState((s) => ({
+    mayCampaign: (isVoter, isNeeded) => isVoter || isNeeded || s.members.learners.includes(s.id),
+  })),
+};
+
+/** If the other old voters are no majority by themselves, and it has the newest log, no leader is ever elected. */
+export const outgoingVoterOmitsOwnVote: PlantedBug = {
+  id: 'outgoing-voter-omits-own-vote',
+  mistake:
+    'In a joint configuration, a candidate that is only among the old voters does not count its own vote.',
+  source: 'scylladb#10618',
+  breaks: ['invariants-hold', 'keeps-moving', 'progress'],
+  scenarios: ['power-cuts-in-changes', 'changes-interrupted'],
+  parts: rulesWithState((s) => ({
+    voteResult(members, votes) {
+      const counts = (id: number): boolean =>
+        id !== s.id || votes !== s.votes || members.incoming.includes(id);
+      return raftRules.voteResult(
+        members,
+        votes.map((vote, id) => (counts(id) ? vote : undefined)),
+      );
+    },
+  })),
+};
+
+function rulesWithState(rules: (s: RaftState) => Partial<RaftRules>): PlantedBug['parts'] {
+  return tamperedRaft((s) => Object.assign(s, { rules: { ...raftRules, ...rules(s) } }));
+}

@@ -15,6 +15,8 @@ import { readsConfirmed } from '../../properties/raft/reads-confirmed.ts';
 import { removedRetires } from '../../properties/raft/members/removed-retires.ts';
 import { repairAbstains } from '../../properties/raft/repair-abstains.ts';
 import { replicationAdvances } from '../../properties/raft/replication/replication-advances.ts';
+import { invariantsHold, recoveryRehearsed } from '../../properties/raft/self-checks.ts';
+import { givenUpTakenBack } from '../../properties/locks/given-up-taken-back.ts';
 import { votersWait } from '../../properties/raft/voters-wait.ts';
 import { barrierSafety, lockSafety, siblingSafety } from '../catalogue/standards.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
@@ -46,6 +48,9 @@ const checked = [
   commitsAcknowledged,
   votersWait,
   readsConfirmed,
+  invariantsHold,
+  recoveryRehearsed,
+  givenUpTakenBack,
   ...catalogued('changing-code').properties.filter(({ id }) => id === 'outcomes-kept'),
 ];
 const ids = [...new Set(checked.map((property) => property.id))];

@@ -35,6 +35,11 @@ interface Watched {
   isBroken: boolean;
 }
 
+/** The first check comes early, for short runs. */
+function isDue({ inputs }: Watched): boolean {
+  return inputs % WHOLE_STATE_EVERY === WHOLE_STATE_EVERY / 8;
+}
+
 export function inspector(inspection: Inspection): Observer {
   const { world, show, groups, checksAllFromUs } = inspection;
   /** By host, then by group. */
@@ -68,7 +73,7 @@ export function inspector(inspection: Inspection): Observer {
     try {
       watched.part.checkInvariants();
       watched.inputs += 1;
-      if (watched.inputs % WHOLE_STATE_EVERY !== 0 && e.at < checksAllFromUs) return;
+      if (!isDue(watched) && e.at < checksAllFromUs) return;
       if (e.at < checksAllFromUs) sinceUs = watched.wholeAt;
       watched.part.checkWholeState();
     } catch (error) {
@@ -77,7 +82,7 @@ export function inspector(inspection: Inspection): Observer {
     }
     watched.wholeAt = e.at;
     // A second run must count the same, or it would show in the reports.
-    if (watched.inputs % WHOLE_STATE_EVERY === 0) show({ kind: 'stateChecked', breach: null }, e);
+    if (isDue(watched)) show({ kind: 'stateChecked', breach: null }, e);
   };
 
   const rehearse = (replica: Replica, watched: Watched, e: Envelope): void => {

@@ -18,6 +18,9 @@ export interface Stage extends Pick<Ports, 'node' | 'boot' | 'servers'> {
   readonly start: (ports: Ports) => Process;
 }
 
+/** A start takes a few fsyncs, and with a journal one more for each group. */
+const INPUTS_MAX = 100_000;
+
 const nothing = (): void => {};
 
 /** @throws BrokenInvariant if the replica would not come back with all that it has promised */
@@ -28,6 +31,8 @@ export function rehearseRecovery(live: Replica, stage: Stage): void {
 /** Runs the process until its replica is ready. Its fsyncs end at once, and it hears no other host. */
 function recover({ node, boot, servers, disk, random, start }: Stage): Replica {
   const fsyncs: number[] = [];
+  const timers = new Map<number, number>();
+  let nowUs = 0;
   const left = disk.afterPowerCut(random, {
     nowUs: () => 0,
     fsyncStarted: (request) => fsyncs.push(request),
@@ -43,8 +48,8 @@ function recover({ node, boot, servers, disk, random, start }: Stage): Replica {
       boot: boot + 1,
       servers,
       random,
-      clock: { monotonicUs: () => 0, wallUs: () => 0 },
-      timers: { set: nothing, cancel: nothing },
+      clock: { monotonicUs: () => nowUs, wallUs: () => nowUs },
+      timers: { set: (key, atUs) => timers.set(key, atUs), cancel: (key) => timers.delete(key) },
       transport: { send: nothing },
       disk: left.mount(),
       emit(observation) {
@@ -56,10 +61,15 @@ function recover({ node, boot, servers, disk, random, start }: Stage): Replica {
       },
     });
     process.start?.();
-    for (const request of fsyncs) {
-      if (recovered !== undefined) break;
-      const done = left.complete(request);
+    for (let inputs = 0; recovered === undefined && inputs < INPUTS_MAX; inputs += 1) {
+      const done = left.complete(fsyncs.shift() ?? 0);
+      const [timer] = [...timers].sort(([, a], [, b]) => a - b);
       if (done !== null) process.synced?.(done.token, null);
+      else if (timer !== undefined) {
+        timers.delete(timer[0]);
+        nowUs = Math.max(nowUs, timer[1]);
+        process.wake(timer[0]);
+      } else break;
     }
   } catch (error) {
     failure = textOf(error);

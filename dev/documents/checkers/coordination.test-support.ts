@@ -270,6 +270,40 @@ export const locks: Section = {
       ],
       observes: ['invoked', 'completed', 'waitAborted', 'workStarted', 'lockFreed'],
     },
+    {
+      id: 'given-up-taken-back',
+      promise:
+        'If a client gives up a request for a lock without knowing its outcome, it cancels the request. If the cancel comes too late, it releases the lock.',
+      history: [
+        [
+          'c0 asks for the lock, gets no response, and gives up.',
+          invoke(c0, 1, acquire),
+          see(c0, 'completed', {
+            process: c0,
+            id: 1,
+            outcome: 'info',
+            value: null,
+            place: 0,
+            session: 1,
+            number: 1,
+          }),
+        ],
+        [
+          'c0 sends no cancel, although the group answers its next write.',
+          invoke(c0, 2, { f: 'put', key: 'x', value: 1 }),
+          see(c0, 'completed', {
+            process: c0,
+            id: 2,
+            outcome: 'ok',
+            value: {},
+            place: 3,
+            session: 1,
+            number: 2,
+          }),
+        ],
+      ],
+      needs: 'Only the built-in scenarios have this checker.',
+    },
   ],
 };
 

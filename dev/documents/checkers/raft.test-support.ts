@@ -80,7 +80,7 @@ export const liveness: Section = {
     {
       id: 'keeps-moving',
       promise:
-        'While no fault hits a server, a group of the core does not stand still as long as it has work to do. It has work if it lacks a leader, or if a member has an entry to apply, a log to repair or a request to answer. The group may be as slow as it likes, so this also holds with extreme options, with which `progress` is switched off.',
+        'While no fault hits a server, a group of the core finds a leader, and each member gets nearer to applying its entries, repairing its log and answering its requests. Only new entries and new bytes of a snapshot count as steps, so endless elections, retries or snapshots are violations. The steps may be slow, so this also holds with extreme options, with which `progress` is switched off.',
       history: [
         ['n0 is the leader, and no fault has hit any host.', elected(n0, 1)],
         [
@@ -684,6 +684,38 @@ export const protocolRules: Section = {
           see(n0, 'readAnswered', { reader: c0 }),
         ],
       ],
+    },
+    {
+      id: 'invariants-hold',
+      promise:
+        'Raft, the log on disk, the replica, the machine and the client each state invariants in their code, such as who may campaign and which tables agree. They hold after every input. A finding names the invariant, the values and the input.',
+      history: [
+        [
+          'A timer makes the learner n2 ask for votes.',
+          see(n2, 'stateChecked', {
+            breach: { invariant: 'only a voter campaigns', values: 'id 2', input: 'a timer' },
+          }),
+        ],
+      ],
+      needs: 'Only the built-in scenarios have this checker.',
+    },
+    {
+      id: 'recovery-rehearsed',
+      promise:
+        'When a snapshot, a truncation or a compaction changes the files of a replica, its real recovery runs on a copy of what a power cut could leave. It must find the term, the vote and all acknowledged entries, nothing that was removed, and the same state of the machine. Of the usual snapshots and compactions in a run, the first four are rehearsed, and then a falling share.',
+      history: [
+        [
+          'n1 has removed entry 9 and taken a snapshot. A recovery from its files would bring the entry back.',
+          see(n1, 'recoveryRehearsed', {
+            breach: {
+              invariant: 'recovery finds nothing that was removed',
+              values: 'index 9',
+              input: 'the end of an fsync',
+            },
+          }),
+        ],
+      ],
+      needs: 'Only the built-in scenarios have this checker.',
     },
   ],
 };
