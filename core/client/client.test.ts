@@ -805,7 +805,7 @@ test('a place that a finished call has not given back is a broken invariant', ()
   const bench = new Bench();
   const request = bench.start();
   bench.client['tamperable'].session!.inFlight += 1;
-  expect(() => bench.reply(request, { version: 5 })).toThrow('no call left, but still counts 1 as in flight');
+  expect(() => bench.reply(request, { version: 5 })).toThrow('(inUse [], inFlight 1,');
 });
 
 test('a cancel succeeds for a call that was never sent, and not for one that has ended', () => {

@@ -144,6 +144,28 @@ describe('an election', () => {
     expect(table.node(2).role).toBe('candidate');
   });
 
+  test('a pre-vote whose round trip takes more than 100 ms still leads to an election', () => {
+    const table = new Table();
+    table.now += 400_000;
+    table.timeout(0);
+    table.deliver((wire) => wire.message.type === 'preVote');
+    table.timeout(0);
+    expect(table.node(0).role).toBe('follower');
+    table.settle();
+    expect(table.node(0).role).toBe('leader');
+  });
+
+  test('a late grant of a pre-vote does not disturb a leader that was heard meanwhile', () => {
+    const table = new Table();
+    table.elect(1);
+    table.timeout(0);
+    table.timeout(0);
+    table.drop();
+    table.send(1, 0, { type: 'heartbeat', term: 1, round: 9, commit: 1 });
+    table.send(2, 0, { type: 'preVoteReply', term: 2, granted: true });
+    expect([table.node(0).role, table.node(0).term]).toEqual(['follower', 1]);
+  });
+
   test('a pre-candidate without a quorum after 100 ms waits a new election timeout', () => {
     const table = new Table();
     table.timeout(0);
