@@ -14,12 +14,12 @@ import { withStatementsInBlocks } from './statements.ts';
 /** Relative to the package folder, which `npm run` makes the current one. */
 export const mutatedFolders = ['core/raft', 'core/replica', 'core/machine', 'core/client'];
 
-/** `describe.ts` only formats a replica's state for people. */
+/** `describe.ts` only formats a replica's state for people, and `invariants.ts` only checks it. */
 export function mutatedFiles(): readonly string[] {
   return mutatedFolders
     .flatMap((folder) => globSync(`${folder}/**/*.ts`))
     .map((file) => file.replaceAll('\\', '/'))
-    .filter((file) => !/\.test(-support)?\.ts$|\/describe\.ts$/.test(file))
+    .filter((file) => !/\.test(-support)?\.ts$|\/(describe|invariants)\.ts$/.test(file))
     .sort();
 }
 
@@ -35,11 +35,19 @@ const options: InstrumenterOptions = {
           ? 'An observation is what the checkers see of the core, and no part of its behaviour.'
           : undefined,
     },
+    {
+      shouldIgnore: (path) => (isSelfCheck(path) ? 'A check of invariants changes no behaviour.' : undefined),
+    },
   ],
 };
 
 function isCall(path: unknown): boolean {
   return (path as { readonly type: string }).type.endsWith('CallExpression');
+}
+
+function isSelfCheck(path: unknown): boolean {
+  const { type, node } = path as { readonly type: string; readonly node: { key?: { name?: string } } };
+  return type === 'ClassMethod' && node.key?.name?.startsWith('check') === true;
 }
 
 const silent = new Proxy({}, { get: () => () => false }) as ConstructorParameters<typeof Instrumenter>[0];
