@@ -12,6 +12,7 @@ export class RaftInvariants {
   #votedFor: number;
   #commitIndex: number;
   #role: Role = 'follower';
+  #members: Members;
   /** The members in force when the last campaign began. */
   #electorate: Members;
 
@@ -20,6 +21,7 @@ export class RaftInvariants {
     this.#term = s.term;
     this.#votedFor = s.votedFor;
     this.#commitIndex = s.commitIndex;
+    this.#members = s.members;
     this.#electorate = s.members;
   }
 
@@ -39,11 +41,14 @@ export class RaftInvariants {
       throw broken('a vote lasts for its term', { term, votedFor, before: this.#votedFor });
     if (commitIndex < this.#commitIndex)
       throw broken('the commit index never falls', { commitIndex, before: this.#commitIndex });
-    if (role !== this.#role && this.#role === 'follower') {
-      checkMayCampaign(s);
-      this.#electorate = s.members;
-    } else if (role !== this.#role && role === 'leader' && this.#role !== 'candidate')
+    if (role === 'leader' && this.#role !== 'leader' && this.#role !== 'candidate')
       throw broken('only a candidate becomes leader', { before: this.#role });
+    if (role !== 'follower' && this.#role === 'follower') {
+      // The input that began the campaign may also have finished an install, which brought other members.
+      if (s.members === this.#members) checkMayCampaign(s);
+      this.#electorate = this.#members;
+    }
+    this.#members = s.members;
     this.#term = term;
     this.#votedFor = votedFor;
     this.#commitIndex = commitIndex;

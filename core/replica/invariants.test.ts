@@ -34,3 +34,15 @@ test('a real replica stops if its disk and its memory hold different entries', (
     'the same entries as the memory (onDisk [1,1], inMemory [1,2])',
   );
 });
+
+test('a campaign is judged by the members before its input, because an install may end in the same one', () => {
+  let state!: RaftState;
+  const rules: TamperingRules = { ...raftRules, tamper: (s) => (state = s) };
+  const alone = new Alone({ rules });
+  alone.settle();
+  Object.assign(state, {
+    role: 'preCandidate',
+    members: { ...state.members, incoming: [1, 2], learners: [0] },
+  });
+  expect(() => alone.replica.checkInvariants()).not.toThrow();
+});

@@ -27,8 +27,8 @@ interface Arriving {
   /** The most bytes that it has had, and since when. */
   held: number;
   at: number;
-  /** The network has damaged a chunk, so it must start again. */
-  isDamaged: boolean;
+  /** How often it may have to start again, because the network has damaged a chunk. */
+  restarts: number;
 }
 
 /** An obligation that has been overdue. */
@@ -57,21 +57,22 @@ export class Approach {
       server.arriving = null;
     },
     recovered: (_o, { node }) => (this.#servers[node] = newServer()),
-    chunkSent: ({ follower, term, index, size }, { at }) => {
+    chunkSent: ({ follower, term, index, size }) => {
       const server = this.#server(follower);
       // Another snapshot is no news while the first one is still needed.
       if (server.arriving?.term === term && server.arriving.index > server.applied.index) return;
-      if (index > server.applied.index)
-        server.arriving = { term, index, size, held: 0, at, isDamaged: false };
+      if (index > server.applied.index) server.arriving = { term, index, size, held: 0, at: 0, restarts: 0 };
     },
     chunkDamaged: ({ follower }) => {
       const { arriving } = this.#server(follower);
-      if (arriving !== null) arriving.isDamaged = true;
+      if (arriving !== null) arriving.restarts += 1;
     },
     chunkAnswered: ({ follower, held }, { at }) => {
       const { arriving } = this.#server(follower);
-      if (arriving === null || held === arriving.held || (held < arriving.held && !arriving.isDamaged))
-        return;
+      if (arriving === null) return;
+      const startsAgain = held === 0 && arriving.held > 0 && arriving.restarts > 0;
+      if (startsAgain) arriving.restarts -= 1;
+      else if (held <= arriving.held) return;
       arriving.held = held;
       arriving.at = at;
     },
@@ -111,6 +112,7 @@ function newServer(): Server {
 }
 
 function move(mark: Mark, index: number, at: number): void {
+  if (index <= mark.index) return;
   mark.index = index;
   mark.at = at;
 }

@@ -48,6 +48,11 @@ test.each<[string, string, Step[]]>([
   ['that, although it campaigns', 'not-applied', [...behind, 2, campaigns, 2, campaigns, 1]],
   ['a group in which nobody campaigns', 'no-leader', [stepsDown, 3]],
   ['endless elections', 'no-leader', [stepsDown, ...busy(...Array<Step>(12).fill(campaigns))]],
+  [
+    'leaders that never commit',
+    'no-commit',
+    Array.from({ length: 13 }, (_, i) => [stepsDown, 0.1, { kind: 'leaderElected', term: i + 2 }]).flat(),
+  ],
   ['endless appends', 'not-applied', [...behind, ...busy(append, append, append, append)]],
   [
     'a snapshot that starts again and again',

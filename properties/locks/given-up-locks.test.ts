@@ -158,13 +158,14 @@ describe('given-up-taken-back', () => {
   const cancelled = (run: Script, cancelled: boolean): Script =>
     run.invoked(2, { f: 'cancel', number: 1 }).completed(2, 2, { cancelled }, 9);
   const rulesAfterWork = (run: Script): unknown[] => {
-    for (let id = 10; id < 22; id += 1)
+    for (let id = 10; id < 32; id += 1)
       run.wait(1_000_000).invoked(id, { f: 'get' }).completed(id, id, {}, id);
     return run.end().findings.map(({ rule }) => rule);
   };
 
   test('reports a request that is not cancelled, and a late grant that is not released', () => {
     expect(rulesAfterWork(givenUp())).toEqual(['not-cancelled']);
+    expect(rulesAfterWork(givenUp().invoked(2, { f: 'cancel', number: 1 }))).toEqual(['not-cancelled']);
     expect(rulesAfterWork(cancelled(givenUp().granted(8, 1), false))).toEqual(['not-released']);
   });
 

@@ -15,8 +15,8 @@ import type { Property } from '../property.ts';
 import { heldBack } from '../raft/reported-at-end.ts';
 import { seconds } from '../words.ts';
 
-/** A client begins its cancel at once. To learn of a grant it asks again, which the network may lose. */
-const SECONDS_MAX = { cancel: 0, release: 10 };
+/** A client begins its cancel at once. Each further step needs a response, which the network may lose. */
+const SECONDS_MAX = 20;
 
 interface Debt extends Obligation {
   readonly step: 'cancel' | 'release';
@@ -60,11 +60,11 @@ export const givenUpTakenBack: Property = {
 
     const answered = (session: number, { node, at }: Envelope): void => {
       for (const debt of debts) {
-        if (debt.debtor !== node || debt.session !== session || debt.cancel !== undefined) continue;
+        if (debt.debtor !== node || debt.session !== session) continue;
         if (at < debt.countedAt + 1_000_000) continue;
         debt.countedAt = at;
         debt.seconds += 1;
-        if (debt.seconds > SECONDS_MAX[debt.step])
+        if (debt.seconds > SECONDS_MAX || (debt.step === 'cancel' && debt.cancel === undefined))
           held.fail(
             unmet(
               context,

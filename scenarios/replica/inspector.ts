@@ -1,6 +1,6 @@
 /** Lets each replica and client check itself after each input, and rehearses the recovery of replicas. */
 import { replicaCodec } from '../../core/codec.ts';
-import { BrokenInvariant, type SelfChecking } from '../../core/invariants.ts';
+import { broken, BrokenInvariant, type SelfChecking } from '../../core/invariants.ts';
 import type { SelfCheckObservation } from '../../core/observe-traffic.ts';
 import type { Envelope } from '../../core/observe.ts';
 import { Replica } from '../../core/replica/replica.ts';
@@ -10,6 +10,7 @@ import type { SimDisk } from '../../sim/disk/disk.ts';
 import { DELIVER, FSYNCED, SYNC_NOTICE, TIMER } from '../../sim/events.ts';
 import type { Observer } from '../../sim/observer.ts';
 import { streamOf, type Stream } from '../../sim/random/random.ts';
+import { textOf } from '../../sim/steps.ts';
 import type { Inspection } from '../engine/author/scenario.ts';
 import { rehearseRecovery } from './rehearsal.ts';
 
@@ -31,6 +32,8 @@ interface Watched {
   /** When its whole state was last found in order. */
   wholeAt: number;
   truncations: number;
+  /** Whether its files were usual after their last change. */
+  wasUsual: boolean;
   /** A broken invariant stays broken, and leads to others. */
   isBroken: boolean;
 }
@@ -63,8 +66,10 @@ export function inspector(inspection: Inspection): Observer {
     e: Envelope,
     sinceUs?: number,
   ): void => {
-    if (!(error instanceof BrokenInvariant)) throw error;
-    const { invariant, values } = error;
+    const { invariant, values } =
+      error instanceof BrokenInvariant
+        ? error
+        : broken('its state can be read and applied', { error: textOf(error) });
     show({ kind, breach: { invariant, values, input: input(), sinceUs } }, e);
   };
 
@@ -93,7 +98,9 @@ export function inspector(inspection: Inspection): Observer {
     if (disk.isDamagedSinceMount) return;
     const { plan, servers } = world();
     random ??= streamOf(plan.seed, 'rehearsals');
-    if (replica.hasUsualFiles) {
+    const isUsual = watched.wasUsual && replica.hasUsualFiles;
+    watched.wasUsual = replica.hasUsualFiles;
+    if (isUsual) {
       usualChanges += 1;
       const { first, every } = USUAL_CHANGES;
       if (random.below(Math.min(usualChanges, first * every)) >= first) return;
@@ -121,8 +128,19 @@ export function inspector(inspection: Inspection): Observer {
       if (watched?.part !== part) {
         const { disk } = defined(world().hosts[e.node], 'a part of the core has a host');
         const replica = part instanceof Replica ? part : null;
-        watched = { part, replica, disk, inputs: 0, wholeAt: e.at, truncations: 0, isBroken: false };
+        watched = {
+          part,
+          replica,
+          disk,
+          inputs: 0,
+          wholeAt: e.at,
+          truncations: 0,
+          wasUsual: true,
+          isBroken: false,
+        };
         ofHost[e.group] = watched;
+        // A first start leaves an empty log.
+        if (e.boot === 1) reshapings[e.node] = disk.reshapings;
       }
       if (!watched.isBroken) checkState(watched, e);
       const { replica, disk } = watched;

@@ -25,7 +25,9 @@ const nothing = (): void => {};
 
 /** @throws BrokenInvariant if the replica would not come back with all that it has promised */
 export function rehearseRecovery(live: Replica, stage: Stage): void {
-  live.checkRecovered(recover(stage));
+  const recovered = recover(stage);
+  recovered.checkInvariants();
+  live.checkRecovered(recovered);
 }
 
 /** Runs the process until its replica is ready. Its fsyncs end at once, and it hears no other host. */

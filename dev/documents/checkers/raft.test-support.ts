@@ -688,7 +688,7 @@ export const protocolRules: Section = {
     {
       id: 'invariants-hold',
       promise:
-        'Raft, the log on disk, the replica, the machine and the client each state invariants in their code, such as who may campaign and which tables agree. They hold after every input. A finding names the invariant, the values and the input.',
+        'Raft, the log on disk, the replica, the machine and the client each state invariants in their code, such as who may campaign and which tables agree. Those about single fields are checked after every input, and those about whole tables after one in 128. If one of these fails, a second run finds the first such input. A finding names the invariant, the values and the input.',
       history: [
         [
           'A timer makes the learner n2 ask for votes.',
@@ -702,7 +702,7 @@ export const protocolRules: Section = {
     {
       id: 'recovery-rehearsed',
       promise:
-        'When a snapshot, a truncation or a compaction changes the files of a replica, its real recovery runs on a copy of what a power cut could leave. It must find the term, the vote and all acknowledged entries, nothing that was removed, and the same state of the machine. Of the usual snapshots and compactions in a run, the first four are rehearsed, and then a falling share.',
+        'When a snapshot, a truncation or a compaction changes the files of a replica, its real recovery runs on a copy of what a power cut could leave. It must find the term, the vote and all acknowledged entries, nothing that was removed, and the same state of the machine. Of the usual snapshots, compactions and restarts in a run, the first four are rehearsed, and then a falling share.',
       history: [
         [
           'n1 has removed entry 9 and taken a snapshot. A recovery from its files would bring the entry back.',
