@@ -24,11 +24,3 @@ export class BrokenInvariant extends Error {
 export function broken(invariant: string, values: Readonly<Record<string, unknown>>): BrokenInvariant {
   return new BrokenInvariant(invariant, values);
 }
-
-/** A replica or a client. Both methods throw a `BrokenInvariant`, and change no behaviour. */
-export interface SelfChecking {
-  /** The invariants that are cheap enough for every input. */
-  checkInvariants(): void;
-  /** The invariants whose check goes through the tables of the state. */
-  checkWholeState(): void;
-}

@@ -46,8 +46,8 @@ export type TrafficObservation =
    * first.
    */
   | { kind: 'renewalTried'; session: number | null }
-  /** A replica responded at once to an attempt that was meant for its earlier boot. */
-  | { kind: 'staleAttemptAnswered'; client: number }
+  /** A replica responded at once to an attempt that was meant for its earlier boot, or to a copy. */
+  | { kind: 'staleAttemptAnswered'; client: number; isCopy?: boolean }
   /** A replica that has finished its start got a heartbeat. */
   | { kind: 'heartbeatArrived'; leader: number; term: number };
 

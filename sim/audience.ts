@@ -1,6 +1,5 @@
 /** Calls the observers of a world, and gives them the time, the host and the number of the event. */
-import type { SelfChecking } from '../core/invariants.ts';
-import type { Envelope, Observation } from '../core/ports.ts';
+import type { Envelope, Observation, SelfChecking } from '../core/ports.ts';
 import type { Host } from './host.ts';
 import { allOf, type MissedMessage, type Observer, type Transit } from './observer.ts';
 

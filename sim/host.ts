@@ -8,8 +8,7 @@
  * clocks and its disk go on, and inputs wait in order. The process cannot notice. A process that throws is
  * stopped as if killed.
  */
-import type { SelfChecking } from '../core/invariants.ts';
-import type { Observation, Ports, Process } from '../core/ports.ts';
+import type { Observation, Ports, Process, SelfChecking } from '../core/ports.ts';
 import type { HostClock } from './clocks.ts';
 import type { SimDisk } from './disk/disk.ts';
 import { HeldStatements } from './faults/held-statements.ts';

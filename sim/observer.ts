@@ -2,8 +2,7 @@
  * How anything listens to a world: checkers, recorders, selectors and traces are all observers. They change
  * nothing in a run, and the world does the work for a hook only if some observer has it.
  */
-import type { SelfChecking } from '../core/invariants.ts';
-import type { Envelope, Observation, Process } from '../core/ports.ts';
+import type { Envelope, Observation, Process, SelfChecking } from '../core/ports.ts';
 import type { Withholding } from './streams/withheld.ts';
 
 /** Each envelope names the host and the event. It is reused, so copy what you keep. */

@@ -28,7 +28,9 @@ export function checkCalls(
   checkNumbers(calls, session);
 }
 
-/** A number that is acknowledged too early loses its remembered reply, and one that never is fills the window. */
+/**
+ * A number that is acknowledged too early loses its remembered reply, and one that never is fills the window.
+ */
 function checkNumbers(calls: readonly PendingCall[], session: Session | null): void {
   const inUse = new Set<number>();
   for (const { number, session: id, op, withdraws } of calls) {

@@ -213,6 +213,9 @@ function checkWholeLeader(s: RaftState, uncommittedBytes: number): void {
   const held = members.since <= commitIndex ? quorumIndexOf(members, s.matchIndex, commitIndex) : 0;
   if (held > commitIndex && log.termAt(held) === term)
     throw broken('a leader commits what a quorum holds of its term', { held, commitIndex });
+  const { own, questions, confirming } = s.reads;
+  if (own.length + questions.length > 0 && confirming.length === 0 && log.termAt(commitIndex) === term)
+    throw broken('a round of heartbeats is on its way for the reads that wait', { own, questions });
   for (const peer of s.peers) {
     const { inFlight, match } = s.progressOf(peer);
     if (inFlight.length > s.limits.windowAppends)

@@ -1,7 +1,7 @@
 /**
  * Tells whether a group gets nearer to what it owes. A server gets nearer while it receives or applies the
- * entries that existed when the debt was first overdue, or receives more of a snapshot than it had. Campaigns,
- * repeated messages and later entries keep it busy, and bring it no nearer.
+ * entries that existed when the debt was first overdue, or receives more of a snapshot than it had.
+ * Campaigns, repeated messages and later entries keep it busy, and bring it no nearer.
  */
 import type { Handlers } from '../property.ts';
 import { madeAt } from '../map-entries.ts';
@@ -63,7 +63,7 @@ export class Approach {
       if (server.arriving?.term === term && server.arriving.index > server.applied.index) return;
       if (index > server.applied.index) server.arriving = { term, index, size, held: 0, at: 0, restarts: 0 };
     },
-    chunkDamaged: ({ follower }) => {
+    chunkDamaged: ({ follower }: { kind: string; follower: number }) => {
       const { arriving } = this.#server(follower);
       if (arriving !== null) arriving.restarts += 1;
     },

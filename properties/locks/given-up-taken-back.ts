@@ -1,9 +1,10 @@
 /**
  * A request for a lock whose outcome is unknown may still wait, or hold the lock. Nobody would use or release
- * that lock, so the client owes a cancel, and a release if the cancel comes too late (core/client/withdrawal.ts).
+ * that lock, so the client owes a cancel, and a release if the cancel comes too late
+ * (core/client/withdrawal.ts).
  *
- * The clock counts the seconds in which the group answers other calls of that client, so the rule also holds
- * during faults.
+ * * The clock counts the seconds in which the group answers other calls of that client, so the rule also
+ * holds during faults.
  */
 import type { Envelope } from '../../core/observe.ts';
 import { checkedCount } from '../checked-count.ts';

@@ -91,3 +91,8 @@ test('exactly-once reports a response to a request that was meant for an earlier
     .only();
   expect([rule, proof]).toEqual(['answered-for-earlier-boot', ['recovered']]);
 });
+
+test('exactly-once reports a response to a copy of an attempt', () => {
+  const { rule } = run().see(1, { kind: 'staleAttemptAnswered', client, isCopy: true }).only();
+  expect(rule).toBe('copy-answered');
+});

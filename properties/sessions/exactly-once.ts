@@ -9,7 +9,7 @@
  * An operation that it sends again instead may take effect twice.
  */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
-import { evidence, side, type Evidence } from '../finding.ts';
+import { evidence, side, type Evidence, type Violation } from '../finding.ts';
 import { int32Table, int32With } from '../growing-table.ts';
 import { checkedCount } from '../checked-count.ts';
 import type { Property } from '../property.ts';
@@ -223,6 +223,7 @@ export const exactlyOnce: Property = {
         },
         recovered: (o, e) => (starts[e.node] = evidence(o, e, 'started again')),
         staleAttemptAnswered(o, e) {
+          if (o.isCopy === true) return context.fail(copyAnswered(nameOf(o.client), nameOf(e.node), e));
           const did = `responded to a request of ${nameOf(o.client)} that was meant for its earlier boot`;
           context.fail({
             rule: 'answered-for-earlier-boot',
@@ -258,3 +259,15 @@ export const exactlyOnce: Property = {
     };
   },
 };
+
+function copyAnswered(client: string, replica: string, { at, node }: Envelope): Violation {
+  const did = `responded to a copy that the network had made of a request of ${client}`;
+  return {
+    rule: 'copy-answered',
+    message: `${replica} ${did}. If one of the two is refused while the other enters the log, the client wrongly concludes that nothing happened.`,
+    about: { host: replica },
+    expected: side('no response', 'A replica handles each attempt at most once.'),
+    observed: side('a response', `${replica} ${did}.`),
+    evidence: [{ at, node, text: did }],
+  };
+}

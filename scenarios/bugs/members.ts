@@ -329,7 +329,10 @@ export const learnerCampaigns: PlantedBug = {
   })),
 };
 
-/** If the other old voters are no majority by themselves, and it has the newest log, no leader is ever elected. */
+/**
+ * If the other old voters are no majority by themselves, and it has the newest log, no leader is ever
+ * elected.
+ */
 export const outgoingVoterOmitsOwnVote: PlantedBug = {
   id: 'outgoing-voter-omits-own-vote',
   mistake:

@@ -1,8 +1,9 @@
 /** Lets each replica and client check itself after each input, and rehearses the recovery of replicas. */
 import { replicaCodec } from '../../core/codec.ts';
-import { broken, BrokenInvariant, type SelfChecking } from '../../core/invariants.ts';
+import { broken, BrokenInvariant } from '../../core/invariants.ts';
 import type { SelfCheckObservation } from '../../core/observe-traffic.ts';
 import type { Envelope } from '../../core/observe.ts';
+import type { SelfChecking } from '../../core/ports.ts';
 import { Replica } from '../../core/replica/replica.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import { defined } from '../../sim/defined.ts';
@@ -18,7 +19,8 @@ import { rehearseRecovery } from './rehearsal.ts';
 const WHOLE_STATE_EVERY = 128;
 /**
  * A rehearsal costs as much as hundreds of events, and some seeds take a snapshot after each entry. So the
- * n-th usual change of a run is rehearsed with a chance of 4 in n, and of at least 1 in 32. Any other always is.
+ * n-th usual change of a run is rehearsed with a chance of 4 in n, and of at least 1 in 32. Any other always
+ * is.
  */
 const USUAL_CHANGES = { first: 4, every: 32 };
 

@@ -50,8 +50,13 @@ export class ReplicaTap implements MessageTap {
   /** By group and host. */
   readonly #members: Member[][] = [];
   readonly #memory: typeof usualMemory;
-  /** The last attempt that has arrived for an earlier boot, with the number of that event. */
-  #stale: { readonly seq: number; readonly client: number; readonly attempt: number } | null = null;
+  /** The last attempt that has arrived for an earlier boot, or as a copy, with the number of that event. */
+  #stale: {
+    readonly seq: number;
+    readonly client: number;
+    readonly attempt: number;
+    readonly isCopy: boolean;
+  } | null = null;
 
   constructor(show: Show, sizes: Partial<typeof usualMemory> = {}) {
     this.#show = show;
@@ -86,7 +91,7 @@ export class ReplicaTap implements MessageTap {
           this.#stale.client === to &&
           this.#stale.attempt === m.attempt
         )
-          this.#show({ kind: 'staleAttemptAnswered', client: to }, e);
+          this.#show({ kind: 'staleAttemptAnswered', client: to, isCopy: this.#stale.isCopy }, e);
         return this.#show(answerOf(to, m), e);
       default:
     }
@@ -125,7 +130,9 @@ export class ReplicaTap implements MessageTap {
     const link = this.#link(e.group, e.node, client);
     const isFirstCopy = link.underWay.delete(m.attempt);
     link.highestArrived = Math.max(link.highestArrived, m.attempt);
-    if (m.boot !== e.boot) this.#stale = { seq: e.seq, client, attempt: m.attempt };
+    // A host with several groups may have had no member for the first copy.
+    const isCopy = m.boot === e.boot && !isFirstCopy && e.group === 0 && this.#hasRoomFor(client, e);
+    if (m.boot !== e.boot || isCopy) this.#stale = { seq: e.seq, client, attempt: m.attempt, isCopy };
     if (m.boot !== e.boot || !this.#hasRoomFor(client, e)) return;
     if (m.type === 'request' && unanswered.has((m.command as { readonly kind?: unknown } | null)?.kind))
       return;
