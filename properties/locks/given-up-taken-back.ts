@@ -3,8 +3,8 @@
  * that lock, so the client owes a cancel, and a release if the cancel comes too late
  * (core/client/withdrawal.ts).
  *
- * * The clock counts the seconds in which the group answers other calls of that client, so the rule also
- * holds during faults.
+ * The clock counts the seconds in which the group answers other calls of that client, so the rule also holds
+ * during faults.
  */
 import type { Envelope } from '../../core/observe.ts';
 import { checkedCount } from '../checked-count.ts';
@@ -65,15 +65,10 @@ export const givenUpTakenBack: Property = {
         if (at < debt.countedAt + 1_000_000) continue;
         debt.countedAt = at;
         debt.seconds += 1;
-        if (debt.seconds > SECONDS_MAX || (debt.step === 'cancel' && debt.cancel === undefined))
-          held.fail(
-            unmet(
-              context,
-              debt,
-              at,
-              `${seconds(at - debt.since.at)}, although the group answers its other calls`,
-            ),
-          );
+        const isBegun = debt.step === 'release' || debt.cancel !== undefined;
+        if (isBegun && debt.seconds <= SECONDS_MAX) continue;
+        const span = `${seconds(at - debt.since.at)}, although the group answers its other calls`;
+        held.fail(unmet(context, debt, at, span));
       }
     };
 
@@ -108,19 +103,9 @@ export const givenUpTakenBack: Property = {
             };
             const owed = `cancelled its abandoned request ${number} for lock ${lock}`;
             const request = { lock, session, number, about: { lock, session, request: number } };
-            debts = [
-              ...debts,
-              {
-                rule: 'not-cancelled',
-                step: 'cancel',
-                debtor: e.node,
-                owed,
-                since,
-                seconds: 0,
-                countedAt: -Infinity,
-                ...request,
-              },
-            ];
+            const clock = { seconds: 0, countedAt: -Infinity };
+            const obligation = { rule: 'not-cancelled', debtor: e.node, owed, since };
+            debts = [...debts, { step: 'cancel', ...obligation, ...request, ...clock }];
           }
         },
         lockGranted: order.first((o) => holders.set(o.lock, o)),
