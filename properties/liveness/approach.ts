@@ -3,6 +3,7 @@
  * entries that existed when the debt was first overdue, or receives more of a snapshot than it had.
  * Campaigns, repeated messages and later entries keep it busy, and bring it no nearer.
  */
+import type { Envelope } from '../../core/observe.ts';
 import type { Handlers } from '../property.ts';
 import { madeAt } from '../map-entries.ts';
 import type { Deadline } from './obligation.ts';
@@ -18,6 +19,8 @@ interface Server {
   readonly applied: Mark;
   /** The snapshot that a leader sends it. */
   arriving: Arriving | null;
+  /** How often a snapshot may have to start again, because the network has damaged a chunk. */
+  restarts: number;
 }
 
 interface Arriving {
@@ -27,8 +30,6 @@ interface Arriving {
   /** The most bytes that it has had, and since when. */
   held: number;
   at: number;
-  /** How often it may have to start again, because the network has damaged a chunk. */
-  restarts: number;
 }
 
 /** An obligation that has been overdue. */
@@ -41,6 +42,8 @@ interface Debt {
 export class Approach {
   readonly #servers: Server[] = [];
   readonly #debts = new Map<string, Debt>();
+  /** Damage to a chunk is a fault that no healing ends. */
+  #damagedAt = 0;
   /** The time that a server may need to save and load one byte of a snapshot. */
   readonly #installUsPerByte: number;
 
@@ -61,17 +64,17 @@ export class Approach {
       const server = this.#server(follower);
       // Another snapshot is no news while the first one is still needed.
       if (server.arriving?.term === term && server.arriving.index > server.applied.index) return;
-      if (index > server.applied.index) server.arriving = { term, index, size, held: 0, at: 0, restarts: 0 };
+      if (index > server.applied.index) server.arriving = { term, index, size, held: 0, at: 0 };
     },
-    chunkDamaged: ({ follower }: { kind: string; follower: number }) => {
-      const { arriving } = this.#server(follower);
-      if (arriving !== null) arriving.restarts += 1;
+    chunkDamaged: ({ follower }: { kind: string; follower: number }, { at }: Envelope) => {
+      this.#server(follower).restarts += 1;
+      this.#damagedAt = at;
     },
     chunkAnswered: ({ follower, held }, { at }) => {
-      const { arriving } = this.#server(follower);
+      const server = this.#server(follower);
+      const { arriving } = server;
       if (arriving === null) return;
-      const startsAgain = held === 0 && arriving.held > 0 && arriving.restarts > 0;
-      if (startsAgain) arriving.restarts -= 1;
+      if (held === 0 && arriving.held > 0 && server.restarts > 0) server.restarts -= 1;
       else if (held <= arriving.held) return;
       arriving.held = held;
       arriving.at = at;
@@ -80,15 +83,15 @@ export class Approach {
 
   /** The same deadline, counted from the last step that has brought it nearer. */
   postponed(deadline: Deadline, nameOf: (host: number) => string): Deadline {
-    const { rule, debtor, owed, since, about, fromUs, dueUs, note } = deadline;
+    const { debtor, owed, since, fromUs, dueUs, note } = deadline;
     const debt = madeAt(this.#debts, `${debtor} ${owed} ${since.at} ${fromUs}`, () => ({
-      entry: about?.entry ?? Math.max(...this.#servers.flatMap(({ appended }) => appended.index), 0),
+      entry: Math.max(...this.#servers.flatMap(({ appended }) => appended.index), 0),
       nearedAt: fromUs,
     }));
+    debt.nearedAt = Math.max(debt.nearedAt, this.#damagedAt);
     const notes = note === undefined ? [] : [note];
-    // To apply an entry, a server depends on itself. A response may need any other.
+    // Any server may be needed for a quorum.
     this.#servers.forEach(({ appended, applied, arriving }, node) => {
-      if (rule === 'not-applied' && node !== debtor) return;
       for (const { index, at } of [appended, applied])
         if (index <= debt.entry) debt.nearedAt = Math.max(debt.nearedAt, at);
       if (arriving === null || applied.index >= Math.min(debt.entry, arriving.index)) return;
@@ -108,7 +111,7 @@ export class Approach {
 }
 
 function newServer(): Server {
-  return { appended: { index: 0, at: 0 }, applied: { index: 0, at: 0 }, arriving: null };
+  return { appended: { index: 0, at: 0 }, applied: { index: 0, at: 0 }, arriving: null, restarts: 0 };
 }
 
 function move(mark: Mark, index: number, at: number): void {

@@ -15,6 +15,7 @@ import type { MessageTap } from '../../sim/message-tap.ts';
 type Response = Welcome | ReplyMessage | Refusal;
 type Attempt = Exclude<ClientMessage, Hello | Response>;
 type Message = ClientMessage | RaftMessage | GroupMessage | GroupsMessage;
+type Answer = Extract<TrafficObservation, { kind: 'attemptAnswered' }>;
 type Show = (observation: TrafficObservation, envelope: Envelope) => void;
 
 /**
@@ -29,8 +30,8 @@ const HELLO_ATTEMPT = -1;
 
 /** The attempts of one client at one replica. */
 interface Link {
-  /** Those of which no copy has arrived yet. */
-  readonly underWay: Set<number>;
+  /** Those without a final response, and whether a copy of each has arrived. */
+  readonly open: Map<number, boolean>;
   highestArrived: number;
 }
 
@@ -50,7 +51,7 @@ export class ReplicaTap implements MessageTap {
   /** By group and host. */
   readonly #members: Member[][] = [];
   readonly #memory: typeof usualMemory;
-  /** The last attempt that has arrived for an earlier boot, or as a copy, with the number of that event. */
+  /** The last attempt that has arrived for an earlier boot, or as a copy of an answered one, with the number of that event. */
   #stale: {
     readonly seq: number;
     readonly client: number;
@@ -80,7 +81,7 @@ export class ReplicaTap implements MessageTap {
       case 'transfer':
       case 'members':
       case 'change':
-        this.#link(e.group, to, e.node).underWay.add(m.attempt);
+        this.#link(e.group, to, e.node).open.set(m.attempt, false);
         return;
       case 'welcome':
       case 'reply':
@@ -92,7 +93,7 @@ export class ReplicaTap implements MessageTap {
           this.#stale.attempt === m.attempt
         )
           this.#show({ kind: 'staleAttemptAnswered', client: to, isCopy: this.#stale.isCopy }, e);
-        return this.#show(answerOf(to, m), e);
+        return this.#answered(to, answerOf(to, m), e);
       default:
     }
   }
@@ -126,12 +127,19 @@ export class ReplicaTap implements MessageTap {
     }
   }
 
+  #answered(client: number, answer: Answer, e: Envelope): void {
+    if (answer.how !== 'waits') this.#link(e.group, e.node, client).open.delete(answer.attempt);
+    this.#show(answer, e);
+  }
+
   #arrived(client: number, m: Attempt, e: Envelope): void {
     const link = this.#link(e.group, e.node, client);
-    const isFirstCopy = link.underWay.delete(m.attempt);
+    const hadArrived = link.open.get(m.attempt);
+    const isFirstCopy = hadArrived === false;
+    if (isFirstCopy) link.open.set(m.attempt, true);
     link.highestArrived = Math.max(link.highestArrived, m.attempt);
     // A host with several groups may have had no member for the first copy.
-    const isCopy = m.boot === e.boot && !isFirstCopy && e.group === 0 && this.#hasRoomFor(client, e);
+    const isCopy = m.boot === e.boot && hadArrived === undefined && e.group === 0;
     if (m.boot !== e.boot || isCopy) this.#stale = { seq: e.seq, client, attempt: m.attempt, isCopy };
     if (m.boot !== e.boot || !this.#hasRoomFor(client, e)) return;
     if (m.type === 'request' && unanswered.has((m.command as { readonly kind?: unknown } | null)?.kind))
@@ -162,7 +170,7 @@ export class ReplicaTap implements MessageTap {
 
   #link(group: number, server: number, client: number): Link {
     const { links } = this.#member(group, server);
-    links[client] ??= { underWay: new Set(), highestArrived: 0 };
+    links[client] ??= { open: new Map(), highestArrived: 0 };
     return links[client];
   }
 }
@@ -186,7 +194,7 @@ function arrivalOf(client: number, m: Attempt | Hello): TrafficObservation {
   };
 }
 
-function answerOf(client: number, m: Response): TrafficObservation {
+function answerOf(client: number, m: Response): Answer {
   const kind = 'attemptAnswered';
   if (m.type === 'welcome')
     return { kind, client, attempt: HELLO_ATTEMPT, how: 'final', code: '', leader: m.leader };
