@@ -21,7 +21,7 @@ export interface Observer {
   readonly missed?: ((message: MissedMessage, envelope: Envelope) => void) | undefined;
   /** Called when a process has handled an input, or has thrown. */
   readonly stepped?: ((process: Process, envelope: Envelope) => void) | undefined;
-  /** Called when a part of the core offers itself for a check, near the end of its step. */
+  /** Called when a part of the core offers itself for a check, near the end of its step. @internal */
   readonly inspect?: ((part: SelfChecking, envelope: Envelope) => void) | undefined;
   /** Gets each event as text, after it has ended. This costs time, so only a replay uses it. */
   readonly ended?: ((event: RecordedEvent, delivered: DeliveredMessage | null) => void) | undefined;

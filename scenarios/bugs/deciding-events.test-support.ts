@@ -3,7 +3,7 @@ export const decidingEvents = new Map([
   ['election-safety stale-vote-counted lossy-and-slow 46', /^n2 heard from n0: voteReply term 4 refused$/],
   [
     'linearizable-register truncate-on-match duplicated-and-reordered 2',
-    /^n1 removed entries 180–194 from its log/,
+    /^n0 removed entries 108–141 from its log/,
   ],
   [
     'fifo-grants fair-queue-evicts-live lock-storm 1',
