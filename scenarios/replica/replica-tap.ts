@@ -51,7 +51,7 @@ export class ReplicaTap implements MessageTap {
   /** By group and host. */
   readonly #members: Member[][] = [];
   readonly #memory: typeof usualMemory;
-  /** The last attempt that has arrived for an earlier boot, or as a copy of an answered one, with the number of that event. */
+  /** The last attempt that has arrived for an earlier boot or after its response, and in which event. */
   #stale: {
     readonly seq: number;
     readonly client: number;
