@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { stateMachine, type StateMachine } from './index.ts';
 import { refusalOfMachines } from './network/machine-refusal.ts';
-import { RealGroup } from './real-group.test-support.ts';
+import { RealGroup, timingsUnderLoad } from './real-group.test-support.ts';
 
 const counter = stateMachine({
   name: 'counter',
@@ -173,12 +173,15 @@ test('the largest command fits into the log, and reaches a replica that was down
   });
   const group = await RealGroup.ofSize(3);
   onTestFinished(() => group.end());
-  await group.startAll({ machine: large, callTimeoutMs: 60_000 });
+  // On a busy machine, sending and writing this entry takes longer than the default election timeout.
+  const replica = { timings: { ...timingsUnderLoad, checkQuorumUs: 5_000_000 } };
+  await group.startAll({ machine: large, callTimeoutMs: 60_000, replica });
   const client = group.client();
   const { fill, all } = client.machine(large);
   for (const part of [0, 1, 2]) await fill(part);
   expect(await all('y'.repeat(1_040_000))).toHaveLength(1_048_574);
-  await restart(group, 0, large);
+  await group.stop(group.running.find(({ id }) => id === 0)!);
+  await group.start(0, { machine: large, callTimeoutMs: 60_000, replica });
   await group.caughtUp();
   expect((await client.list('')).entries.map(({ key }) => key).join('')).toBe('abcdefgh');
 });

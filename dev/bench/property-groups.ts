@@ -1,6 +1,7 @@
 /** The groups in which the cost of checkers is reported: families of properties, and what they share. */
 import { waitsEnd } from '../../properties/liveness/waits-end.ts';
 import { deadWaiterPassedOver } from '../../properties/locks/dead-waiter-passed-over.ts';
+import { givenUpTakenBack } from '../../properties/locks/given-up-taken-back.ts';
 import { sessionKept } from '../../properties/sessions/session-kept.ts';
 import { coordinationSafety } from '../../scenarios/catalogue/standards.ts';
 
@@ -31,7 +32,9 @@ export const propertyGroups: readonly PropertyGroup[] = [
 ];
 
 const familyOfProperty = new Map(
-  [...coordinationSafety, sessionKept, deadWaiterPassedOver, waitsEnd].map(({ id, family }) => [id, family]),
+  [...coordinationSafety, sessionKept, deadWaiterPassedOver, givenUpTakenBack, waitsEnd].map(
+    ({ id, family }) => [id, family],
+  ),
 );
 
 /**

@@ -133,7 +133,14 @@ export function changesEnd(context: WatchContext, fail: Fail): Handlers {
     attemptAnswered,
     entryAppended({ index, entry }, e) {
       const change = changeAt(e.node);
-      if (change?.lateEntry === 0 && entry !== 'configuration' && stepOwed(e)) change.lateEntry = index;
+      if (change === undefined) return;
+      if (change.lateEntry === 0 && entry !== 'configuration' && stepOwed(e)) change.lateEntry = index;
+      // A leader tests a new voter again if that falls behind by more than a window, which may be one entry.
+      const acknowledged = leaders.at(e.node)?.acknowledged ?? [];
+      const isBehind = (voter: number): boolean => voter !== e.node && (acknowledged[voter] ?? 0) < index - 1;
+      if (change.requests[0]?.voters?.some(isBehind) !== true) return;
+      change.readyRound = 0;
+      readyRounds.reset(e.node);
     },
     committed({ index }, e) {
       const change = changeAt(e.node);

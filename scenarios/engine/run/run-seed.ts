@@ -27,7 +27,11 @@ export function runSeed(scenario: Scenario, seed: number, options: RunOptions = 
   seed = checkSeed('runSeed()', seed);
   // Shrinking and reports compute these, so they may be fractions, or lie before the first event.
   const endOfRun = { takes: 'a number', example: 1_000, accepts: () => true };
-  options = checkNumbers('runSeed()', options, { untilUs: endOfRun, until: endOfRun });
+  options = checkNumbers('runSeed()', options, {
+    untilUs: endOfRun,
+    until: endOfRun,
+    checksAllFromUs: endOfRun,
+  });
   const plan = options.plan ?? scenario.plan(seed);
   const run = { scenario, seed, plan, options };
   const { secondRuns = asksOnlyForVerdict(options) } = options;

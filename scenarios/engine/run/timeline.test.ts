@@ -183,9 +183,9 @@ describe('where nothing went on, the timeline shows what was sent, refused and v
       bug: ['inflight-bytes-leak', 'slow-follower', 1],
       what: 'a follower that gets no more entries',
       sentences: [
-        /^n0 sent n1 entries for the last time: append term 1 /,
-        /^n0 had sent n1 no entries since \d+\.\d+ s, but \d+ heartbeats$/,
-        /^n1 had still not caught up with entry \d+$/,
+        /^n3 sent n2 entries for the last time: append term 2 /,
+        /^n3 had sent n2 no entries since \d+\.\d+ s, but \d+ heartbeats$/,
+        /^n2 had still not caught up with entry \d+$/,
       ],
     },
     {
@@ -201,7 +201,7 @@ describe('where nothing went on, the timeline shows what was sent, refused and v
     {
       bug: ['uncommitted-size-leak', 'slow-follower', 1],
       what: 'a leader that refuses requests',
-      sentences: [/^n0 refused c1, \d+ times since .*: UNCOMMITTED_FULL \(committed: 144 of 144\)$/],
+      sentences: [/^n3 refused c0, \d+ times since .*: UNCOMMITTED_FULL \(committed: 280 of 280\)$/],
     },
     {
       bug: ['inflight-bytes-leak', 'slow-follower', 2],
