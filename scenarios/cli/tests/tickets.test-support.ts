@@ -50,7 +50,7 @@ const versions: { readonly [file: string]: string } = {
   // Another property is violated first.
   'other.mjs':
     "properties: [property('never-sold', { start: () => 0, on: { sold: (n, o, fail) => fail('sold') } })]",
-  'random.mjs': 'at: (ports) => ports.timers.set(7, ports.clock.monotonicUs() + 1e5 + Math.random() * 1e5)',
+  'random.mjs': "at: (ports) => ports.emit({ kind: 'rolled', value: Math.floor(Math.random() * 1e9) })",
   // Needs a fourth host, and never ends without it.
   'spins.mjs':
     "nodes: [3, 4], at: (ports) => { try { ports.transport.send(3, { type: 'hello' }); } catch { for (;;); } }",
