@@ -4,12 +4,13 @@
  */
 import process from 'node:process';
 import { CannotRun } from '../cannot-run.ts';
-import { compareVersions, isInRange, runningVersion } from './node-version.ts';
+import { compareVersions, runningVersion } from './node-version.ts';
 
 const supported = ['26.10', '26.15.1'] as const;
 
 export function isSupported(): boolean {
-  return isInRange(runningVersion, supported);
+  const [oldest, newest] = supported;
+  return compareVersions(runningVersion, oldest) >= 0 && compareVersions(runningVersion, newest) <= 0;
 }
 
 /** @throws CannotRun for Bun and Deno, which say that they are Node, and for a Node that is too old */

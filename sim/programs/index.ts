@@ -11,6 +11,7 @@ export { startProcess } from './node/child-process/bare-process.ts';
 export { hiddenCauseOf } from './node/browser/page-fetch.ts';
 export { tabOf } from './node/browser/tab.ts';
 export { windowEventsOf } from './node/browser/window-events.ts';
+export { takeZlibWarning } from './node/zlib/other-build.ts';
 export { runGo } from './go/run-go.ts';
 export type { GoBinary } from './go/binary.ts';
 export { timingOf } from './program/timing.ts';

@@ -7,6 +7,7 @@ import type { Property } from '../../../properties/property.ts';
 import { addCounters } from '../../../reports/result/counts/counters.ts';
 import { FOLDER_SYNCS, keyOfFolder, UNSYNCED_NAMES } from '../../../reports/result/counts/folder-syncs.ts';
 import { selectorOf } from '../../../sim/faults/targets.ts';
+import { takeZlibWarning } from '../../../sim/programs/index.ts';
 import { definitionOf } from '../../../sim/programs/servers/index.ts';
 import type { World } from '../../../sim/world.ts';
 import { knownFaults } from '../../engine/author/faults.ts';
@@ -74,6 +75,8 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   stopTiming();
   checkListener(world, count);
   countFolderSyncs(world, count);
+  const ofZlib = takeZlibWarning();
+  if (ofZlib !== null) count('set-up-warnings', ofZlib);
 
   look();
   for (const property of all?.unchecked ?? []) count('unchecked', property);

@@ -40,6 +40,11 @@ function whyMissing(holder: string, name: string, seen: SeenNode): [message: str
   if (verdict.kind === 'absent') return [`${used} cannot be simulated`, LEAVE_OUT];
   const wasRemoved = verdict.since < seen.major && seen.major === parseInt(runningVersion, 10);
   if (wasRemoved) return null;
+  if (used === 'Temporal')
+    return [
+      `this build of Node ${runningVersion} was made without Temporal`,
+      'Run Stormglass on a build from nodejs.org, which has it.',
+    ];
   return [
     `${used} is not part of Node ${runningVersion}, which runs Stormglass`,
     'Run Stormglass on the version of Node that the program needs.',

@@ -16,6 +16,8 @@ export interface SimulatedBindings {
 }
 
 export interface LibraryParts {
+  /** The major version of Node that the program sees. */
+  readonly major: number;
   /** @param real finds a binding of the thread */
   readonly bindings: (real: (name: string) => Binding) => SimulatedBindings;
   /** Modules that are not evaluated. @param ofThread returns the thread's instance of the module */
@@ -38,19 +40,21 @@ type Body = (
 
 const compiled = new Map<string, Body>();
 
-function bodyOf(id: string): Body {
-  let body = compiled.get(id);
+function bodyOf(id: string, major: number): Body {
+  const key = `${major} ${id}`;
+  let body = compiled.get(key);
   if (body === undefined) {
     const parameters = 'exports, require, module, process, internalBinding, primordials';
-    const text = `(function (${parameters}) {${patchedSource(id)}\n})`;
+    const text = `(function (${parameters}) {${patchedSource(id, major)}\n})`;
     body = new Script(text, { filename: `node:${id}` }).runInThisContext() as Body;
-    compiled.set(id, body);
+    compiled.set(key, body);
   }
   return body;
 }
 
 /** @returns the `require` of the new instance */
 export function instantiateLibrary({
+  major,
   bindings,
   replaced,
   wallMs,
@@ -75,7 +79,7 @@ export function instantiateLibrary({
     if (!needsOwn(id)) return ofThread(id);
     const module = { exports: {} };
     loaded.set(id, module);
-    bodyOf(id)(module.exports, require, module, processIn(id), bind, ownPrimordials);
+    bodyOf(id, major)(module.exports, require, module, processIn(id), bind, ownPrimordials);
     // Node does so when it starts.
     if (id === 'internal/dns/utils') (module.exports as { initializeDns(): void }).initializeDns();
     onLoaded(id, module.exports);

@@ -29,17 +29,3 @@ function useHashTable(object: object): void {
   delete holder[second];
   delete holder[first];
 }
-
-const Base: new (...args: ConstructorParameters<typeof ReadableStream>) => ReadableStream = ReadableStream;
-class Made extends Base {}
-Made.prototype.constructor = class extends Base {};
-
-/**
- * Node 20 copies each new stream into an object that it constructs for the stream's `constructor`. V8 keeps
- * the hidden class of that copy only in a subclass that constructs nothing else.
- */
-export function newReadableStream(...args: ConstructorParameters<typeof ReadableStream>): ReadableStream {
-  const stream = new Made(...args);
-  Reflect.setPrototypeOf(stream, ReadableStream.prototype);
-  return stream;
-}

@@ -29,6 +29,7 @@ export const libraryOf = perBoot((guest): Library => {
   // Not `guest.library`: a callback of this boot may run after a restart, and must not reach the next one.
   const library: Library = (id) => require(id) as object;
   const require = instantiateLibrary({
+    major: seenBy(guest).major,
     bindings: (real) => bindingsOf(guest, library, real),
     replaced: replacedIn(guest, library),
     wallMs: () => guest.wallMs(),

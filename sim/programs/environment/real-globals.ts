@@ -25,7 +25,6 @@ import { interceptFiles } from '../node/fetch/files.ts';
 import { interceptForms } from '../node/fetch/form-data.ts';
 import { reuseLargeBuffers } from '../node/fs/large-buffers.ts';
 import { interceptLocale } from '../node/intl/locale.ts';
-import { parseJson } from '../node/language/language.ts';
 import { completeUdp } from '../node/dgram/datagrams.ts';
 import { completeLookups } from '../node/dns/queries.ts';
 import { completeTcp } from '../node/net/sockets.ts';
@@ -77,7 +76,7 @@ export function interceptRealGlobals(): void {
   interceptForms();
   interceptObjectUrls();
   intercept(util as unknown as Holder, 'deprecate', ({ globals }) => deprecateIn(globals) as AnyFunction);
-  intercept(JSON as unknown as Holder, 'parse', () => watchedParse(parseJson) as AnyFunction);
+  intercept(JSON as unknown as Holder, 'parse', (_, parse) => watchedParse(parse));
   intercept(
     AbortSignal as unknown as Holder,
     'timeout',

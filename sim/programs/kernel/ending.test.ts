@@ -43,9 +43,11 @@ test('an error that nothing catches', () =>
     setTimeout(() => console.log('the next timer', user.getStore()), 1);
     setTimeout(() => Promise.reject(null), 5);`));
 
-test('a promise that nothing will settle: as on Node 20', async () => {
-  const { simulated } = await outputsOf(`${printEnd} console.log('waits'); await new Promise(() => {});`);
-  expect(simulated).toEqual(['waits', 'beforeExit 0', 'exit 0']);
+test('a promise that nothing will settle', async () => {
+  const { node, simulated } = await outputsOf(
+    `${printEnd} console.log('waits'); await new Promise(() => {});`,
+  );
+  expect(simulated.slice(0, 3)).toEqual(node.slice(0, 3));
 });
 
 test('a program that an error ends still cleans up, and ends because of the error', async () => {

@@ -14,7 +14,7 @@ test('ticks, promises, immediates and timers', () =>
     });
     console.log('first');`));
 
-test('at the top of a module, promises run before ticks, as on Node 20', async () => {
+test('at the top of a module, promises run before ticks, as on Node 26.10', async () => {
   const { simulated } = await outputsOf(`
     process.nextTick(() => console.log('tick'));
     Promise.resolve().then(() => console.log('promise'));`);

@@ -121,8 +121,8 @@ export class LifeCycle implements Life {
   /** The program has nothing left to do. @param isAwaiting whether its first module still awaits something */
   finish(isAwaiting: boolean): void {
     const process = this.#process;
-    emitExit(process);
-    const code = Number(process.exitCode ?? (isAwaiting ? UNSETTLED : 0));
+    emitExit(process, isAwaiting ? (process.exitCode ?? UNSETTLED) : undefined);
+    const code = Number(process.exitCode ?? 0);
     if (isAwaiting && code === UNSETTLED)
       this.#guest.print('warn', 'Nothing can settle what it awaits at its top level.');
     if (code !== 0) this.exit(code);

@@ -301,6 +301,7 @@ export class RunningProgram implements ChildGuest {
     this.#clock.begin();
     this.#modules = new Modules(
       filesFor(this.machine.project, this.program),
+      seenBy(this).major,
       (name) => makeBuiltin(this, name),
       () => this.#beginLoading(),
     );
@@ -323,11 +324,11 @@ export class RunningProgram implements ChildGuest {
       handleUncaught(this, error, 'uncaughtException');
     };
     this.#hasMainFailed = false;
-    const { prepare, entry, entryModule } = this.program;
+    const { prepare, entry, entryModule, staysAlive } = this.program;
     prepare?.(this);
     beginTracing(this);
     if (entryModule !== undefined) this.#modules.runFirst(entryModule, this.globals, ran, failed);
-    else this.#modules.run(this.machine.project.mounts.shown(entry), this.globals, ran, failed);
+    else this.#modules.run(this.machine.project.mounts.shown(entry), this.globals, ran, failed, staysAlive);
   }
 
   #beginLoading(): void {

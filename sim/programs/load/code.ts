@@ -114,6 +114,11 @@ export function kindOf(file: string): Kind {
   return kind;
 }
 
+/** Whether the file has no extension, and its package says that it is an ECMAScript module. */
+export function isBareInModulePackage(file: string): boolean {
+  return extname(file) === '' && packageOf(file)?.manifest.type === 'module';
+}
+
 function findKind(file: string): Kind {
   const ending = extname(file);
   if (ending === '.json') return 'json';
@@ -122,8 +127,7 @@ function findKind(file: string): Kind {
   if (ending.startsWith('.c')) return 'commonjs';
   if (compilesToRequire(file)) return kindOfCompiled(file);
   const type = packageOf(file)?.manifest.type;
-  // Node's `require` ignores the type for a file without an extension, such as `yargs/yargs` of yargs 17.
-  if (type === 'module' && ending === '' && isScript(readSource(file))) return 'commonjs';
+  if (isBareInModulePackage(file) && isScript(readSource(file))) return 'commonjs';
   if (type !== undefined) return type === 'module' ? 'module' : 'commonjs';
   const text = readSource(file);
   if (!/^\s*(import\b(?!\s*\()|export\b)/m.test(text)) return 'commonjs';

@@ -10,6 +10,7 @@ import { codedError, validators } from '../engine/node-errors.ts';
 import { fileURLToPath } from '../linux/file-urls.ts';
 import { isBuiltin } from '../names/is-builtin.ts';
 import type { Code } from './code.ts';
+import { isBareInModulePackage } from './code.ts';
 import { LateTables } from './late-tables.ts';
 import type { ProgramFiles } from './program-files.ts';
 import { isReplaced } from './stand-ins.ts';
@@ -72,6 +73,8 @@ export interface Loader {
   syncBuiltinExports(): void;
   register(specifier: unknown, parent: unknown, options: unknown): void;
   folder(): string;
+  /** The major version of Node that the program sees. */
+  readonly nodeMajor: number;
   /** The program's `NODE_PATH`; empty: it has none. */
   nodePath(): string;
 }
@@ -155,6 +158,11 @@ export function makeModuleClass(loader: Loader): Made {
   const javaScript: Extension = (module, filename) => {
     const isPlain = module._compile === compile && Class.wrap === wrap && Class.wrapper === wrapper;
     if (files.kindOf(filename) === 'module') module.exports = loader.requireModule(filename);
+    // Older versions ignore the package's type for a file without an extension, such as `yargs/yargs` of 17.7.
+    else if (loader.nodeMajor >= 26 && isBareInModulePackage(files.real(filename)))
+      throw new ReferenceError(
+        `module is not defined in ES module scope: ${filename} has no extension, and its package has the type "module"`,
+      );
     // A compiler such as ts-node would run again at each boot, and lose the lines.
     else if (!isPlain && !compilesToRequire(files.real(filename)))
       module._compile(files.sourceOf(filename), filename);

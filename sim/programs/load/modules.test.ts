@@ -1,6 +1,8 @@
 /** Modules are resolved, evaluated and linked as on Node. */
 import { expect, test } from 'vitest';
-import { expectSameAsNode, outputsOf } from '../same-as-node.test-support.ts';
+import { runProgram } from '../harness.test-support.ts';
+import { namedNode } from '../program/seen-node.ts';
+import { expectSameAsNode } from '../same-as-node.test-support.ts';
 
 test('a package of tables belongs to one program, also where others use only its functions', () =>
   expectSameAsNode(
@@ -34,19 +36,18 @@ test('CommonJS imports ES modules and CommonJS later', () =>
     'program.cjs',
   ));
 
-test('in a package of ES modules, a file without an extension may be CommonJS, as on Node 20', async () => {
-  const { simulated } = await outputsOf(
-    {
-      'program.cjs': `
-      console.log(require('./tool/common'));
+test('in a package of ES modules, a file without an extension may be CommonJS before Node 26', async () => {
+  const files = {
+    'program.cjs': `
+      try { console.log(require('./tool/common')); } catch ({ name }) { console.log(name); }
       import('./tool/module').then(({ name }) => console.log(name));`,
-      'tool/package.json': `{ "type": "module" }`,
-      'tool/common': `// An import of this file would fail.\nmodule.exports = require('node:path').sep;`,
-      'tool/module': `export const name = 'the name';`,
-    },
-    'program.cjs',
-  );
-  expect(simulated).toEqual(['/', 'the name']);
+    'tool/package.json': `{ "type": "module" }`,
+    'tool/common': `// An import of this file would fail.\nmodule.exports = require('node:path').sep;`,
+    'tool/module': `export const name = 'the name';`,
+  };
+  expect(await expectSameAsNode(files, 'program.cjs')).toEqual(['ReferenceError', 'the name']);
+  const { lines } = await runProgram(files, { file: 'program.cjs', node: namedNode('24') });
+  expect(lines).toEqual(['/', 'the name']);
 });
 
 test('ES modules import CommonJS: default, named and namespace imports', () =>

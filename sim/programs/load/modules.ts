@@ -49,8 +49,10 @@ interface EsModule extends Module {
 export class Modules {
   #globals: Globals = {};
   #global: Globals = {};
-  #entry = '';
+  /** The module that the program was started with. Null: Stormglass has imported its first module. */
+  #main: string | null = null;
   readonly #files: ProgramFiles;
+  readonly #nodeMajor: number;
   readonly #makeBuiltin: (name: string) => unknown;
   readonly #loads: () => void;
   readonly #builtins = new Map<string, unknown>();
@@ -69,19 +71,27 @@ export class Modules {
    * @param makeBuiltin creates this program's version of a Node module
    * @param loads called before each new module runs
    */
-  constructor(files: ProgramFiles, makeBuiltin: (name: string) => unknown, loads: () => void) {
+  constructor(
+    files: ProgramFiles,
+    nodeMajor: number,
+    makeBuiltin: (name: string) => unknown,
+    loads: () => void,
+  ) {
+    this.#nodeMajor = nodeMajor;
     this.#files = files;
     this.#makeBuiltin = makeBuiltin;
     this.#loads = loads;
     const { Module, requireOf, standIn } = makeModuleClass({
       files,
+      nodeMajor,
       builtin: (name) => this.builtin(name),
       loads,
       evaluate: (module, code) => this.#evaluate(module, code),
       begins: (main) => Object.assign(this.#globals['process'] as object, { mainModule: main }),
       requireModule: (file) => this.#requireModule(file),
       exportsSoFar: (file) => (/ts/.test(extname(file)) ? this.#loaded.get(file)?.exports : undefined),
-      evaluateAlone: (file, builtins) => new Modules(files, builtins, () => {}).#Module._load(file),
+      evaluateAlone: (file, builtins) =>
+        new Modules(files, nodeMajor, builtins, () => {}).#Module._load(file),
       dlopen: (module, file) => (this.#globals['process'] as NodeJS.Process).dlopen(module, file),
       syncBuiltinExports: () => this.#facades.forEach(syncBuiltin),
       register: (...given) => (this.#hooks ??= this.#makeHooks()).register(...given),
@@ -101,12 +111,19 @@ export class Modules {
   /**
    * @param ran called with the program's first module when it has run, up to its first await
    * @param failed called with errors that it throws later
+   * @param isImported Stormglass calls its exports, so what it does as a command must not run
    */
-  run(entry: string, globals: Globals, ran: (main: Module) => void, failed: (error: unknown) => void): void {
+  run(
+    entry: string,
+    globals: Globals,
+    ran: (main: Module) => void,
+    failed: (error: unknown) => void,
+    isImported = false,
+  ): void {
     if (!this.#files.exists(entry)) throw new Error(`there is no file ${entry} to run`);
     this.#globals = globals;
     this.#global = globals['globalThis'] as Globals;
-    this.#entry = entry;
+    this.#main = isImported ? null : entry;
     const isModule = this.#files.isModule(entry);
     const load = (): Promise<void> | null => {
       const main = isModule ? this.#load(entry) : this.#runCommonJs(entry);
@@ -150,7 +167,9 @@ export class Modules {
   }
 
   #runCommonJs(entry: string): Module {
-    this.#Module._load(entry, null, true);
+    if (entry === this.#main) this.#Module._load(entry, null, true);
+    // Packages expect a `require.main`.
+    else this.#Module._load(entry, this.#standIn(`${dirname(entry)}/[stormglass]`, {}, true));
     const main = this.#Module._cache[entry];
     return {
       get exports() {
@@ -215,7 +234,7 @@ export class Modules {
    */
   #ownNamesOf(target: string, module: EsModule): readonly unknown[] {
     if (!/ts/.test(extname(target))) return [];
-    const own = this.#standIn(target, module.exports, target === this.#entry);
+    const own = this.#standIn(target, module.exports, target === this.#main);
     Object.defineProperty(module, 'exports', { get: () => own.exports });
     return [this.#requireOf(own), own, target, dirname(target)];
   }
@@ -265,7 +284,14 @@ export class Modules {
   #surroundingsOf(target: string, exports: unknown): unknown[] {
     const filename = fileOf(target);
     const resolve = (specifier: string): string => urlOf(this.#files.resolve(filename, specifier, 'import'));
-    const meta = { dirname: dirname(filename), filename, resolve, url: urlOf(target) };
+    const meta = {
+      __proto__: null,
+      dirname: dirname(filename),
+      filename,
+      main: target === this.#main,
+      resolve,
+      url: urlOf(target),
+    };
     const importNow = (specifier: string): object => this.#namespaceOf(target, specifier);
     const importLater = (specifier: unknown): Promise<unknown> => this.#import(target, String(specifier));
     // Compiled CommonJS asks this before it uses `require` for an `import()`.
@@ -341,8 +367,7 @@ export class Modules {
       // For a bundler, each name of the empty module is undefined.
       if (name === EMPTY_MODULE) continue;
       const facade = this.#facadeOf(name);
-      // Every version of Node 20 has these names, so a program may import them, as long as it does not call
-      // them.
+      // Every supported version of Node has these names, so a program may import one that it does not call.
       checkNames(by, (one) => one in facade || verdictOf(name, one)?.since === 20);
     }
     return graph.awaiting.has(target);
@@ -357,7 +382,7 @@ export class Modules {
   }
   #makeHooks(): Hooks {
     // Node runs hooks in a thread of their own, which has other instances of their modules.
-    const apart = new Modules(this.#files, (name) => this.builtin(name), this.#loads);
+    const apart = new Modules(this.#files, this.#nodeMajor, (name) => this.builtin(name), this.#loads);
     apart.#globals = this.#globals;
     apart.#global = this.#global;
     const load = (specifier: string, parent: string): Module => ({

@@ -4,9 +4,6 @@ import { EventEmitter } from 'node:events';
 import { getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
 import { inspect } from 'node:util';
 
-/** Newer versions of Node have a larger default, with which programs would write in other pieces. */
-const STREAM_BYTES = 16_384;
-
 const emitter = EventEmitter as unknown as { defaultMaxListeners: number; captureRejections: boolean };
 const sizes = buffer as unknown as { INSPECT_MAX_BYTES: number };
 const inspection = inspect.defaultOptions as unknown as Record<string, unknown>;
@@ -54,7 +51,7 @@ for (const name of Object.keys(inspection))
     enumerable: true,
   });
 
-const usual = { ...settings, 'stream.getDefaultHighWaterMark(false)': STREAM_BYTES };
+const usual = { ...settings };
 
 /** The settings of other code of the thread, while a run lasts. */
 let outside: typeof settings | null = null;

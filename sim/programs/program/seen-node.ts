@@ -90,6 +90,8 @@ export function describeNode({ version, major }: SeenNode): object {
         ['inspector', 'uv', 'ipv6', 'tls', 'tls_alpn', 'tls_sni', 'tls_ocsp'].map((name) => [name, true]),
       ),
       debug: false,
+      ...(major >= 24 && { openssl_is_boringssl: false }),
+      ...(major >= 26 && { dtls: false, quic: false }),
       cached_builtins: true,
       require_module: true,
       ...(major >= 22 && { typescript: 'strip' }),

@@ -1,23 +1,11 @@
 /** A change to the source of one of Node's modules. */
-import type { VersionRange } from '../../../platform/node-version.ts';
-
-/**
- * On the `versions` that it names, a patch must find its text. They are measured, and cover the supported
- * versions only. On other versions a patch applies if it finds its text.
- */
-export type Patch = readonly [
-  module: string,
-  name: string,
-  versions: readonly VersionRange[],
-  text: RegExp,
-  replacement: string,
-  /** How often it must find the text; default 1. */
-  times?: number,
-];
-
-/** This version of Node, and all later ones. */
-export function since(first: string): VersionRange[] {
-  return [[first]];
+export interface Patch {
+  readonly module: string;
+  readonly name: string;
+  readonly find: RegExp;
+  readonly put: string;
+  /** How often it must find the text. Default: 1. */
+  readonly times?: number;
+  /** The first version of Node whose source has that text. Default: all that run Stormglass. */
+  readonly since?: string;
 }
-
-export const always = since('26.10');

@@ -14,14 +14,14 @@ test('every NaN is written with the same bits', async () => {
 
 test('memory behind a short buffer has only what the program wrote', async () => {
   const text = `
-    const [first, second] = ['first', 'second', 'ü'.repeat(5_000)].map((text) => Buffer.from(text));
+    const [first, second] = ['first', 'second', 'ü'.repeat(50_000)].map((text) => Buffer.from(text));
     const { buffer, byteOffset } = second;
     console.log(buffer.byteLength, byteOffset - first.byteOffset, Buffer.from(buffer).toString('latin1').replace(/\\0+/g, ' '));
     console.log(Buffer.from('Zm9v', 'base64').toString(), Buffer.from('4', 'hex').length, Buffer.from('').length);
     try { Buffer.from('a', 'wrong'); } catch ({ code }) { console.log(code); }`;
   for (let run = 1; run <= 2; run += 1)
     expect((await runProgram(text, { file: 'program.cjs' })).lines).toEqual([
-      '8192 8 first second ',
+      '65536 8 first second ',
       'foo 0 0',
       'ERR_UNKNOWN_ENCODING',
     ]);

@@ -14,8 +14,6 @@ interface Memory {
 const memories = new WeakMap<Globals, Memory>();
 
 export function interceptTextBuffers(): void {
-  // Newer versions of Node have a larger one.
-  Buffer.poolSize = 8192;
   const real = Buffer.from.bind(Buffer) as (...args: unknown[]) => Buffer;
   const own = function from(value: unknown, encoding: unknown, length: unknown): Buffer {
     const guest = typeof value === 'string' ? currentGuest() : null;

@@ -22,6 +22,9 @@ import { commandOf, titleOf } from './command.ts';
 import { NodeProcess } from './node-process.ts';
 import { log, resultOf, StubProcess } from './stubbed.ts';
 
+/** The only flag of a start that matters on Linux. */
+const DETACHED = 1;
+
 /** One descriptor of a child, as Node's library describes it. */
 interface Stdio {
   readonly type: 'ignore' | 'pipe' | 'overlapped' | 'inherit' | 'fd' | 'wrap';
@@ -33,11 +36,10 @@ interface Stdio {
 interface Options {
   readonly file: string;
   /** The first one is the name of the command. */
-  readonly args?: readonly string[];
-  readonly cwd?: string | null;
-  readonly envPairs?: readonly string[];
+  readonly args?: readonly string[] | undefined;
+  readonly cwd?: string | null | undefined;
+  readonly envPairs?: readonly string[] | undefined;
   readonly stdio: readonly Stdio[];
-  readonly detached?: boolean;
   /** Only for synchronous calls. */
   readonly timeout?: number;
   readonly maxBuffer?: number;
@@ -102,7 +104,15 @@ export function makeProcessWrap(around: Surroundings, shareFile: ShareFile): Bin
     }
 
     /** @returns the number of an error; 0: none */
-    spawn(options: Options): number {
+    spawn(
+      file: string,
+      args: Options['args'],
+      cwd: Options['cwd'],
+      envPairs: Options['envPairs'],
+      stdio: readonly Stdio[],
+      flags: number,
+    ): number {
+      const options = { file, args, cwd, envPairs, stdio };
       const command = commandFor(guest, options);
       const targets = targetsOf(guest, options.stdio, shareFile);
       const descriptors = new Descriptors(targets.map((target) => target ?? null));
@@ -113,7 +123,7 @@ export function makeProcessWrap(around: Surroundings, shareFile: ShareFile): Bin
       const launch = {
         parent: guest,
         descriptors,
-        isDetached: options.detached === true,
+        isDetached: (flags & DETACHED) !== 0,
         argv0: options.args?.[0] ?? options.file,
         ended: (status: number, signal: string) => this.#ended(status, signal),
       };
@@ -149,7 +159,7 @@ export function makeProcessWrap(around: Surroundings, shareFile: ShareFile): Bin
       guest.activeResources.handles.delete(this);
     }
   }
-  return { Process };
+  return { Process, constants: { kProcessFlagDetached: DETACHED } };
 }
 
 /** Only stubs can run synchronously, because another program cannot run during a callback of this one. */

@@ -47,25 +47,8 @@ export function scryptSync(...args: Parameters<typeof real.scryptSync>): Buffer 
     typeof options === 'object' && options !== null
       ? SCRYPT_OPTIONS.map((name) => Reflect.get(options, name) as unknown)
       : [options];
-  const derive = (): ArrayBuffer => bytesOf(leavingNoErrors(() => real.scryptSync(...args)));
+  const derive = (): ArrayBuffer => bytesOf(real.scryptSync(...args));
   return Buffer.from(remembered(['scrypt', password, salt, length, ...settings], derive));
-}
-
-/**
- * Node 20 leaves the error of a refused `scrypt` in OpenSSL's queue, which belongs to the thread. The next
- * key that any run reads would fail with it.
- */
-export function leavingNoErrors<T>(work: () => T): T {
-  try {
-    return work();
-  } catch (error) {
-    try {
-      real.createPrivateKey('');
-    } catch {
-      // A key that fails empties the queue.
-    }
-    throw error;
-  }
 }
 
 function bytesOf(buffer: Buffer): ArrayBuffer {

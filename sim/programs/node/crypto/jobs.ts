@@ -4,7 +4,7 @@
  */
 import type { Binding } from '../../engine/binding.ts';
 import type { Guest } from '../../program/guest.ts';
-import { leavingNoErrors, remembered } from './derived-keys.ts';
+import { remembered } from './derived-keys.ts';
 import { fillFrom } from './numbers.ts';
 
 type JobCallback = (...args: unknown[]) => unknown;
@@ -40,7 +40,7 @@ export function makeCryptoJobs(guest: Guest, real: Binding): Binding {
   const remembering = (name: keyof typeof durations): JobClass =>
     simulated(durations[name], (...args) => {
       // It refuses wrong arguments at once.
-      const job = leavingNoErrors(() => new (real[name] as JobClass)(SYNC, ...args));
+      const job = new (real[name] as JobClass)(SYNC, ...args);
       return { run: () => resultOf(job, [name, ...args]) };
     });
   const draw = (buffer: unknown, offset: unknown, size: unknown): Job => ({
@@ -54,7 +54,6 @@ export function makeCryptoJobs(guest: Guest, real: Binding): Binding {
   });
   return {
     RandomBytesJob: simulated(durations.RandomBytesJob, draw),
-    // Newer versions of Node fill buffers without a job.
     randomFillSync: (...args: Parameters<typeof draw>) => void draw(...args).run(),
     PBKDF2Job: remembering('PBKDF2Job'),
     ScryptJob: remembering('ScryptJob'),

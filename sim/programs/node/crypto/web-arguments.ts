@@ -58,17 +58,8 @@ function normalized(given: unknown, [use, ...others]: readonly string[]): unknow
     return Object.fromEntries(options.map(([name, value]) => [name, copyOf(value)]));
   } catch (error) {
     if (others.length > 0) return normalized(given, others);
-    throw withNewText(error as Error);
+    throw error;
   }
-}
-
-/** Node 24 words these messages differently. Programs print them, so they must not depend on the version. */
-function withNewText(error: Error): Error {
-  const newText = (text: string): string =>
-    text.replace('can not be', 'cannot be').replace(/'(\w+)' of '\w+' \((passed algorithm)\)/, '$1 in $2');
-  if (!(error instanceof TypeError)) return error;
-  const stack = newText(error.stack ?? '');
-  return Object.assign(error, { message: newText(error.message), stack });
 }
 
 /** A copy of a buffer. Other values stay as they are. */

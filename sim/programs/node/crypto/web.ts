@@ -130,11 +130,7 @@ export function makeSubtle(seeded: Seeded, wait: () => Promise<void>): object {
   const exported = async (format: string, key: CryptoKey): Promise<unknown> => {
     if (!key.extractable) throw error('key is not extractable', 'InvalidAccessException');
     const own = real.KeyObject.from(key);
-    if (format === 'jwk') {
-      // Newer versions of Node have another order.
-      const { alg, ...jwk } = (await node.exportKey(format, key)) as { readonly alg?: string };
-      return alg === undefined ? jwk : { ...jwk, alg };
-    }
+    if (format === 'jwk') return node.exportKey(format, key);
     if (format === 'spki' && key.type === 'public') return exact(own.export({ type: 'spki', format: 'der' }));
     if (format === 'pkcs8' && key.type === 'private')
       return exact(own.export({ type: 'pkcs8', format: 'der' }));

@@ -3,7 +3,6 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex, Readable } from 'node:stream';
 import { pipeline } from 'node:stream';
 import type zlib from 'node:zlib';
-import { newReadableStream } from '../../engine/shapes.ts';
 import type { Guest } from '../../program/guest.ts';
 
 /** Statuses without a body. */
@@ -71,7 +70,7 @@ function streamOf({ program }: Guest, answer: Readable, signal: AbortSignal | nu
       ? new TypeError('network error')
       : new TypeError('terminated', { cause: otherSideClosed(cause) });
   let isCancelled = false;
-  return newReadableStream(
+  return new ReadableStream(
     {
       start(controller) {
         answer.on('data', (chunk: Buffer) => {

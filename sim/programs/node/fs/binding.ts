@@ -10,6 +10,7 @@ import { trackResource } from '../../program/leaks.ts';
 import { processOf } from '../../program/process-table.ts';
 import { notePrintedError } from '../../trace/printed-errors.ts';
 import type { Surroundings } from '../handles/handle.ts';
+import { constants } from './constants.ts';
 import { makeContentCalls } from './content.ts';
 import { makeFileHandle } from './file-handle.ts';
 import { makeFolders } from './folders.ts';
@@ -18,9 +19,10 @@ import { makeForms } from './forms.ts';
 import { HostWatches } from './host-watches.ts';
 import { Image } from './image.ts';
 import { noteFilled } from './large-buffers.ts';
-import { makeListings } from './listing.ts';
 import { makeNameCalls } from './names.ts';
 import { OpenFiles } from './open-files.ts';
+import type { Encoding, Path } from './paths.ts';
+import { inEncoding } from './paths.ts';
 import type { SocketFiles } from './socket-files.ts';
 import { makeSocketFiles } from './socket-files.ts';
 import { FileTrace } from './trace.ts';
@@ -31,7 +33,7 @@ import { makeFsEvent, makeStatWatcher } from './watchers.ts';
 /** The functions with all three forms, by the position of the request among their arguments. */
 const requests: readonly (readonly [at: number, names: string])[] = [
   [1, 'close fsync fdatasync rmdir unlink'],
-  [2, 'access chmod fchmod fstat ftruncate link lstat mkdtemp readlink realpath rename stat statfs'],
+  [2, 'access chmod fchmod fstat ftruncate link lstat mkdtemp mkstemp readlink realpath rename stat statfs'],
   [
     3,
     'chown copyFile fchown futimes lchown lutimes mkdir open openFileHandle readBuffers readdir symlink utimes writeBuffers',
@@ -89,8 +91,6 @@ export function makeFileBindings(guest: Guest, streams: Surroundings, real: Bind
     },
     statValues: new Float64Array(36),
     internalModuleStat: names.internalModuleStat,
-    /** Not a function of Node's binding: see `engine/patches/fs.ts`. */
-    copying: forms.copying,
   };
   const add = (name: string, start: Start): void =>
     void (fs[name] = forms.inAllForms(requestAt.get(name) ?? NONE, start));
@@ -103,11 +103,15 @@ export function makeFileBindings(guest: Guest, streams: Surroundings, real: Bind
   add('openFileHandle', function* (...given: Parameters<typeof content.open>) {
     return new (fileHandle())(yield* content.open(...given));
   });
+  add('mkstemp', function* (prefix: Path, encoding: Encoding, form: unknown) {
+    const path = names.temporaryName(prefix);
+    const file = yield* content.open(path, constants.O_RDWR | constants.O_CREAT | constants.O_EXCL, 0o600);
+    return [inEncoding(path, encoding), form === real['kUsePromises'] ? new (fileHandle())(file) : file];
+  });
   return {
     fs: Object.assign(
       fs,
       makeTreeCalls(() => guest.builtin('fs')),
-      makeListings((path) => names.internalModuleStat(path) === 1),
     ),
     get fs_dir() {
       return makeFolders(surroundings, forms, newAsyncId);

@@ -15,16 +15,11 @@ export interface FileRequest {
 export type Start = (...args: never[]) => Steps<unknown>;
 export type BindingFunction = (...args: unknown[]) => unknown;
 
-/** These system calls change nothing. */
-const looks = /^(l?stat|access|readlink|opendir|scandir|closedir)$/;
-
 export interface Forms {
   readonly FSReqCallback: new () => FileRequest;
   /** @param at the position of the request among the arguments */
   readonly inAllForms: (at: number, start: Start) => BindingFunction;
   readonly promised: <T>(start: () => Steps<T>) => Promise<T>;
-  /** Versions of Node look at files more or less often when they copy them. So this takes no time then. */
-  readonly copying: (copy: BindingFunction) => BindingFunction;
 }
 
 export function makeForms(guest: Guest, real: Binding, newAsyncId: () => number): Forms {
@@ -37,7 +32,7 @@ export function makeForms(guest: Guest, real: Binding, newAsyncId: () => number)
     readonly complete = guest.bound((...result: Parameters<FileRequest['oncomplete']>) =>
       this.oncomplete(...result),
     );
-    /** Newer versions cancel a request whose signal is aborted, and ignore its result. */
+    /** Node cancels a request whose signal is aborted, and ignores its result. */
     cancel(): void {}
     getAsyncId(): number {
       return this.#asyncId;
@@ -49,27 +44,13 @@ export function makeForms(guest: Guest, real: Binding, newAsyncId: () => number)
       runLater(guest, start(), (error, value) => (error === null ? fulfil(value!) : reject(error as Error))),
     );
 
-  let isCopying = false;
-  const copying: Forms['copying'] =
-    (copy) =>
-    (...args) => {
-      const before = isCopying;
-      isCopying = true;
-      try {
-        return copy(...args);
-      } finally {
-        isCopying = before;
-      }
-    };
-  const isFree = (name: string): boolean => isCopying && looks.test(name);
-
   const inAllForms: Forms['inAllForms'] = (at, start) => {
     const call: BindingFunction = (...args) => {
       const request = args[at];
       const begin = (): Steps<unknown> => start(...(args as never[]));
       if (request === undefined) {
         try {
-          return runNow(guest, begin(), isFree);
+          return runNow(guest, begin());
         } catch (error) {
           // As if it came from the operating system: the stack begins in Node's library.
           Error.captureStackTrace(error as Error, call);
@@ -88,5 +69,5 @@ export function makeForms(guest: Guest, real: Binding, newAsyncId: () => number)
     return call;
   };
 
-  return { FSReqCallback, inAllForms, promised, copying };
+  return { FSReqCallback, inAllForms, promised };
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runProgram } from '../../harness.test-support.ts';
-import { expectSameAsNode, outputsOf } from '../../same-as-node.test-support.ts';
+import { expectSameAsNode } from '../../same-as-node.test-support.ts';
 
 test('whole files, synchronously', () =>
   expectSameAsNode(`
@@ -255,16 +255,8 @@ test('the operating system', () =>
     fs.writeFileSync('a', '');
     console.log(fs.statSync('a').mode, await (await fs.openAsBlob('a')).text());`));
 
-/** Newer versions of Node have other words for the errors of a copy. */
-async function expectSameErrors(text: string): Promise<void> {
-  const { node, simulated } = await outputsOf(text);
-  const compared = (line: string): string => line.replace(/^(ERR_FS_\w+) .*/, '$1');
-  expect(node).not.toEqual([]);
-  expect(simulated.map(compared)).toEqual(node.map(compared));
-}
-
 test('errors', () =>
-  expectSameErrors(`
+  expectSameAsNode(`
     import fs from 'node:fs';
     const say = ({ name, message, code, errno, syscall, path, dest }) => console.log(name, message, code, errno, syscall, path, dest);
     fs.writeFileSync('file', '1');
@@ -287,7 +279,7 @@ test('errors', () =>
     fs.readFile('none', say);`));
 
 test('copies of folders', () =>
-  expectSameErrors(`
+  expectSameAsNode(`
     import fs from 'node:fs';
     fs.mkdirSync('a/b', { recursive: true });
     fs.writeFileSync('a/f', '1', { mode: 0o640 });

@@ -118,13 +118,12 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
     return missing.slice(1).reduce((first) => dirname(first), withoutSlash(text));
   }
 
-  /**
-   * The call takes no time, because versions of Node call it more or less often.
-   * @returns 0: a file; 1: a folder; negative: neither
-   */
-  function internalModuleStat(...given: unknown[]): number {
-    // Some versions give the binding first.
-    const found = quietly(at(pathAsString(given.at(-1) as Path)));
+  const temporaryName = (prefix: Path): string =>
+    pathAsString(prefix) + Array.from({ length: 6 }, () => LETTERS[random.below(LETTERS.length)]).join('');
+
+  /** @returns 0: a file; 1: a folder; negative: neither */
+  function internalModuleStat(path: Path): number {
+    const found = quietly(at(pathAsString(path)));
     return found === null ? -2 : found.kind === 'folder' ? 1 : 0;
   }
 
@@ -181,10 +180,10 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
       return first instanceof Problem ? undefined : first;
     },
     *mkdtemp(prefix: Path, encoding: Encoding): Steps<string | Buffer> {
-      const text = pathAsString(prefix);
-      const path = text + Array.from({ length: 6 }, () => LETTERS[random.below(LETTERS.length)]).join('');
+      const path = temporaryName(prefix);
       const full = at(path);
-      yield* call('mkdtemp', () => volume.makeFolder(volume.locate(full), 0o700), `${text}XXXXXX`);
+      const template = `${pathAsString(prefix)}XXXXXX`;
+      yield* call('mkdtemp', () => volume.makeFolder(volume.locate(full), 0o700), template);
       return inEncoding(path, encoding);
     },
     readdir: (path: Path, encoding: Encoding, withTypes: boolean) =>
@@ -246,7 +245,7 @@ export function makeNameCalls({ volume, files, at, trace }: Surroundings, random
     realpath: (path: Path, encoding: Encoding) =>
       onPath('realpath', path, (full) => inEncoding(volume.find(full).path, encoding)),
   };
-  return { calls, internalModuleStat };
+  return { calls, internalModuleStat, temporaryName };
 }
 
 function isMissing(error: unknown): error is Problem {

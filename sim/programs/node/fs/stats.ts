@@ -34,7 +34,7 @@ function secondsOf(ms: number): [number, number] {
 /** Describes a file system with 40 GB, half of them free unless a fault has filled it. */
 export function fileSystemStats(freeBytes: number, bigint: boolean): Float64Array | BigInt64Array {
   const free = Math.min(5e6, Math.floor(freeBytes / BLOCK_BYTES));
-  const numbers = [61267, BLOCK_BYTES, 1e7, free, free, 1e6, 9e5];
+  const numbers = [61267, BLOCK_BYTES, BLOCK_BYTES, 1e7, free, free, 1e6, 9e5];
   return bigint ? BigInt64Array.from(numbers, BigInt) : Float64Array.from(numbers);
 }
 

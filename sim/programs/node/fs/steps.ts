@@ -81,11 +81,8 @@ function hangUs(guest: Guest, step: Step): number {
   return step.kind === 'call' && step.mayHang === true ? stallOf(guest).leftUs : 0;
 }
 
-/**
- * Runs all steps at once. Their duration blocks the program's event loop.
- * @param isFree whether a system call takes no time
- */
-export function runNow<T>(guest: Guest, steps: Steps<T>, isFree: (name: string) => boolean): T {
+/** Runs all steps at once. Their duration blocks the program's event loop. */
+export function runNow<T>(guest: Guest, steps: Steps<T>): T {
   stopIfEnded(guest);
   let result = steps.next();
   while (result.done !== true) {
@@ -98,7 +95,7 @@ export function runNow<T>(guest: Guest, steps: Steps<T>, isFree: (name: string) 
         const waitUs = hangUs(guest, step);
         if (waitUs > 0) guest.spend(waitUs);
         value = noted(guest, step)();
-        if (!isFree(step.name)) guest.spend(BLOCKING_US);
+        guest.spend(BLOCKING_US);
       }
     } catch (error) {
       result = steps.throw(error);

@@ -1,23 +1,11 @@
-/**
- * Functions of newer versions of Node's binding that copy or remove whole folders. Node 20 has them in
- * JavaScript, and programs see the same on all versions: the same errors, and the same system calls one after
- * another.
- */
+/** The functions of Node's binding that copy or remove whole folders, as one system call after another. */
 import type * as Fs from 'node:fs';
 import { dirname, resolve } from 'node:path/posix';
 import type { Binding } from '../../engine/binding.ts';
-import { codedError } from '../../engine/node-errors.ts';
+import { nodeError } from '../../errors/errors.ts';
 
-const numbers = { EEXIST: 17, ENOTDIR: 20, EISDIR: 21, EINVAL: 22 };
-
-function refuse(
-  name: string,
-  code: keyof typeof numbers,
-  path: string,
-  message: string,
-  errno = numbers[code],
-): never {
-  throw codedError(name, { message, path, syscall: 'cp', errno, code });
+function refuse(code: string, message: string): never {
+  throw nodeError(code, message);
 }
 
 /** @param module returns the program's module `fs` */
@@ -31,21 +19,18 @@ export function makeTreeCalls(module: () => typeof Fs): Binding {
     const look = follows ? statSync : lstatSync;
     const source = look(from, { bigint: true });
     const target = look(to, { bigint: true, throwIfNoEntry: false });
-    if (source.isSocket()) refuse('ERR_FS_CP_SOCKET', 'EINVAL', to, `cannot copy a socket file: ${to}`);
+    if (source.isSocket()) refuse('ERR_FS_CP_SOCKET', `Cannot copy a socket file: ${to}`);
     const isFolder = source.isDirectory();
     if (target !== undefined) {
-      if (isSame(source, target)) refuse('ERR_FS_CP_EINVAL', 'EINVAL', to, 'src and dest cannot be the same');
-      if (isFolder && !target.isDirectory()) {
-        const message = `cannot overwrite non-directory ${to} with directory ${from}`;
-        refuse('ERR_FS_CP_DIR_TO_NON_DIR', 'EISDIR', to, message);
-      }
-      if (!isFolder && target.isDirectory()) {
-        const message = `cannot overwrite directory ${to} with non-directory ${from}`;
-        refuse('ERR_FS_CP_NON_DIR_TO_DIR', 'ENOTDIR', to, message);
-      }
+      if (isSame(source, target)) refuse('ERR_FS_CP_EINVAL', `src and dest cannot be the same ${to}`);
+      if (isFolder && !target.isDirectory())
+        refuse('ERR_FS_CP_DIR_TO_NON_DIR', `Cannot overwrite non-directory ${to} with directory ${from}`);
+      if (!isFolder && target.isDirectory())
+        refuse('ERR_FS_CP_NON_DIR_TO_DIR', `Cannot overwrite directory ${to} with non-directory ${from}`);
     }
+    const folder = from.replace(/\/?$/, '/');
     const intoItself = (): never =>
-      refuse('ERR_FS_CP_EINVAL', 'EINVAL', to, `cannot copy ${from} to a subdirectory of self ${to}`);
+      refuse('ERR_FS_CP_EINVAL', `Cannot copy ${folder} to a subdirectory of self ${to}`);
     if (isFolder && `${resolve(to)}/`.startsWith(`${resolve(from)}/`)) intoItself();
     const own = resolve(dirname(from));
     for (let above = resolve(dirname(to)); above !== own && above !== '/'; above = dirname(above)) {
@@ -56,7 +41,7 @@ export function makeTreeCalls(module: () => typeof Fs): Binding {
     const parent = dirname(to);
     if (!existsSync(parent)) mkdirSync(parent, { recursive: true });
     if (isFolder && !recursive)
-      refuse('ERR_FS_EISDIR', 'EISDIR', from, `${from} is a directory (not copied)`, numbers.EINVAL);
+      refuse('ERR_FS_EISDIR', `Recursive option not enabled, cannot copy a directory: ${folder}`);
   }
 
   function cpSyncCopyDir(

@@ -13,6 +13,8 @@ import { takeJoined } from './joined.ts';
 /** Data, or a number: the end of the stream, or an error. */
 export type Arrival = Uint8Array | number;
 
+type Written = Request | number;
+
 /** Node's own, from before programs ran: nobody sees the memory around these bytes. */
 const bytesOf: (text: string, encoding?: BufferEncoding) => Buffer = Buffer.from.bind(Buffer);
 
@@ -147,38 +149,30 @@ export abstract class Stream extends Handle {
 
   /* Writing. */
 
-  #write(request: Request, chunks: readonly Uint8Array[], sent?: object | null): number {
+  /**
+   * @param given the channel to a child process brings its own request, and other streams none
+   * @returns the number of an error, or 0. Without `given`: a new request, unless the write has succeeded
+   */
+  #write(given: Request | null, chunks: readonly Uint8Array[], sent?: object | null): Written {
     const length = chunks.reduce((sum, chunk) => sum + chunk.length, 0);
     this.bytesWritten += length;
     this.trail?.writes(chunks);
     this.tap?.writes(chunks, this.trail);
+    const request = given ?? newWriteRequest();
     const error = this.put(request, chunks, sent);
     const { state, fields } = this.around;
     state[fields.kBytesWritten] = length;
     state[fields.kLastWriteWasAsync] = error === null ? 1 : 0;
-    return error ?? 0;
+    state[fields.kLastWriteErr] = error ?? 0;
+    return given === null && error !== 0 ? request : (error ?? 0);
   }
-  /**
-   * A write of newer versions of Node, which bring no request.
-   * @returns the request; 0: the write has succeeded
-   */
-  writeWithRequest(method: 'writeBuffer', ...args: [Uint8Array]): Request | number {
-    const request: Request & { writeStatus: number | null } = {
-      writeStatus: null,
-      oncomplete: (status) => void (request.writeStatus = status),
-    };
-    const error = this[method](request, ...args);
-    const { state, fields } = this.around;
-    state[fields.kLastWriteErr] = error;
-    return error !== 0 || state[fields.kLastWriteWasAsync] === 1 ? request : 0;
-  }
-  writeBuffer(request: Request, chunk: Uint8Array, sent?: object | null): number {
+  writeBuffer(request: Request | null, chunk: Uint8Array, sent?: object | null): Written {
     if (!ArrayBuffer.isView(chunk))
       throw nodeError('ERR_INVALID_ARG_TYPE', 'Second argument must be a buffer', TypeError);
     return this.#write(request, [copied(chunk)], sent);
   }
   /** @param chunks buffers, or each followed by its encoding */
-  writev(request: Request, chunks: readonly (Uint8Array | string)[], areBuffers: boolean): number {
+  writev(request: Request | null, chunks: readonly (Uint8Array | string)[], areBuffers: boolean): Written {
     const step = areBuffers ? 1 : 2;
     const all: Uint8Array[] = [];
     for (let i = 0; i < chunks.length; i += step) {
@@ -187,18 +181,27 @@ export abstract class Stream extends Handle {
     }
     return this.#write(request, all);
   }
-  writeUtf8String(request: Request, text: string, sent?: object | null): number {
+  writeUtf8String(request: Request | null, text: string, sent?: object | null): Written {
     return this.#write(request, [bytesOf(text)], sent);
   }
-  writeAsciiString(request: Request, text: string): number {
+  writeAsciiString(request: Request | null, text: string): Written {
     return this.#write(request, [bytesOf(text, 'latin1')]);
   }
-  writeLatin1String(request: Request, text: string): number {
+  writeLatin1String(request: Request | null, text: string): Written {
     return this.#write(request, [bytesOf(text, 'latin1')]);
   }
-  writeUcs2String(request: Request, text: string): number {
+  writeUcs2String(request: Request | null, text: string): Written {
     return this.#write(request, [bytesOf(text, 'utf16le')]);
   }
+}
+
+/** The write may end before Node's library has set `oncomplete`. It then finds the status in the request. */
+function newWriteRequest(): Request {
+  const request: Request & { writeStatus: number | null } = {
+    writeStatus: null,
+    oncomplete: (status) => void (request.writeStatus = status),
+  };
+  return request;
 }
 
 /** The program may reuse the buffer as soon as the callback runs. */

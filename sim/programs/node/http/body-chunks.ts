@@ -1,12 +1,10 @@
 /**
- * The parser of newer Nodes joins the chunks of a chunked body that it reads at once. Older ones give each
- * chunk a `data` event. A seed has the same run on all of them, so the chunks are parted again.
+ * Since Node 26.14, the parser joins the chunks of a chunked body that it reads at once. Before, each chunk
+ * got a `data` event. A seed has the same run on all releases, so the chunks are parted again.
  */
-import type { VersionRange } from '../../../platform/node-version.ts';
-import { isInRange, runningVersion } from '../../../platform/node-version.ts';
+import { compareVersions, runningVersion } from '../../../platform/node-version.ts';
 
-const joining: VersionRange = ['26.14'];
-export const joinsChunks = isInRange(runningVersion, joining);
+export const joinsChunks = compareVersions(runningVersion, '26.14') >= 0;
 
 const CRLF = '\r\n';
 

@@ -1,15 +1,6 @@
 import { expect, test } from 'vitest';
 import { runProgram } from '../../harness.test-support.ts';
 
-test('errors of JSON.parse have the same message on each version of Node', async () => {
-  const { lines } = await runProgram(
-    `for (const read of [JSON.parse, (text) => new Response(text).json()])
-      try { await read('{"a": 1,}'); } catch ({ name, message, stack }) { console.log(name, message, stack.includes('line')); }`,
-  );
-  const message = 'SyntaxError Expected double-quoted property name in JSON at position 8 false';
-  expect(lines).toEqual([message, message]);
-});
-
 test('large modules of WebAssembly that differ in one byte are different modules', async () => {
   const { lines } = await runProgram(
     `const head = [0, 97, 115, 109, 1, 0, 0, 0, 1, 5, 1, 96, 0, 1, 127, 3, 2, 1, 0, 7, 5, 1, 1, 102, 0, 0];

@@ -1,7 +1,4 @@
-/**
- * Replaces parts of the language whose results depend on timing, or on the version of Node: garbage
- * collection, compilation on other threads, texts of errors.
- */
+/** Replaces parts of the language that depend on timing: garbage collection, and compilation on threads. */
 import { createHash } from 'node:crypto';
 
 /** A `WeakRef` that keeps its target, because the seed does not control garbage collection. */
@@ -20,19 +17,6 @@ export class NoFinalization {
   register(): void {}
   unregister(): boolean {
     return false;
-  }
-}
-
-const parse = JSON.parse as (text: string, reviver?: (key: string, value: unknown) => unknown) => unknown;
-
-/** Newer versions of Node add line and column to the message, which servers may send to their clients. */
-export function parseJson(...given: Parameters<typeof parse>): unknown {
-  try {
-    return parse(...given);
-  } catch (error) {
-    const place = / \(line \d+ column \d+\)$/;
-    if (!(error instanceof SyntaxError && place.test(error.message))) throw error;
-    throw new SyntaxError(error.message.replace(place, ''));
   }
 }
 

@@ -4,6 +4,15 @@ import { lanOf } from '../../../streams/lan.ts';
 import { osConstants } from '../../linux/numbers.ts';
 import type { Guest } from '../../program/guest.ts';
 
+const loopback = {
+  address: '127.0.0.1',
+  netmask: '255.0.0.0',
+  family: 'IPv4',
+  mac: '00:00:00:00:00:00',
+  internal: true,
+  cidr: '127.0.0.1/8',
+};
+
 function interfaceAt(address: string): object {
   const isV6 = address.includes(':');
   return {
@@ -24,8 +33,11 @@ export function makeOs(guest: Guest): object {
     EOL: '\n',
     devNull: '/dev/null',
     hostname: () => guest.program.name,
-    networkInterfaces: () => ({ eth0: [...eth0] }),
-    cpus: () => [{ model: 'simulated', speed: 1000, times: {} }],
+    networkInterfaces: () => ({ lo: [{ ...loopback }], eth0: [...eth0] }),
+    cpus: () => {
+      const idle = Math.floor(guest.uptimeUs() / 1000);
+      return [{ model: 'simulated', speed: 1000, times: { user: 0, nice: 0, sys: 0, idle, irq: 0 } }];
+    },
     availableParallelism: () => 1,
     loadavg: () => [0, 0, 0],
     totalmem: () => 1e9,

@@ -15,6 +15,7 @@ import type { Guest } from '../../program/guest.ts';
 import { tracedNextTick } from '../../trace/ticks.ts';
 import { processOf } from '../../program/process-table.ts';
 import { describeNode, seenBy } from '../../program/seen-node.ts';
+import { fixedLike } from '../../program/statistics.ts';
 import { enterFolder } from '../fs/working-folder.ts';
 import { resourceFunctions } from './active-resources.ts';
 import { makeEnvironment } from './environment.ts';
@@ -134,7 +135,11 @@ export function makeProcess(guest: Guest): object {
     ref: (handle?: Counted) => void (handle?.[Symbol.for('nodejs.ref')] ?? handle?.['ref'])?.call(handle),
     unref: (handle?: Counted) =>
       void (handle?.[Symbol.for('nodejs.unref')] ?? handle?.['unref'])?.call(handle),
-    resourceUsage: () => ({}),
+    resourceUsage: () =>
+      fixedLike(real.resourceUsage(), {
+        userCPUTime: guest.uptimeUs(),
+        maxRSS: Math.round(memory.rss / 1024),
+      }),
     availableMemory: () => 1e9,
     constrainedMemory: () => 1e9,
     /** In Node's steps, because packages replace `emit` and `reallyExit` to clean up before the end. */

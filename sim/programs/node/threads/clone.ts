@@ -6,6 +6,8 @@ import { types } from 'node:util';
 import { isObject } from '../../../../core/text/plain-data.ts';
 import { isMarkedUntransferable } from '../../engine/private-parts.ts';
 import { nodeError, unsupported } from '../../errors/errors.ts';
+import { currentGuest } from '../../program/current.ts';
+import { seenBy } from '../../program/seen-node.ts';
 
 /**
  * The engine does not know simulated ports. It copies this property of a port instead, which holds the
@@ -91,9 +93,12 @@ export function withPorts(value: unknown, ports: readonly object[]): unknown {
   return portOf(value);
 }
 
-/** Newer versions of Node would throw for memory that Node has marked, where Node 20 makes a copy. */
+/** Short buffers share marked memory. Node 20 copies it, and later versions refuse to move it. */
 function isTransferable(object: object): boolean {
-  return !isMarkedUntransferable(object) && !untransferable.has(object);
+  if (!isMarkedUntransferable(object) && !untransferable.has(object)) return true;
+  const guest = currentGuest();
+  if (guest !== null && seenBy(guest).major < 22) return false;
+  throw new DOMException('Cannot transfer object of unsupported type.', 'DataCloneError');
 }
 
 function listOf(transfer: unknown): readonly object[] {

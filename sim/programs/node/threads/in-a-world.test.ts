@@ -1,4 +1,5 @@
 /** Threads where Node cannot be the reference: races, faults and refusals. */
+import { namedNode } from '../../program/seen-node.ts';
 import { expect, test } from 'vitest';
 import { crash, powerCut } from '../../../faults/nemesis/crashes.ts';
 import { runProgram } from '../../harness.test-support.ts';
@@ -11,15 +12,14 @@ function run(text: string, options: RunOptions & Partial<Host> = {}): Promise<Ru
   return runProgram(head + text, { durationMs: 1_000, ...options });
 }
 
-// Newer versions of Node throw an error here, so this is not compared with the real one.
-test('the transfer of a short buffer copies it, because other buffers use the same memory', async () => {
+test('on Node 20, the transfer of a short buffer copies it, because other buffers use the same memory', async () => {
   const text = `
     for (const given of ['abc', [97, 98, 99]]) {
       const [sent, kept] = [Buffer.from(given), Buffer.from(given)];
       new MessageChannel().port1.postMessage(sent, [sent.buffer]);
       console.log(String(sent), String(kept));
     }`;
-  expect((await run(text)).lines).toEqual(['abc abc', 'abc abc']);
+  expect((await run(text, { node: namedNode('20') })).lines).toEqual(['abc abc', 'abc abc']);
 });
 
 test('some seeds find a lost update between two threads, and none does with an atomic addition', async () => {

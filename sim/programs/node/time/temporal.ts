@@ -13,7 +13,7 @@ interface Temporal {
   };
 }
 
-/** Undefined before Node 26. */
+/** Some builds of Node lack it, such as that of conda-forge. */
 export const temporal = (globalThis as { readonly Temporal?: Temporal }).Temporal;
 
 /** Once for each thread. */

@@ -30,7 +30,7 @@ export function zoneNamed(variable: string): Zone | null {
 
 function findZone(id: string): Zone | null {
   if (/^(|(Etc\/)?UTC0?|\/etc\/localtime)$/.test(id)) return utc;
-  // Only newer versions of Node take offsets such as `+01:00`.
+  // `Intl` also takes offsets such as `+01:00`, which `TZ` does not.
   if (!/^[A-Z]/i.test(id)) return null;
   try {
     return zoneOfDatabase(id);

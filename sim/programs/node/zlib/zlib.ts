@@ -10,6 +10,7 @@ import { currentGuest } from '../../program/current.ts';
 import type { Holder } from '../../program/intercept.ts';
 import { intercept } from '../../program/intercept.ts';
 import { gzipAsOnLinux } from './gzip.ts';
+import { noteUseOfZlib } from './other-build.ts';
 
 const WORK_US = 100;
 /** The functions that take a whole buffer and a callback. */
@@ -41,7 +42,7 @@ export function interceptZlib(): void {
   for (const name of ofBuffers) intercept(real as unknown as Holder, name, (_, whole) => asStream(whole));
 }
 
-/** Newer versions of Node compress a whole buffer in fewer steps, unless the caller asks for `info`. */
+/** Later releases of Node 26 compress a whole buffer in fewer steps, unless the caller asks for `info`. */
 function asStream(whole: (...args: unknown[]) => unknown): () => unknown {
   return (...args: unknown[]) => {
     const [input, options, callback] = typeof args[1] === 'function' ? [args[0], undefined, args[1]] : args;
@@ -59,6 +60,7 @@ function interceptHandle(prototype: Handle): void {
     const guest = currentGuest();
     const written = args.find((one) => typeof one === 'function') as HandleMethod;
     if (guest !== null) {
+      noteUseOfZlib(guest);
       gzipAsOnLinux(this);
       this.write = (...chunk) => {
         const { onerror } = this;
