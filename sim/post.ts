@@ -4,6 +4,7 @@ import type { Audience } from './audience.ts';
 import { DELIVER } from './events.ts';
 import { MessageHolder } from './faults/held-back.ts';
 import type { Host } from './host.ts';
+import { copierOf, type CopyMessage } from './message-copy.ts';
 import type { Network } from './network.ts';
 import type { Scheduler } from './scheduler.ts';
 import { isByteCodec, type ByteCodec } from './streams/message-codec.ts';
@@ -13,6 +14,8 @@ export class Post {
   readonly codec: Codec;
   /** Null unless the plan sends messages as bytes. Then the body of each delivery in the queue is a frame. */
   readonly byteCodec: ByteCodec | null;
+  /** Null for Stormglass's own processes, which never change a message. */
+  readonly copy: CopyMessage | null;
   readonly #network: Network;
   readonly #scheduler: Scheduler;
   readonly #audience: Audience;
@@ -21,7 +24,7 @@ export class Post {
 
   /** @throws Error if the plan sends messages as bytes, and the codec cannot */
   constructor(
-    { plan, codec, heldBack }: WorldSpec,
+    { plan, codec, heldBack, hasBuiltInProcesses }: WorldSpec,
     network: Network,
     scheduler: Scheduler,
     audience: Audience,
@@ -30,6 +33,7 @@ export class Post {
     this.byteCodec = plan.wire === 'bytes' && isByteCodec(codec) ? codec : null;
     if (plan.wire === 'bytes' && this.byteCodec === null)
       throw new Error('the plan sends messages as bytes, but the codec has no encode and decode');
+    this.copy = hasBuiltInProcesses === true ? null : copierOf(codec);
     this.#network = network;
     this.#scheduler = scheduler;
     this.#audience = audience;

@@ -28,7 +28,10 @@ export interface WorldSpec {
    */
   readonly factory: (ports: Ports) => Process;
   readonly codec: Codec;
-  /** Whether Stormglass chooses the kinds that the processes emit (`built-in-hash.ts`). @internal */
+  /**
+   * Whether the processes are Stormglass's own. It then knows the kinds that they emit (`built-in-hash.ts`),
+   * and need not copy their messages. @internal
+   */
   readonly hasBuiltInProcesses?: boolean;
   /** The fault classes that the plan's episodes name. */
   readonly faults: readonly Fault[];

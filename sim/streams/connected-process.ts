@@ -17,10 +17,7 @@ const PORT = 1;
 export interface Connection {
   /** The host at the other end. */
   readonly peer: number;
-  /**
-   * Sends plain data, which must not be changed afterwards. It is queued until the connection is open, and
-   * dropped after its end.
-   */
+  /** Sends a copy of plain data. It is queued until the connection is open, and dropped after its end. */
   send(message: unknown): void;
   /**
    * Ends the connection. The peer still receives what was sent, unless the connection breaks. This end
@@ -60,17 +57,24 @@ export class ProcessWithConnections implements Process {
   readonly #process: ConnectedProcess;
   readonly #network: NetworkStack<Messages>;
   readonly #listener: MessageListener | undefined;
+  readonly #copy: (message: unknown) => unknown;
   /** Absent unless the process has it, because the world and `progress` look for it. */
   declare readonly whyNotReady?: () => string | null;
 
-  constructor(ports: Ports, make: (ports: ConnectedPorts) => ConnectedProcess) {
+  /** @param copy a message may wait in its connection, and must not change meanwhile */
+  constructor(
+    ports: Ports,
+    make: (ports: ConnectedPorts) => ConnectedProcess,
+    copy = (message: unknown) => message,
+  ) {
     const { left } = ports;
+    this.#copy = copy;
     this.#listener = takeListener(ports);
     this.#network = isNetworkStack<Messages>(left)
       ? left.continueWith(ports)
       : new NetworkStack<Messages>(ports, CONNECTIONS_TIMER);
     this.#network.endpoints.listen(PORT, (stream) => {
-      const end = new MessageEnd(stream.address.peer, this.#process, this.#listener);
+      const end = new MessageEnd(stream.address.peer, this.#process, this.#listener, copy);
       end.stream = stream;
       end.connected();
       return end;
@@ -118,7 +122,7 @@ export class ProcessWithConnections implements Process {
   }
 
   #connect(to: number): Connection {
-    const end = new MessageEnd(to, this.#process, this.#listener);
+    const end = new MessageEnd(to, this.#process, this.#listener, this.#copy);
     end.stream = this.#network.endpoints.connect(to, PORT, end);
     return end;
   }
@@ -129,16 +133,24 @@ class MessageEnd implements Connection, ConnectionEvents<Messages> {
   stream!: Stream<Messages>;
   readonly #process: ConnectedProcess;
   readonly #listener: MessageListener | undefined;
+  readonly #copy: (message: unknown) => unknown;
   #isOver = false;
 
-  constructor(peer: number, process: ConnectedProcess, listener: MessageListener | undefined) {
+  constructor(
+    peer: number,
+    process: ConnectedProcess,
+    listener: MessageListener | undefined,
+    copy: (message: unknown) => unknown,
+  ) {
     this.#listener = listener;
+    this.#copy = copy;
     this.peer = peer;
     this.#process = process;
   }
 
-  send(message: unknown): void {
+  send(given: unknown): void {
     if (this.#isOver) return;
+    const message = this.#copy(given);
     this.#listener?.sent(this.peer, message);
     this.stream.write([message]);
   }

@@ -128,7 +128,7 @@ export const errorCodes: { readonly [section: string]: { readonly [codes: string
       'A call took longer than `timeoutMs`. The operation is still recorded, so you can catch this error and continue.',
     CLIENT_BUSY: 'You started an operation on a client whose previous operation has not ended.',
     HISTORY_FULL: 'The history has as many operations as the option `operationsMax` allows.',
-    NOT_DATA: 'An operation or a response is not plain data, so it cannot be recorded.',
+    NOT_DATA: 'An operation, a response or a message is not plain data, so it cannot be recorded or sent.',
     CLOCK_WENT_BACK: 'The clock that you gave in the option `nowMs` returned an earlier time than before.',
   },
   'Protocols of your own': {

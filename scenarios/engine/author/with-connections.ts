@@ -1,6 +1,7 @@
 /** Adds connections to the processes of a system, beside datagrams. */
 import type { Group } from '../../../core/groups/host.ts';
 import { plainCodec } from '../../../sim/digest.ts';
+import { copierOf } from '../../../sim/message-copy.ts';
 import { ProcessWithConnections } from '../../../sim/streams/connected-process.ts';
 import type { ConnectedPorts, ConnectedProcess } from '../../../sim/streams/connected-process.ts';
 import { withSegments } from '../../../sim/streams/message-codec.ts';
@@ -50,13 +51,16 @@ export function withConnections<C = unknown>(
     );
   }
   const { client, ...rest } = system;
+  const codec = system.codec ?? plainCodec;
+  const copy = copierOf(codec);
   return {
     ...rest,
-    codec: withSegments(system.codec ?? plainCodec),
-    process: (ports, ...more) => new ProcessWithConnections(ports, (own) => system.process(own, ...more)),
+    codec: withSegments(codec),
+    process: (ports, ...more) =>
+      new ProcessWithConnections(ports, (own) => system.process(own, ...more), copy),
     ...(client !== undefined && {
       client: (ports, ...more) =>
-        new ProcessWithConnections(ports, (own) => client.call(system, own, ...more)),
+        new ProcessWithConnections(ports, (own) => client.call(system, own, ...more), copy),
     }),
   };
 }
