@@ -50,6 +50,8 @@ export interface DeadlineSink {
   disarm(kind: DeadlineKind, id: DeadlineId): void;
 }
 
+export type Arming = Pick<DeadlineSink, 'arm'>;
+
 /** The side effects of an entry: the same calls in the same order at every replica. */
 export interface Effects extends DeadlineSink {
   /** The final response to a request that waited. A retry finds it remembered. */
@@ -102,7 +104,7 @@ export interface Machine {
   /** Whether a request would reach the user's machine now, and get no answer before. @internal */
   wouldRun?(request: RequestCommand): boolean;
   /** Checks the invariants of its state, and arms each deadline that the state has. @internal */
-  checkWholeState?(deadlines: DeadlineSink): void;
+  checkWholeState?(deadlines: Arming): void;
   /** The bytes of all keys and values. A machine without this and `growthBy` has no quota. */
   storedBytes?(): number;
   /** What a command from `decode` would add to `storedBytes` now. */

@@ -17,8 +17,8 @@ export function checkMachine({ sessions, locks, barriers, ephemeral }: MachineSt
   };
   const queued: Request[] = [];
   for (const { name, owner, queue } of locks.all()) {
-    for (const { session } of owner === null ? queue : [owner, ...queue])
-      requireOpen(session, { lock: name });
+    if (owner !== null) requireOpen(owner.session, { lock: name });
+    for (const { session } of queue) requireOpen(session, { lock: name });
     queued.push(...queue);
   }
   for (const barrier of barriers.all()) {

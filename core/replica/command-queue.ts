@@ -178,8 +178,8 @@ export class CommandQueue {
     const room = limits.pendingProposals - limits.reservedProposals - (raft.lastIndex - raft.commitIndex);
     for (const asked of this.#waiting.slice(first, first + Math.max(1, room))) {
       if (!isCall(asked) || applier.machine.wouldRun?.(asked.command) !== true) break;
-      if (batch.some((one) => isSameRequest(one, asked))) break;
-      if (this.#logged.some((one) => isSameRequest(one.asked, asked))) break;
+      const isTwin = (other: Asked): boolean => isSameRequest(other, asked);
+      if (batch.some(isTwin) || this.#logged.some((one) => isTwin(one.asked))) break;
       batch.push(asked);
     }
     return batch;

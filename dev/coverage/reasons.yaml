@@ -62,6 +62,9 @@ core/groups/shared-disk.ts:
 core/groups/sharing.ts:
   awake.bootOf: The type Hosts asks for it, but a member that stays awake never calls it.
   awake.heardAt: The type Hosts asks for it, but a member that stays awake never calls it.
+core/invariants.ts:
+  constructor: Only a broken invariant makes this error.
+  broken: Only a broken invariant makes this error.
 core/machine/barriers/barrier.ts:
   'setOutcome: if before !== undefined': Only a planted bug gets here.
   'leave: if participant === undefined': A guard. Its callers name a participant that they have found.
@@ -97,10 +100,7 @@ core/machine/machine.ts:
   '#checkQueued: if !queue.some(isOwn)': Only a planted bug gets here.
   '#request: if session.replies.length >= limit': It bounds the memory for a client with a mistake. Ours limits its waits, and stays below it.
   "#answerQuery: case 'changes'": A replica answers this query itself. Only a direct caller of the machine gets here.
-  noEffects.arm: A read has no effects, so nothing calls it.
-  noEffects.disarm: A read has no effects, so nothing calls it.
-  noEffects.answer: A read has no effects, so nothing calls it.
-  noEffects.observe: A read has no effects, so nothing calls it.
+  ignore: A read has no effects, so nothing calls it.
 core/machine/operations.ts:
   "describeUnguarded: case 'outcome'": Only a printed trace of a user's machine gets here.
   "describeRead: if op.f === 'query'": Only a printed trace of a user's machine gets here.
@@ -117,6 +117,7 @@ core/machine/siblings/resolve.ts:
 core/machine/sorted-map.ts:
   'delete: if index < 0': A guard. Its caller deletes only keys that it has found.
 core/machine/state.ts:
+  'level: if this.user.logsOutcomes': No scenario has both a user's machine and an older replica.
   'level: if this.user.inUse !== null': No scenario has both a user's machine and an older replica.
 core/message-table.ts:
   mix: The type of a list asks for it, but entries have a faster digest of their own.
@@ -172,8 +173,10 @@ core/raft/snapshot-receiving.ts:
   'onSnapshotChunk: if m.index > s.acceptedIndex': 'Rare: a chunk arrives late, after a new term, its entries or another snapshot.'
   'assemblyFor: if assembly !== null && assembly.leaderTerm === m.term': 'Rare: a chunk arrives late, after a new term, its entries or another snapshot.'
 core/replica/applier.ts:
+  'checkWholeState: if machine.checkWholeState === undefined': Our machine has that check. One that a user gives to the exported replica need not.
   'ran: if options.emitsKeyChanges !== true': Only a real host runs a user's machine without that option.
 core/replica/command-queue.ts:
+  'add: if this.#waiting.length >= limits.pendingProposals - (isReserved ? 0 : li': 'Rare: a slow command must meet a seed with a short queue.'
   'add: if applier.machine.encode(asked.command).length > sizes.entryBytes': 'Rare: a long argument must meet a seed with tiny entries.'
   '#runOne: if !fitsName(text, sizes.outcomeBytes)': It takes an outcome of 14 MiB.
   'wasStale: if logged === undefined': 'Rare: a deposed leader refuses its queue, and then applies a stale outcome of its own.'
