@@ -12,7 +12,7 @@ import type { Step } from './step.ts';
 import { defaultOptions, lessNoise, singleOutMessages } from './steps/conditions.ts';
 import { fewerFaults, milderRounds, noFaults, pinFaults } from './steps/faults.ts';
 import { fewerHosts } from './steps/hosts.ts';
-import { fewCalls, fewerOperations, simplerNames } from './steps/operations.ts';
+import { fewCalls, fewerOperations } from './steps/operations.ts';
 import { beginningsOfOtherSeeds, excerpts, lastFaults } from './steps/short-runs.ts';
 import { cutAfterViolation, endSooner, shorterIdleTimes } from './steps/time.ts';
 import type { Shown } from './try-run.ts';
@@ -34,7 +34,6 @@ const steps: readonly Step[] = [
   milderRounds,
   defaultOptions,
   fewerHosts,
-  simplerNames,
 ];
 
 /** @param shown the run as it was found, from `tryRun` */

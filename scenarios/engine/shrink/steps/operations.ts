@@ -1,6 +1,5 @@
-/** The steps that remove operations of clients, or make them simpler. */
+/** The steps that remove operations of clients. */
 import { fewest } from '../fewest.ts';
-import { oneName, plainerNames } from '../plainer-names.ts';
 import { operationsNear, operationsOf, withOperations } from '../smaller-plans.ts';
 import type { Step } from '../step.ts';
 
@@ -24,15 +23,5 @@ export const fewerOperations: Step = {
       (rest, share) => search.keeps(withOperations(search.plan, from, rest), share),
       () => search.isTurnOver,
     );
-  },
-};
-
-/** Calls the keys and locks a, b, c, and then tries all operations on one of them. */
-export const simplerNames: Step = {
-  name: 'simpler names',
-  weight: 0.1,
-  propose(search) {
-    search.keepsSimpler(plainerNames(search.plan));
-    search.keepsSimpler(oneName(search.plan));
   },
 };
