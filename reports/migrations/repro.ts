@@ -1,6 +1,7 @@
-/** Opens the repro files of schema 1, which the releases up to 0.10.0 wrote. */
+/** Opens the repro files of earlier releases. Those up to 0.10.0 have schema 1. */
 import type { RunHosts } from '../../properties/run/hosts.ts';
 import { changedAt, isFields, renamedAt, type Fields } from './json-paths.ts';
+import { untoldCommandOf } from './machine-topics.ts';
 import { renamedSections } from './migration.ts';
 import { isUpTo } from './releases.ts';
 import { hasOnlySentences, timelinesWithFacts, type Timelines } from './sentences.ts';
@@ -10,6 +11,7 @@ import { withInexactLines } from './wrong-lines.ts';
 interface StoredRepro {
   readonly version: string;
   readonly plan: { readonly world: RunHosts };
+  readonly violation: Fields;
   readonly explained?: Timelines | undefined;
 }
 
@@ -46,7 +48,9 @@ function withLikeness(plan: Fields, { property, rule, topic, details, mistake }:
   ) as Fields;
 }
 
-export function completeRepro<Repro extends StoredRepro>(repro: Repro): Repro {
+export function completeRepro<Repro extends StoredRepro>(stored: Repro): Repro {
+  const topic = untoldCommandOf(stored);
+  const repro = topic === undefined ? stored : { ...stored, violation: { ...stored.violation, topic } };
   const { explained, plan } = repro;
   if (explained === undefined || !hasOnlySentences(repro)) return repro;
   return { ...repro, explained: timelinesWithFacts(explained, plan.world) };

@@ -48,6 +48,7 @@ export function machineDeterministic(machine: StateMachine): Property {
             const text = `ran ${callWords(o)} twice, with two outcomes`;
             context.fail({
               ...variedViolation(o),
+              topic: o.name,
               evidence: [{ at, node, text, observation: { kind: o.kind } }],
             });
           },
@@ -55,6 +56,7 @@ export function machineDeterministic(machine: StateMachine): Property {
             const { place } = o;
             context.fail({
               rule: 'not-synchronous',
+              topic: o.name,
               message: `${callWords(o)} ${o.work}${atPlace(place)}. A function of a machine must do all its work before it returns. Wait in the caller, and pass the result as an argument.`,
               ...(place !== undefined && { place }),
               evidence: [
@@ -82,6 +84,7 @@ export function machineDeterministic(machine: StateMachine): Property {
               if (isSameOutcome(outcome, now)) continue;
               return context.fail({
                 rule: 'outside-state',
+                topic: ran.name,
                 message: `Since ${callWords(ran)} has run, ${callWords(call)} does something else on the same keys. ${OUTSIDE_STATE}`,
                 details: differences([outcome, now], ['before', 'since']),
                 evidence: [evidenceOf(ran, envelope)],

@@ -34,6 +34,7 @@ export function machineInvariant(name: string, holds: Invariants[string]): Prope
             if (why === null) return;
             context.fail({
               rule: 'broken',
+              topic: ran.name,
               message: `${callWords(ran)} has broken the invariant ${name}${why === '' ? '.' : `: ${why}`}`,
               details: keyLines(command),
               evidence: [evidenceOf(ran, command)],

@@ -46,15 +46,15 @@ export class Totals {
   }
 
   /**
-   * All findings of a rule that have no id are one kind. So an error gets its id, which tells the lines that
-   * throw apart. A known finding gets it too, so that `--fail-fast` can go past it.
+   * All findings of a rule that have no id are one kind. So a finding gets its id if that tells more, such
+   * as the line that throws or the command of a machine. A known one gets it too, for `--fail-fast`.
    */
   findingsOf({ description: { name, folders } }: Task, { findings }: SeedResult): readonly Finding[] {
     const named = findings.map((finding) => {
-      const isThrown = thrownAt(finding).length > 0;
-      if (!isThrown && this.#known.size === 0) return finding;
+      const tellsMore = finding.topic !== undefined || thrownAt(finding).length > 0;
+      if (!tellsMore && this.#known.size === 0) return finding;
       const id = finding.id ?? idOf(name, finding, new SourceFiles(folders));
-      return isThrown || this.#known.has(id) ? { ...finding, id } : finding;
+      return tellsMore || this.#known.has(id) ? { ...finding, id } : finding;
     });
     return withoutNewsOfKnown(named, ({ id = '' }) => this.#known.has(id));
   }

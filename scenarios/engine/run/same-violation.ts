@@ -15,6 +15,8 @@ export interface Sought {
   readonly id?: string | undefined;
   /** A smaller run must break the same rule of Raft, or it would be another known finding. Undefined: any. */
   readonly raftRule?: string | undefined;
+  /** Such as the command of a machine. Undefined: any. */
+  readonly topic?: string | undefined;
 }
 
 /** A finding of a run, or of a repro file. */
@@ -24,23 +26,23 @@ export interface FoundViolation {
   readonly details?: readonly string[] | undefined;
   readonly id?: string | undefined;
   readonly raftRule?: string | undefined;
+  readonly topic?: string | undefined;
 }
 
-export function soughtOf({ property, rule, details, id, raftRule }: FoundViolation): Sought {
-  return { property, rule, id, raftRule, frame: details?.find((line) => line.startsWith('at ')) };
+export function soughtOf({ property, rule, details, id, raftRule, topic }: FoundViolation): Sought {
+  return { property, rule, id, raftRule, topic, frame: details?.find((line) => line.startsWith('at ')) };
 }
 
 /**
  * Describes the violation of a repro file: the code may have moved to another folder or another line since.
  */
 export function recordedSought(found: FoundViolation): Sought {
-  const sought = soughtOf(found);
-  return { ...sought, id: undefined, raftRule: undefined, frame: sought.frame && withoutPlace(sought.frame) };
+  const { property, rule, frame } = soughtOf(found);
+  return { property, rule, frame: frame && withoutPlace(frame) };
 }
 
 /** A violation as a repro file has recorded it. */
 export interface RecordedViolation extends FoundViolation {
-  readonly topic?: string | undefined;
   readonly mistake?: unknown;
 }
 
@@ -64,13 +66,14 @@ function withoutPlace(frame: string): string {
 }
 
 export function isSameViolation(
-  { property, rule, frame = '', id, raftRule }: Sought,
+  { property, rule, frame = '', id, raftRule, topic }: Sought,
   sought: Sought,
 ): boolean {
   return (
     property === sought.property &&
     (sought.id === undefined || id === sought.id) &&
     (sought.raftRule === undefined || raftRule === sought.raftRule) &&
+    (sought.topic === undefined || topic === sought.topic) &&
     (sought.rule === undefined || rule === sought.rule) &&
     (sought.frame === undefined || [frame, withoutPlace(frame)].includes(sought.frame))
   );
