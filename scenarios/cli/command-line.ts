@@ -10,7 +10,7 @@ import { columns, hanging, label, wrap } from '../../reports/words/figures.ts';
 import { formatBadInput } from '../../reports/terminal/bad-input.ts';
 import { packageVersion } from '../engine/project/build-identity.ts';
 import { InputError } from '../engine/input/input-error.ts';
-import { masked, takeEnvWarning } from '../engine/secrets/mask.ts';
+import { masked, takeSecretWarnings } from '../engine/secrets/mask.ts';
 import { nearest } from '../../core/text/nearest.ts';
 import { oneSeed } from './arguments.ts';
 import { formatCommands, usageOf } from './command-list.ts';
@@ -251,6 +251,5 @@ export async function runCommandLine(): Promise<void> {
     process.stderr.write(`${printed(masked(lines))}\n`);
     process.exitCode = exitCodeOf(error);
   }
-  const warning = takeEnvWarning();
-  if (warning !== null) new Outlet(false, true).say(hanging(label('warning'), warning));
+  for (const warning of takeSecretWarnings()) new Outlet(false, true).say(hanging(label('warning'), warning));
 }

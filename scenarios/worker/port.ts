@@ -13,6 +13,7 @@ import {
   type ThreadState,
 } from '../engine/campaign/worker-messages.ts';
 import { WorkerService } from '../engine/campaign/worker-service.ts';
+import { maskedSignatures } from '../engine/secrets/mask.ts';
 import { allJobs } from './prepare.ts';
 
 assert(parentPort !== null, 'main.ts is the entry of a worker thread');
@@ -21,14 +22,15 @@ joinThreads();
 const { life } = workerData as { life: SharedArrayBuffer };
 const signs = new Int32Array(life);
 Atomics.store(signs, heartbeats.thread, ownThread());
+const send = (message: object): void => port.postMessage(maskedSignatures(message));
 const report = (type: ThreadState['type']): void => port.postMessage({ type });
 
 // Node holds back a worker's output while that is busy, so lines would come after the verdict, or be lost.
-const printer = writerOf((text) => port.postMessage({ type: 'printed', text } satisfies Printed));
+const printer = writerOf((text) => send({ type: 'printed', text } satisfies Printed));
 for (const stream of [process.stdout, process.stderr]) Object.assign(stream, printer);
 
 export function answerRequests(reads: () => readonly Read[]): void {
-  const service = new WorkerService(signs, (part) => port.postMessage(part), allJobs({ reads }));
+  const service = new WorkerService(signs, send, allJobs({ reads }));
   port.on('message', (request: Request) => {
     if (request.type !== 'describe' && process.listenerCount('uncaughtException') === 0) {
       process.on('uncaughtException', reportBackgroundError);
@@ -38,7 +40,7 @@ export function answerRequests(reads: () => readonly Read[]): void {
         report('busy');
         setImmediate(restIfDone);
       }
-      port.postMessage(reply);
+      send(reply);
     });
   });
 }

@@ -9,7 +9,7 @@ import { byCodeUnit } from '../../../core/text/by-code-unit.ts';
 import { unrecorded } from '../../../sim/platform/real-reads.ts';
 import { SharedMap } from '../../../sim/platform/shared-map.ts';
 import { formsOf, type SecretForm } from './forms.ts';
-import { isOpaque, secretPartsOf, type SecretPart } from './parts.ts';
+import { isOpaque, secretPartsOf, unmaskableIn, WORDS_MIN, type SecretPart } from './parts.ts';
 import { isSecretName } from './signs.ts';
 
 /** Stands in place of an env file for the variables of the process. Repro files store it. */
@@ -27,8 +27,6 @@ export const secretVariables = new SharedMap<string>('secret variables');
 
 /** A secret that nobody was seen to take must be this long in a text, or whole. Less may be chance. */
 const UNTAKEN_PIECE_MIN = 16;
-/** A password of words stands in no text by chance from this length on. */
-const WORDS_MIN = 10;
 const idOrDigest = /^[\da-f-]+$/i;
 
 /** The `process.env` that notes nothing, and the one that stands in its place. */
@@ -73,11 +71,11 @@ export function noteGivenVariables(
 ): boolean {
   const texts = programs.flatMap(({ env, argv }) => [...Object.values(env), ...argv].map(String));
   const given = variables().filter(([name, value]) =>
-    partsOfUntaken(name, value).some(
-      (part) =>
-        programs.some(({ env }) => env[name] === value) ||
-        (isNoChance(part) && texts.some((one) => one.includes(part.text))),
-    ),
+    programs.some(({ env }) => env[name] === value)
+      ? partsOfUntaken(name, value).length > 0 || isUnmaskable(name, value)
+      : partsOfUntaken(name, value).some(
+          (part) => isNoChance(part) && texts.some((one) => one.includes(part.text)),
+        ),
   );
   for (const [name, value] of given) note('given', name, value);
   return given.length > 0;
@@ -132,8 +130,12 @@ function noted(): readonly { readonly use: Use; readonly name: string; readonly 
 function note(use: Use, name: string, value: string): void {
   const key = `${use} ${name}`;
   if (ordinary.get(name) === value || secretVariables.all.get(key) === value) return;
-  if (partsOf(name, value).length === 0) ordinary.set(name, value);
+  if (partsOf(name, value).length === 0 && !isUnmaskable(name, value)) ordinary.set(name, value);
   else secretVariables.set(key, value);
+}
+
+function isUnmaskable(name: string, value: string): boolean {
+  return unmaskableIn({ [name]: value }).length > 0 && !namesFiles(name, value);
 }
 
 /** Each variable is checked alone, so that no unrelated one decides what is masked. */

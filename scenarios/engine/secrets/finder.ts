@@ -2,7 +2,7 @@
  * Finds secrets in texts. A text may have only a piece of one, because logs and timelines cut long values.
  */
 import type { SecretForm } from './forms.ts';
-import { isPlainWords } from './parts.ts';
+import { isPlainWords, isShortWord } from './parts.ts';
 
 /** At `at`, the text has the characters `from` … `to` − 1 of the secret. */
 export interface SecretMatch {
@@ -21,6 +21,8 @@ const RANDOM_PIECE_MIN = 8;
 const WORDS_PIECE_MIN = 20;
 /** A secret that repeats itself would make the search quadratic. */
 const STARTS_MAX = 64;
+/** As in `pw%3Dtiger`, or in the JSON of a new line. */
+const endsWithEscape = /(%[\dA-F]{2}|\\[nrt])$/i;
 const mask = /\$\{[\w.-]+\}/y;
 
 export class SecretFinder {
@@ -104,11 +106,10 @@ function counts(found: SecretMatch, text: string): boolean {
   const end = at + piece.length;
   const [before, behind] = [text.slice(Math.max(0, at - PIECE_MIN), at), text.slice(end, end + PIECE_MIN)];
   const isRandom = !isPlainWords(piece) && /\D/.test(piece);
+  const isInWord = (/[a-z\d]$/i.test(before) && !endsWithEscape.test(before)) || /^[a-z\d]/i.test(behind);
   if (isWhole(found))
-    return (
-      isRandom || piece.length >= RANDOM_PIECE_MIN || !(/[a-z\d]$/i.test(before) || /^[a-z\d]/i.test(behind))
-    );
-  if (!secret.isDivisible || piece.length < secret.pieceMin) return false;
+    return isRandom || !isInWord || (piece.length >= RANDOM_PIECE_MIN && !isShortWord(piece));
+  if (!secret.isDivisible || isShortWord(secret.text) || piece.length < secret.pieceMin) return false;
   if (piece.length >= (isRandom ? RANDOM_PIECE_MIN : WORDS_PIECE_MIN)) return true;
   const isCutBehind = /^ ?(…|\.\.\.)/.test(behind) || (isRandom && /^(\r?\n|$)/.test(behind));
   const isCutBefore = /(…|\.\.\.) ?$/.test(before) || (isRandom && /(^|\n)$/.test(before));

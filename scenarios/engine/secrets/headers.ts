@@ -4,7 +4,7 @@
  */
 import { isOpaque } from './parts.ts';
 import { secrecyOf } from './secrecy.ts';
-import { looksRandom, variableName } from './signs.ts';
+import { looksRandom, secretEndings, variableName } from './signs.ts';
 
 export interface Credential {
   /** For its mask: `AUTHORIZATION`, `X_API_KEY`, or the name of a cookie. */
@@ -19,7 +19,7 @@ export interface Credential {
  */
 type Setting = 'header' | 'data' | 'code';
 
-const nameEnd = 'auth(?:orization|entication)?|cookie|key|token|secret|password|session(?:-id)?';
+const nameEnd = `auth(?:orization|entication)?|cookie|key|session(?:-id)?|${secretEndings}`;
 const quote = String.raw`\\{0,3}["'${'`'}]`;
 export const mayBeHeader = new RegExp(`(?:${nameEnd})$`, 'i');
 /** `a: b`, `"a":"b"`, `'a' => 'b'`, `set('a', 'b')`, `['a'] = 'b'`, and Go's `A:[b]`. */

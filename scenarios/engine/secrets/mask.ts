@@ -7,8 +7,9 @@ import { isUnmistakable, lengthOf, type SecretFinder, type SecretMatch } from '.
 import { credentialsInField, mayBeHeader, type Credential } from './headers.ts';
 import { literals, noteCredentials, ownFiles } from './literals.ts';
 import { isOpaque } from './parts.ts';
+import { hasSignatures, withoutSignatures } from './signatures.ts';
 import { isSecret, pair, variableName } from './signs.ts';
-import { currentFinder } from './sources.ts';
+import { currentFinder, unmaskableSecrets } from './sources.ts';
 
 /** Code compares the values of these fields, and a weak password may equal one. */
 const ownFields = new Set(
@@ -16,7 +17,7 @@ const ownFields = new Set(
    switchedOff id past`.split(/\s+/),
 );
 
-let hasWarned = false;
+const warned = new Set<string>();
 
 export function maskOf({ name }: { readonly name: string }): string {
   return `\${${name}}`;
@@ -76,7 +77,8 @@ function copyOf<T>(data: T, credentials: Credential[]): T {
   const finder = currentFinder();
   const withoutKnown = (text: string, field = ''): string =>
     finder === null ? text : withMasks(text, secretsInField(finder, field, text));
-  const inText = (text: string, field = ''): string => {
+  const inText = (given: string, field = ''): string => {
+    const text = withoutSignatures(given);
     // A known secret has the better name. But it may be only a piece, as if two keys begin alike.
     const known = finder === null ? [] : secretsInField(finder, field, text);
     const found = credentialsInField(field, text).filter((one) => !known.some((match) => covers(match, one)));
@@ -88,12 +90,24 @@ function copyOf<T>(data: T, credentials: Credential[]): T {
     );
     return withoutKnown(rest, field);
   };
+  // A script that we have written builds its headers, and has no credential in them.
+  return withTexts(data, (text, field) => (field === 'script' ? withoutKnown(text) : inText(text, field)));
+}
+
+/** For what a worker sends, because no other thread knows its signatures. */
+export function maskedSignatures<T>(data: T): T {
+  return hasSignatures() ? withTexts(data, withoutSignatures) : data;
+}
+
+/** A copy with changed texts, but for what runs again. */
+function withTexts<T>(data: T, inText: (text: string, field?: string) => string): T {
   // Reports compare objects by identity, and the same text stands in many places.
   const copies = new Map<unknown, unknown>();
   const copy = (value: unknown, field: string): unknown => {
-    // A script that we have written builds its headers, and has no credential in them.
-    if (typeof value === 'string' && field === 'script') return withoutKnown(value);
-    if (typeof value === 'string' && (isOwnField(field, value) || mayBeHeader.test(field)))
+    if (
+      typeof value === 'string' &&
+      (field === 'script' || isOwnField(field, value) || mayBeHeader.test(field))
+    )
       return inText(value, field);
     if (typeof value !== 'string' && !isMaskable(value, field)) return value;
     if (!copies.has(value)) {
@@ -139,17 +153,23 @@ export function maskedError(error: unknown): unknown {
   return copy === own ? error : Object.assign(error, copy);
 }
 
-/** The warning that env files were read. Null if none was, and after it has been taken once. */
-export function takeEnvWarning(): string | null {
+/** The warnings about secrets. Each is taken only once. */
+export function takeSecretWarnings(): readonly string[] {
   const files = [...envFilesRead.all.keys()]
     .filter((file) => !isLiteral(file))
     .map((file) => shownPath(file))
     .sort();
-  if (hasWarned || files.length === 0) return null;
-  hasWarned = true;
-  return (
-    `programs got the real values of ${files.join(', ')}. Reports show \${NAME} for those that look secret, but ` +
-    'not for values derived from them, and a set-up that got them is not cached. Give services() made-up values ' +
-    'and hideEnvFiles: true. See node_modules/stormglass/docs/backends/scenario-by-hand.md#keep-secrets-out-of-reports'
-  );
+  const ofFiles =
+    `programs got the real values of ${files.join(', ')}. Reports show \${NAME} for those that look secret, and ` +
+    'a set-up that got them is not cached. Give services() made-up values and hideEnvFiles: true. ' +
+    'See node_modules/stormglass/docs/backends/scenario-by-hand.md#keep-secrets-out-of-reports';
+  const warnings = [
+    ...(files.length === 0 ? [] : [ofFiles]),
+    ...unmaskableSecrets().map(
+      ({ name, why }) =>
+        `reports may show the secret in ${name}. It cannot be masked, because ${why}. If it is a real one, give the scenario a made-up value.`,
+    ),
+  ].filter((text) => !warned.has(text));
+  for (const text of warnings) warned.add(text);
+  return warnings;
 }

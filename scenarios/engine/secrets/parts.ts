@@ -15,10 +15,10 @@ export interface SecretPart {
 
 /** Shorter values stand in every report by chance. */
 const SECRET_MIN = 4;
-const WORD_MIN = 6;
+/** A password of words stands in no text by chance from this length on. */
+export const WORDS_MIN = 10;
+const SEGMENT_MIN = 6;
 const OPAQUE_MIN = { mixed: 7, other: 16 };
-const usualWord =
-  /^(localhost|password|secret|default|example|testing|development|production|changeme|disabled|undefined)$/i;
 /** The value comes from another file, or from the shell. */
 const reference = /^\$(\{\w+\}|[A-Z]+(_[A-Z]+)+)$/;
 const nameOrPort = /^([a-z]{1,14}([_-][a-z]{1,14})*|\d{1,5})$/;
@@ -30,23 +30,53 @@ const secretAddress = /HOOK|SECRET|DSN/i;
 /** The names and kinds of the services in scenarios. Reports are full of them, so none counts as a secret. */
 export const serviceWords = new SharedMap<true>('service words');
 
-/** By the name of the variable. */
-export function secretPartsOf(
-  variables: Readonly<Record<string, string>>,
-): ReadonlyMap<string, readonly SecretPart[]> {
-  const all = Object.entries(variables);
-  // A password such as `shop` is also the name of the user or the database.
-  const known = new Set(all.flatMap(([name, value]) => publicWordsOf(name, value)));
-  const isOrdinary = (text: string): boolean =>
-    text.length < SECRET_MIN ||
-    usualWord.test(text) ||
-    reference.test(text) ||
-    known.has(text) ||
-    serviceWords.all.has(text) ||
-    (text.length < WORD_MIN && isPlainWords(text));
+/** A secret that stays readable, because its mask would garble reports, and so give it away. */
+export interface Unmaskable {
+  readonly name: string;
+  /** The rest of a sentence, after "because". */
+  readonly why: string;
+}
+
+type Variables = Readonly<Record<string, string>>;
+
+/** The parts that can be masked, by the name of the variable. */
+export function secretPartsOf(variables: Variables): ReadonlyMap<string, readonly SecretPart[]> {
+  const whyNot = obstacleIn(variables);
   return new Map(
-    all.map(([name, value]) => [name, partsOf(name, value).filter(({ text }) => !isOrdinary(text))]),
+    Object.entries(variables).map(([name, value]) => [
+      name,
+      ownPartsOf(name, value).filter(({ text }) => whyNot(text) === null),
+    ]),
   );
+}
+
+export function unmaskableIn(variables: Variables): readonly Unmaskable[] {
+  const whyNot = obstacleIn(variables);
+  return Object.entries(variables).flatMap(([name, value]) => {
+    const secret = ownPartsOf(name, value).findLast(({ part }) => part === 'value' || part === 'password');
+    const why = secret === undefined ? null : whyNot(secret.text);
+    return why === null ? [] : [{ name, why }];
+  });
+}
+
+function obstacleIn(variables: Variables): (text: string) => string | null {
+  // A password such as `shop` is also the name of the user or the database.
+  const known = new Set(Object.entries(variables).flatMap(([name, value]) => publicWordsOf(name, value)));
+  return (text) => {
+    if (text.length < SECRET_MIN) return `it has fewer than ${SECRET_MIN} characters`;
+    return known.has(text) || serviceWords.all.has(text)
+      ? 'it is also the name of a service, a user or a setting'
+      : null;
+  };
+}
+
+function ownPartsOf(name: string, value: string): readonly SecretPart[] {
+  return partsOf(name, value).filter(({ text }) => text !== '' && !reference.test(text));
+}
+
+/** An ordinary word stands inside other words, and its pieces stand everywhere. */
+export function isShortWord(text: string): boolean {
+  return text.length < WORDS_MIN && isPlainWords(text);
 }
 
 /** Words as people write them: without digits, without capitals inside, and not too long. */
@@ -80,7 +110,7 @@ function partsOfUrl(name: string, value: string): readonly SecretPart[] {
   const [, login = '', address = '', path = '', query = ''] = defined(url.exec(value), 'the value is a URL');
   const [user = '', password = ''] = login.split(/:(.*)/s);
   const host = address.replace(/:\d*$/, '');
-  const segments = path.split('/').filter((one) => one.length >= WORD_MIN && !isPlainWords(one));
+  const segments = path.split('/').filter((one) => one.length >= SEGMENT_MIN && !isPlainWords(one));
   const keys = [...secretSettingsIn(query), ...randomWordsIn(query)];
   const isGuarded = secretAddress.test(`${name} ${value}`) || isSecret(name, value);
   const hasKey = password !== '' || !isPlainWords(user) || keys.length > 0 || segments.some(looksRandom);

@@ -13,9 +13,6 @@ export interface NamedValue {
 export type Secrecy = 'secret' | 'unsure' | 'plain';
 
 const sessionName = /sess|sid\b|token|auth|jwt|csrf|xsrf|remember|login|hmac/i;
-/** Secrets of a person, which no env file has. */
-const ownSecret =
-  /(recovery|backup|pass|scratch)[_-]?codes?$|^t?otp([_-]?code)?$|mnemonic|(seed|recovery)[_-]?phrase/i;
 const time = /^\d{4}-\d\d-\d\d[T ][\d:.]+(Z|[+-][\d:]+)?$/;
 /** A list of links may have names such as `token`. A key in base64 may begin with a slash, too. */
 const plainAddress =
@@ -93,7 +90,7 @@ function hasSecretName({ place, names, value }: NamedValue): boolean {
   // Most such fields name a thing of the application, as the key of a flag does.
   if (/^(keys?|hash|code)$/i.test(name) || keyOfThing.test(name))
     return !isAddress && (looksRandom(value) || (place === 'query' && value.length >= OPAQUE_LENGTH));
-  if (isSecret(name, value) || (ownSecret.test(name) && /^(?!true$|false$).{3}/s.test(value))) return true;
+  if (isSecret(name, value)) return true;
   const isInSecret = sessionName.test(name) || (isSecretName(names.at(-2) ?? '') && !/id$/i.test(name));
   return isInSecret && !isAddress && !/^author/i.test(name) && looksRandom(value);
 }

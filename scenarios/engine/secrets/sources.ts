@@ -19,7 +19,7 @@ import {
 import { SecretFinder } from './finder.ts';
 import { formsIn, formsOfValue, type SecretForm } from './forms.ts';
 import { literalPlaceOf, literals, takeLiteral } from './literals.ts';
-import { serviceWords } from './parts.ts';
+import { serviceWords, unmaskableIn, type Unmaskable } from './parts.ts';
 
 export type SecretPlace = Pick<SecretForm, 'file' | 'name' | 'form'>;
 
@@ -51,6 +51,13 @@ export function currentFinder(): SecretFinder | null {
 /** Whether runs may hold a real secret, or something derived from one. No cache may keep them then. */
 export function hasTakenSecrets(): boolean {
   return variableFiles().size > 0 || takenVariables().size > 0;
+}
+
+/** The secrets that runs have got, and that no mask can hide. */
+export function unmaskableSecrets(): readonly Unmaskable[] {
+  const ofFiles = inOrder(variableFiles()).flatMap(([file, text]) => (isLiteral(file) ? [] : [parse(text)]));
+  const taken = [...takenVariables()].map(([name, value]) => ({ [name]: value }));
+  return [...ofFiles, ...taken].flatMap(unmaskableIn);
 }
 
 /** Notes a file of variables only if it has a secret, because nothing is cached on disk after that. */

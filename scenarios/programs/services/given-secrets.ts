@@ -9,13 +9,15 @@ import { unrecorded } from '../../../sim/platform/real-reads.ts';
 import { noteGivenVariables } from '../../engine/secrets/environment.ts';
 import { formsIn, type SecretForm } from '../../engine/secrets/forms.ts';
 import { isPlainWords } from '../../engine/secrets/parts.ts';
+import { watchSignatures } from '../../engine/secrets/signatures.ts';
 
 /**
  * Notes each environment variable, and each env file in the current folder, from which these programs get a
- * secret in `env` or `argv`.
+ * secret in `env` or `argv`. From now on, what programs sign with a secret is noted, too.
  * @returns whether there is one
  */
 export function noteGivenSecrets(programs: readonly Pick<Program, 'env' | 'argv'>[]): boolean {
+  watchSignatures();
   const given = programs.flatMap(({ env, argv }) => [...Object.values(env), ...argv].map(String));
   // A host or a plain word may stand in a made-up value by chance.
   const isGiven = ({ form, text, isDivisible }: SecretForm): boolean =>

@@ -12,6 +12,7 @@ import { makeHttpParser } from '../node/http/parser.ts';
 import { currentGuest } from '../program/current.ts';
 import type { Guest } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
+import { defaultNode } from '../program/seen-node.ts';
 
 type Classes = Pick<typeof Http, 'ClientRequest' | 'IncomingMessage'> & { readonly HTTPParser: unknown };
 
@@ -27,6 +28,7 @@ function makeClasses(): Classes {
   // These modules are loaded, but a request that has an agent uses none of their state.
   const unused = ['net', privateIds.httpAgent, privateIds.timers];
   const require = instantiateLibrary({
+    major: defaultNode.major,
     bindings: (real) => ({ http_parser: () => makeHttpParser(guest, real('http_parser')) }),
     replaced: {
       ...Object.fromEntries(unused.map((id) => [id, (ofThread: () => object) => ofThread()])),

@@ -4,6 +4,7 @@
  */
 import real from 'node:crypto';
 import { promisify } from 'node:util';
+import { isBuiltInProgram } from '../../checkout/own-code.ts';
 import { validators } from '../../engine/node-errors.ts';
 import { cryptoModule } from '../../engine/private-modules.ts';
 import type { Guest } from '../../program/guest.ts';
@@ -18,6 +19,7 @@ import type { Key } from './signatures.ts';
 import { publicEncrypt, signHash } from './signatures.ts';
 import type { Seeded } from './web.ts';
 import { makeSubtle } from './web.ts';
+import { followSecrets } from './with-secrets.ts';
 
 type Callback = (error: unknown, ...values: unknown[]) => void;
 
@@ -143,7 +145,7 @@ export function makeCrypto(guest: Guest): object {
   const wait = (): Promise<void> => new Promise((resolve) => work(SIGN_US, resolve));
   const seeded = { generateKeyPairSync, sign, randomBytes, publicEncrypt: publicEncrypt.bind(null, fill) };
   const subtle = makeSubtle(seeded as unknown as Seeded, wait);
-  return {
+  const exports = {
     ...real,
     ...makeExchanges(fill),
     ...seeded,
@@ -181,6 +183,7 @@ export function makeCrypto(guest: Guest): object {
       real.webcrypto,
     ),
   };
+  return isBuiltInProgram(guest.program.entry) ? exports : followSecrets(exports);
 }
 
 function checkCallback(callback: unknown): void {

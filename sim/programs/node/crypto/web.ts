@@ -10,6 +10,7 @@ import type { Algorithm, BufferSource, CryptoKey, Name } from './web-algorithms.
 import { algorithmOf, bytes, error, exact, hashOf } from './web-algorithms.ts';
 import { argumentsOf } from './web-arguments.ts';
 import { checkBaseKey, derived } from './web-derived.ts';
+import { makers, noteCall } from './with-secrets.ts';
 
 type Usage = CryptoKey['usages'][number];
 
@@ -216,12 +217,14 @@ export function makeSubtle(seeded: Seeded, wait: () => Promise<void>): object {
       } catch (problem) {
         refusal = problem;
       }
-      // Versions of Node differ in the mistakes that they find at the call. So all mistakes are reported
+      // Releases of Node differ in the mistakes that they find at the call. So all mistakes are reported
       // after the same time.
       await wait();
       if (refusal !== null) throw refusal;
       try {
-        return await compute(...(given as never[]));
+        const result: unknown = await compute(...(given as never[]));
+        if (makers.includes(name)) noteCall(null, given, result);
+        return result;
       } catch (problem) {
         // Only Node's own errors have a code: the work itself failed.
         if (problem instanceof DOMException || !(problem instanceof Error) || problem instanceof TypeError)
