@@ -69,8 +69,8 @@ export function mergeShards(results: readonly NamedResult[]): CampaignTally {
   return add(parts.map((part) => part.campaign));
 }
 
-const tryShards = (of: number): string =>
-  `npx stormglass run … --shard 1/${of} --out DIR, and so on; then npx stormglass report DIR…`;
+const tryShards = (of: number, first = 1): string =>
+  `npx stormglass run … --shard ${first}/${of} --out DIR, and so on; then npx stormglass report DIR…`;
 
 /** The campaign of a document, once its parts were found to add up to what it says of itself. */
 function open({ name, document }: NamedResult): Part {
@@ -197,7 +197,7 @@ function assertEachOnce(parts: readonly Part[]): void {
   throw new ShardError(
     'SHARD_MISSING',
     `${missing === 1 ? 'shard' : 'shards'} ${named}${missing > namedMax ? ', …' : ''} ${missing === 1 ? 'is' : 'are'} missing; found ${[...byIndex.values()].join(', ')}.`,
-    tryShards(of),
+    tryShards(of, first[0]),
   );
 }
 

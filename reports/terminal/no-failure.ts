@@ -17,7 +17,7 @@ import { countedTests, experimentWords } from '../words/experiment-words.ts';
 import { BOUNDS } from './trial-lines.ts';
 
 export const NOT_THIS_PROJECT =
-  'These runs have tested the built-in Raft, and not this project, because no stormglass.config.mjs lists a scenario. To test your own code, start with npx stormglass init, or pass --scenario FILE.';
+  'These runs have tested the built-in Raft, and not this project, because it has no file stormglass/*.scenario.ts, and no stormglass.config.mjs lists one. To test your own code, start with npx stormglass init, or pass --scenario FILE.';
 
 /** Whether the runs of a scenario without a failure have left something unchecked that it asks for. */
 export function isPartlyChecked(tally: ScenarioTally): boolean {

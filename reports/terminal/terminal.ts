@@ -26,6 +26,7 @@ import {
 } from '../result/untested.ts';
 import { lacksRuns, uncalledChecks, verdictOf } from '../result/verdict.ts';
 import { formatUncalled } from '../words/uncalled-checks.ts';
+import { checkedProperties, linearizableOperations, verifiedRuns } from './checked-properties.ts';
 import { busiestSentences } from './computed-lines.ts';
 import { counterLines, warningLinesOf } from './counter-lines.ts';
 import { formatSelections } from './selection-lines.ts';
@@ -382,21 +383,16 @@ function skippedShare(campaign: CampaignTally, property: string): string {
 }
 
 function propertiesSentence(campaign: CampaignTally): string {
-  const watched = new Set(campaign.scenarios.flatMap((s) => s.about.properties));
   const switchedOff = new Set(campaign.scenarios.flatMap((s) => s.switchedOff.map((off) => off.property)));
-  const broken = campaign.scenarios.some(
-    (s) => s.kinds.length + s.undecided.length + unexpectedlyUnchecked(s).length > 0 || idleIn(s) !== null,
-  );
-  const { operations: ended, operationsChecked: checked, observations } = summaryOf(campaign.scenarios);
-  const operations =
-    checked > 0 && !broken ? `${counted(checked, 'operation')} linearizable` : counted(ended, 'operation');
+  const { operations: ended, observations } = summaryOf(campaign.scenarios);
+  const operations = linearizableOperations(campaign) ?? counted(ended, 'operation');
   const off =
     switchedOff.size === 0
       ? ''
       : campaign.scenarios.every(hasTrials)
         ? '; seeds that run the tests of atomicCalls() check no other property'
         : `; skipped in seeds that break their assumptions: ${[...switchedOff].map((one) => skippedShare(campaign, one)).join(', ')}`;
-  return `${exact(watched.size)} monitored over ${short(observations)} observations (facts that the runs recorded); ${operations}${off}`;
+  return `checked ${checkedProperties(campaign)}, over ${short(observations)} observations (facts that the runs recorded); ${operations}${off}`;
 }
 
 function faultsSentence(campaign: CampaignTally): string {
@@ -440,10 +436,8 @@ function suspectedLines(campaign: CampaignTally): string[] {
 }
 
 function verifiedLines(campaign: CampaignTally): string[] {
-  const verified = sum(campaign, (s) => s.verified);
-  return verified === 0
-    ? []
-    : hanging(label('verified'), `${counted(verified, 'run')} repeated twice, and compared event by event`);
+  const verified = verifiedRuns(campaign);
+  return verified === null ? [] : hanging(label('verified'), verified);
 }
 
 function totals(

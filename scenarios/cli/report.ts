@@ -18,7 +18,7 @@ import {
 } from '../engine/output/reporters.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { standardOut } from '../engine/output/outlet.ts';
-import { markName } from '../engine/output/unfinished.ts';
+import { markName, withdrawReports } from '../engine/output/unfinished.ts';
 import { keepLastRun } from '../engine/findings/last-run.ts';
 import { Printer } from './findings/printer.ts';
 
@@ -34,11 +34,12 @@ export async function report(args: ArgumentsOf<'report'>): Promise<number> {
   const { config } = await loadConfig(process.cwd());
   const out = args.out ?? config.out ?? standardOut;
   const files = asksForFiles(reporters, args.out);
+  const { json, color } = args;
+  const plan = { reporters, out, files, json, color, resultName: 'merged.json' };
+  if (files) withdrawReports(plan, args.from);
   const paths = args.from.flatMap(resultsIn);
   const tally = merged(paths);
   if (files) checkWritable(out);
-  const { json, color } = args;
-  const plan = { reporters, out, files, json, color, resultName: 'merged.json' };
   const outlet = wordsOutlet(plan);
   outlet.say([formatHeader(tally), '']);
   const printer = new Printer(

@@ -11,7 +11,7 @@ import { clientScenarioNames, serveName } from '../engine/project/scenario-ref.t
 import type { ScenarioDescription, Source } from '../engine/project/scenario-ref.ts';
 
 /**
- * With `--scenario FILE`, only that file counts; else the files of the configuration; else the catalogue.
+ * With `--scenario FILE`, only that file counts; else the project's files; else the catalogue.
  * Names that are not found there are looked up in the catalogue.
  * @throws InputError UNKNOWN_SCENARIO, SCENARIO_TWICE, and errors of loading a file
  */
@@ -22,14 +22,23 @@ export async function selectScenarios(
   acquire: AcquireWorker,
   watchdogMs: number,
 ): Promise<readonly ScenarioDescription[]> {
+  // Without a configuration, a name of the catalogue needs none of the project's files.
+  if (file === undefined && config.isUsualPlace === true && config.files.length > 0 && names.length > 0) {
+    const builtIn = await describeSources([{ from: 'catalogue', names }], acquire, watchdogMs);
+    if (hasAll(builtIn, names)) return pick(names, builtIn);
+  }
   const own = userSources(file, config);
   const sources: Source[] =
     own.length > 0 && names.length === 0 ? own : [...own, { from: 'catalogue', names }];
   const known = await describeSources(sources, acquire, watchdogMs);
-  if (names.every((name) => known.some((scenario) => scenario.name === name))) return pick(names, known);
+  if (hasAll(known, names)) return pick(names, known);
   // Only the advice for an unknown name needs the planted bugs.
   const { plantedNames } = await import('../bugs/planted-scenario.ts');
   return pick(names, known, plantedNames());
+}
+
+function hasAll(known: readonly ScenarioDescription[], names: readonly string[]): boolean {
+  return names.every((name) => known.some((scenario) => scenario.name === name));
 }
 
 /** @param file the value of `--scenario` */

@@ -6,6 +6,7 @@ test('alone', () => {
   expect(currentTest()).toEqual({
     test: { file: 'scenarios/testing/current-test.test.ts', name: 'alone' },
     fullName: 'alone',
+    attempt: { testId: expect.any(String), retry: 0 },
   });
 });
 

@@ -16,16 +16,32 @@ export interface CurrentTest {
   /** The test's own name; empty if it is not clear which of several tests it is. */
   readonly test: ScenarioTest;
   readonly fullName: string;
+  /** Absent under Jest, and if it is not clear which of several tests it is. */
+  readonly attempt?: Attempt;
+}
+
+/** One try of a test that Vitest may retry. */
+export interface Attempt {
+  /** The same for all tries of one test, and for no other test, whatever its name. */
+  readonly testId: string;
+  /** A later try has a greater number. */
+  readonly retry: number;
 }
 
 interface Task {
+  readonly id?: string;
   readonly type?: string;
   readonly name?: string;
   readonly suite?: Task;
   readonly file?: Task;
   readonly tasks?: readonly Task[];
   readonly timeout?: number;
-  readonly result?: { readonly state?: string; readonly startTime?: number };
+  readonly result?: {
+    readonly state?: string;
+    readonly startTime?: number;
+    readonly retryCount?: number;
+    readonly repeatCount?: number;
+  };
 }
 
 interface JestState {
@@ -50,19 +66,29 @@ export function currentTest(): CurrentTest | null {
   if (vitest === undefined) {
     return { test: { file, name: currentTestName, runner: 'jest' }, fullName: currentTestName };
   }
-  const names = runningTests().map(namesOf);
-  if (names.length < 2) {
-    // A test that started later may have ended, but the state still names it.
-    const all = names[0] ?? currentTestName.split(' > ');
-    return { test: { file, name: all.at(-1) ?? '' }, fullName: all.join(' > ') };
+  const running = runningTests();
+  if (running.length === 0) {
+    const name = currentTestName.split(' > ').at(-1) ?? '';
+    return { test: { file, name }, fullName: currentTestName };
   }
-  const line = callingLine(slashed(testPath), slashed(new Error('where').stack ?? ''));
-  const own = line === null ? null : testAt(testPath, line, [...new Set(names.map((all) => all.at(-1)!))]);
-  const known = names.filter((all) => all.at(-1) === own);
+  const name = running.length === 1 ? running[0]?.name : nameAtCall(testPath, running);
+  const [task, ...others] = running.filter((one) => one.name === name);
+  const test = { file, name: name ?? '' };
+  if (task !== undefined && others.length === 0)
+    return { test, fullName: namesOf(task).join(' > '), attempt: attemptOf(task) };
   // Tests with the same name, or an unknown one, get a number, so that no result replaces another.
-  if (known.length !== 1) unreported += 1;
-  const fullName = known.length === 1 ? known[0]!.join(' > ') : `${own ?? file} #${unreported}`;
-  return { test: { file, name: own ?? '' }, fullName };
+  unreported += 1;
+  return { test, fullName: `${name ?? file} #${unreported}` };
+}
+
+function nameAtCall(testPath: string, running: readonly Task[]): string | null {
+  const line = callingLine(slashed(testPath), slashed(new Error('where').stack ?? ''));
+  const names = new Set(running.map(({ name = '' }) => name));
+  return line === null ? null : testAt(testPath, line, [...names]);
+}
+
+function attemptOf({ id, result }: Task): Attempt {
+  return { testId: `${id} ${result?.repeatCount ?? 0}`, retry: result?.retryCount ?? 0 };
 }
 
 /**

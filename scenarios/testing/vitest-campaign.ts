@@ -31,7 +31,10 @@ export function campaignOfTests(
     complete: !interrupted && campaigns.every((one) => one.complete),
     interrupted,
     nondeterminism: [],
-    failures: [],
+    // An interruption explains every call that has not ended.
+    failures: handOvers.flatMap(({ problem: message, campaign: { first: seed }, test: { file } }, i) =>
+      message === null || interrupted ? [] : [{ scenario: names[i]!, seed, message, file, trace: null }],
+    ),
     reproLost: null,
     wallMs,
   };

@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { emptyTally } from '../../reports/result/tally.ts';
 import type { CampaignTally } from '../../reports/result/tally.ts';
+import { verdictOf } from '../../reports/result/verdict.ts';
+import { campaignOfTests } from './vitest-campaign.ts';
 import { HandingOver } from './vitest-hand-over.ts';
 import { readHandOvers } from './vitest-handed-over.ts';
 
@@ -42,24 +44,41 @@ const campaign: CampaignTally = {
   wallMs: 0,
 };
 
-function handOver(fullName: string, failure: string | null): void {
-  const called = { file: 'a.test.ts', name: 'holds' };
-  new HandingOver(folder, called, fullName).report(campaign, {
-    failure,
-    hash: null,
-    page: null,
-    pageProblem: null,
-  });
+function handOver(testId: string, retry: number, failure: string | null): void {
+  const current = {
+    test: { file: 'a.test.ts', name: 'holds' },
+    fullName: 'holds',
+    attempt: { testId, retry },
+  };
+  new HandingOver(folder, current).report(campaign, { failure, hash: null, page: null, pageProblem: null });
 }
 
-test('two tests of one name in two suites are two: a failure is not replaced by what held', () => {
-  handOver('with three nodes > holds', 'Property failed');
-  handOver('with five nodes > holds', null);
-  expect(readHandOvers(folder).map(({ failure }) => failure)).toEqual(['Property failed', null]);
+const failures = () => readHandOvers(folder).map(({ failure }) => failure);
+
+test('every call counts, also of two tests with one name, and two of one test', () => {
+  handOver('1', 0, 'Property failed');
+  handOver('1', 0, null);
+  handOver('2', 0, null);
+  expect(failures()).toEqual(['Property failed', null, null]);
 });
 
-test('of a test that was tried again the last try counts', () => {
-  handOver('holds', 'Property failed');
-  handOver('holds', null);
-  expect(readHandOvers(folder).map(({ failure }) => failure)).toEqual([null]);
+test('of a test that was tried again, the calls of the last try count', () => {
+  handOver('1', 0, 'Property failed');
+  handOver('1', 1, null);
+  handOver('1', 1, 'Another failed');
+  expect(failures()).toEqual([null, 'Another failed']);
+});
+
+test('a call that has not ended, or that was refused, leaves the campaign without a verdict', () => {
+  const current = { test: { file: 'a.test.ts', name: 'holds' }, fullName: 'holds' };
+  new HandingOver(folder, current).report(campaign);
+  const refused = new HandingOver(folder, current);
+  refused.report(campaign);
+  refused.rejects('No verdict for seed 3.');
+  const all = campaignOfTests(readHandOvers(folder), { interrupted: false, wallMs: 0 });
+  expect(verdictOf(all)).toBe('internal-error');
+  expect(all.failures.map(({ message }) => message)).toEqual([
+    expect.stringContaining('has ended before its call'),
+    'No verdict for seed 3.',
+  ]);
 });

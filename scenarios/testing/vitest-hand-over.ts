@@ -9,6 +9,7 @@ import { toRunDocument } from '../../reports/result/json.ts';
 import type { CampaignTally } from '../../reports/result/tally.ts';
 import { writeWhole } from '../engine/input/whole-file.ts';
 import type { ShrunkRun } from '../engine/replay/shrunk-repro.ts';
+import type { Attempt, CurrentTest } from './current-test.ts';
 
 /** Environment variable with the folder. Workers inherit it from the process of the reporter. */
 export const handOverVariable = 'STORMGLASS_HAND_OVER';
@@ -16,8 +17,7 @@ export const handOverVariable = 'STORMGLASS_HAND_OVER';
 /** The result of one call so far. */
 export interface HandOver {
   readonly test: ScenarioTest;
-  /** The test with its suites, to distinguish tests with the same name. */
-  readonly fullName: string;
+  readonly attempt?: Attempt | undefined;
   /** Number of the call in its worker, from 1. */
   readonly order: number;
   /** The campaign of one scenario; `complete` says whether all its seeds ran. */
@@ -26,6 +26,8 @@ export interface HandOver {
   readonly hash: string | null;
   /** The error of the call; null if it held or has not ended. */
   readonly failure: string | null;
+  /** Why the call has no verdict; null if it has one. */
+  readonly problem: string | null;
   /** The HTML page of the failing seed. */
   readonly page: string | null;
   /** Why there is no page, in a sentence. */
@@ -37,6 +39,9 @@ export interface HandOver {
 /** These facts about a call are known only at its end. */
 export type CallEnd = Pick<HandOver, 'failure' | 'hash' | 'page' | 'pageProblem' | 'shrunk'>;
 
+const NOT_ENDED =
+  'The test has ended before its call of expectHolds. It has run into its timeout, or it did not await the call.';
+
 let calls = 0;
 
 /**
@@ -47,24 +52,36 @@ export class HandingOver {
   readonly #folder: string;
   readonly #name = randomUUID();
   readonly #order: number;
-  readonly #test: ScenarioTest;
-  readonly #fullName: string;
+  readonly #current: CurrentTest;
+  #campaign: CampaignTally | null = null;
+  #hasEnded = false;
 
-  constructor(folder: string, test: ScenarioTest, fullName: string) {
+  constructor(folder: string, current: CurrentTest) {
     this.#folder = folder;
-    this.#test = test;
-    this.#fullName = fullName;
+    this.#current = current;
     calls += 1;
     this.#order = calls;
   }
 
   /** @throws InputError OUT_NOT_WRITABLE */
   report(campaign: CampaignTally, rest: CallEnd | null = null): void {
+    this.#campaign = campaign;
+    this.#hasEnded = rest !== null;
+    this.#write(campaign, rest, this.#hasEnded ? null : NOT_ENDED);
+  }
+
+  /** The call rejects with this message. Unless that is its verdict, the reports must say that it has none. */
+  rejects(message: string): void {
+    if (this.#campaign !== null && !this.#hasEnded) this.#write(this.#campaign, null, message);
+  }
+
+  #write(campaign: CampaignTally, rest: CallEnd | null, problem: string | null): void {
     const { page = null, hash = null, failure = null, pageProblem = null, shrunk } = rest ?? {};
     if (page !== null) writeWhole(this.#folder, `${this.#name}.html`, page);
     const kept = {
-      test: this.#test,
-      fullName: this.#fullName,
+      test: this.#current.test,
+      attempt: this.#current.attempt,
+      problem,
       order: this.#order,
       failure,
       hash,

@@ -15,13 +15,12 @@ export function readHandOvers(folder: string): readonly HandOver[] {
     .filter((name) => name.endsWith('.json'))
     .map((name) => readOne(folder, name))
     .sort((a, b) => compare(a.test.file, b.test.file) || a.order - b.order);
-  const last = new Map<string, HandOver>();
-  for (const one of found) {
-    const [scenario] = one.campaign.scenarios;
-    const { first, seeds } = one.campaign;
-    last.set(JSON.stringify([one.test.file, one.fullName, scenario?.about.name, first, seeds]), one);
-  }
-  return [...last.values()];
+  const byTest = Map.groupBy(found, ({ attempt }) => attempt?.testId);
+  return found.filter(
+    ({ attempt }) =>
+      attempt === undefined ||
+      !byTest.get(attempt.testId)?.some((other) => (other.attempt?.retry ?? 0) > attempt.retry),
+  );
 }
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);

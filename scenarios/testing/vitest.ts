@@ -3,6 +3,7 @@
  * breakpoints work; an event that never ends is therefore not stopped here (the command line does that).
  */
 import { badOption, isBlank, shown } from '../../core/text/bad-option.ts';
+import { formatError } from '../../core/text/errors.ts';
 import { cellsLeft } from '../../reports/result/card/cells.ts';
 import { unquoted } from '../../sim/faults/nemesis/option-numbers.ts';
 import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
@@ -35,7 +36,7 @@ import type { SeedResult } from '../engine/run/run-contract.ts';
 import { printAsText } from '../engine/run/print-as-text.ts';
 import { runPlan } from '../engine/run/run-seed.ts';
 import { following } from '../engine/run/second-runs/follow-up.ts';
-import { masked, maskedError, takeEnvWarning } from '../engine/secrets/mask.ts';
+import { masked, maskedError, takeSecretWarnings } from '../engine/secrets/mask.ts';
 import { currentTest, testDeadline } from './current-test.ts';
 import { noteSecretsOfCaller } from './test-secrets.ts';
 import { HandingOver, handOverFolder } from './vitest-hand-over.ts';
@@ -65,17 +66,29 @@ export interface ExpectHoldsOptions {
  */
 export async function expectHolds(given: Scenario, options: ExpectHoldsOptions): Promise<void> {
   noteSecretsOfCaller(expectHolds);
+  const current = currentTest();
+  const folder = handOverFolder();
+  const handing = folder === null || current === null ? null : new HandingOver(folder, current);
   try {
-    await runSeeds(given, options);
+    await runSeeds(given, options, current?.test ?? null, handing);
   } catch (error) {
-    throw maskedError(error);
+    const thrown = maskedError(error);
+    handing?.rejects(formatError(thrown).message);
+    throw thrown;
   } finally {
-    const warning = takeEnvWarning();
-    if (warning !== null) process.stderr.write(`${hanging(label('warning'), warning).join('\n')}\n`);
+    for (const warning of takeSecretWarnings())
+      process.stderr.write(`${hanging(label('warning'), warning).join('\n')}\n`);
   }
 }
 
-async function runSeeds(given: Scenario, options: ExpectHoldsOptions): Promise<void> {
+async function runSeeds(
+  given: Scenario,
+  options: ExpectHoldsOptions,
+  test: ScenarioTest | null,
+  handing: HandingOver | null,
+): Promise<void> {
+  // A call whose options are refused counts, too.
+  handing?.report(campaignOf(tallyOf(given, 1, 1, test), 1, 1));
   const { ignore = [] } = options;
   const shrinkMs = unquoted(options.shrinkMs);
   if (!Array.isArray(ignore) || ignore.some((text) => typeof text !== 'string' || text.trim() === ''))
@@ -85,11 +98,6 @@ async function runSeeds(given: Scenario, options: ExpectHoldsOptions): Promise<v
     throw badOption(`shrinkMs takes a number of milliseconds from 0; got ${shown(shrinkMs)}`);
   const deadline = testDeadline();
   const { first, seeds } = seedsToRun(options, process.env['STORMGLASS_SEED']);
-  const current = currentTest();
-  const test = current?.test ?? null;
-  const folder = handOverFolder();
-  const handing =
-    folder === null || current === null ? null : new HandingOver(folder, current.test, current.fullName);
   const tally = tallyOf(scenario, first, seeds, test);
   if (seeds === 1 && (options.first !== undefined || process.env['STORMGLASS_SEED'])) tally.part = 'one-seed';
   const campaign = (): CampaignTally => campaignOf(tally, first, seeds);

@@ -13,6 +13,7 @@ import { verdictOf } from '../../result/verdict.ts';
 import { countedTests } from '../../words/experiment-words.ts';
 import { counted, duration, exact } from '../../words/figures.ts';
 import type { Style } from '../../words/style.ts';
+import { checkedProperties, linearizableOperations, verifiedRuns } from '../checked-properties.ts';
 import { busiestSentences } from '../computed-lines.ts';
 import { workingWrites } from '../../result/counts/writes.ts';
 import { indentOf, warningLinesOf, writeLinesOf } from '../counter-lines.ts';
@@ -107,6 +108,7 @@ function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
   return [
     paint(first, campaign, style),
     ...rest,
+    ...line('checked', verdictOf(campaign) === 'violated' ? null : checkedSentence(campaign)),
     `  faults  ${injectedFaults(campaign, width - 10)}`,
     ...line('tried', testsSentence(campaign)),
     ...line('calls', callsSentence(campaign)),
@@ -119,6 +121,11 @@ function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
     // Scripts look for "hash", one space and the digits.
     `  events  hash ${campaignHash(campaign)} (the same seeds reproduce it)`,
   ];
+}
+
+function checkedSentence(campaign: CampaignTally): string {
+  const parts = [checkedProperties(campaign), linearizableOperations(campaign), verifiedRuns(campaign)];
+  return parts.filter((part) => part !== null).join('; ');
 }
 
 /** How many tests of `atomicCalls()` and `production()` have run. Null if the scenarios have none. */

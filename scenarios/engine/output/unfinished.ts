@@ -2,7 +2,7 @@
  * A campaign marks its folder as unfinished when it starts. Otherwise one that is killed, or whose disk is
  * full, would leave the reports of the campaign before it, and those may say "Passed".
  */
-import { existsSync, globSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { InputError } from '../input/input-error.ts';
 import { remove, writeWhole } from '../input/whole-file.ts';
@@ -51,6 +51,24 @@ export function markUnfinished(folder: Folder): void {
 export function withdrawPass(folder: Folder): void {
   const earlier = earlierFiles(folder);
   if (earlier.length > 0 && !earlier.some(isOfFailure)) markUnfinished(folder);
+}
+
+/**
+ * Removes what an earlier `report` has written, because this one may fail or be interrupted. The results of
+ * runs stay, and all the rest can be made from them again.
+ * @param inputs the paths that this `report` reads
+ */
+export function withdrawReports(folder: Folder, inputs: readonly string[]): void {
+  for (const file of earlierFiles(folder)) {
+    const path = join(folder.out, file.name);
+    const isMerged = file.name === folder.resultName;
+    const isNeeded = isOfFailure(file) || inputs.some((input) => isSameFile(input, path));
+    if (isMerged ? !isNeeded : !resultName.test(file.name) && !markName.test(file.name)) remove(path);
+  }
+}
+
+function isSameFile(one: string, other: string): boolean {
+  return existsSync(one) && realpathSync(one) === realpathSync(other);
 }
 
 function isOfFailure({ text }: { readonly text: string }): boolean {

@@ -25,6 +25,9 @@ async function filesOf(scenarios: string | readonly string[]): Promise<string[]>
 
 test.each<[string | string[], string[]]>([
   ['a/*.{mjs,ts}', ['a/one.mjs', 'a/two.ts']],
+  ['a/{one,two}.{js,mjs,ts}', ['a/one.mjs', 'a/two.ts']],
+  ['a/one{.js,.mjs}', ['a/one.mjs']],
+  ['{a,link}/{one,deep}.mjs', ['a/one.mjs', 'a/b/deep.mjs']],
   ['**/*.mjs', ['a/b/deep.mjs', 'a/one.mjs']],
   ['../beside/**/*.mjs', ['../beside/far.mjs']],
   ['./../beside/**/*.mjs', ['../beside/far.mjs']],
@@ -44,9 +47,24 @@ test.each<[string | string[], RegExp]>([
   [['a/*.mjs', '!a/won.mjs'], /"!a\/won\.mjs" of .* matches no file/],
   [['a/*.mjs', 'a/*.ts', '!a/two.*'], /"a\/\*\.ts" of .* matches only files that/],
   ['!a/one.mjs', /only excludes files/],
+  ['a/{one,tow}.*', /includes "a\/tow\.\*", which matches no file/],
+  ['a/{one.mjs,b/{deep,dep}.mjs}', /includes "a\/b\/dep\.mjs"/],
+  ['{a,c}/*.{mjs,ts}', /includes "c\//],
   ['a', /matches no file/],
   ['', /scenarios: /],
   [[], /scenarios: /],
 ])('the patterns %j are refused', async (patterns, message) => {
   await expect(filesOf(patterns)).rejects.toThrow(message);
+});
+
+test('without a configuration, the scenarios are those in the folder stormglass', async () => {
+  const project = join(top, 'usual');
+  mkdirSync(join(project, 'stormglass'), { recursive: true });
+  for (const name of ['b.scenario.ts', 'a.scenario.mjs', 'client.ts', 'a.scenario.md', 'a.scenario.d.ts'])
+    writeFileSync(join(project, 'stormglass', name), '');
+  const { files } = await loadConfig(project);
+  expect(files.map((file) => slashed(relative(project, file)))).toEqual([
+    'stormglass/a.scenario.mjs',
+    'stormglass/b.scenario.ts',
+  ]);
 });

@@ -1,8 +1,9 @@
 /**
  * Loads `stormglass.config.js`, `.mjs`, `.ts` …: where scenarios are, where repros go, how many workers run.
  */
-import { realpathSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { globSync, realpathSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { narrowedPatterns } from './braces.ts';
 import type { StormglassConfig } from './config-schema.ts';
 import { InputError } from '../input/input-error.ts';
 import { importFile } from './load-scenario.ts';
@@ -16,8 +17,10 @@ const EXCLUDES = /^!(?!\()/;
 
 /** A configuration with its patterns resolved to files. */
 export interface LoadedConfig {
-  /** Scenario files as absolute paths; empty if there are no patterns. */
+  /** Scenario files as absolute paths. */
   readonly files: readonly string[];
+  /** Whether the files are those in the usual place, because no pattern is configured. */
+  readonly isUsualPlace?: true;
   readonly config: StormglassConfig;
 }
 
@@ -27,7 +30,7 @@ export interface LoadedConfig {
  */
 export async function loadConfig(folder: string): Promise<LoadedConfig> {
   const file = configIn(folder);
-  if (file === undefined) return { files: [], config: {} };
+  if (file === undefined) return withUsualFiles(folder, {});
   // Standard output is for reports, and a package such as dotenv prints when it is loaded.
   const giveBack = takeConsole((lines) => printAsText(lines, 'stderr'));
   const exports = await importFile(file, 'CONFIG_FILE', 'configuration file').finally(giveBack);
@@ -44,7 +47,14 @@ export async function loadConfig(folder: string): Promise<LoadedConfig> {
     );
   }
   const { scenarios } = result.data;
-  return { files: scenarios === undefined ? [] : await scenarioFiles(file, scenarios), config: result.data };
+  if (scenarios === undefined) return withUsualFiles(folder, result.data);
+  return { files: await scenarioFiles(file, scenarios), config: result.data };
+}
+
+function withUsualFiles(folder: string, config: StormglassConfig): LoadedConfig {
+  const names = globSync('stormglass/*.scenario.{js,mjs,cjs,jsx,ts,mts,cts,tsx}', { cwd: folder });
+  const files = names.sort().map((name) => realpathSync(join(folder, name)));
+  return { files: [...new Set(files)], isUsualPlace: true, config };
 }
 
 /** A pattern that matches nothing is a mistake, and the scenarios that it should name would not be tested. */
@@ -55,8 +65,11 @@ async function scenarioFiles(configFile: string, given: string | readonly string
       'try: correct or remove it. It starts at the folder of the configuration, as in scenarios/**/*.js',
     ]);
   const filesOf = (pattern: string): string[] => {
-    const files = filesMatching(dirname(configFile), pattern.replace(EXCLUDES, ''));
+    const glob = pattern.replace(EXCLUDES, '');
+    const files = filesMatching(dirname(configFile), glob);
     if (files.length === 0) throw refused(pattern, 'matches no file');
+    const idle = narrowedPatterns(glob).find((one) => filesMatching(dirname(configFile), one).length === 0);
+    if (idle !== undefined) throw refused(pattern, `includes "${idle}", which matches no file`);
     // Symbolic links can give one file several names.
     return files.map((file) => realpathSync(file));
   };
