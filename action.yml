@@ -1,4 +1,5 @@
-# GitHub composite action. Add this step after the checkout, and after `npm ci` if your scenarios import stormglass:
+# GitHub composite action. It needs Node 26, and a runner has an older one. So add this step after the checkout,
+# after actions/setup-node, and after `npm ci` if your scenarios import stormglass:
 #   - uses: OWNER/stormglass@v0   (OWNER: the account that keeps this repository)
 # The action runs the stormglass that your project has installed. If there is none, it builds the one in this repository.
 name: Stormglass

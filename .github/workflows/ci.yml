@@ -43,6 +43,23 @@ jobs:
       - uses: actions/setup-go@v6
         with: { go-version: '1.26', cache: false }
       - run: bash .ci/run ${{ matrix.parts }}
+  # The two commands of the README, in the shell that each system has.
+  readme:
+    needs: quick
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-latest, macos-latest]
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: '26.15.1'
+          cache: npm
+      - run: npm ci && npm start
+      - run: npm ci && npm test
   other-systems:
     needs: quick
     runs-on: ${{ matrix.system }}

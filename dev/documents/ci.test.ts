@@ -8,6 +8,17 @@ test('the jobs for GitHub in docs/testbed/ci.md are valid workflows', () => {
   expect(workflows.map((jobs) => validateWorkflow(`on: push\n${jobs}`).errors)).toEqual([[], []]);
 });
 
+test('each job that we show or run installs Node before it needs it, because a runner has an older one', () => {
+  const texts = [
+    readPage('testbed/ci'),
+    read('.github/workflows/ci.yml'),
+    read('.github/workflows/long.yml'),
+  ];
+  const jobs = texts.flatMap((text) => text.split('runs-on:').slice(1));
+  expect(jobs.length).toBeGreaterThan(6);
+  for (const job of jobs) expect(/setup-node@|run: |stormglass@/.exec(job)?.[0]).toBe('setup-node@');
+});
+
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
 
 test.each(['ci', 'long'])('our own workflow %s is valid', (name) =>

@@ -132,7 +132,7 @@ const violationRun = z.strictObject({
   isolation: z.string().optional(),
   secondRun: z
     .strictObject({
-      reason: z.enum(['near-miss', 'no-request', 'lost-folder']),
+      reason: z.enum(['near-miss', 'no-request', 'lost-folder', 'no-clock-jump']),
       nearMiss: z.string().optional(),
     })
     .optional(),

@@ -108,8 +108,9 @@ export interface SecondRun {
    * - `near-miss`: the first run came close to a violation, and the second has further faults.
    * - `no-request`: no client sent a request after a healing, and the second run has one that does.
    * - `lost-folder`: the first run lost a synced file, and the second syncs its folder.
+   * - `no-clock-jump`: the first run blamed the jump of a clock, and the second fails alike without it.
    */
-  readonly reason: 'near-miss' | 'no-request' | 'lost-folder';
+  readonly reason: 'near-miss' | 'no-request' | 'lost-folder' | 'no-clock-jump';
   /** The near miss, as a sentence. */
   readonly nearMiss?: string | undefined;
 }

@@ -1,9 +1,17 @@
 /** The commands that reports tell people to type, quoted for a shell. */
 import { escapeRegExp } from '../../core/text/plain-text.ts';
 
-/** A word as a POSIX shell reads it back unchanged. */
+/** A word as a shell reads it back unchanged. */
 export function shellWord(word: string): string {
-  return /^[A-Za-z0-9_./:@%+=,-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
+  return /^[A-Za-z0-9_./:@%+=,-]+$/.test(word) ? word : quoted(word);
+}
+
+/**
+ * The shells of Windows share only double quotes with those of POSIX. So single quotes are for the few words
+ * that double quotes would change.
+ */
+function quoted(word: string): string {
+  return /["$`!\n]|\\(\\|$)/.test(word) ? `'${word.replaceAll("'", `'\\''`)}'` : `"${word}"`;
 }
 
 /**
@@ -22,10 +30,7 @@ export function commandOfTest(test: ScenarioTest | null): string {
   if (test === null) return 'npm test';
   const command = test.runner === 'jest' ? 'npx jest' : 'npx vitest run';
   if (test.name === '') return `${command} ${shellWord(test.file)}`;
-  const pattern = escapeRegExp(test.name);
-  // Double quotes where they do: a shell leaves such a text as it is between them.
-  const quoted = /["$`\\!]/.test(pattern) ? shellWord(pattern) : `"${pattern}"`;
-  return `${command} ${shellWord(test.file)} -t ${quoted}`;
+  return `${command} ${shellWord(test.file)} -t ${quoted(escapeRegExp(test.name))}`;
 }
 
 export function testCommand(test: ScenarioTest | null, seed: number): string {

@@ -65,6 +65,21 @@ async function refusal(path: string): Promise<string> {
 }
 
 describe('report', () => {
+  test('leaves no older "Passed" if it fails, and removes no result', async () => {
+    for (const shard of [1, 2])
+      await stormglass(...holding, '--seeds', '2', '--shard', `${shard}/2`, '--out', 'stale');
+    const words = ['report', 'stale', '--out', 'stale', '--reporter', 'junit,html,markdown'];
+    expect((await stormglass(...words)).code).toBe(0);
+    rmSync(join(folder, 'stale/result-2of2.json'));
+    expect(await stormglass(...words)).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('--shard 2/2'),
+    });
+    expect(readdirSync(join(folder, 'stale')).filter((name) => !name.startsWith('.'))).toEqual([
+      'result-1of2.json',
+    ]);
+  });
+
   test('adds shards up to the document of a single run, and counts a shard once that is given twice', async () => {
     const one = outcome((await stormglass(...violating, '--seeds', '7', '--json', '--out', 'one')).out);
     const folders = shards.map((_, i) => `shards/${i + 1}`);

@@ -3,15 +3,9 @@ import assert from 'node:assert';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Read } from '../../sim/platform/real-reads.ts';
 import { joinThreads } from '../../sim/platform/shared-map.ts';
-import { ownThread } from '../engine/run/thread-time.ts';
 import { writerOf } from '../engine/run/console-lines.ts';
 import { leakDetector } from '../engine/run/leak-detector.ts';
-import {
-  heartbeats,
-  type Printed,
-  type Request,
-  type ThreadState,
-} from '../engine/campaign/worker-messages.ts';
+import { type Printed, type Request, type ThreadState } from '../engine/campaign/worker-messages.ts';
 import { WorkerService } from '../engine/campaign/worker-service.ts';
 import { maskedSignatures } from '../engine/secrets/mask.ts';
 import { allJobs } from './prepare.ts';
@@ -21,7 +15,6 @@ const port = parentPort;
 joinThreads();
 const { life } = workerData as { life: SharedArrayBuffer };
 const signs = new Int32Array(life);
-Atomics.store(signs, heartbeats.thread, ownThread());
 const send = (message: object): void => port.postMessage(maskedSignatures(message));
 const report = (type: ThreadState['type']): void => port.postMessage({ type });
 

@@ -59,7 +59,7 @@ interface RecordOptions {
   readonly stampsPackages?: boolean;
 }
 
-/** Caches follow from other files, and `/proc` has the processor time for the watchdog. */
+/** Caches follow from other files, and `/proc` describes the machine. */
 const LEFT_OUT = /^\/proc\/|[\\/]\.cache[\\/]stormglass\b/;
 const IN_PACKAGE = /[\\/]node_modules[\\/]/;
 

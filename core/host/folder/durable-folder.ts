@@ -3,7 +3,11 @@ import { closeSync, fsyncSync, openSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { systemCode } from '../host-error.ts';
 
+/** Windows has no fsync of a folder, and refuses to try. NTFS writes new names to its journal by itself. */
+export const canSyncFolders = process.platform !== 'win32';
+
 export function syncFolder(path: string): void {
+  if (!canSyncFolders) return;
   const folder = openSync(path, 'r');
   try {
     fsyncSync(folder);

@@ -24,6 +24,7 @@ import { join } from 'node:path';
 import { DiskError } from '../../ports.ts';
 import type { Disk, FileHandle } from '../../ports.ts';
 import { isFull } from './disk-advice.ts';
+import { canSyncFolders } from './durable-folder.ts';
 import { systemCode } from '../host-error.ts';
 import { fileMode, makeOwnFolder } from './owner-only.ts';
 
@@ -149,6 +150,7 @@ export class FileDisk implements Disk {
 
   fsyncFolder(folder: string, token: number): void {
     this.#syncing += 1;
+    if (!canSyncFolders) return void setImmediate(() => this.#end(token, folder, null));
     open(this.#at(folder), 'r', (error, descriptor) => {
       if (error !== null) return this.#end(token, folder, error);
       fsync(descriptor, (failed) => {

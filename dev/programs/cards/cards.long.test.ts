@@ -37,6 +37,12 @@ test.each([1, 1_000])('a race behind three harmless commands is found from seed 
   ]);
 });
 
+test('a clock that the lock only reads is not blamed for its missing renewal', async () => {
+  const { causes, answerAt } = await cardOf('clock-only-counted', `${onRedis}, renews: true`);
+  expect(answerAt('worker-clock', 'exclusion')).toBe('mistake');
+  expect(causes).not.toContain('worker-clock');
+});
+
 test('steps after the call has returned are tried, too', async () => {
   const { messages } = await cardOf('release-in-background', onRedis);
   expect(messages).toEqual([expect.stringMatching(/^While releasing the lock, .* between GET .* and DEL/)]);

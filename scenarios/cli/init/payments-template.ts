@@ -47,17 +47,28 @@ createServer(async (request, response) => {
 const customer = `/** What clients do, and what must be true in the end. */
 import assert from 'node:assert/strict';
 
+const paid: string[] = [];
+
 /** Some people press the button twice. */
 export async function pay({ order }: { order: number }) {
   const press = () => fetch(\`http://shop/orders/\${order}/pay\`, { method: 'POST' });
-  await Promise.all([press(), press()]);
+  const responses = await Promise.all([press(), press()]);
+  if (responses.some(({ ok }) => ok)) paid.push(String(order));
 }
 
+const chargesAtBank = async () => (await (await fetch('http://bank/charges')).json()) as string[];
+
 export async function nobodyPaysTwice() {
-  const response = await fetch('http://bank/charges');
-  const charges = (await response.json()) as string[];
+  const charges = await chargesAtBank();
   const twice = charges.find((order, i) => charges.indexOf(order) !== i);
   assert(twice === undefined, \`order \${twice} was charged twice\`);
+}
+
+/** Without this check, a shop that charges nobody would pass. */
+export async function paidOrdersAreCharged() {
+  const charges = await chargesAtBank();
+  const free = paid.find((order) => !charges.includes(order));
+  assert(free === undefined, \`order \${free} was confirmed, but not charged\`);
 }
 `;
 
@@ -76,7 +87,7 @@ export default scenario({
   ),
   workload: calls({ pay: ({ random }) => ({ order: random.below(1_000_000) }) }),
   faults: [pauses()],
-  properties: [atEnd('nobodyPaysTwice'), lostUpdates()],
+  properties: [atEnd('nobodyPaysTwice'), atEnd('paidOrdersAreCharged'), lostUpdates()],
 });
 `;
 

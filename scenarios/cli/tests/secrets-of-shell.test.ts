@@ -248,3 +248,53 @@ test('init raft copies no secret, and its scenario runs', () => {
   expect(raft.stormglass('run --seeds 1 --no-shrink --no-what-if')).toContain('linearizable');
   raft.expectNone([ofFile, ofCode, ofLine]);
 });
+
+test('a password that is a word, a phrase, and all that is signed with a secret are masked', () => {
+  const api = new Project({
+    'api.mjs': `import { createHash, createHmac, createSecretKey, hkdfSync, subtle } from 'node:crypto';
+      import { createServer } from 'node:http';
+      const { DB_PASSWORD, WALLET_MNEMONIC, JWT_SECRET } = process.env;
+      const hmac = (key, encoding) => createHmac('sha256', key).update('admin').digest(encoding);
+      const key = await subtle.importKey('raw', Buffer.from(JWT_SECRET), { name: 'HMAC', hash: 'SHA-512' }, false, ['sign']);
+      const tokens = [
+        'head.body.' + hmac(createSecretKey(JWT_SECRET, 'utf8'), 'base64url'),
+        hmac(Buffer.from(hkdfSync('sha256', JWT_SECRET, '', '', 32)), 'hex'),
+        createHash('sha1').update('admin').update(JWT_SECRET).digest('base64'),
+        Buffer.from(await subtle.sign('HMAC', key, Buffer.from('admin'))).toString('base64url'),
+      ];
+      const text = ['pw=' + DB_PASSWORD, 'tigers', WALLET_MNEMONIC, ...tokens, hmac('public', 'hex')].join(' ');
+      if (process.argv[2] === 'print') console.log(tokens.join(' '));
+      else createServer((_, response) => response.end(text)).listen(80);`,
+    'client.mjs': `import assert from 'node:assert';
+      export const call = async () => assert.fail(await (await fetch('http://api/')).text());`,
+    'leak.mjs': `import { calls, scenario, services } from 'stormglass';
+      const { DB_PASSWORD, WALLET_MNEMONIC, JWT_SECRET, CARD_PIN } = process.env;
+      const api = { run: './api.mjs', env: { DB_PASSWORD, WALLET_MNEMONIC, JWT_SECRET, CARD_PIN } };
+      export default scenario({
+        name: 'leak', clients: 1, durationMs: 500, workload: calls({ call: {} }), properties: [],
+        process: services({ api }, { client: './client.mjs' }),
+      });`,
+  });
+  const variables = {
+    DB_PASSWORD: 'tiger',
+    WALLET_MNEMONIC: 'made up words that nobody uses',
+    JWT_SECRET: 'Zq81mWx02LkT7vb4Zq81',
+    CARD_PIN: '739',
+  };
+  const tokens = spawnSync(process.execPath, ['api.mjs', 'print'], { cwd: api.folder, env: variables });
+  const printed = api.stormglass(
+    `run --scenario leak.mjs --seeds 1 --workers 1 --no-what-if --shrink-time 1s ${allReports}`,
+    variables,
+  );
+  const signed = '${SIGNED_WITH_JWT_SECRET}';
+  expect(printed).toContain(
+    `pw=\${DB_PASSWORD} tigers \${WALLET_MNEMONIC} head.body.${signed} ${signed} ${signed} ${signed} `,
+  );
+  expect(printed).toMatch(
+    / [\da-f]{64} .* secret in CARD_PIN\. It cannot be masked, because it has fewer than 4/,
+  );
+  expect(api.stormglass('replay stormglass-out/leak-1.json --trace', variables)).toContain('Same run');
+  const signatures = String(tokens.stdout).trim().replace('head.body.', '').split(' ');
+  expect(signatures).toHaveLength(4);
+  api.expectNone(['pw=tiger tigers', variables.WALLET_MNEMONIC, ...signatures]);
+});

@@ -4,7 +4,7 @@
  * slept: a file may wait for something that never comes.
  */
 import type { Worker } from 'node:worker_threads';
-import { threadTimeMs } from '../run/thread-time.ts';
+import { msOf, processMs } from '../run/thread-time.ts';
 import { heartbeats } from './worker-messages.ts';
 
 /**
@@ -55,33 +55,42 @@ export class Watchdog {
 /** Measures what the thread of a worker does. */
 export class WorkerTime {
   readonly #worker: Worker;
-  readonly #life: Int32Array;
-  #worked: number | null;
-  #process = process.cpuUsage();
+  /** The processor time of the thread, as it has told it last. Null: it has not answered yet. */
+  #toldMs: number | null = null;
+  /** The processor time up to which `sinceLast` has counted. */
+  #countedMs = 0;
+  #isAsking = false;
+  #processMs = processMs();
   #loop: ReturnType<Worker['performance']['eventLoopUtilization']>;
 
-  constructor(worker: Worker, life: Int32Array) {
+  constructor(worker: Worker) {
     this.#worker = worker;
-    this.#life = life;
-    this.#worked = this.#threadTimeMs();
     this.#loop = worker.performance.eventLoopUtilization();
   }
 
   /** @param busyWorkers the number of workers that share the time of the process */
   sinceLast(busyWorkers: number): Spent {
-    const { user, system } = process.cpuUsage(this.#process);
-    this.#process = process.cpuUsage();
-    const worked = this.#threadTimeMs();
-    // Where the system does not tell the time of a thread, it is estimated.
-    const workedMs =
-      worked === null ? (user + system) / 1000 / busyWorkers : worked - (this.#worked ?? worked);
-    this.#worked = worked;
+    const shareMs = (processMs() - this.#processMs) / busyWorkers;
+    this.#processMs = processMs();
+    // A thread answers also in a loop without end, but not during a native call. Then its time is estimated.
+    const workedMs = this.#isAsking ? shareMs : Math.max(0, (this.#toldMs ?? 0) - this.#countedMs);
+    this.#countedMs += workedMs;
+    if (!this.#isAsking) void this.#ask();
     const before = this.#loop;
     this.#loop = this.#worker.performance.eventLoopUtilization();
     return { workedMs, sleptMs: this.#loop.idle - before.idle };
   }
 
-  #threadTimeMs(): number | null {
-    return threadTimeMs(Atomics.load(this.#life, heartbeats.thread));
+  async #ask(): Promise<void> {
+    this.#isAsking = true;
+    try {
+      const nowMs = msOf(await this.#worker.cpuUsage());
+      // The thread has worked for other requests before.
+      if (this.#toldMs === null) this.#countedMs = nowMs;
+      this.#toldMs = nowMs;
+    } catch {
+      // The thread has not started yet, or has ended.
+    }
+    this.#isAsking = false;
   }
 }

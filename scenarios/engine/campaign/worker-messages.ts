@@ -272,8 +272,8 @@ export interface Printed {
 /**
  * Slots of the shared life signs of a worker: a count that rises while it runs, and the virtual time reached,
  * in ms. With `locate` also the number of the current event (0: none yet), its host, and the part of its time
- * below one ms. `reporting` is 1 when the run is over and its reports are being made. `thread` is the
- * worker's thread, as the system knows it. `ownWork` is 1 while it starts, compiles, or checks a trial.
+ * below one ms. `reporting` is 1 when the run is over and its reports are being made. `ownWork` is 1
+ * while it starts, compiles, or checks a trial.
  */
 export const heartbeats = {
   beats: 0,
@@ -282,7 +282,6 @@ export const heartbeats = {
   host: 3,
   microseconds: 4,
   reporting: 5,
-  thread: 6,
-  ownWork: 7,
-  slots: 8,
+  ownWork: 6,
+  slots: 7,
 } as const;

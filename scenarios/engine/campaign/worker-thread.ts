@@ -209,11 +209,11 @@ class WorkerThread implements RunWorker {
   #watch(watchdogMs: number): NodeJS.Timeout {
     const watchdog = new Watchdog(this.#life, watchdogMs);
     let thread = this.#thread;
-    let time = new WorkerTime(thread, this.#life);
+    let time = new WorkerTime(thread);
     const watch = setInterval(() => {
       if (thread !== this.#thread) {
         thread = this.#thread;
-        time = new WorkerTime(thread, this.#life);
+        time = new WorkerTime(thread);
       }
       if (!watchdog.add(time.sinceLast(busyWorkers))) return;
       clearInterval(watch);

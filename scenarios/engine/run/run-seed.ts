@@ -15,6 +15,7 @@ import { propertiesFor } from './properties-for.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
 import { runToEnd } from './run-to-end.ts';
 import { askingAgain } from './second-runs/ask-again.ts';
+import { doubtingBlamedClocks } from './second-runs/blamed-clocks.ts';
 import { withFirstBreach } from './second-runs/first-breach.ts';
 import { following } from './second-runs/follow-up.ts';
 import { syncingLostFolders } from './second-runs/lost-folders.ts';
@@ -76,7 +77,7 @@ function simulate(run: Run): SeedResult {
 }
 
 /** Each of these runs the seed again if the first run leaves its question open. */
-const followUps = [finishingNearMisses, askingAgain, syncingLostFolders];
+const followUps = [finishingNearMisses, askingAgain, syncingLostFolders, doubtingBlamedClocks];
 
 /**
  * Any other option, such as a plan or a recorder, asks for one particular run. Its caller could make no sense

@@ -55,6 +55,7 @@ test.each([
   [String(new URLSearchParams({ password })), 'password=${ADMIN_PASSWORD}'],
   ['<b>p@ss &quot;w/rd&quot; &amp; &lt;9&gt;</b>', '<b>${ADMIN_PASSWORD}</b>'],
   [base64(key), '${API_KEY}'],
+  ['a secret, pw%3Dmonkey', 'a ${SESSION_SECRET}, pw%3D${SHORT_PASSWORD}'],
   [Buffer.from(key).toString('hex'), '${API_KEY}'],
   [`[${Buffer.from(key).join(' ')}]`, '[${API_KEY}]'],
   [`getaddrinfo ${key.toLowerCase()}.example.com`, 'getaddrinfo ${API_KEY}.example.com'],
@@ -72,7 +73,7 @@ describe.each(['a:', 'ab:', 'abc:'])('base64 after %s', (user) => {
 test.each([
   'listen on 3000: true',
   'postgres at localhost:5432 refused the password of orders; postgres://app@db/app',
-  'a secret for development; monkeys',
+  'secrets for development; monkeys, a monk…',
   'GET https://shop.example.com/api/v1/services/7',
   '-----BEGIN PRIVATE KEY-----',
 ])('leaves alone: %s', (text) => {

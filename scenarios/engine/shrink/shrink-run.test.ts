@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { property } from '../../../properties/fold.ts';
+import { scenario } from '../author/define.ts';
 import { plant } from '../../bugs/bug.ts';
 import { catalogued } from '../../bugs/catch.ts';
 import { truncateOnMatch } from '../../bugs/replication.ts';
@@ -27,6 +29,27 @@ describe('fewest', () => {
 });
 
 describe('shrinkRun', () => {
+  test('keeps the operations as the workload has made them', () => {
+    const fails = property('no-third', {
+      start: () => 0,
+      on: { invoked: (count, _, fail) => (count === 2 ? fail('a third call') : count + 1) },
+      scope: 'world',
+    });
+    const idle = { start() {}, receive() {}, wake() {} };
+    const op = { key: 'x', value: 77 };
+    const tried = scenario({
+      name: 'calls',
+      nodes: 1,
+      clients: 1,
+      durationMs: 1_000,
+      process: { name: 'idle', process: () => idle, client: () => ({ ...idle, invoke() {} }) },
+      workload: { draw: () => ({ mode: 'open', operations: Array(9).fill({ waitUs: 1_000, op }) }) },
+      properties: [fails],
+    });
+    const { clients } = shrink(tried, 1).shown.run.plan;
+    expect(clients.flatMap(({ operations }) => operations.map((one) => one.op))).toEqual([op, op, op]);
+  });
+
   test('shrinks a run again whose single messages name a host that could go', () => {
     const planted = plant(duplicatedAndReordered, truncateOnMatch);
     const { shown } = shrink(planted, 2);

@@ -23,7 +23,7 @@ export function fitsWorkflow(project: string): boolean {
 /** @param project the folder of the project in its repository */
 export function workflowParts({ manager, builds }: App, project: string): WorkflowParts {
   const install = [
-    '- uses: actions/setup-node@v6',
+    '- uses: actions/setup-node@v7',
     // This Node runs Stormglass. The scenario says which version its programs see.
     `  with: { node-version: ${parseInt(process.versions.node, 10)} }`,
     ...installing(manager).map((command) => `- run: ${command}`),

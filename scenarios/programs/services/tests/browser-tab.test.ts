@@ -139,11 +139,12 @@ test('IndexedDB keeps what was committed, with its indexes and its next key, thr
       await result(indexedDB.deleteDatabase('deleted'));
     }
     export async function load() {
+      const before = await indexedDB.databases();
       const db = await open('app');
       const { bytes } = await result(storeOf(db, 'edits').index('byText').get('a'));
       const key = await result(storeOf(db, 'edits').add({ text: 'c' }));
       const meta = await result(storeOf(db, 'meta').getAllKeys());
-      return [upgrades, bytes[0], key, meta, (await indexedDB.databases()).map(({ name }) => name)];
+      return [upgrades, bytes[0], key, meta, [...before, ...(await indexedDB.databases())].map(({ name }) => name)];
     }`;
   const called: [number, string][] = [
     [100, 'save'],
@@ -152,8 +153,8 @@ test('IndexedDB keeps what was committed, with its indexes and its next key, thr
   ];
   const [, ...loaded] = await resultsOf(code, TAB, called, [crash(1_000), crash(3_000)]);
   expect(loaded).toEqual([
-    [0, 7, 3, ['cursor'], ['app']],
-    [0, 7, 4, ['cursor'], ['app']],
+    [0, 7, 3, ['cursor'], ['app', 'app']],
+    [0, 7, 4, ['cursor'], ['app', 'app']],
   ]);
 });
 

@@ -66,6 +66,7 @@ interface OpenRequest {
 export interface Factory {
   open(name: string, version: number): OpenRequest;
   deleteDatabase(name: unknown): OpenRequest;
+  databases(): Promise<readonly { readonly name: string; readonly version: number }[]>;
 }
 
 /** Call it once for each instance of the package, before the program gets that. */
@@ -76,6 +77,8 @@ export function restoreAll(indexedDB: Factory, saved: SavedDatabases): void {
     request.addEventListener('upgradeneeded', () => restore(request.result, stores));
     request.addEventListener('success', () => request.result.close());
   }
+  // The package would list only those that it has opened by now.
+  indexedDB.databases = () => Promise.resolve([...saved].map(([name, { version }]) => ({ name, version })));
   const deleteDatabase = indexedDB.deleteDatabase.bind(indexedDB);
   indexedDB.deleteDatabase = (name) => {
     const request = deleteDatabase(name);
