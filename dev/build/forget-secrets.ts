@@ -7,5 +7,6 @@ for (const name of [
   'secret variables',
   'literal credentials',
   'own files',
+  'public words',
 ])
   new SharedMap(name).clear();

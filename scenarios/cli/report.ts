@@ -18,7 +18,7 @@ import {
 } from '../engine/output/reporters.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { standardOut } from '../engine/output/outlet.ts';
-import { markName, withdrawReports } from '../engine/output/unfinished.ts';
+import { markName, MERGED, withdrawReports } from '../engine/output/unfinished.ts';
 import { keepLastRun } from '../engine/findings/last-run.ts';
 import { Printer } from './findings/printer.ts';
 
@@ -30,13 +30,15 @@ const resultFile = /^result(-\d+of\d+)?\.json$/;
  *   those of `mergeShards`
  */
 export async function report(args: ArgumentsOf<'report'>): Promise<number> {
+  // A misspelt reporter, or a configuration that throws, must leave no older verdict either.
+  if (args.out !== undefined) withdrawReports(args.out, args.from);
   const reporters = reportersOf(args.reporter);
   const { config } = await loadConfig(process.cwd());
   const out = args.out ?? config.out ?? standardOut;
   const files = asksForFiles(reporters, args.out);
   const { json, color } = args;
-  const plan = { reporters, out, files, json, color, resultName: 'merged.json' };
-  if (files) withdrawReports(plan, args.from);
+  const plan = { reporters, out, files, json, color, resultName: MERGED };
+  if (files && args.out === undefined) withdrawReports(out, args.from);
   const paths = args.from.flatMap(resultsIn);
   const tally = merged(paths);
   if (files) checkWritable(out);

@@ -7,37 +7,84 @@ import { buildIdentity } from '../engine/project/build-identity.ts';
 import { pagedOf, runPageName, runPagesFolder } from '../engine/page/page-names.ts';
 import type { RunPages } from '../engine/page/run-pages.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../reports/result/tally.ts';
+import { emptyTally } from '../../reports/result/tally.ts';
+import { verdictOf } from '../../reports/result/verdict.ts';
+import { counted } from '../../reports/words/figures.ts';
 import type { HandOver } from './vitest-hand-over.ts';
 
 /** Most pages that are kept; with more failing calls, only the first ones get a page. */
 export const pagesMax = 48;
 
-/** @param interrupted the run was stopped before all tests were done */
+/** A test, or a whole file, that Vitest has failed. */
+export interface FailedTest {
+  readonly file: string;
+  /** A sentence. */
+  readonly what: string;
+}
+
+interface TestRun {
+  /** The run was stopped before all tests were done. */
+  readonly interrupted: boolean;
+  readonly wallMs: number;
+  readonly failed?: readonly FailedTest[];
+}
+
 export function campaignOfTests(
   handOvers: readonly HandOver[],
-  { interrupted, wallMs }: { readonly interrupted: boolean; readonly wallMs: number },
+  { interrupted, wallMs, failed = [] }: TestRun,
 ): CampaignTally {
   const campaigns = handOvers.map(({ campaign }) => campaign);
   const first = Math.min(...campaigns.map((one) => one.first));
   const last = Math.max(...campaigns.map((one) => one.first + one.seeds - 1));
   const names = campaignNamesOf(handOvers);
-  return {
+  const scenarios = handOvers.map(({ campaign, problem }, i) => {
+    const tally = renamed(campaign.scenarios[0]!, names[i]!);
+    // An interruption explains every call that has not ended.
+    return problem === null || interrupted ? tally : withoutVerdict(tally, problem);
+  });
+  const all: CampaignTally = {
     ...buildIdentity(),
     workers: 1,
     first,
     seeds: last - first + 1,
     shard: { index: 1, of: 1 },
-    scenarios: campaigns.map((one, i) => renamed(one.scenarios[0]!, names[i]!)),
+    scenarios,
     complete: !interrupted && campaigns.every((one) => one.complete),
     interrupted,
     nondeterminism: [],
-    // An interruption explains every call that has not ended.
-    failures: handOvers.flatMap(({ problem: message, campaign: { first: seed }, test: { file } }, i) =>
-      message === null || interrupted ? [] : [{ scenario: names[i]!, seed, message, file, trace: null }],
-    ),
+    failures: [],
     reproLost: null,
     wallMs,
   };
+  return verdictOf(all) === 'held' ? { ...all, scenarios: [...scenarios, ...entriesOf(failed, first)] } : all;
+}
+
+/** A test may fail before it calls `expectHolds`, as if its scenario is refused. So nothing has passed then. */
+function entriesOf(failed: readonly FailedTest[], first: number): readonly ScenarioTally[] {
+  return [...Map.groupBy(failed, ({ file }) => file)].map(([file, [one, ...others]]) => {
+    const about = {
+      name: file,
+      file,
+      line: null,
+      minSeeds: 0,
+      properties: [],
+      faults: [],
+      goals: [],
+      assumptions: [],
+      digest: null,
+    };
+    const more =
+      others.length === 0
+        ? ''
+        : ` So ${others.length === 1 ? 'has' : 'have'} ${counted(others.length, 'more test')}.`;
+    const message = `${one?.what}${more} A call of expectHolds there may be missing from this report. See the output of Vitest.`;
+    return withoutVerdict(emptyTally(about, first, 0), message);
+  });
+}
+
+function withoutVerdict(tally: ScenarioTally, message: string): ScenarioTally {
+  const open = { seed: tally.firstSeed + tally.seeds, property: 'expectHolds', message };
+  return { ...tally, undecided: [...tally.undecided, open] };
 }
 
 /**

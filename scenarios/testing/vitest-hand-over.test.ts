@@ -76,9 +76,22 @@ test('a call that has not ended, or that was refused, leaves the campaign withou
   refused.report(campaign);
   refused.rejects('No verdict for seed 3.');
   const all = campaignOfTests(readHandOvers(folder), { interrupted: false, wallMs: 0 });
-  expect(verdictOf(all)).toBe('internal-error');
-  expect(all.failures.map(({ message }) => message)).toEqual([
+  expect(verdictOf(all)).toBe('undecided');
+  expect(all.scenarios.flatMap(({ undecided }) => undecided.map(({ message }) => message))).toEqual([
     expect.stringContaining('has ended before its call'),
     'No verdict for seed 3.',
+  ]);
+});
+
+test('calls that have all passed give no verdict if Vitest has failed a test', () => {
+  const scenarios = [{ ...campaign.scenarios[0]!, seeds: 5 }];
+  const current = { test: { file: 'a.test.ts', name: 'holds' }, fullName: 'holds' };
+  const end = { failure: null, hash: null, page: null, pageProblem: null };
+  new HandingOver(folder, current).report({ ...campaign, scenarios, complete: true }, end);
+  const verdictWith = (...failed: { file: string; what: string }[]) =>
+    verdictOf(campaignOfTests(readHandOvers(folder), { interrupted: false, wallMs: 0, failed }));
+  expect([verdictWith(), verdictWith({ file: 'b.test.ts', what: 'It did not load.' })]).toEqual([
+    'held',
+    'undecided',
   ]);
 });

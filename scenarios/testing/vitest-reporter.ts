@@ -20,7 +20,8 @@ import { Outlet, sayProblem, standardOut } from '../engine/output/outlet.ts';
 import { report, type Reporter } from '../engine/output/reporters.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { writeHistoryPages, type HandedHistory } from '../engine/page/history-pages.ts';
-import { campaignOfTests, pagesOfTests } from './vitest-campaign.ts';
+import { masked } from '../engine/secrets/mask.ts';
+import { campaignOfTests, pagesOfTests, type FailedTest } from './vitest-campaign.ts';
 import { handOverVariable, type HandOver } from './vitest-hand-over.ts';
 import { readHandOvers } from './vitest-handed-over.ts';
 import { handedHistories } from './vitest-histories.ts';
@@ -57,6 +58,13 @@ export interface VitestAtWork {
   readonly reporters?: readonly unknown[];
 }
 
+/** The part of a test file's result that is used. */
+export interface VitestModule {
+  readonly moduleId: string;
+  readonly children: { allTests(state: 'failed'): Iterable<{ readonly name: string }> };
+  state(): string;
+}
+
 /** Vitest creates the reporter from the default export. */
 export default class StormglassReporter {
   readonly #options: VitestReporterOptions;
@@ -89,14 +97,14 @@ export default class StormglassReporter {
 
   /** Called when all tests are done or stopped. */
   async onTestRunEnd(
-    _modules: readonly unknown[],
+    modules: readonly VitestModule[],
     _errors: readonly unknown[],
     reason: 'passed' | 'interrupted' | 'failed',
   ): Promise<void> {
     const { handOvers, histories } = this.#taken();
     this.#writeHistories(histories);
     if (handOvers.length === 0) return markFinished(this.#marked);
-    const tally = this.#tallyOf(handOvers, reason === 'interrupted');
+    const tally = this.#tallyOf(handOvers, reason === 'interrupted', modules.flatMap(failuresIn));
     const outlet = new Outlet(undefined, false);
     const alone = (this.#vitest?.reporters?.length ?? 0) <= 1;
     if (this.#options.failures ?? alone) outlet.say(formatFailures(handOvers));
@@ -122,8 +130,12 @@ export default class StormglassReporter {
     void this.#write(this.#tallyOf(handOvers, true), handOvers, this.#options.write ?? defaults());
   }
 
-  #tallyOf(handOvers: readonly HandOver[], interrupted: boolean): CampaignTally {
-    return campaignOfTests(handOvers, { interrupted, wallMs: performance.now() - this.#began });
+  #tallyOf(
+    handOvers: readonly HandOver[],
+    interrupted: boolean,
+    failed: readonly FailedTest[] = [],
+  ): CampaignTally {
+    return campaignOfTests(handOvers, { interrupted, failed, wallMs: performance.now() - this.#began });
   }
 
   /** Reads the results of this run and removes the folder. */
@@ -189,6 +201,18 @@ export default class StormglassReporter {
   }
 }
 
+function failuresIn(module: VitestModule): readonly FailedTest[] {
+  if (module.state() !== 'failed') return [];
+  const file = shownPath(module.moduleId);
+  const tests = [...module.children.allTests('failed')].map(
+    ({ name }) => `The test "${masked(name)}" has failed.`,
+  );
+  return (tests.length > 0 ? tests : ['This file has failed outside of its tests.']).map((what) => ({
+    file,
+    what,
+  }));
+}
+
 function defaults(): readonly Reporter[] {
   const always = ['junit', 'markdown', 'html'] as const;
   return process.env['GITHUB_ACTIONS'] === 'true' ? [...always, 'github'] : always;
@@ -224,7 +248,8 @@ function formatFailures(handOvers: readonly HandOver[]): string[] {
 
 /** `3 expectHolds tests: 1 violated, 2 held; 62 seeds` */
 function summaryOf(tally: CampaignTally, handOvers: readonly HandOver[]): string {
-  const { scenarios } = tally;
+  const scenarios = tally.scenarios.slice(0, handOvers.length);
+  const others = tally.scenarios.length > scenarios.length ? '; no verdict, because tests have failed' : '';
   const violated = scenarios.filter(({ kinds }) => kinds.length > 0).length;
   const failed = handOvers.filter(({ failure }) => failure !== null).length - violated;
   const held = handOvers.filter(({ failure, campaign }) => failure === null && campaign.complete).length;
@@ -237,5 +262,5 @@ function summaryOf(tally: CampaignTally, handOvers: readonly HandOver[]): string
   ] as const;
   const lines = parts.filter(([count]) => count > 0).map(([count, word]) => `${exact(count)} ${word}`);
   const seeds = scenarios.reduce((sum, one) => sum + one.seeds, 0);
-  return `${counted(scenarios.length, 'expectHolds call')}: ${lines.join(', ')}; ${counted(seeds, 'seed')}`;
+  return `${counted(scenarios.length, 'expectHolds call')}: ${lines.join(', ')}; ${counted(seeds, 'seed')}${others}`;
 }

@@ -53,7 +53,8 @@ const paid: string[] = [];
 export async function pay({ order }: { order: number }) {
   const press = () => fetch(\`http://shop/orders/\${order}/pay\`, { method: 'POST' });
   const responses = await Promise.all([press(), press()]);
-  if (responses.some(({ ok }) => ok)) paid.push(String(order));
+  if (!responses.some(({ ok }) => ok)) throw new Error('the shop has refused the payment');
+  paid.push(String(order));
 }
 
 const chargesAtBank = async () => (await (await fetch('http://bank/charges')).json()) as string[];
@@ -64,8 +65,9 @@ export async function nobodyPaysTwice() {
   assert(twice === undefined, \`order \${twice} was charged twice\`);
 }
 
-/** Without this check, a shop that charges nobody would pass. */
+/** Without this check, a shop that charges nobody, or that has stopped working, would pass. */
 export async function paidOrdersAreCharged() {
+  await pay({ order: -1 });
   const charges = await chargesAtBank();
   const free = paid.find((order) => !charges.includes(order));
   assert(free === undefined, \`order \${free} was confirmed, but not charged\`);

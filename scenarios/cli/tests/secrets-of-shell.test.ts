@@ -259,7 +259,7 @@ test('a password that is a word, a phrase, and all that is signed with a secret 
       const tokens = [
         'head.body.' + hmac(createSecretKey(JWT_SECRET, 'utf8'), 'base64url'),
         hmac(Buffer.from(hkdfSync('sha256', JWT_SECRET, '', '', 32)), 'hex'),
-        createHash('sha1').update('admin').update(JWT_SECRET).digest('base64'),
+        createHash('sha1').update('x'.repeat(20_000) + JWT_SECRET).copy().end('admin').read().toString('base64'),
         Buffer.from(await subtle.sign('HMAC', key, Buffer.from('admin'))).toString('base64url'),
       ];
       const text = ['pw=' + DB_PASSWORD, 'tigers', WALLET_MNEMONIC, ...tokens, hmac('public', 'hex')].join(' ');
@@ -294,6 +294,11 @@ test('a password that is a word, a phrase, and all that is signed with a secret 
     / [\da-f]{64} .* secret in CARD_PIN\. It cannot be masked, because it has fewer than 4/,
   );
   expect(api.stormglass('replay stormglass-out/leak-1.json --trace', variables)).toContain('Same run');
+  const named = { ...variables, DB_PASSWORD: 'leak' };
+  expect(
+    api.stormglass('run --scenario leak.mjs --seeds 1 --workers 1 --no-shrink --out named', named),
+  ).toMatch(/replay named\/leak-1\.json .* secret in DB_PASSWORD/);
+  expect(api.stormglass('replay named/leak-1.json', named)).toContain('Same run');
   const signatures = String(tokens.stdout).trim().replace('head.body.', '').split(' ');
   expect(signatures).toHaveLength(4);
   api.expectNone(['pw=tiger tigers', variables.WALLET_MNEMONIC, ...signatures]);

@@ -16,6 +16,8 @@ It is still running, or it was killed, or its result could not be written. So it
 
 /** `unfinished.txt`, or `unfinished-1of4.txt` for a shard. */
 export const markName = /^unfinished(-\d+of\d+)?\.txt$/;
+/** The result that `report` writes. */
+export const MERGED = 'merged.json';
 const resultName = /^(result(-\d+of\d+)?|merged)\.json$/;
 
 /** Other tools may write files of the same names into the folder, so each is known by its content, too. */
@@ -58,10 +60,10 @@ export function withdrawPass(folder: Folder): void {
  * runs stay, and all the rest can be made from them again.
  * @param inputs the paths that this `report` reads
  */
-export function withdrawReports(folder: Folder, inputs: readonly string[]): void {
-  for (const file of earlierFiles(folder)) {
-    const path = join(folder.out, file.name);
-    const isMerged = file.name === folder.resultName;
+export function withdrawReports(out: string, inputs: readonly string[]): void {
+  for (const file of earlierFiles({ out, files: true, resultName: MERGED })) {
+    const path = join(out, file.name);
+    const isMerged = file.name === MERGED;
     const isNeeded = isOfFailure(file) || inputs.some((input) => isSameFile(input, path));
     if (isMerged ? !isNeeded : !resultName.test(file.name) && !markName.test(file.name)) remove(path);
   }

@@ -13,6 +13,7 @@ import { InputError } from '../input/input-error.ts';
 import { shownPath } from '../input/shown-path.ts';
 import { noteEnvironment, watchEnvironment } from '../secrets/environment.ts';
 import { refuseOtherVersion } from './other-version.ts';
+import { notePublic } from '../secrets/parts.ts';
 import { noteOwnFiles } from './own-secrets.ts';
 import type { ScenarioDescription, ScenarioDetails, ScenarioRef } from './scenario-ref.ts';
 import { runsPrograms } from '../author/traits.ts';
@@ -89,6 +90,7 @@ export async function loadFile(file: string): Promise<LoadedScenario[]> {
   // For CommonJS in TypeScript, `default` exists but is not enumerable.
   for (const [exportName, value] of Object.entries({ ...exports, default: exports['default'] })) {
     if (!isScenario(value) || loaded.some((s) => s.scenario === value)) continue;
+    notePublic(value.name);
     loaded.push({ ref: { from: 'file', name: value.name, file, exportName }, scenario: value });
   }
   if (loaded.length === 0) {

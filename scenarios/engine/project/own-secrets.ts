@@ -2,8 +2,10 @@
 import { readEnvText } from '../../../sim/platform/env-files.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import { unrecorded } from '../../../sim/platform/real-reads.ts';
+import { shownPath } from '../input/shown-path.ts';
 import { noteEnvironment } from '../secrets/environment.ts';
 import { noteOwnSources, ownFiles } from '../secrets/literals.ts';
+import { notePublic } from '../secrets/parts.ts';
 import { importedFiles } from './build-identity.ts';
 
 /** What a file imports, without the programs that it only names. */
@@ -14,7 +16,10 @@ const namesByTest = new Map<string, ReadonlySet<string>>();
 
 /** Notes the file with all that it imports or names, such as its programs. */
 export function noteOwnFiles(file: string): void {
-  if (!ownFiles.all.has(slashed(file))) noteOwnSources(filesOf(file).map((one) => slashed(one)));
+  if (ownFiles.all.has(slashed(file))) return;
+  const files = filesOf(file);
+  for (const one of files) notePublic(shownPath(one));
+  noteOwnSources(files.map((one) => slashed(one)));
 }
 
 /**

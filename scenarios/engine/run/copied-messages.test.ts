@@ -48,19 +48,15 @@ test.each([false, true])(
 
 test('a copy keeps bytes, maps, dates, cycles and any name of a field', () => {
   const copy = copierOf(plainCodec);
-  const cycle: { self?: unknown } = {};
-  cycle.self = cycle;
   const odd: unknown = JSON.parse('{"__proto__": {"a": 1}}');
-  for (const message of [
-    { bytes: Buffer.from('a') },
-    { map: new Map([[1, [2]]]), at: new Date(5) },
-    cycle,
-    odd,
-    [1n],
-  ]) {
+  const mixed = { bytes: Buffer.from('a'), map: new Map([[1, [Buffer.from('b')]]]), set: new Set([1]) };
+  for (const message of [mixed, { at: new Date(5) }, odd, [1n], Object.create(null)]) {
     expect(copy(message)).toStrictEqual(message);
     expect(copy(message)).not.toBe(message);
   }
+  const cycle: { left?: unknown; right?: unknown } = {};
+  Object.assign(cycle, { left: cycle, right: cycle });
+  expect(copy(cycle)).toHaveProperty('left.right.left.left.right.left');
   const bytes = Buffer.from('a');
   const copied = copy(bytes);
   bytes.fill(0);

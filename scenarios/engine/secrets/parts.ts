@@ -27,8 +27,17 @@ const localHost = /^(localhost|127\.[\d.]+|0\.0\.0\.0|host\.docker\.internal|[^.
 /** Whoever knows such an address can use it. */
 const secretAddress = /HOOK|SECRET|DSN/i;
 
-/** The names and kinds of the services in scenarios. Reports are full of them, so none counts as a secret. */
-export const serviceWords = new SharedMap<true>('service words');
+/**
+ * The names of scenarios, of their files, and of their services with their kinds. Reports are full of them, and
+ * a replay needs them, so none is masked.
+ */
+export const publicWords = new SharedMap<true>('public words');
+
+/** Notes a name, and each word in it, such as `shop` in `my-shop.ts`. */
+export function notePublic(name: string): void {
+  for (const word of [name, ...name.split(/[^a-z\d]+/i).filter(isShortWord)])
+    if (!publicWords.all.has(word)) publicWords.set(word, true);
+}
 
 /** A secret that stays readable, because its mask would garble reports, and so give it away. */
 export interface Unmaskable {
@@ -64,8 +73,8 @@ function obstacleIn(variables: Variables): (text: string) => string | null {
   const known = new Set(Object.entries(variables).flatMap(([name, value]) => publicWordsOf(name, value)));
   return (text) => {
     if (text.length < SECRET_MIN) return `it has fewer than ${SECRET_MIN} characters`;
-    return known.has(text) || serviceWords.all.has(text)
-      ? 'it is also the name of a service, a user or a setting'
+    return known.has(text) || publicWords.all.has(text)
+      ? 'it is also the name of a service, a user, a file or a setting'
       : null;
   };
 }

@@ -6,7 +6,7 @@ import { watchUsesOfSecrets } from '../../../sim/platform/made-with-secrets.ts';
 import { currentFinder, hasTakenSecrets } from './sources.ts';
 
 /** A text that begins with so many characters of a signature has it, perhaps cut short. */
-const START = 16;
+const START = 12;
 /** Those of a set-up stay in its databases, so the first texts are kept beside the latest ones. */
 const KEPT = 50_000;
 
@@ -70,7 +70,7 @@ export function hasSignatures(): boolean {
 
 export function withoutSignatures(text: string): string {
   if (!hasSignatures()) return text;
-  return text.replaceAll(/[\w+/%=-]{16,}/g, (word) => {
+  return text.replaceAll(/[\w+/%=-]{12,}/g, (word) => {
     for (let at = 0; at + START <= word.length; at += 1) {
       const found = signatureAt(word, at);
       if (found === undefined) continue;

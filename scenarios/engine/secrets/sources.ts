@@ -19,7 +19,7 @@ import {
 import { SecretFinder } from './finder.ts';
 import { formsIn, formsOfValue, type SecretForm } from './forms.ts';
 import { literalPlaceOf, literals, takeLiteral } from './literals.ts';
-import { serviceWords, unmaskableIn, type Unmaskable } from './parts.ts';
+import { publicWords, unmaskableIn, type Unmaskable } from './parts.ts';
 
 export type SecretPlace = Pick<SecretForm, 'file' | 'name' | 'form'>;
 
@@ -34,7 +34,7 @@ export function currentFinder(): SecretFinder | null {
     [...all].flat(),
   );
   if (texts.length === 0) return null;
-  texts.push(...serviceWords.all.keys());
+  texts.push(...publicWords.all.keys());
   if (known?.texts.length !== texts.length || texts.some((text, i) => text !== known?.texts[i])) {
     const forms = [
       ...inOrder(variableFiles()).flatMap(([file, text]) => formsIn(file, text)),

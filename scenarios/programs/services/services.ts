@@ -16,7 +16,7 @@ import { withSettings } from '../schedule/run-inputs.ts';
 import { programRuntime } from '../runtime/runtime.ts';
 import { inPhase } from '../../engine/run/phases.ts';
 import { noteGivenSecrets } from './given-secrets.ts';
-import { serviceWords } from '../../engine/secrets/parts.ts';
+import { notePublic } from '../../engine/secrets/parts.ts';
 import { callerFolder } from './caller-folder.ts';
 import { clientsOf, type Client } from './clients/client-hosts.ts';
 import { hostsOf, knowing } from './hosts.ts';
@@ -100,7 +100,7 @@ export function services(
   const hosts = hostsOf(all, from, { node, hideEnvFiles, ...(sharedLocalhost && { sharedLocalhost }) });
   const { programs, names } = hosts;
   const kinds = programs.map(kindOf);
-  for (const word of [...names.keys(), ...kinds]) serviceWords.set(word, true);
+  for (const word of [...names.keys(), ...kinds]) notePublic(word);
   noteGivenSecrets(programs);
   const setUp = setUpOf(options.setup, hosts, from);
   const replicated = programs.filter(({ name }) => all.every((service) => service.name !== name));

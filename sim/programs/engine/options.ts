@@ -9,7 +9,7 @@ const defaults: { readonly [option: string]: unknown } = {
   '--insecure-http-parser': false,
   '--max-http-header-size': HEADERS_MAX,
   '--network-family-autoselection': true,
-  '--network-family-autoselection-attempt-timeout': 250,
+  '--network-family-autoselection-attempt-timeout': 500,
   '--no-deprecation': false,
   '--tls-keylog': '',
   '--tls-max-v1.2': false,

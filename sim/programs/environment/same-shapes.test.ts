@@ -31,6 +31,7 @@ test('import.meta', () =>
       import { fork } from 'node:child_process';
       show('meta', import.meta);
       console.log('first module', import.meta.main);
+      console.log(import.meta.resolve('./none.js') === new URL('none.js', import.meta.url).href);
       await import('./other.mjs');
       await once(fork('./other.mjs', ['child']), 'exit');
       console.log(...(await once(new Worker('./thread.mjs'), 'message')));`,
@@ -130,6 +131,7 @@ test('the network', () =>
       response.end();
     }).listen(0, '127.0.0.1');
     await once(server, 'listening');
+    console.log((await import('node:net')).getDefaultAutoSelectFamilyAttemptTimeout());
     const url = 'http://127.0.0.1:' + server.address().port;
     const [answer] = await once(http.get(url + '/shown'), 'response');
     for await (const piece of answer) console.log('piece', String(piece));

@@ -283,7 +283,11 @@ export class Modules {
   /** The first arguments of a file's function, in the order of its parameters (`code.ts`). */
   #surroundingsOf(target: string, exports: unknown): unknown[] {
     const filename = fileOf(target);
-    const resolve = (specifier: string): string => urlOf(this.#files.resolve(filename, specifier, 'import'));
+    const resolve = (specifier: string): string =>
+      // A path need not lead to a file.
+      /^(\.{0,2}\/|file:)/.test(specifier) && this.#files.find(filename, specifier, 'import') === null
+        ? new URL(specifier, urlOf(filename)).href
+        : urlOf(this.#files.resolve(filename, specifier, 'import'));
     const meta = {
       __proto__: null,
       dirname: dirname(filename),

@@ -31,6 +31,9 @@ function decide({ plan }: Run, runs: Runs): SeedResult {
   if (!excused.some(happensAgain)) return first;
   return {
     ...second,
+    // `--verify` repeats the first run.
+    hash: first.hash,
+    events: first.events,
     runs: second.runs ?? [{ plan: steady, result: second }],
     secondRun: { reason, plan: steady, hash: second.hash },
   };

@@ -129,7 +129,7 @@ export function makeSubtle(seeded: Seeded, wait: () => Promise<void>): object {
   };
 
   const exported = async (format: string, key: CryptoKey): Promise<unknown> => {
-    if (!key.extractable) throw error('key is not extractable', 'InvalidAccessException');
+    if (!key.extractable) throw error('key is not extractable', 'InvalidAccessError');
     const own = real.KeyObject.from(key);
     if (format === 'jwk') return node.exportKey(format, key);
     if (format === 'spki' && key.type === 'public') return exact(own.export({ type: 'spki', format: 'der' }));

@@ -14,11 +14,12 @@ import type { AnyFunction, Holder } from '../../program/intercept.ts';
 export const makers: readonly string[] = [
   ...['createCipheriv', 'createHash', 'createHmac', 'createPrivateKey', 'createSign', 'hash', 'sign'],
   ...['hkdf', 'hkdfSync', 'pbkdf2', 'pbkdf2Sync', 'scrypt', 'scryptSync'],
-  ...['deriveBits', 'deriveKey', 'digest', 'encrypt', 'final', 'update'],
+  ...['deriveBits', 'deriveKey', 'digest', 'encrypt'],
+  ...['copy', 'end', 'final', 'read', 'update', 'write'],
 ];
 
-/** Longer data is a document, and no key. */
-const BYTES_MAX = 16_384;
+/** Of a long document, only so much is searched at each end, where programs put a secret. */
+const END_BYTES = 8_192;
 
 /** The objects that hold a secret, with its name. */
 const holders = new WeakMap<object, string>();
@@ -38,7 +39,7 @@ export function followSecrets<T extends object>(holder: T): T {
 function followed(real: AnyFunction, self: unknown, args: unknown[]): unknown {
   if (secretsWatcher()?.isNeeded() !== true) return Reflect.apply(real, self, args);
   const callback = args.at(-1);
-  if (typeof callback === 'function') {
+  if (typeof callback === 'function' && !isUnfinished(self)) {
     const noting = (...results: unknown[]): unknown => {
       noteCall(null, args, results[1]);
       return (callback as AnyFunction)(...results);
@@ -63,7 +64,9 @@ export const noteCall = outside((self: unknown, args: readonly unknown[], result
   const secretIn = (value: unknown): string | undefined => {
     const held = isObject(value) ? holders.get(value) : undefined;
     const bytes = held === undefined ? bytesOf(value, 'utf8') : null;
-    return bytes === null || bytes.length > BYTES_MAX ? held : watcher.secretIn(bytes);
+    if (bytes === null) return held;
+    const end = bytes.length > END_BYTES ? watcher.secretIn(bytes.subarray(-END_BYTES)) : undefined;
+    return end ?? watcher.secretIn(bytes.subarray(0, END_BYTES));
   };
   // A key may be a field of options.
   const inputs = args.flatMap((one) => (isObject(one) && isPlain(one) ? Object.values(one) : [one]));
