@@ -26,9 +26,9 @@ test('two commands find a mistake in a Raft without notes, and mark the message 
 test('a follower that is refused for ever is found, with the line that sends the same entries', async () => {
   const { init, command } = raftProject();
   await init('TRANSPORT=udp MISTAKE=never-goes-back');
-  // In seed 1, both followers are refused. Clients notice that, so `raft-progress` reports it first.
+  // In seeds 1 and 4, both followers are refused. Clients notice that, so `raft-progress` reports it first.
   const { code, out } = await command(
-    ...'run --first 2 --seeds 5 --workers 1 --fail-fast --no-shrink'.split(' '),
+    ...'run --first 5 --seeds 5 --workers 1 --fail-fast --no-shrink'.split(' '),
   );
   expect([code, inOneLine(out)]).toEqual([
     1,

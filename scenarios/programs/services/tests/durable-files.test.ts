@@ -10,7 +10,9 @@ const unsafe: [Way, string, Nemesis[]][] = [
   ['synced, but errors of the disk are ignored', 'fsyncs fail and the power is cut', failingSyncs],
 ];
 test.each(unsafe)('a state that is %s loses answered numbers when %s', async (way, _when, faults) => {
-  expect(await violating(way, faults, [1, 2])).not.toBeNull();
+  // The search ends at the first violation. A full disk needs several seeds.
+  const seeds = Array.from({ length: 60 }, (_, i) => i + 1);
+  expect(await violating(way, faults, seeds)).not.toBeNull();
 });
 
 test('a killed program loses no written data', async () => {
