@@ -11,7 +11,7 @@ export type CopyMessage = (message: unknown) => unknown;
 /** From this depth on, each object is copied only once. That ends cycles, and costs flat messages nothing. */
 const REMEMBERS_FROM = 4;
 
-/** The function throws an error with the code `NOT_DATA` for what no network can carry, such as a function. */
+/** A copy throws an error with the code `NOT_DATA` for what no network can carry, such as a function. */
 export function copierOf(codec: Codec): CopyMessage {
   // Only the protocol's own codec knows its classes.
   const byCodec = isByteCodec(codec) ? (message: unknown) => codec.decode(codec.encode(message)) : null;

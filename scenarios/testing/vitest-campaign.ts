@@ -59,7 +59,7 @@ export function campaignOfTests(
   return verdictOf(all) === 'held' ? { ...all, scenarios: [...scenarios, ...entriesOf(failed, first)] } : all;
 }
 
-/** A test may fail before it calls `expectHolds`, as if its scenario is refused. So nothing has passed then. */
+/** A test may have failed before it called `expectHolds`, for example because its scenario was refused. */
 function entriesOf(failed: readonly FailedTest[], first: number): readonly ScenarioTally[] {
   return [...Map.groupBy(failed, ({ file }) => file)].map(([file, [one, ...others]]) => {
     const about = {

@@ -70,7 +70,7 @@ export class HandingOver {
     this.#write(campaign, rest, this.#hasEnded ? null : NOT_ENDED);
   }
 
-  /** The call rejects with this message. Unless that is its verdict, the reports must say that it has none. */
+  /** The call rejects with this message. Unless that is its verdict, the reports say that it has none. */
   rejects(message: string): void {
     if (this.#campaign !== null && !this.#hasEnded) this.#write(this.#campaign, null, message);
   }

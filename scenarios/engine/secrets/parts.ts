@@ -28,8 +28,8 @@ const localHost = /^(localhost|127\.[\d.]+|0\.0\.0\.0|host\.docker\.internal|[^.
 const secretAddress = /HOOK|SECRET|DSN/i;
 
 /**
- * The names of scenarios, of their files, and of their services with their kinds. Reports are full of them, and
- * a replay needs them, so none is masked.
+ * The names of scenarios, of their files, and of their services with their kinds. Reports are full of them,
+ * and a replay needs them, so none is masked.
  */
 export const publicWords = new SharedMap<true>('public words');
 

@@ -1,4 +1,4 @@
-/** What the simulated modules return has the fields and methods that it has on the Node that runs the test. */
+/** What the simulated modules return has the fields and methods that it has on the real Node. */
 import { expect, test } from 'vitest';
 import { runProgram } from '../harness.test-support.ts';
 import { namedNode } from '../program/seen-node.ts';

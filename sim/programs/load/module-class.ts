@@ -158,7 +158,7 @@ export function makeModuleClass(loader: Loader): Made {
   const javaScript: Extension = (module, filename) => {
     const isPlain = module._compile === compile && Class.wrap === wrap && Class.wrapper === wrapper;
     if (files.kindOf(filename) === 'module') module.exports = loader.requireModule(filename);
-    // Older versions ignore the package's type for a file without an extension, such as `yargs/yargs` of 17.7.
+    // Older versions ignore the package's type for a file without an extension, such as `yargs/yargs`.
     else if (loader.nodeMajor >= 26 && isBareInModulePackage(files.real(filename)))
       throw new ReferenceError(
         `module is not defined in ES module scope: ${filename} has no extension, and its package has the type "module"`,

@@ -22,7 +22,7 @@ test.each(Object.keys(modules).filter((module) => !module.startsWith('_') && sim
     const names = simulated(module)
       .filter((name) => exports[name] !== undefined)
       .map((name) => [name, typeof exports[name] === 'function' && !notCalled.test(`${module}.${name}`)]);
-    // Most arguments are wrong for most functions. But if a call reaches a binding that we lack, the run ends.
+    // Most of these arguments are wrong. But if a call reaches a binding that we lack, the run ends.
     const { lines } = await runProgram(
       `const fs = require('node:fs');
     const own = require('node:${module}');

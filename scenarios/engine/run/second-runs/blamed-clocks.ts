@@ -1,5 +1,5 @@
 /**
- * A report card excuses two holders of a lock if a clock has jumped. But a lock may read a clock without going
+ * A report card excuses two holders of a lock if a clock has jumped. But a lock may read a clock, and not go
  * by it. So the run is repeated without its jumps. If the same happens at the same instant, no clock was the
  * cause, and that run stands for the seed.
  */

@@ -1,6 +1,6 @@
 /**
- * Follows secrets through `node:crypto`. What a call makes from a secret is secret, too: a key, a hash that is
- * not finished, or the bytes of a signature. A run is the same whether or not its secrets are followed.
+ * Follows secrets through `node:crypto`. What a call makes from a secret is secret, too: a key, an unfinished
+ * hash, or the bytes of a signature. A run is the same whether or not its secrets are followed.
  */
 import { KeyObject } from 'node:crypto';
 import { types } from 'node:util';
