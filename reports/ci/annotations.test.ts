@@ -55,7 +55,7 @@ describe('annotations', () => {
           line: '12',
           title: 'committed-durable violated in violated, seed 2',
         },
-        message: `${lostEntry.message}\nSeen in 2 of 3 seeds.\nRun again: npx stormglass run violated --scenario 'tests/kv, split.ts' --seed 2`,
+        message: `${lostEntry.message}\nSeen in 2 of 3 seeds.\nRun again: npx stormglass run violated --scenario "tests/kv, split.ts" --seed 2`,
       },
     ]);
   });

@@ -97,7 +97,7 @@ test.each([
   'ignored "gone" 2 times',
   'warning findings with the text "is late" are ignored, but no finding had that text',
   '? warning: done-twice — shop, seed 2 Order 2 has two rows. seen in 2 of 3 seeds',
-  "Timeline: npx stormglass replay shop --scenario shop.ts --seed 2 --ignore gone --ignore 'is late'",
+  'Timeline: npx stormglass replay shop --scenario shop.ts --seed 2 --ignore gone --ignore "is late"',
   'To enforce: healthy({ twice: { rule: true } }) To silence: healthy({ twice: false })',
 ])('the terminal says: %s', (words) => {
   expect(textOf(campaignOf(seeds))).toContain(words);

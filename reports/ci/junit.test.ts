@@ -71,7 +71,7 @@ describe('a case', () => {
     );
     expect(text).toContain('✗ committed-durable — violated, seed 2, at 4.182 s (event 3,911)');
     expect(text).toContain(
-      "Run again:   npx stormglass run violated --scenario 'tests/kv, split.ts' --seed 2",
+      'Run again:   npx stormglass run violated --scenario "tests/kv, split.ts" --seed 2',
     );
     expect(text).toContain('seen in      2 of 3 seeds: 2, 3');
   });

@@ -67,7 +67,7 @@ describe('a page', () => {
     const page = formatMarkdown(campaignOf([states.violated]));
     expect(page).toContain('### ✗ `committed-durable` in `violated`, seed 2\n');
     expect(page).toContain(
-      "  Run again:   npx stormglass run violated --scenario 'tests/kv, split.ts' --seed 2\n",
+      '  Run again:   npx stormglass run violated --scenario "tests/kv, split.ts" --seed 2\n',
     );
     const [diagram, ...more] = fences(page, 'mermaid');
     expect(more).toEqual([]);

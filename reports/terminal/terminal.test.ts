@@ -18,8 +18,9 @@ describe('a campaign', () => {
   test('that held says so first, then lists what was watched, tried and reached', () => {
     expect(formatCampaign(held, plain).join('\n')).toBe(
       `Passed: 2 runs, 1 min of virtual time in 41 s of real time.
-  properties   2 monitored over 1.0 M observations (facts that the runs
-               recorded); 3,002 operations linearizable
+  properties   checked committed-durable, linearizable-register, over 1.0 M
+               observations (facts that the runs recorded); 3,002 operations
+               linearizable
   faults       6 crashes (2 during an fsync), 4 partitions, 600 messages lost;
                the only kind of fault occurred
   reached      1 of 1 coverage goal (states that some run should reach):
@@ -60,7 +61,7 @@ describe('a campaign', () => {
     const { scenarios, ...rest } = campaign([outcome(1)]);
     const own = scenarios.map((tally) => ({ ...tally, about: { ...tally.about, file: 'own/my kv.ts' } }));
     expect(formatCampaign({ ...rest, scenarios: own }, plain).at(-1)).toBe(
-      "  Trace one run:  npx stormglass replay crash-during-fsync --scenario 'own/my kv.ts' --seed 1 --trace",
+      '  Trace one run:  npx stormglass replay crash-during-fsync --scenario "own/my kv.ts" --seed 1 --trace',
     );
   });
 

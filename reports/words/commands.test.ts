@@ -5,7 +5,7 @@ import { replayCommand, testCommand } from './commands.ts';
 describe('the command of a test', () => {
   test('names the file and the test, as a pattern that matches only this name', () => {
     expect(testCommand({ file: 'a.test.ts', name: 'holds (5 nodes)' }, 31)).toBe(
-      'STORMGLASS_SEED=31 npx vitest run a.test.ts -t "holds \\(5 nodes\\)"'.replaceAll('"', "'"),
+      'STORMGLASS_SEED=31 npx vitest run a.test.ts -t "holds \\(5 nodes\\)"',
     );
     expect(testCommand({ file: 'a.test.ts', name: 'holds' }, 31)).toContain('-t "holds"');
     expect(testCommand({ file: 'a.test.ts', name: 'it holds', runner: 'jest' }, 31)).toBe(

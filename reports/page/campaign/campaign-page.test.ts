@@ -103,7 +103,7 @@ describe('the verdict', () => {
     );
     expect(troubles.map(({ what, command }) => `${what}: ${command}`)).toEqual([
       'is not deterministic: npx stormglass run held --seed 2 --verify 1/1',
-      "could not be run: npx stormglass run held --scenario 'a b.ts' --seed 2 --debug",
+      'could not be run: npx stormglass run held --scenario "a b.ts" --seed 2 --debug',
     ]);
   });
 });
@@ -112,7 +112,7 @@ test('the command names scenarios, seeds, file and shard, or repeats the one tha
   const { scenarios } = campaignOf([states.violated]);
   const tally = campaignOf(scenarios, { first: 5, seeds: 10, shard: { index: 2, of: 4 } });
   expect(campaignPageOf(tally).command).toBe(
-    "npx stormglass run violated --scenario 'tests/kv, split.ts' --seeds 10 --first 5 --shard 2/4",
+    'npx stormglass run violated --scenario "tests/kv, split.ts" --seeds 10 --first 5 --shard 2/4',
   );
   expect(campaignPageOf(tally, { command: 'npm run storm' }).command).toBe('npm run storm');
 });

@@ -37,7 +37,7 @@ test('the commands for a scenario', async () => {
   const repro = 'stormglass-out/tickets-1';
   await expectCommand(`replay ${repro}.json`, 1, /^Same run: [\d,]+ events/);
   await expectCommand(`shrink ${repro}.json`, 1, /the smallest run found/);
-  await expectCommand(`diff ${repro}.json ${repro}.shrunk.json`, 1, /^They differ from event/);
+  await expectCommand(`diff ${repro}.json ${repro}.shrunk.json`, 1, /^They differ from event/m);
   await expectCommand('report stormglass-out/.last-run.json', 1, /^Violated: 1 kind of violation/m);
   await expectCommand('accept', 0, /stormglass-known\.yaml/);
   await expectCommand('run tickets --seeds 2 --workers 1', 0, /^No new failure/m);

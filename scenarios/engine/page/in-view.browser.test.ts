@@ -61,7 +61,7 @@ describe.skipIf(whySkipped !== '')(`the page of a run in Chromium${whySkipped}`,
 
   test('it says how to replay it, under the name that its file has now', async () => {
     const { page } = await browser.openPage(fileOf('sent (1).html', picturePage()));
-    expect(await page.locator('#replay-page').textContent()).toBe("npx stormglass replay 'sent (1).html'");
+    expect(await page.locator('#replay-page').textContent()).toBe('npx stormglass replay "sent (1).html"');
   });
 
   test('in a passing run, the button of an object opens its order', async () => {

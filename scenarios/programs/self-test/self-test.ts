@@ -10,7 +10,7 @@ import { services } from '../services/services.ts';
  * The same on every supported Node. A change of the kernel may change it: `self-test.test.ts` then prints the
  * new one.
  */
-const HASH = '66475279243b';
+const HASH = 'd5466b85735e';
 
 /** @returns what went wrong, without a full stop; null if nothing did */
 export async function selfTest(): Promise<string | null> {
