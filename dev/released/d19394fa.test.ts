@@ -13,20 +13,20 @@ test.each([
   ['redeliveries', 'ebdddbdeac73'],
   ['stale-reads', '8eabe6e9697f'],
   ['start-ups', '88da9835995b'],
-  ['timers', 'bbb81716f95f'],
 ])('the repro of the kind %s replays the same run', async (kind, hash) => {
   const { code, out } = await stormglass(`replay repros/${kind}.json`);
   expect(out).toContain(`hash ${hash} as recorded.`);
   expect(code).toBe(1);
 });
 
-// Node 26 takes one event less than Node 20 to close an idle connection, so these runs have another hash.
+// Node 26 opens and closes connections in other steps than Node 20, so these runs have another hash.
 test.each([
-  ['half-done', 437],
-  ['other-users', 408],
-])('the repro of the kind %s still shows its finding', async (kind, event) => {
+  ['half-done', 'half-done.mjs:6'],
+  ['other-users', 'other-users.mjs:12'],
+  ['timers', 'timers.mjs:8'],
+])('the repro of the kind %s still shows its finding', async (kind, place) => {
   const { code, out } = await stormglass(`replay repros/${kind}.json`);
-  expect(out).toContain(`still violates: atomic-calls at event ${event}`);
+  expect(out).toMatch(new RegExp(`still violates: atomic-calls .* ${kind}, seed 1, at ${place}`));
   expect(code).toBe(1);
 });
 
@@ -56,7 +56,7 @@ test('the project of init app loads', async () => {
 
 test('repros and known findings with wrong lines of TypeScript still work, and can be upgraded', async () => {
   // The first names a timer by its wrong line. The second must go past a crash with such a line.
-  expect((await withWrongLines('replay stormglass-known/349360456094.json')).out).toMatch(/f7926805bf6f as recorded.* writes at timers.ts:13/);
+  expect((await withWrongLines('replay stormglass-known/349360456094.json')).out).toMatch(/still violates: atomic-calls .* writes at timers.ts:13/);
   expect((await withWrongLines('replay stormglass-known/37b3d8dd9b36.json')).out).toMatch(/still violates: process-alive .* Error: nobody listens/);
   const { code, out } = await withWrongLines('run race crashes --scenario scenarios.mjs --seeds 1 --workers 1');
   expect(out).toMatch(/known race.ts:10 .* known crashes.ts:13 .* known crashes.ts:7 /);

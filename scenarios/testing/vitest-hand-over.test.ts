@@ -84,7 +84,7 @@ test('a call that has not ended, or that was refused, leaves the campaign withou
 });
 
 test('calls that have all passed give no verdict if Vitest has failed a test', () => {
-  const scenarios = [{ ...campaign.scenarios[0]!, seeds: 5 }];
+  const scenarios = [{ ...campaign.scenarios[0]!, seeds: 5, part: 'one-seed' as const }];
   const current = { test: { file: 'a.test.ts', name: 'holds' }, fullName: 'holds' };
   const end = { failure: null, hash: null, page: null, pageProblem: null };
   new HandingOver(folder, current).report({ ...campaign, scenarios, complete: true }, end);
