@@ -7,6 +7,7 @@ import type { Explorer } from '../explore/explorer.ts';
 import { inPhase } from '../run/phases.ts';
 import { printAsText } from '../run/print-as-text.ts';
 import { explainSeed, runSeed } from '../run/run-seed.ts';
+import { mayBlameClock } from '../run/second-runs/blamed-clocks.ts';
 import { hasSecondRuns, NEAR_MISS } from '../run/second-runs/near-misses.ts';
 import { processMs, usedMs } from '../run/thread-time.ts';
 import { verifySeed } from '../run/verify-run.ts';
@@ -27,8 +28,11 @@ export async function testbedJob(
       return () => ({ type: 'planned', plan: planOf(scenario, request), seedEpoch });
     case 'second-run':
       return () => {
-        if (!hasSecondRuns(scenario) && scenario.system.probes === undefined)
-          return { type: 'second-run', nearMisses: {} };
+        const mayHaveOne =
+          hasSecondRuns(scenario) ||
+          scenario.system.probes !== undefined ||
+          mayBlameClock(scenario, () => scenario.plan(request.seed));
+        if (!mayHaveOne) return { type: 'second-run', nearMisses: {} };
         const options = {
           secondRuns: true,
           withTimeline: false,

@@ -7,6 +7,7 @@ import type { Finding } from '../../../../properties/finding.ts';
 import { wallJump } from '../../../../sim/faults/nemesis/clocks.ts';
 import type { Episode } from '../../../../sim/plan.ts';
 import { withWorld } from '../../author/plan-parts.ts';
+import type { Scenario, ScenarioPlan } from '../../author/scenario.ts';
 import type { SeedResult } from '../run-contract.ts';
 import type { Run } from '../system-runtime.ts';
 import type { FollowUp, Runs } from './follow-up.ts';
@@ -15,10 +16,13 @@ const reason = 'no-clock-jump';
 
 export const doubtingBlamedClocks: FollowUp = {
   reason,
-  appliesTo: ({ scenario, plan }, isOfSeed) =>
-    isOfSeed && scenario.card !== undefined && plan.world.episodes.some(isJump),
+  appliesTo: ({ scenario, plan }, isOfSeed) => isOfSeed && mayBlameClock(scenario, () => plan),
   decide,
 };
+
+export function mayBlameClock({ card }: Scenario, plan: () => ScenarioPlan): boolean {
+  return card !== undefined && plan().world.episodes.some(isJump);
+}
 
 function decide({ plan }: Run, runs: Runs): SeedResult {
   const first = runs.first();
@@ -26,8 +30,7 @@ function decide({ plan }: Run, runs: Runs): SeedResult {
   if (excused.length === 0) return first;
   const steady = withWorld(plan, { episodes: plan.world.episodes.filter((one) => !isJump(one)) });
   const second = runs.again(steady);
-  const happensAgain = ({ property, at }: Finding): boolean =>
-    second.findings.some((one) => one.property === property && one.at === at);
+  const happensAgain = ({ at }: Finding): boolean => second.findings.some((one) => one.at === at);
   if (!excused.some(happensAgain)) return first;
   return {
     ...second,
