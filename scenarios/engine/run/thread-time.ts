@@ -2,6 +2,8 @@
  * The processor time of a thread. Time limits for the user's code count it, because on a busy machine wall
  * time says nothing about that code.
  */
+// While a program runs, the global `process` is the simulated one.
+import process from 'node:process';
 
 export function msOf({ user, system }: NodeJS.CpuUsage): number {
   return (user + system) / 1000;
