@@ -364,7 +364,6 @@ export default tseslint.config(
   {
     ignores: [
       'dist/**',
-      'dist-test/**',
       'dist-types/**',
       'node_modules/**',
       'stormglass-out/**',

@@ -1,7 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
 import type { TestUserConfig } from 'vitest/config';
-import { compiledSources } from './dev/build/compiled-sources.ts';
 import { SlowFirst } from './dev/build/slow-first.ts';
 import { longTestMs, testMs, waitMs } from './dev/build/time-limits.ts';
 import { fewThreads, forShortTests, forSweeps } from './dev/build/v8-flags.ts';
@@ -35,18 +34,12 @@ const all = `${folders}/**/*.test.ts`;
 const long = `${folders}/**/*.long.test.ts`;
 const longTimeouts = { testTimeout: longTestMs, hookTimeout: longTestMs };
 
-const globalSetup = [
-  'scenarios/engine/page/browser-folder.test-support.ts',
-  'scenarios/cli/tests/installed-copy.test-support.ts',
-];
-
 /**
  * The files of a project share their processes: modules keep only caches, which change no result. Loading and
  * optimizing them again for each file takes as long as the tests.
  */
 function project(name: string, include: string[], exclude: string[], more: TestUserConfig = {}) {
   return {
-    plugins: [compiledSources()],
     test: {
       name,
       include,
@@ -54,10 +47,12 @@ function project(name: string, include: string[], exclude: string[], more: TestU
       testTimeout: testMs,
       hookTimeout: testMs,
       expect: { poll: { timeout: waitMs, interval: 10 } },
-      setupFiles: ['dev/build/equal-bytes.ts', 'dev/build/forget-secrets.ts'],
+      globalSetup: 'dev/build/shared-folder.ts',
+      setupFiles: ['before-each-file', 'equal-bytes', 'forget-secrets'].map((name) => `dev/build/${name}.ts`),
       pool: 'forks',
       isolate: false,
-      server: { deps: { external: [/\/dist-test\//] } },
+      // Node loads the sources itself. Vitest would send each module through its own process.
+      experimental: { viteModuleRunner: false, nodeLoader: false },
       execArgv: forShortTests,
       env: { NODE_OPTIONS: fewThreads },
       ...more,
@@ -72,10 +67,10 @@ export default defineConfig({
     maxWorkers: availableParallelism() + 1,
     sequence: { sequencer: SlowFirst },
     projects: [
-      project('apart', changeProcess, [long], { globalSetup, isolate: true }),
-      project('long', [long], [], { globalSetup, isolate: true, execArgv: forSweeps, ...longTimeouts }),
-      project('programs', runPrograms, [long, ...changeProcess], { globalSetup }),
-      project('together', [all], [long, ...changeProcess, ...runPrograms], { globalSetup }),
+      project('apart', changeProcess, [long], { isolate: true }),
+      project('long', [long], [], { isolate: true, execArgv: forSweeps, ...longTimeouts }),
+      project('programs', runPrograms, [long, ...changeProcess]),
+      project('together', [all], [long, ...changeProcess, ...runPrograms]),
     ],
   },
 });

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { RealGroup } from './real-group.test-support.ts';
 
 const program = `
-import { GroupClient, startReplica } from '${new URL('../../dist/core/host/index.js', import.meta.url).href}';
+import { GroupClient, startReplica } from '${new URL('index.ts', import.meta.url).href}';
 const [folder, ...peers] = process.argv.slice(1);
 const start = () => startReplica({ id: 0, peers, folder, replica: { quotaBytes: 50e6 } });
 const replica = await start();

@@ -1,7 +1,8 @@
 /** Measures which functions or parts of the code take most time, with V8's sampling profiler. */
 import { Session } from 'node:inspector';
 import type { Profiler } from 'node:inspector';
-import { packageUrl, sourcePlace } from '../../scenarios/engine/input/source-place.ts';
+import { packageUrl } from '../../scenarios/engine/input/own-files.ts';
+import { sourcePlace } from '../../scenarios/engine/input/source-place.ts';
 
 const SAMPLE_US = 250;
 

@@ -1,7 +1,7 @@
 /**
  * Builds `dist/`: type declarations with the compiler, JavaScript with esbuild. Node needs about a
- * millisecond to load a module, in each thread anew, so the package's five hundred modules are bundled. Files
- * that something names by their path stay where they are; what they share is in `dist/chunks/`.
+ * millisecond to load a module, in each thread anew, so the package's modules are bundled. Files that
+ * something names by their path stay where they are; what they share is in `dist/chunks/`.
  */
 import { build } from 'esbuild';
 import { createHash } from 'node:crypto';
@@ -17,7 +17,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { buildCommandLine } from './command-line-bundle.mjs';
+import { buildCheck } from './check-bundle.mjs';
 import { buildCopies, copyZod, requireCopies, writeLicences } from './copied-packages.mjs';
 import { writeDeclarations } from './declarations.mjs';
 import { isFresh, markFresh, stampOfInputs } from './freshness.mjs';
@@ -79,7 +79,7 @@ const devPrograms = [
   ...inFolder('dev/bench/sections').filter((name) => !coreSections.includes(name)),
   'scenarios/catalogue/thousand-groups',
 ];
-/** `npm start`, other scripts of `package.json` and tests run these in processes of their own. */
+/** `npm start` and other scripts of `package.json` run these in processes of their own. */
 const devSingle = [
   'scenarios/cli/start/main',
   'scenarios/cli/start/demo',
@@ -87,9 +87,6 @@ const devSingle = [
   'dev/mutants/main',
   'dev/mutants/trial-main',
   'dev/yield/main',
-  'scenarios/engine/input/whole-file',
-  'core/host/folder/data-folder',
-  'core/host/folder/lock-file',
 ];
 
 /** The Go files that each build of a user's Go program adds. */
@@ -270,7 +267,7 @@ ignoreDevFiles({ ...made[0].metafile.outputs, ...made[1].metafile.outputs }, [..
 cpSync(join(root, goOverlay), join(root, 'dist', goOverlay), { recursive: true });
 // Jest and bundlers may not be able to `require` an ES module.
 await bundle([notes], { format: 'cjs', outExtension: { '.js': '.cjs' }, sourcemap: false });
-const ofCommandLine = await buildCommandLine(root, bundle, plugins);
-writeLicences(root, [...made.map(({ metafile }) => metafile), ...ofCommandLine]);
+const ofCheck = await buildCheck(root, bundle, plugins);
+writeLicences(root, [...made.map(({ metafile }) => metafile), ofCheck]);
 chmodSync(join(root, 'dist/scenarios/cli/main.js'), 0o755);
 markFresh(root, inputs);

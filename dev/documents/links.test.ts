@@ -10,7 +10,7 @@ const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 /** The files in a folder and below it, without what is installed or generated. */
 function filesIn(folder: string): string[] {
   return readdirSync(join(root, folder), { withFileTypes: true })
-    .filter(({ name }) => !/^(\.git|node_modules|dist|dist-test|dist-types|.*-out)$/.test(name))
+    .filter(({ name }) => !/^(\.git|node_modules|dist|dist-types|.*-out)$/.test(name))
     .flatMap((entry) => {
       const path = posix.join(folder, entry.name);
       return entry.isDirectory() ? filesIn(path) : [path];

@@ -1,10 +1,8 @@
 #!/usr/bin/env node
-/** The entry of the command line. The commands that people run most often start from cached code. */
-const [command = ''] = process.argv.slice(2);
-const isFrequent = ['check', 'run', 'replay'].includes(command);
-const quick = isFrequent
-  ? (await import('./quick-start.ts')).quickCommandLine(command, process.argv.slice(3))
-  : null;
+/** The entry of the command line. Loading takes most of the time of a short command, so its code is cached. */
+const words = process.argv.slice(2);
+const quick = words[0] === 'check' ? (await import('./check/quick-start.ts')).quickCheck(words) : null;
+if (quick === null) (await import('../engine/project/own-modules.ts')).prepareLoading();
 const { runCommandLine } = quick ?? (await import('./command-line.ts'));
 await runCommandLine();
 

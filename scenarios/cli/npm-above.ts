@@ -7,6 +7,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
+import { ownFile } from '../engine/input/own-files.ts';
 
 interface Ancestor {
   readonly pid: number;
@@ -52,5 +53,5 @@ function isNpm({ name }: Ancestor): boolean {
 export function endWithNpm(): void {
   if (npmAbove().length === 0) return;
   // A thread, because some commands never yield to the event loop. `unref` lets the process end.
-  new Worker(new URL('./npm-watch.js', import.meta.url)).unref();
+  new Worker(ownFile('scenarios/cli/npm-watch')).unref();
 }

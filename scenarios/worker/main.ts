@@ -2,4 +2,5 @@
 import { recordReads } from '../../sim/platform/real-reads.ts';
 
 const reads = recordReads({ stampsPackages: true });
+(await import('../engine/project/own-modules.ts')).prepareLoading();
 (await import('./port.ts')).answerRequests(reads);

@@ -206,7 +206,7 @@ describe('a folder', () => {
     chmodSync(root, 0o755);
     chmodSync(path, 0o555);
     const program = `
-      import { DataFolder, folderFormat } from ${JSON.stringify(new URL('../../../dist/core/host/folder/data-folder.js', import.meta.url).href)};
+      import { DataFolder, folderFormat } from ${JSON.stringify(new URL('data-folder.ts', import.meta.url).href)};
       try { DataFolder.open(${JSON.stringify(path)}, 'c', 1, ${JSON.stringify(founding(3))}); } catch (error) { process.stdout.write(error.code); }`;
     const asSomebody = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
     const child = spawn(process.execPath, ['--input-type=module', '-e', program], {

@@ -23,7 +23,7 @@ async function killed(child: ChildProcess): Promise<void> {
   await ended;
 }
 
-const lockFile = new URL('../../../dist/core/host/folder/lock-file.js', import.meta.url).href;
+const lockFile = new URL('lock-file.ts', import.meta.url).href;
 const takes = `
   import { LockFile } from ${JSON.stringify(lockFile)};
   try { LockFile.take(process.argv[1]); console.log('taken'); setInterval(() => {}, 1000); }
@@ -71,7 +71,10 @@ describe('a folder that is locked', () => {
   test('can be locked if the lock file is damaged, or names a process that has ended', () => {
     for (const left of ['', '{"pid":', 'null', JSON.stringify({ pid: 1, startedAt: 1, machineBoot: 'x' })]) {
       writeFileSync(join(folder, 'lock'), left);
-      LockFile.take(folder).release();
+      const lock = LockFile.take(folder);
+      expect(JSON.parse(readFileSync(join(folder, 'lock'), 'utf8'))).toMatchObject({ pid: process.pid });
+      expect(() => LockFile.take(folder)).toThrow('FOLDER_IN_USE');
+      lock.release();
     }
   });
 });

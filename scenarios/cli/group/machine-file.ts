@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { ownFile } from '../../engine/input/own-files.ts';
 import { requireStateMachine } from '../../../core/host/state-machine.ts';
 import type { StateMachine } from '../../../core/machine/user/definition.ts';
 import { InputError } from '../../engine/input/input-error.ts';
@@ -41,7 +42,7 @@ export async function machineIn(file: string): Promise<StateMachine> {
  * @throws InputError `BAD_MACHINE`
  */
 export function requireServable(file: string): void {
-  const trial = fileURLToPath(new URL('./machine-trial.js', import.meta.url));
+  const trial = fileURLToPath(ownFile('scenarios/cli/group/machine-trial'));
   const { status, signal, error, output } = spawnSync(process.execPath, [trial, file], {
     stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
     encoding: 'utf8',

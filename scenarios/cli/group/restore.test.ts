@@ -3,7 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterEach, beforeEach, expect, inject, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { installed } from '../../../dev/build/built-package.ts';
 import { backUpGroup, stateMachine } from '../../../core/host/index.ts';
 import { RealGroup } from '../../../core/host/real-group.test-support.ts';
 import { runCommand } from '../tests/installed-package.test-support.ts';
@@ -30,7 +31,7 @@ async function restore(from: string, dir: string): Promise<string> {
 
 test('it has the file of the machine, from a backup or a folder, and a shell can run it', async () => {
   const file = at("ada's machine.mjs");
-  const host = pathToFileURL(join(inject('installed'), 'dist/core/host/index.js'));
+  const host = pathToFileURL(join(installed, 'dist/core/host/index.js'));
   writeFileSync(
     file,
     `import { stateMachine } from '${host.href}';

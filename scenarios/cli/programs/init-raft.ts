@@ -8,7 +8,7 @@ import { hanging } from '../../../reports/words/figures.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import { InputError } from '../../engine/input/input-error.ts';
-import { packageUrl } from '../../engine/input/source-place.ts';
+import { ownFile } from '../../engine/input/own-files.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import { maskedBeforeRun } from '../../engine/secrets/mask.ts';
 import { buildOf } from '../../programs/go/build.ts';
@@ -64,7 +64,7 @@ const progressWords = {
   clients: 'trying a client',
   failover: 'measuring a failover',
 };
-const triesEntry = new URL('dist/scenarios/programs/init-raft/worker.js', packageUrl);
+const triesEntry = ownFile('scenarios/programs/init-raft/worker');
 
 /**
  * @returns 0, or 4 if the scenario was written, but neither a write nor a leader was seen

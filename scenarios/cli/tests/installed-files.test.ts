@@ -2,10 +2,11 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, inject, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
+import { installed } from '../../../dev/build/built-package.ts';
 import { installPackage, runNode } from './installed-package.test-support.ts';
 
-const dist = join(inject('installed'), 'dist');
+const dist = join(installed, 'dist');
 const files = readdirSync(dist, { recursive: true, encoding: 'utf8' });
 const code = files
   .filter((file) => /\.c?js$/.test(file))

@@ -1,23 +1,18 @@
-/** The package as it is installed in the projects of tests, and its command line. `npm test` builds first. */
+/** The package as it is installed in the projects of tests, and its command line. */
 import { fork, spawnSync } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
-import { existsSync, mkdirSync, symlinkSync } from 'node:fs';
+import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { inject } from 'vitest';
+import { installed } from '../../../dev/build/built-package.ts';
 import { optimizeLess } from '../../../dev/build/v8-flags.ts';
 
 /** The folder of this repository. */
 export const root = fileURLToPath(new URL('../../..', import.meta.url));
-const installed = inject('installed');
 /** The command line of the installed package. */
 export const program = join(installed, 'dist/scenarios/cli/main.js');
 /** A scenario inside this repository imports this build. `atomicCalls()` needs the same one to run it. */
 export const programOfCheckout = join(root, 'dist/scenarios/cli/main.js');
-
-function mustBeBuilt(): void {
-  if (!existsSync(program)) throw new Error('build first: npm run build');
-}
 
 /** Lets a project share the cache of this repository: to fill a cache takes longer than most runs. */
 export function withCache(project: string): string {
@@ -29,7 +24,6 @@ export function withCache(project: string): string {
 
 /** Installs the package in a project, as a link like those of pnpm, and other packages of this repository. */
 export function installPackage(project: string, ...others: readonly string[]): void {
-  mustBeBuilt();
   const packages = join(withCache(project), 'node_modules');
   symlinkSync(installed, join(packages, 'stormglass'), 'dir');
   for (const name of others) symlinkSync(join(root, 'node_modules', name), join(packages, name), 'dir');
@@ -79,7 +73,6 @@ export function runWarm(folder: string, words: readonly string[]): Promise<Ran> 
 
 async function runInTurn(folder: string, words: readonly string[], isWarm: boolean): Promise<Ran> {
   if (inTurn === undefined) {
-    mustBeBuilt();
     inTurn = fork(fileURLToPath(new URL('commands-in-turn.mjs', import.meta.url)), {
       env: { ...process.env, NO_COLOR: '1' },
       execArgv: optimizeLess,

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
+import { dist } from '../../../dev/build/built-package.ts';
 import { layerOf } from '../../../dev/build/layers.mjs';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -13,11 +14,11 @@ afterAll(() => rmSync(cwd, { recursive: true }));
 
 /**
  * The sources of the built files that a command loads, in all its threads. Node logs them on request, but
- * sees them one by one only with `--debug` (`../quick-start.ts`).
+ * sees those of `check` one by one only with `--debug` (`../check/quick-start.ts`).
  */
 function sourcesLoadedBy(...args: string[]): string[] {
   const env = { ...process.env, NODE_DEBUG: 'esm' };
-  const main = join(root, 'dist/scenarios/cli/main.js');
+  const main = join(dist, 'scenarios/cli/main.js');
   const { status, stderr } = spawnSync(process.execPath, [main, ...args, '--debug'], {
     cwd,
     env,

@@ -3,6 +3,7 @@
  * be stopped only from outside, so a worker that shows no sign of life for too long is terminated.
  */
 import { Worker } from 'node:worker_threads';
+import { ownFile } from '../input/own-files.ts';
 import { freeLocksOf } from '../../../sim/platform/once.ts';
 import { joinThreads } from '../../../sim/platform/shared-map.ts';
 import { WholeLines } from '../run/console-lines.ts';
@@ -111,7 +112,7 @@ class WorkerThread implements RunWorker {
     joinThreads();
     // Our own modules load first. That time must not count against the user's file.
     Atomics.store(this.#life, heartbeats.ownWork, 1);
-    const worker = new Worker(new URL(entry(), import.meta.url), {
+    const worker = new Worker(ownFile('scenarios/worker/main'), {
       workerData: { life: this.#life.buffer },
       // Reports go to standard output, so the output of processes under test must not.
       stdout: true,
@@ -260,8 +261,4 @@ function isPart(message: Reply | Part | ThreadState): message is Part {
     'seed-begins',
     'second-run-begins',
   ].includes(message.type);
-}
-
-function entry(): string {
-  return import.meta.url.endsWith('.ts') ? '../../worker/main.ts' : '../../worker/main.js';
 }

@@ -6,6 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { madeAt } from '../../../properties/map-entries.ts';
+import { isBuilt, packageUrl } from './own-files.ts';
 
 /** A position in a file, counted from 1. */
 interface Place {
@@ -14,9 +15,6 @@ interface Place {
   readonly column: number;
 }
 
-const isBuilt = import.meta.url.endsWith('.js');
-/** The folder of the package, which contains `core/`, `sim/` … */
-export const packageUrl = new URL(isBuilt ? '../../../../' : '../../../', import.meta.url).href;
 const maps = new Map<string, SourceMap | null>();
 
 /** esbuild writes a comment such as `// sim/world.ts` before the code of each source. */

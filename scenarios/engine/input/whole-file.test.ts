@@ -20,7 +20,7 @@ const trials = (module: string, folder: string): string => `
 `;
 
 test('several processes can check folders with the same parent at the same time', async () => {
-  const module = new URL('../../../dist/scenarios/engine/input/whole-file.js', import.meta.url);
+  const module = new URL('whole-file.ts', import.meta.url);
   if (!existsSync(fileURLToPath(module))) throw new Error('build first: npm run build');
   const root = mkdtempSync(join(tmpdir(), 'stormglass-whole-'));
   const codes = await Promise.all(

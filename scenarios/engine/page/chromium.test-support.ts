@@ -74,7 +74,7 @@ let running: Promise<Tab> | null = null;
  */
 async function launch(executablePath: string): Promise<Browser> {
   const before = process.env['TMPDIR'];
-  process.env['TMPDIR'] = inject('browserFolder');
+  process.env['TMPDIR'] = inject('sharedFolder');
   try {
     return await chromium.launch({
       executablePath,

@@ -1,7 +1,8 @@
 /** Writes the HTML file of a run's page from the bundled scripts and the data of the run. */
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { isBuilt, packageUrl } from '../input/own-files.ts';
 import { encodePage } from '../../../reports/page/encode-page.ts';
 import type { PageAssets } from '../../../reports/page/html/frame.ts';
 import { runHtml, type RunFile } from '../../../reports/page/html/run-html.ts';
@@ -11,18 +12,19 @@ import { writeWhole } from '../input/whole-file.ts';
 export type PageExtras = Pick<RunFile, 'repro' | 'campaign' | 'name'>;
 
 /**
- * Returns a bundle that `npm run build` made. It is next to this module in the package, and in `dist/` if the
- * sources run directly.
- * @param name name of the bundle: `page`
- * @throws Error if the package was not built
+ * The script and the style sheet of a page. The sources have no bundles, so they make one when they need it.
+ * @param name of the bundle: `page`
  */
 export function pageAssets(name: string): PageAssets {
-  const folders = ['../../../reports/page/', '../../../dist/reports/page/'].map((one) =>
-    fileURLToPath(new URL(one, import.meta.url)),
-  );
-  const folder = folders.find((one) => existsSync(`${one}${name}.js`));
-  if (folder === undefined) throw new Error(`${name}.js is missing. Run: npm run build`);
-  return assetsOf(readFileSync(`${folder}${name}.js`, 'utf8'), readFileSync(`${folder}${name}.css`, 'utf8'));
+  const read = (ending: string): string =>
+    readFileSync(new URL(`dist/reports/page/${name}.${ending}`, packageUrl), 'utf8');
+  if (isBuilt) return assetsOf(read('js'), read('css'));
+  const { bundleOfPage } = createRequire(packageUrl)('./dev/build/browser.mjs') as Bundler;
+  return assetsOf(...bundleOfPage(name));
+}
+
+interface Bundler {
+  bundleOfPage(name: string): [script: string, style: string];
 }
 
 /** A script and a style sheet, with the hash of the script for the page's content security policy. */

@@ -5,10 +5,12 @@
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { fileURLToPath } from 'node:url';
+import { ownFile } from '../input/own-files.ts';
 
 const require = createRequire(import.meta.url);
-/** Loads a built entry, as the user's file would. */
-const entry = (name: string): object => require(`../../${name}.js`) as object;
+/** Loads an entry as the user's file would. */
+const entry = (name: string): object => require(fileURLToPath(ownFile(`scenarios/${name}`))) as object;
 const whole = (): object => entry('index');
 let part: object | undefined;
 

@@ -4,7 +4,8 @@ import { isError } from '../../../core/text/realms.ts';
 import type { ThrownError } from '../../../properties/property.ts';
 import { valuesOf } from '../../../core/text/errors.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
-import { inSource, packageUrl } from '../input/source-place.ts';
+import { packageUrl } from '../input/own-files.ts';
+import { inSource } from '../input/source-place.ts';
 
 /** Most frames shown, the innermost ones. */
 const framesMax = 4;

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cacheFolder, checkEngine, readEntry, writeEntry } from '../../../sim/programs/index.ts';
 import { isSupported, unsupportedNode } from '../../../sim/platform/supported-nodes.ts';
-import { packageUrl } from '../../engine/input/source-place.ts';
+import { ownFile } from '../../engine/input/own-files.ts';
 
 /** The test takes a second or two. This limit ends one that hangs. */
 const TEST_MS_MAX = 120_000;
@@ -32,7 +32,7 @@ export function trustNode(): void {
 
 /** @returns what went wrong; null if nothing did */
 function rememberedSelfTest(): string | null {
-  const main = fileURLToPath(new URL('dist/scenarios/programs/self-test/main.js', packageUrl));
+  const main = fileURLToPath(ownFile('scenarios/programs/self-test/main'));
   const folder = cacheFolder(process.cwd());
   const entry = folder && join(folder, `self-test-${keyOf(main)}`);
   const known = entry === null ? undefined : readEntry(entry);

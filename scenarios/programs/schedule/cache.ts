@@ -14,7 +14,7 @@ import { ownWork } from '../../../sim/heartbeat.ts';
 import { withLock } from '../../../sim/platform/once.ts';
 import { realFolder } from '../../../sim/platform/real-paths.ts';
 import { isUnchanged, unrecorded, type Read } from '../../../sim/platform/real-reads.ts';
-import { packageUrl } from '../../engine/input/source-place.ts';
+import { isBuilt, packageUrl } from '../../engine/input/own-files.ts';
 import { checkWritable, makeFolders } from '../../engine/input/whole-file.ts';
 import { hasTakenSecrets } from '../../engine/secrets/sources.ts';
 import { sharedEntries } from '../../../sim/platform/shared-entries.ts';
@@ -114,9 +114,9 @@ export function writableCache(): string {
   }
 }
 
-/** The name of each chunk has the hash of its code. */
+/** The name of each chunk has the hash of its code. The sources keep no entry beyond their process. */
 function buildOf(): readonly string[] {
-  return readdirSync(new URL('dist/chunks', packageUrl)).sort();
+  return isBuilt ? readdirSync(new URL('dist/chunks', packageUrl)).sort() : [];
 }
 
 export function digestOf(data: unknown): string {

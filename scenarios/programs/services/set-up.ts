@@ -16,7 +16,7 @@ import type { Program, Refusal, SetUpData } from '../../../sim/programs/index.ts
 import { noteEnvFile } from '../../../sim/platform/env-files.ts';
 import { realFolder, slashed } from '../../../sim/platform/real-paths.ts';
 import type { Read } from '../../../sim/platform/real-reads.ts';
-import { packageUrl } from '../../engine/input/source-place.ts';
+import { ownFile } from '../../engine/input/own-files.ts';
 import { cached, digestOf, writableCache, type Made } from '../schedule/cache.ts';
 import { inPhase } from '../../engine/run/phases.ts';
 
@@ -55,7 +55,7 @@ export type SetUpResult = SetUpOutcome & {
 /** The descriptor on which the process returns its result, which may hold secrets. */
 export const PRIVATE_OUTPUT = 3;
 
-const main = fileURLToPath(new URL('dist/scenarios/programs/set-up/main.js', packageUrl));
+const main = fileURLToPath(ownFile('scenarios/programs/set-up/main'));
 
 export class SetUp {
   readonly #order: SetUpOrder;

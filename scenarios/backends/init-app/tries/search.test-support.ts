@@ -3,7 +3,7 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll } from 'vitest';
-import { packageUrl } from '../../../engine/input/source-place.ts';
+import { packageUrl } from '../../../engine/input/own-files.ts';
 import { TryThread, unfinishedTry } from '../../../programs/try-start/try-thread.ts';
 import { appFiles } from '../app-files.ts';
 import { firstGuess } from '../make-app.ts';

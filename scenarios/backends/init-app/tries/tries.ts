@@ -1,5 +1,5 @@
 /** Runs the attempts (*tries*) of `init app` to start an application, and limits their number and time. */
-import { packageUrl } from '../../../engine/input/source-place.ts';
+import { ownFile } from '../../../engine/input/own-files.ts';
 import type { LoginOrder, SeenLogin, TryResult } from '../../../programs/try-start/contract.ts';
 import { usedSeconds, type TryThread } from '../../../programs/try-start/try-thread.ts';
 import type { App, Guess } from '../app.ts';
@@ -10,7 +10,7 @@ import { maskedResult, maskFor } from './private-mask.ts';
 import type { Tried } from './tried.ts';
 
 /** The file of the thread that makes the tries. */
-export const triesEntry = new URL('dist/scenarios/backends/init-app/tries/worker.js', packageUrl);
+export const triesEntry = ownFile('scenarios/backends/init-app/tries/worker');
 
 /** Times are processor times, so that a busy machine writes the same scenario. */
 export const budget = { tries: 40, seconds: 420, secondsPerTry: 180, secondsPerLogin: 60 } as const;

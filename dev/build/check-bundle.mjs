@@ -1,6 +1,6 @@
 /**
- * Builds a script for `check`, and one for `run` and `replay`. `scenarios/cli/quick-start.ts` loads them with
- * V8's code cache. A module in a script still runs only when a command imports it.
+ * Builds a script for `check`, which `scenarios/cli/check/quick-start.ts` loads with V8's code cache. A module in
+ * a script still runs only when a command imports it.
  */
 import { tokenizer, tokTypes } from 'acorn';
 import { createHash } from 'node:crypto';
@@ -8,10 +8,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { licenceNotice } from './copied-packages.mjs';
 
-const folder = 'dist/scenarios/cli';
-/** The commands of each script. */
-const scripts = { check: ['check'], run: ['run', 'replay'] };
-/** The packages that these commands always load. They are many small files, so the script has a copy. */
+/** The packages that the command always loads. They are many small files, so the script has a copy. */
 const copied = ['yargs', 'zod', 'd3-array', 'dotenv', 'edn-data', 'picocolors'];
 
 const copyPackages = (root) => ({
@@ -39,23 +36,19 @@ const copyPackages = (root) => ({
   },
 });
 
-/**
- * The modules that other commands import, and those that run scenarios in the main thread (`rareOptions`).
- */
-const leaveOut = (commands) => ({
+/** Leaves out the modules of the other commands. */
+const leaveOut = {
   name: 'leave-out',
   setup({ onResolve, onLoad }) {
     onResolve({ filter: /^\./ }, ({ path, importer, kind }) => {
-      const isCommand =
-        /cli[\\/]command-line\.ts$/.test(importer) && !commands.includes(basename(path, '.ts'));
-      const isLeftOut = kind === 'dynamic-import' && (isCommand || path.includes('../worker/'));
-      return isLeftOut ? { path, namespace: 'left-out' } : undefined;
+      const isCommand = kind === 'dynamic-import' && /cli[\\/]command-line\.ts$/.test(importer);
+      return isCommand && basename(path) !== 'check.ts' ? { path, namespace: 'left-out' } : undefined;
     });
     onLoad({ filter: /./, namespace: 'left-out' }, ({ path }) => ({
       contents: `throw new Error(${JSON.stringify(`invariant broken: ${path} is not in the bundle`)});`,
     }));
   },
-});
+};
 
 const opening = `(function (require, importModule, bundleUrl) { 'use strict';
 const module = {};
@@ -63,27 +56,23 @@ const urlOfYargsShim = () => new URL('lib/platform-shims/esm.mjs', require('node
 
 /**
  * @param bundle and `plugins` as for the other files of the package
- * @returns esbuild's metafiles
+ * @returns esbuild's metafile
  */
-export async function buildCommandLine(root, bundle, plugins) {
-  const metafiles = [];
-  for (const [name, commands] of Object.entries(scripts)) {
-    const { outputFiles, metafile } = await bundle(['scenarios/cli/command-line'], {
-      packages: 'bundle',
-      format: 'cjs',
-      sourcemap: false,
-      write: false,
-      minifyWhitespace: true,
-      legalComments: 'none',
-      define: { 'import.meta.url': 'bundleUrl' },
-      plugins: [leaveOut(commands), copyPackages(root), ...plugins],
-    });
-    const code = inAscii(`${opening}\n${withImportModule(outputFiles[0].text)}\nreturn module.exports; })`);
-    const hash = createHash('sha256').update(code).digest('hex');
-    writeFileSync(join(root, folder, `${name}.bundle`), `// ${hash}\n${licenceNotice}\n${code}\n`);
-    metafiles.push(metafile);
-  }
-  return metafiles;
+export async function buildCheck(root, bundle, plugins) {
+  const { outputFiles, metafile } = await bundle(['scenarios/cli/command-line'], {
+    packages: 'bundle',
+    format: 'cjs',
+    sourcemap: false,
+    write: false,
+    minifyWhitespace: true,
+    legalComments: 'none',
+    define: { 'import.meta.url': 'bundleUrl' },
+    plugins: [leaveOut, copyPackages(root), ...plugins],
+  });
+  const code = inAscii(`${opening}\n${withImportModule(outputFiles[0].text)}\nreturn module.exports; })`);
+  const hash = createHash('sha256').update(code).digest('hex');
+  writeFileSync(join(root, 'dist/scenarios/cli/check.bundle'), `// ${hash}\n${licenceNotice}\n${code}\n`);
+  return metafile;
 }
 
 /** A script from the code cache cannot use `import()`, so it gets a function for that. */

@@ -1,4 +1,4 @@
-/** The commands that start from cached code, in a copy of the package that has a cache of its own. */
+/** `check` starts from cached code, in a copy of the package that has a cache of its own. */
 import {
   cpSync,
   existsSync,
@@ -13,8 +13,8 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { wrong } from './check/check.test-support.ts';
-import { root, runNode } from './tests/installed-package.test-support.ts';
+import { wrong } from './check.test-support.ts';
+import { root, runNode } from '../tests/installed-package.test-support.ts';
 
 let folder = '';
 const cache = (): string => join(folder, 'node_modules/.cache/stormglass');

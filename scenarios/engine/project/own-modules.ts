@@ -1,0 +1,34 @@
+/** How a thread finds and loads the modules of this package, whether it is built or runs from its sources. */
+import { readFileSync } from 'node:fs';
+import nodeModule from 'node:module';
+import { join } from 'node:path';
+import { codeCacheFolder } from '../../../sim/platform/cache-folder.ts';
+import { isBuilt, ownFile, packageUrl } from '../input/own-files.ts';
+
+/** The names that users import, such as `stormglass/host`, with their files. */
+export function publicEntries(): ReadonlyMap<string, URL> {
+  const { exports } = JSON.parse(readFileSync(new URL('package.json', packageUrl), 'utf8')) as {
+    exports: { [entry: string]: string | { default: string } };
+  };
+  return new Map(
+    Object.entries(exports).map(([entry, target]) => [
+      `stormglass${entry.slice(1)}`,
+      typeof target === 'string'
+        ? new URL(target, packageUrl)
+        : ownFile(target.default.slice('./dist/'.length, -'.js'.length)),
+    ]),
+  );
+}
+
+/** The entry of each thread calls this before it loads the rest. */
+export function prepareLoading(): void {
+  const cache = codeCacheFolder();
+  // Bun has no such cache.
+  if (cache !== null) nodeModule.enableCompileCache?.(join(cache, 'compiled'));
+  if (isBuilt) return;
+  // Otherwise a scenario that imports the package would run the last build, and not the edited sources.
+  const entries = publicEntries();
+  nodeModule.registerHooks({
+    resolve: (name, context, next) => next(entries.get(name)?.href ?? name, context),
+  });
+}
