@@ -119,6 +119,8 @@ const observations = [
   'core/final-check.ts',
 ];
 
+const helpers = ['core/text', 'core/assert.ts'];
+
 /** What each top-level folder may import besides itself. Tests obey as well. */
 const allowed = {
   core: [],
@@ -130,12 +132,12 @@ const allowed = {
     'core/observe-requests.ts',
     'core/fault-excuse.ts',
     'core/final-check.ts',
-    'core/text',
+    ...helpers,
   ],
-  properties: [...observations, 'core/text', statedFacts],
+  properties: [...observations, ...helpers, statedFacts],
   reports: [
     ...observations,
-    'core/text',
+    ...helpers,
     'properties/data',
     'properties/programs/requests',
     'properties/programs/data-change.ts',

@@ -1,5 +1,5 @@
 /** Many deadlines, of which the next one is found without looking at the others. */
-import { defined } from './errors.ts';
+import { defined } from './assert.ts';
 import { never } from './never.ts';
 
 /** One deadline of its owner. To cancel it, set `atUs` to `never`. */

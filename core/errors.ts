@@ -176,19 +176,3 @@ export function requireNumbers(options: object | undefined): void {
     );
   }
 }
-
-/** Checks an invariant. The text is built only if it fails. */
-export function assert(condition: boolean, text: () => string): asserts condition {
-  if (!condition) throw brokenInvariant(text());
-}
-
-/** Returns a value that an invariant promises. `belief` is a fixed text, so that a call allocates nothing. */
-export function defined<T>(value: T | null | undefined, belief: string): T {
-  if (value === undefined || value === null) throw brokenInvariant(`expected that ${belief}`);
-  return value;
-}
-
-/** Code that runs for each entry throws this itself, because the closure for `assert` costs an allocation. */
-export function brokenInvariant(text: string): Error {
-  return new Error(`invariant broken: ${text}`);
-}

@@ -6,7 +6,7 @@
 import { crc32c } from './bytes.ts';
 import type { ByteReader, ByteWriter } from './bytes.ts';
 import type { ClientMessage } from './client-messages.ts';
-import { defined } from './errors.ts';
+import { defined } from './assert.ts';
 import { decodeCommand, describeCommand, mixCommand, readCommand, writeCommand } from './machine/commands.ts';
 import { describeRead, mixRead, readRead, writeRead } from './machine/operations.ts';
 import { mixInteger, mixText, mixWord } from './machine/digest.ts';

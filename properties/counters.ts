@@ -1,7 +1,6 @@
 /** Counts of a run by section and key. */
 import { keyOfProperty, propertyAndRest } from './data/heard.ts';
 import { CHECKED_SECTION } from './data/checked.ts';
-import { madeAt } from './map-entries.ts';
 import type { Handlers, CheckedCount } from './property.ts';
 
 /** See `WatchContext.count`. */
@@ -22,7 +21,7 @@ export class RunCounters {
   readonly count: Count = (section, key, by = 1) => {
     if (!Number.isSafeInteger(by) || by < 0)
       throw new RangeError(`count() adds a whole number from 0 on; got ${by} for "${key}" of "${section}"`);
-    const counts = madeAt(this.#sections, section, () => new Map<string, number>());
+    const counts = this.#sections.getOrInsertComputed(section, () => new Map<string, number>());
     counts.set(key, (counts.get(key) ?? 0) + by);
   };
 

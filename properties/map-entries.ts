@@ -1,15 +1,5 @@
 /** Entries of maps that are created when they are needed first. */
 
-export function madeAt<K, V>(
-  map: { get(key: K): V | undefined; has(key: K): boolean; set(key: K, value: V): unknown },
-  key: K,
-  make: () => V,
-): V {
-  let value = map.get(key);
-  if (value === undefined) map.set(key, (value = make()));
-  return value;
-}
-
 export function addAt<K, V>(lists: Map<K, V[]>, key: K, one: V): void {
   const list = lists.get(key);
   if (list === undefined) lists.set(key, [one]);

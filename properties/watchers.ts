@@ -6,7 +6,6 @@ import { kindOfWarning, referenceTo, violationOf } from './finding.ts';
 import { textsIn } from './ignored-texts.ts';
 import type { Evidence, Finding, Warning, Violation } from './finding.ts';
 import { countingCalls } from './heard-handlers.ts';
-import { madeAt } from './map-entries.ts';
 import {
   badProperty,
   isWatch,
@@ -179,7 +178,7 @@ export class Watchers {
 
   /** The audience of a kind. Creates it if necessary. */
   private audienceOf(kind: string): Audience {
-    return madeAt(this.audiences, kind, () => ({ all: [], live: [] }));
+    return this.audiences.getOrInsertComputed(kind, () => ({ all: [], live: [] }));
   }
 
   private subscribe(watch: Watch, owner: number, on = watch.on): void {

@@ -4,7 +4,7 @@
  * (programs/kernel/replacement.ts).
  */
 import type { Ports, Process } from '../core/ports.ts';
-import { defined } from './defined.ts';
+import { defined } from '../core/assert.ts';
 
 /** How a deployment replaces each program. */
 export interface Deployment {

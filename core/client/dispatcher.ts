@@ -10,7 +10,7 @@
  * The client sends `hello` first if it does not know the boot.
  */
 import type { Welcome } from '../client-messages.ts';
-import { defined } from '../errors.ts';
+import { defined } from '../assert.ts';
 import type { Random } from '../ports.ts';
 import type { CallList } from './call-list.ts';
 import { messageOf } from './calls.ts';

@@ -1,6 +1,6 @@
 /** The output of a client: messages, and the outcomes of its operations. */
 import type { ClientMessage } from '../client-messages.ts';
-import { defined } from '../errors.ts';
+import { defined } from '../assert.ts';
 import type { Operation } from '../machine/operations.ts';
 import type { Outcome } from '../observe.ts';
 

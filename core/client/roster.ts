@@ -11,7 +11,7 @@
  */
 import { announcement } from '../client-messages.ts';
 import type { ClientMessage, ToldMembers } from '../client-messages.ts';
-import { defined } from '../errors.ts';
+import { defined } from '../assert.ts';
 import { levels } from '../level.ts';
 import { never } from '../never.ts';
 import type { Peer } from './calls.ts';

@@ -7,7 +7,7 @@
  *   folder that holds the folders of the groups.
  * - A plain `fsync` syncs the file itself.
  */
-import { assert } from '../errors.ts';
+import { assert } from '../assert.ts';
 import type { DiskError, FileHandle, Ports } from '../ports.ts';
 import type { LogDisk } from '../wal/contract.ts';
 import { forwardedDisk } from './forwarded-disk.ts';

@@ -3,7 +3,8 @@
  * greets the others once in a heartbeat interval. A host that is silent for the longest election timeout is
  * gone.
  */
-import { defined, timings } from '../errors.ts';
+import { timings } from '../errors.ts';
+import { defined } from '../assert.ts';
 
 interface Neighbour {
   /** Groups that both hosts serve. */

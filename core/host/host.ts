@@ -7,7 +7,8 @@
  */
 import type { Server } from 'node:net';
 import { join } from 'node:path';
-import { defined, timings } from '../errors.ts';
+import { timings } from '../errors.ts';
+import { defined } from '../assert.ts';
 import { forwardedDisk } from '../groups/forwarded-disk.ts';
 import { levels, ownLevel } from '../level.ts';
 import { idOf, versionsOf } from '../machine/user/versions.ts';

@@ -1,4 +1,4 @@
-import { defined } from '../errors.ts';
+import { defined } from '../assert.ts';
 
 /**
  * The request numbers that a client has acknowledged: it has their outcome, or gave up, and will not send

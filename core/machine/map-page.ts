@@ -3,7 +3,7 @@
  * each full garbage collection busy for longer than an election timeout.
  */
 import { ByteReader, ByteWriter, getU32 } from '../bytes.ts';
-import { brokenInvariant, defined } from '../errors.ts';
+import { brokenInvariant, defined } from '../assert.ts';
 import { byCodeUnit } from '../text/by-code-unit.ts';
 import { compareWrittenText, readText, writeText } from './plain-data.ts';
 

@@ -4,7 +4,7 @@
  * tables.
  */
 import type { ByteReader, ByteWriter } from '../bytes.ts';
-import { defined } from '../errors.ts';
+import { defined } from '../assert.ts';
 import { callWords } from '../text/machine-words.ts';
 import { barrierOperations } from './barriers/operations.ts';
 import type { BarrierOperation } from './barriers/operations.ts';

@@ -5,7 +5,7 @@
  */
 import { ByteReader, getU32 } from '../bytes.ts';
 import type { ByteWriter } from '../bytes.ts';
-import { defined } from '../errors.ts';
+import { defined } from '../assert.ts';
 import { byCodeUnit } from '../text/by-code-unit.ts';
 import { mixInteger, mixText, mixUnits, mixWord } from './digest.ts';
 

@@ -3,7 +3,7 @@
  * it, copying it and even its own growth each take longer than a heartbeat.
  */
 import type { ByteReader, ByteWriter } from '../bytes.ts';
-import { defined } from '../errors.ts';
+import { defined } from '../assert.ts';
 import type { Steps } from '../slices.ts';
 import { MapPage, readEntry } from './map-page.ts';
 import type { MapEntry, ValueCodec } from './map-page.ts';

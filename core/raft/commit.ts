@@ -1,5 +1,5 @@
 /** The commit index: the leader counts durable logs and tells the followers (paper 5.3, 5.4.2). */
-import { brokenInvariant } from '../errors.ts';
+import { brokenInvariant } from '../assert.ts';
 import { countUpTo, dropFirst } from './progress.ts';
 import { startRound } from './reads.ts';
 import type { RaftState } from './state.ts';

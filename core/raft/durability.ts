@@ -3,7 +3,7 @@
  * that depend on it are sent when it is durable. If the log was replaced meanwhile, the completion confirms
  * nothing, and the next write covers the new log.
  */
-import { brokenInvariant } from '../errors.ts';
+import { brokenInvariant } from '../assert.ts';
 import type { WriteBatch } from '../wal/contract.ts';
 import { leaderCommit } from './commit.ts';
 import { countOwnVote } from './election.ts';

@@ -2,7 +2,7 @@
  * The configurations in a replica's log. The latest one is in force as soon as it is appended, committed or
  * not (paper, section 6). If it is truncated, the one before it is in force again.
  */
-import { defined } from '../errors.ts';
+import { defined } from '../assert.ts';
 import { nobody } from './members.ts';
 import type { Members } from './members.ts';
 

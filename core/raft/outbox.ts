@@ -1,5 +1,5 @@
 /** The messages that a replica sends, until the caller takes them after a step. */
-import { defined } from '../errors.ts';
+import { defined } from '../assert.ts';
 import type { RaftMessage } from './messages.ts';
 
 /** Receives the messages. */

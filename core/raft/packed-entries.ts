@@ -4,7 +4,7 @@
  */
 import { BytePool } from '../byte-pool.ts';
 import { ByteReader, ByteWriter, getU32 } from '../bytes.ts';
-import { defined } from '../errors.ts';
+import { defined } from '../assert.ts';
 import type { Entry } from './entry.ts';
 import { usualSizes, type Sizes } from '../sizes.ts';
 

@@ -1,5 +1,5 @@
 /** A leader's view of one follower. */
-import { brokenInvariant, defined } from '../errors.ts';
+import { brokenInvariant, defined } from '../assert.ts';
 import type { RaftRules } from './rules.ts';
 import type { Sending } from './snapshot-sending.ts';
 

@@ -1,5 +1,5 @@
 /** A follower's steps for every message of its leader, and its acknowledgements. */
-import { brokenInvariant } from '../errors.ts';
+import { brokenInvariant } from '../assert.ts';
 import type { AppendReply } from './messages.ts';
 import { becomeFollower, rearmElection } from './roles.ts';
 import { hold, send } from './sending.ts';

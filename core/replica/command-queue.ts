@@ -10,7 +10,7 @@
  * A command that the machine will not execute, such as a retry or one with a stale guard, is logged without
  * running. It gets its answer as any request does. If it does reach the user's machine, it counts as stale.
  */
-import { defined } from '../errors.ts';
+import { defined } from '../assert.ts';
 import type { CoreErrorCode } from '../errors.ts';
 import type { Refusal } from '../machine/answer.ts';
 import { isCommand } from '../machine/commands.ts';

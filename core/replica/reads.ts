@@ -3,7 +3,7 @@
  * this replica answers when it has applied that entry.
  */
 import type { ReadRequest } from '../client-messages.ts';
-import { defined } from '../errors.ts';
+import { defined } from '../assert.ts';
 import { broken } from '../invariants.ts';
 import { isPoll, isQuery } from '../machine/queries.ts';
 import type { FunctionCall } from '../machine/user/operations.ts';

@@ -1,6 +1,6 @@
 /** Requests to transfer leadership, each answered when its outcome is known. */
 import type { TransferRequest } from '../client-messages.ts';
-import { defined } from '../errors.ts';
+import { defined } from '../assert.ts';
 import type { Parts } from './parts.ts';
 import type { Attempt } from './replies.ts';
 

@@ -1,5 +1,5 @@
 /** Client attempts whose command is in the log, in the order of their entries. */
-import { defined } from '../errors.ts';
+import { defined } from '../assert.ts';
 
 /** An attempt that waits until the entry at `index` is applied. */
 export interface Waiter {

@@ -4,7 +4,7 @@
  */
 
 export function isError(value: unknown): value is Error {
-  return value instanceof Error || Object.prototype.toString.call(value) === '[object Error]';
+  return value instanceof Error || Error.isError(value);
 }
 
 export function isPromise(value: unknown): value is Promise<unknown> {

@@ -1,5 +1,5 @@
 /** Collects the records of one write in a buffer, and counts their sequence. */
-import { brokenInvariant } from '../errors.ts';
+import { brokenInvariant } from '../assert.ts';
 import type { EntryKind } from '../observe.ts';
 import type { Entry } from '../raft/entry.ts';
 import { alignment, headerBytes, putSegmentHeader, recordBytes, RecordHeaders } from './record.ts';

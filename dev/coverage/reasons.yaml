@@ -2,6 +2,8 @@
 # A reason also covers the places within its own, as long as that one never runs.
 # A place is "rare" if seeds can reach it, but too seldom for each measurement to include one.
 
+core/assert.ts:
+  brokenInvariant: It makes the error of a failed assertion.
 core/bytes.ts:
   '#take: if next > this.end': It only throws, after it has chosen the error.
 core/client/answers.ts:
@@ -46,8 +48,6 @@ core/client/silence.ts:
   'tick: if this.#age < 2 * this.#patience': 'Rare: a connection goes silent soon after it was made.'
 core/client/unsendable.ts:
   'refusalToSend: if bytes > limits.messageBytes': It needs a message of 4 MiB, which would cost more than a whole run.
-core/errors.ts:
-  brokenInvariant: It makes the error of a failed assertion.
 core/groups/forwarded-disk.ts:
   truncate: A Disk must have it, for a user's own member. Our log never cuts a file.
 core/groups/journal/journal.ts:

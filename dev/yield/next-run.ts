@@ -5,7 +5,7 @@
 import { greatest, least, mean, sum } from 'd3-array';
 import type { PlantedBug } from '../../scenarios/bugs/bug.ts';
 import type { Scenario } from '../../scenarios/engine/author/scenario.ts';
-import { defined } from '../../sim/defined.ts';
+import { defined } from '../../core/assert.ts';
 import { isCatch, type Sample } from './samples.ts';
 
 /** A bug that many runs have caught is easy, so each catch counts as this much of its share of the time. */

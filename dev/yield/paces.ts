@@ -4,7 +4,7 @@
  */
 import { greatest, sum } from 'd3-array';
 import type { Pace } from '../../scenarios/engine/campaign/paced-order.ts';
-import { defined } from '../../sim/defined.ts';
+import { defined } from '../../core/assert.ts';
 import { chanceAfter, untriedIfNamed, type Chances } from './chances.ts';
 
 const PLANNED_ROUNDS = 4;

@@ -47,7 +47,6 @@ export function notedIn(
   envelope: Envelope,
 ): Noted {
   const { at, node, boot } = envelope;
-  // On Node 20, a spread that is followed by new fields is several times slower.
   return { at, node, boot, number, program, process: processOf(envelope, program), subprocess, ...note };
 }
 

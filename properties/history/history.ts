@@ -12,7 +12,6 @@
  * time: *enqueue* ends with the first answer, *grant* with the final one. Both begin at the invocation,
  * because the wait may be over before the client learns about it.
  */
-import { madeAt } from '../map-entries.ts';
 import { int32Table, int32With } from '../growing-table.ts';
 import { stampCommands } from './command-stamps.ts';
 import { IdTable } from './id-table.ts';
@@ -268,7 +267,7 @@ export class HistoryRecorder {
         operation.place = waited ?? 0;
         continue;
       }
-      const numbers = madeAt(bySession, operation.requestSession, () => new Map());
+      const numbers = bySession.getOrInsertComputed(operation.requestSession, () => new Map());
       numbers.set(operation.requestNumber, operation);
     }
     if (bySession.size > 0) {

@@ -5,7 +5,6 @@
 import type { Envelope, MachineObservation } from '../../core/observe.ts';
 import { countWhile } from '../../core/text/count-while.ts';
 import { evidence, side, type About } from '../finding.ts';
-import { madeAt } from '../map-entries.ts';
 import type { WatchContext } from '../property.ts';
 import {
   decisionOf,
@@ -56,7 +55,9 @@ export class HeldThings {
 
   /** @param code of the refusal when the table is full */
   set(code: keyof typeof thingOf, fields: Fields & { readonly index: number }, isHeld: boolean): void {
-    madeAt(this.#held, thingOf[code](fields), () => new Counted()).set(fields.index, Number(isHeld));
+    this.#held
+      .getOrInsertComputed(thingOf[code](fields), () => new Counted())
+      .set(fields.index, Number(isHeld));
   }
 
   refused(answer: Answer): void {
@@ -105,7 +106,7 @@ export class CountedLimit implements Limit {
   }
 
   private counted(name: string): Counted {
-    return madeAt(this.byName, name, () => new Counted());
+    return this.byName.getOrInsertComputed(name, () => new Counted());
   }
 
   now(name: string): number {

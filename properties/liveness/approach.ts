@@ -5,7 +5,6 @@
  */
 import type { Envelope } from '../../core/observe.ts';
 import type { Handlers } from '../property.ts';
-import { madeAt } from '../map-entries.ts';
 import type { Deadline } from './obligation.ts';
 
 /** How far a server has come, and when. */
@@ -84,7 +83,7 @@ export class Approach {
   /** The same deadline, counted from the last step that has brought it nearer. */
   postponed(deadline: Deadline, nameOf: (host: number) => string): Deadline {
     const { debtor, owed, since, fromUs, dueUs, note } = deadline;
-    const debt = madeAt(this.#debts, `${debtor} ${owed} ${since.at} ${fromUs}`, () => ({
+    const debt = this.#debts.getOrInsertComputed(`${debtor} ${owed} ${since.at} ${fromUs}`, () => ({
       entry: Math.max(...this.#servers.flatMap(({ appended }) => appended.index), 0),
       nearedAt: fromUs,
     }));

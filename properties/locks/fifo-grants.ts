@@ -4,7 +4,6 @@
  * later one is granted.
  */
 import { checkedCount } from '../checked-count.ts';
-import { madeAt } from '../map-entries.ts';
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { evidence, side, type Evidence } from '../finding.ts';
 import type { Property } from '../property.ts';
@@ -35,7 +34,7 @@ export const fifoGrants: Property = {
     const touched = new Set<string>();
     const lineOf = (lock: string): Line => {
       touched.add(lock);
-      return madeAt(lines, lock, () => ({ held: false, waiters: [] }));
+      return lines.getOrInsertComputed(lock, () => ({ held: false, waiters: [] }));
     };
     const queued = (waiter: SeenKind<'lockQueued'>): Evidence =>
       evidence(

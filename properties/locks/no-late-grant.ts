@@ -8,7 +8,6 @@
 import type { ObservationOf } from '../../core/observe.ts';
 import { evidence, side, type Evidence } from '../finding.ts';
 import { checkedCount } from '../checked-count.ts';
-import { madeAt } from '../map-entries.ts';
 import type { Property } from '../property.ts';
 import { grantEvidence } from './lock-words.ts';
 import { LogOrder } from '../log-order.ts';
@@ -130,7 +129,7 @@ export const noLateGrant: Property = {
       on: {
         invoked(o) {
           const { f, id, number } = fieldsOf(o.op);
-          if (f === 'acquire') madeAt(asked, o.id, () => ({}));
+          if (f === 'acquire') asked.getOrInsertComputed(o.id, () => ({}));
           else if (f === 'cancelOf') cancels.set(o.id, asked.get(id as number) ?? {});
           else if (f === 'cancel') cancels.set(o.id, { request: { session: 0, number: number as number } });
         },

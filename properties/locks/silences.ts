@@ -4,7 +4,6 @@
  * overlooks a message would not report it either.
  */
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
-import { madeAt } from '../map-entries.ts';
 import type { Handlers, Watch, WatchContext } from '../property.ts';
 import { LeaderClock } from '../sessions/leader-clock.ts';
 import { LogOrder } from '../log-order.ts';
@@ -111,7 +110,10 @@ export class Silences implements Watch {
       const atMostUs = clock.workedUs - (heardAfterUs.get(session) ?? 0);
       if (atMostUs < silenceMinUs) continue;
       const atLeastUs = at - Math.max(clock.steadySince, activeAt.get(session) ?? 0);
-      const ofEntry = madeAt(this.#silences, `${clock.term} ${index}`, () => new Map<number, Silence>());
+      const ofEntry = this.#silences.getOrInsertComputed(
+        `${clock.term} ${index}`,
+        () => new Map<number, Silence>(),
+      );
       ofEntry.set(session, { leader: node, at, atMostUs, atLeastUs });
     }
   }

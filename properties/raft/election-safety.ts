@@ -5,7 +5,6 @@
  */
 import { checkedCount } from '../checked-count.ts';
 import { inGroup } from '../from-notes/notes.ts';
-import { madeAt } from '../map-entries.ts';
 import type { Property } from '../property.ts';
 import { noMajority, twoLeaders } from './election-findings.ts';
 import { followElections, type Election } from './elections.ts';
@@ -26,7 +25,7 @@ export const electionSafety: Property = {
 
     return followElections(context, (election, fail) => {
       const { leader, term, group, hasVoteOf } = election;
-      const first = madeAt(firstByTerm, inGroup(group, term), () => election);
+      const first = firstByTerm.getOrInsertComputed(inGroup(group, term), () => election);
       const isRepeat = first !== election && first.leader === leader;
       if (!isRepeat) checked.count += 1;
 

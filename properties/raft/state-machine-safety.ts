@@ -12,7 +12,6 @@ import { contentWords } from '../../core/text/protocol-words.ts';
 import { evidence, side, type Evidence, type Violation } from '../finding.ts';
 import { float64Table, float64With, int32Table, int32With } from '../growing-table.ts';
 import { checkedCount } from '../checked-count.ts';
-import { madeAt } from '../map-entries.ts';
 import { hostNamer } from '../words.ts';
 import { followRaft } from './from-messages/follow-raft.ts';
 import { LogBook } from './log-book.ts';
@@ -137,7 +136,7 @@ export const stateMachineSafety: Property = {
       return {
         'raft.applied'(note) {
           if (note.command !== null || note.term !== null) checked.count += 1;
-          const first = madeAt(firstNotes, inGroup(note.group, note.index), () => note);
+          const first = firstNotes.getOrInsertComputed(inGroup(note.group, note.index), () => note);
           if (mayHaveSameTerm(first, note) && differenceOf(first, note) === null) return;
           // Messages show what a leader commits, and not when a replica applies it.
           const beginning = note.shownBy && 'Different entries were committed at';

@@ -1,5 +1,4 @@
 /** Tracks which participants wait at which barrier of a group. */
-import { madeAt } from '../map-entries.ts';
 import type { Envelope, ObservationOf } from '../../core/observe.ts';
 import { LogOrder } from './log-order.ts';
 
@@ -25,6 +24,6 @@ export class Barriers {
   }
 
   #at(creation: number): Set<string> {
-    return madeAt(this.#waiting, creation, () => new Set());
+    return this.#waiting.getOrInsertComputed(creation, () => new Set());
   }
 }

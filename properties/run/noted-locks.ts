@@ -2,7 +2,6 @@
 import type { NoteNamed } from '../../core/observe-notes.ts';
 import { processName, type OfSubprocess } from '../../core/text/subprocess.ts';
 import { Entries, isSameUser, releasedBy, type LockUser } from '../data/lock-releases.ts';
-import { madeAt } from '../map-entries.ts';
 import { hostName } from './hosts.ts';
 import type { Holding, LockHistory } from './lock-history.ts';
 import { subprocessIn } from './processes.ts';
@@ -42,7 +41,7 @@ export function notedLocks(record: RunRecord): NotedLock[] {
     atUs: number,
   ): void => {
     const name = note.lock;
-    const { holdings, leases } = madeAt(locks, name, () => ({
+    const { holdings, leases } = locks.getOrInsertComputed(name, () => ({
       name,
       group: 0,
       holdings: [],

@@ -1,5 +1,4 @@
 /** The transitions of the replicated state machine, each once, in the order of the log. */
-import { madeAt } from '../map-entries.ts';
 import type { Observation } from '../../core/observe.ts';
 import { LogOrder } from './log-order.ts';
 import type { RunRecord } from './run-record.ts';
@@ -22,7 +21,8 @@ export function transitionsOf({ steps, observations }: RunRecord): Transition[] 
     if (!ofMachine.test(observation.kind)) continue;
     const { index } = observation as { index?: unknown };
     if (typeof index !== 'number') continue;
-    const order = madeAt(orders, group, () => new LogOrder());
+    const order = orders.get(group) ?? new LogOrder();
+    orders.set(group, order);
     if (order.isFirst(index, steps.seq[step]!))
       found.push({ step, atUs: steps.at[step]!, group, index, observation });
   }

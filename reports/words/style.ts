@@ -3,7 +3,7 @@
  * carries marks, which `printed` turns into the codes of terminals: so it can tell our codes from those in
  * texts of users, which stay text.
  */
-import picocolors from 'picocolors';
+import { styleText } from 'node:util';
 import { logLines } from './visible-text.ts';
 
 export interface Style {
@@ -23,6 +23,13 @@ export interface Style {
  * colour, one ends it.
  */
 const begin = { bad: '\ufdd0', warn: '\ufdd1', good: '\ufdd2', faint: '\ufdd3', strong: '\ufdd4' } as const;
+const formats = {
+  [begin.bad]: 'red',
+  [begin.warn]: 'yellow',
+  [begin.good]: 'green',
+  [begin.faint]: 'dim',
+  [begin.strong]: 'bold',
+} as const;
 const end = '\ufddf';
 const painted = /([\ufdd0-\ufdd4])([^\ufdd0-\ufddf]*)\ufddf/g;
 
@@ -41,15 +48,9 @@ export function style(colour: boolean): Style {
 
 /** Lines as a terminal shows them, in colour where they are painted; everything else in them is text. */
 export function printed(lines: readonly string[]): string {
-  const c = picocolors.createColors(true);
-  const codes: { readonly [mark: string]: (text: string) => string } = {
-    [begin.bad]: c.red,
-    [begin.warn]: c.yellow,
-    [begin.good]: c.green,
-    [begin.faint]: c.dim,
-    [begin.strong]: c.bold,
-  };
-  return logLines(lines.join('\n')).replace(painted, (_, mark: string, text: string) => codes[mark]!(text));
+  return logLines(lines.join('\n')).replace(painted, (_, mark: keyof typeof formats, text: string) =>
+    styleText(formats[mark], text, { validateStream: false }),
+  );
 }
 
 /**

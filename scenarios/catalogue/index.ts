@@ -1,5 +1,5 @@
 /** The scenarios that come with the package, in the order in which they are listed. */
-import { assert } from '../../core/errors.ts';
+import { assert } from '../../core/assert.ts';
 import { scenario } from '../engine/author/define.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { agentScenarios } from './agents.ts';

@@ -6,7 +6,7 @@ import type { Envelope } from '../../core/observe.ts';
 import type { SelfChecking } from '../../core/ports.ts';
 import { Replica } from '../../core/replica/replica.ts';
 import { hostName } from '../../properties/run/hosts.ts';
-import { defined } from '../../sim/defined.ts';
+import { defined } from '../../core/assert.ts';
 import type { SimDisk } from '../../sim/disk/disk.ts';
 import { DELIVER, FSYNCED, SYNC_NOTICE, TIMER } from '../../sim/events.ts';
 import type { Observer } from '../../sim/observer.ts';

@@ -8,7 +8,7 @@
  * `stepUs` apart. Each writes the key under the token, and none starts after the deadline. The turn ends with
  * `{ end, started }`.
  */
-import { assert } from '../../core/errors.ts';
+import { assert } from '../../core/assert.ts';
 import { never } from '../../core/never.ts';
 import type { Client, ClientOperation, Sent } from '../../core/client/client.ts';
 import { HeldLock, type LockClient, type LockEnd } from '../../core/client/held-lock.ts';

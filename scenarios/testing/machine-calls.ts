@@ -8,7 +8,6 @@ import type * as fc from 'fast-check';
 import type { StateMachine } from '../../core/machine/user/definition.ts';
 import { toOptionalJson } from '../../core/machine/user/json.ts';
 import { isObject } from '../../core/text/plain-data.ts';
-import { madeAt } from '../../properties/map-entries.ts';
 import { drawExponential, oneOf, type Words } from '../../sim/random/distributions.ts';
 import type { PlannedOperation, Workload } from '../engine/author/scenario.ts';
 import { closedLoop, drawRange } from '../engine/author/workload.ts';
@@ -84,7 +83,7 @@ class Arguments {
     for (const { path } of leavesOf(args)) {
       if (random.below(100) >= percent) continue;
       const fits = (value: Leaf['value']): boolean => this.#allows(withLeaf(args, path, value));
-      const fitting = madeAt(this.#fitting, path.join(), () => favourites.filter(fits));
+      const fitting = this.#fitting.getOrInsertComputed(path.join(), () => favourites.filter(fits));
       const value = fitting.length === 0 ? undefined : oneOf(fitting, random);
       // A filter may look at several fields, such as one that wants two different accounts.
       if (value !== undefined && fits(value)) args = withLeaf(args, path, value);

@@ -8,7 +8,7 @@
  * among a million different runs, the probability that any two share one is about 1 in 18,000.
  */
 import type { Codec, Envelope, Observation } from '../../core/ports.ts';
-import { defined } from '../defined.ts';
+import { defined } from '../../core/assert.ts';
 import { digestOfData, mixed, plainCodec } from '../digest.ts';
 import { DELIVER, FSYNCED, START } from '../events.ts';
 import { LateArrivals } from './late-arrivals.ts';

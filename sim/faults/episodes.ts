@@ -8,7 +8,7 @@
  * or places needs no record: it finds its event again, also in changed code.
  */
 import type { Observation, Random } from '../../core/ports.ts';
-import { defined } from '../defined.ts';
+import { defined } from '../../core/assert.ts';
 import type { Effects } from './effects.ts';
 import { EpisodeControl } from './effects.ts';
 import { FAULT_END, FAULT_PINNED, FAULT_START, FAULT_TICK } from '../events.ts';

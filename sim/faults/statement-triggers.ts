@@ -2,7 +2,7 @@
  * Starts faults in the middle of an SQL statement. That takes two steps. When a server takes a statement that
  * a trigger waits for, it is told before which row to stop. When it has stopped there, the trigger fires.
  */
-import { defined } from '../defined.ts';
+import { defined } from '../../core/assert.ts';
 import type { Pattern } from '../plan.ts';
 import { matchesRequest, type AnsweredRequest } from './request-match.ts';
 import { mayHitRequest } from './targets.ts';

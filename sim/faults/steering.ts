@@ -3,7 +3,7 @@
  * what it has seen so far. So a steered run is as deterministic as any other.
  */
 import type { Observation } from '../../core/ports.ts';
-import { defined } from '../defined.ts';
+import { defined } from '../../core/assert.ts';
 import type { Effects } from './effects.ts';
 import { EpisodeControl } from './effects.ts';
 import { LOOK, STEERED } from '../events.ts';

@@ -1,5 +1,5 @@
 /** Deadlines that can be cancelled, ordered by time, then by the order in which they were set. */
-import { defined } from '../defined.ts';
+import { defined } from '../../core/assert.ts';
 import { Scheduler } from '../scheduler.ts';
 import type { Alarm } from './connection.ts';
 

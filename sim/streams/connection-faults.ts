@@ -1,6 +1,6 @@
 /** These faults hit single connections of programs. They act on both ends at the same instant. */
 import type { Observation } from '../../core/ports.ts';
-import { defined } from '../defined.ts';
+import { defined } from '../../core/assert.ts';
 import type { Host } from '../host.ts';
 import type { Connection } from './connection.ts';
 import type { NetworkStack } from './network-stack.ts';

@@ -3,7 +3,7 @@
  * connection.
  */
 import type { Random } from '../../core/ports.ts';
-import { defined } from '../defined.ts';
+import { defined } from '../../core/assert.ts';
 import { Connection, unheard } from './connection.ts';
 import type { Address, Alarm, ConnectionEvents, Wire } from './connection.ts';
 import type { Lan } from './lan.ts';

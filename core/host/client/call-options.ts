@@ -7,7 +7,7 @@ import { badArgument } from './operation-error.ts';
 export function mistakeInOptions(method: string, options: unknown): TypeError | null {
   const wrong = (what: string, value: unknown): TypeError =>
     badArgument(`${method}: ${what}; got ${inspect(value, { depth: 0, maxStringLength: 40 })}.`);
-  if (options === null) return wrong('the options must be an object', options);
+  if (typeof options !== 'object' || options === null) return wrong('the options must be an object', options);
   if (isSignal(options)) return badArgument(`${method} takes its signal as an option: write { signal }.`);
   const { waitMs = 0, signal = null } = options as { readonly waitMs?: unknown; readonly signal?: unknown };
   // A deadline of NaN is never reached, and never in the future either.

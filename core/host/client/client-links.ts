@@ -1,6 +1,6 @@
 /** The connections of a client. The client decides which addresses it wants (client/roster.ts). */
 import type { Connections } from '../../client/client.ts';
-import { defined } from '../../errors.ts';
+import { defined } from '../../assert.ts';
 import { levels } from '../../level.ts';
 import { parseAddress } from '../network/address.ts';
 import { greetingOf } from '../network/handshake.ts';

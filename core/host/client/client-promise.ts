@@ -5,7 +5,7 @@
 import type { ClientOperation } from '../../client/client.ts';
 import { leaderOf } from '../../client/election.ts';
 import type { Leader } from '../../client/election.ts';
-import { defined } from '../../errors.ts';
+import { defined } from '../../assert.ts';
 import type { Change, WatchSubject } from '../../machine/change.ts';
 import type { Guard, Inspected } from '../../machine/locks/operations.ts';
 import type { BarrierEntry, BarrierPage } from '../../machine/queries.ts';
@@ -92,7 +92,8 @@ export class GroupClient {
     value: RegisterValue,
     options: WriteOptions = {},
   ): Promise<{ readonly version: number }> {
-    const { guard, ephemeral } = writeOptions('put', options);
+    requireOptions('put', options);
+    const { guard, ephemeral } = options;
     const f = ephemeral ? 'putEphemeral' : 'put';
     return (await this.#answer({ f, key, value, guard }, 'put')) as { version: number };
   }
@@ -102,7 +103,8 @@ export class GroupClient {
     key: string,
     options: Pick<WriteOptions, 'guard'> = {},
   ): Promise<{ readonly existed: boolean }> {
-    const { guard } = writeOptions('delete', options);
+    requireOptions('delete', options);
+    const { guard } = options;
     return (await this.#answer({ f: 'delete', key, guard })) as { existed: boolean };
   }
 
@@ -120,7 +122,8 @@ export class GroupClient {
     | { readonly done: true; readonly version: number }
     | { readonly done: false; readonly value: RegisterValue | null; readonly version: number }
   > {
-    const { guard, ephemeral } = writeOptions('cas', options);
+    requireOptions('cas', options);
+    const { guard, ephemeral } = options;
     const f = ephemeral ? 'putEphemeral' : 'cas';
     // Without a version, an ephemeral write would be unconditional.
     if (version === undefined) throw refused('cas', { error: 'BAD_COMMAND' });
@@ -197,7 +200,8 @@ export class GroupClient {
     value: unknown,
     options: Pick<WriteOptions, 'guard'> = {},
   ): Promise<{ readonly version: number }> {
-    const { guard } = writeOptions('forcePut', options);
+    requireOptions('forcePut', options);
+    const { guard } = options;
     const stored = asArgument(() => storedOf(key, value));
     return (await this.#answer({ f: 'forceWrite', key, ...stored, guard }, 'forcePut')) as {
       version: number;
@@ -209,7 +213,8 @@ export class GroupClient {
     key: string,
     options: Pick<WriteOptions, 'guard'> = {},
   ): Promise<{ readonly existed: boolean }> {
-    const { guard } = writeOptions('forceDelete', options);
+    requireOptions('forceDelete', options);
+    const { guard } = options;
     return (await this.#answer({ f: 'forceWrite', key, guard }, 'forceDelete')) as { existed: boolean };
   }
 
@@ -410,10 +415,4 @@ export class GroupClient {
     requireDone(name, outcome, value, this.#driver.links.problem);
     return value;
   }
-}
-
-/** Earlier releases ignored options of another type, so only `null` is refused. */
-function writeOptions(method: string, options: WriteOptions): WriteOptions {
-  if (options === null) throw badArgument(`${method}: the options must be an object; got null.`);
-  return options;
 }

@@ -1,6 +1,6 @@
 /** Turns the end of an operation into its answer, or into an error that says what to do next. */
 import { errorOf } from '../../client/answers.ts';
-import { defined } from '../../errors.ts';
+import { defined } from '../../assert.ts';
 import type { Thrown } from '../../machine/user/execute.ts';
 import type { Outcome } from '../../observe.ts';
 import { nextAfter } from './advice.ts';

@@ -4,7 +4,7 @@ import { systemCode } from '../host-error.ts';
 
 /** Whether the disk, or the user's quota on it, is full. */
 export function isFull(error: unknown): boolean {
-  // Older versions of Node have no name for EDQUOT, and give only its number.
+  // Node has no name for EDQUOT, and gives only its number.
   const isQuota = (error as NodeJS.ErrnoException).errno === -constants.errno.EDQUOT;
   return isQuota || ['ENOSPC', 'EDQUOT'].includes(systemCode(error));
 }

@@ -1,7 +1,7 @@
 /** One attempt to connect to a replica: the lookup of its name, TCP, TLS, and the greeting. */
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
-import { defined } from '../../errors.ts';
+import { defined } from '../../assert.ts';
 import { showAddress } from './address.ts';
 import type { Address } from './address.ts';
 import { DialQueue } from './dial-queue.ts';

@@ -4,7 +4,7 @@
  */
 import type { Server, Socket } from 'node:net';
 import { tickMs } from '../../client/silence.ts';
-import { defined } from '../../errors.ts';
+import { defined } from '../../assert.ts';
 import { refusalOf } from './admission.ts';
 import { encodeHandshake } from './handshake.ts';
 import type { Accepted, Greeting, Refusal } from './handshake.ts';

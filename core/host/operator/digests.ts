@@ -1,5 +1,5 @@
 /** The digests of a replica's latest states, and what follows if other replicas have different ones. */
-import { defined } from '../../errors.ts';
+import { defined } from '../../assert.ts';
 import { isVoter, voteResult } from '../../raft/quorum.ts';
 import type { Configuration } from '../../raft/quorum.ts';
 

@@ -1,6 +1,6 @@
 /** Connects to every member of a group, starting from any of their addresses. */
 import type { ToldMembers } from '../../client-messages.ts';
-import { defined } from '../../errors.ts';
+import { defined } from '../../assert.ts';
 import { parsePeers, showAddress } from '../network/address.ts';
 import type { Address } from '../network/address.ts';
 import { addressesOf, parseMemberList } from '../member-list.ts';

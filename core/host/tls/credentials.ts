@@ -4,7 +4,7 @@ import type { KeyObject } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createSecureContext } from 'node:tls';
 import type { SecureContext, SecureContextOptions } from 'node:tls';
-import { defined } from '../../errors.ts';
+import { defined } from '../../assert.ts';
 import { HostError, systemCode } from '../host-error.ts';
 import { identitiesOf, mismatchOf } from './identity.ts';
 import type { Identity, Wanted } from './identity.ts';

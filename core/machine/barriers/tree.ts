@@ -1,5 +1,5 @@
 /** Ancestors and descendants of a barrier. The map holds all barriers in the order of creation. */
-import { defined } from '../../errors.ts';
+import { defined } from '../../assert.ts';
 import type { Barrier } from './barrier.ts';
 
 export type BarriersByName = ReadonlyMap<string, Barrier>;

@@ -7,7 +7,7 @@
  * The machine assigns counters when it applies a write: one after another for each actor and key. Deletes
  * take one, too, so no counter is used twice.
  */
-import { defined } from '../../errors.ts';
+import { defined } from '../../assert.ts';
 import { byCodeUnit } from '../../text/by-code-unit.ts';
 import type { Context } from './operations.ts';
 

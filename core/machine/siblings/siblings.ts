@@ -6,7 +6,7 @@
  * without these values would let a client overwrite updates that it has not read.
  */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
-import { defined } from '../../errors.ts';
+import { defined } from '../../assert.ts';
 import type { Refusal } from '../answer.ts';
 import type { Effects } from '../contract.ts';
 import { fitsName } from '../plain-data.ts';

@@ -1,5 +1,5 @@
 /** Runs one function of a user's machine, and returns what it has done. It changes nothing itself. */
-import { defined } from '../../errors.ts';
+import { defined } from '../../assert.ts';
 import type { FunctionOutcome } from '../../observe.ts';
 import { isPromise } from '../../text/realms.ts';
 import type { Refusal } from '../answer.ts';

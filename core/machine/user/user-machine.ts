@@ -9,7 +9,7 @@
  * those, and needs the very code that first ran them, which a fingerprint identifies.
  */
 import type { ByteReader, ByteWriter } from '../../bytes.ts';
-import { defined } from '../../errors.ts';
+import { defined } from '../../assert.ts';
 import type { Steps } from '../../slices.ts';
 import type { Refusal } from '../answer.ts';
 import type { UseMachineCommand } from '../commands.ts';

@@ -2,7 +2,6 @@
  * Reads the network traffic of a run from the same two callbacks as `replay --trace`. Timelines are made
  * from the notes of `sim/programs/trace/`, and this file uses none of them, so it cannot share their mistakes.
  */
-import { madeAt } from '../../../properties/map-entries.ts';
 import { isSegment, type Segment } from '../../../sim/streams/segment.ts';
 import type { DeliveredMessage, RecordedEvent, SentMessage } from '../../../sim/observer.ts';
 
@@ -114,8 +113,7 @@ export class Trace {
 
   #streamOf({ from, to, seq, at }: SentMessage, { connection, isFromClient }: Segment): Stream {
     const streamAt = (sender: number, receiver: number, isClient: boolean): Stream =>
-      madeAt(
-        this.#streams,
+      this.#streams.getOrInsertComputed(
         `${sender} ${receiver} ${isClient} ${connection}`,
         () => new Stream(sender, receiver, { seq, at }),
       );

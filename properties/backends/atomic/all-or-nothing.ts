@@ -2,7 +2,7 @@
  * The rule for one request that a fault has hit: no part of its writes may remain, unless something has
  * finished, undone or marked it.
  */
-import { assert } from '../assert.ts';
+import { assert } from '../../../core/assert.ts';
 import { common, isAmong, isExternalService } from './areas.ts';
 import { isLog, isUnusedCount, onlyTells } from './bookkeeping.ts';
 import { identityOf, numbersItems, risingIn } from './counters.ts';

@@ -1,6 +1,6 @@
 /** Puts the findings of trials into words. */
 import { dataOfKey } from '../../../core/text/shapes.ts';
-import { assert } from '../assert.ts';
+import { assert } from '../../../core/assert.ts';
 import { decidingLines, type Deciding } from '../../programs/requests/deciding-lines.ts';
 import type { Mistake } from '../../data/mistake.ts';
 import { isOwn, Plumbing } from '../../programs/requests/plumbing.ts';

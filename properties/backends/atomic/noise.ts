@@ -4,7 +4,7 @@
  * that looks generated is noise, and only if no other run has it.
  */
 import { sum } from 'd3-array';
-import { addAt, madeAt } from '../../map-entries.ts';
+import { addAt } from '../../map-entries.ts';
 import { itemsOf, leavesOf, literalsIn, textsIn, type IsExcepted, type Item } from './items.ts';
 import type { Outcome } from './outcome.ts';
 import { looksGenerated, mayBeDrawn, tokensOf, type Token } from './tokens.ts';
@@ -43,7 +43,7 @@ export class Runs {
     for (const item of run.items)
       for (const field of item.fields)
         for (const text of literalsIn(field.after))
-          madeAt(this.#literals, fieldName(item, field), () => new Set()).add(text);
+          this.#literals.getOrInsertComputed(fieldName(item, field), () => new Set()).add(text);
     return run;
   }
 

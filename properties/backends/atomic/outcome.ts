@@ -1,6 +1,6 @@
 /** The result of one trial, as plain data. */
 import type { ChangeFacts } from '../../../core/observe-requests.ts';
-import { assert } from '../assert.ts';
+import { assert } from '../../../core/assert.ts';
 import type { Step } from './steps.ts';
 
 /** The number of a party of a trial: 0 is A, 1 is B, and so on. */

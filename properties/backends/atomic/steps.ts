@@ -6,7 +6,7 @@
  */
 import type { CallStack, Cause, FieldAccess, RequestFacts } from '../../../core/observe-requests.ts';
 import type { Envelope, KnownObservation, ObservationOf } from '../../../core/observe.ts';
-import { assert } from '../assert.ts';
+import { assert } from '../../../core/assert.ts';
 import { hasChangedData } from '../../programs/data-change.ts';
 import { asksForWork, WriteLog, type LoggedRequest } from '../../programs/services/write-log.ts';
 import {

@@ -5,7 +5,7 @@
  */
 import { isRecord } from '../../../core/text/plain-data.ts';
 import type { Json } from '../../../core/observe-requests.ts';
-import { addAt, madeAt } from '../../map-entries.ts';
+import { addAt } from '../../map-entries.ts';
 import { type Field, type Item, opened, textsIn } from './items.ts';
 import { type Token, isTime, looksGenerated, tokensOf } from './tokens.ts';
 
@@ -47,7 +47,7 @@ export class Vocabulary {
   }
 
   tokensOf(text: string): readonly Token[] {
-    return madeAt(this.#cache, text, () => tokensOf(text, this.#ids));
+    return this.#cache.getOrInsertComputed(text, () => tokensOf(text, this.#ids));
   }
 }
 

@@ -1,6 +1,6 @@
 /** Finds handlers that still wait long after the faults are over. A client with a timeout never sees that. */
 import { side, type Violation } from '../../finding.ts';
-import { firstOfEach, madeAt } from '../../map-entries.ts';
+import { firstOfEach } from '../../map-entries.ts';
 import type { Property, WatchContext } from '../../property.ts';
 import { hostNamer, seconds } from '../../words.ts';
 import { RequestIndex, type IndexedRequest } from '../../programs/services/request-index.ts';
@@ -58,7 +58,7 @@ export function handlersEnd(options: Exceptions, withinUs: number): Property {
           requestTaken({ request }) {
             const { parent, server } = index.get(request)!;
             if (parent !== null)
-              madeAt(peers, routeOf(parent), () => new Set()).add(serviceOf(context, server));
+              peers.getOrInsertComputed(routeOf(parent), () => new Set()).add(serviceOf(context, server));
           },
           ...collectSilences(silences),
           invoked: ({ id: call, op }) => functions.set(call, functionOf(op)),

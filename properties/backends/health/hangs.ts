@@ -1,7 +1,6 @@
 /** Tells hanging calls apart by what they wait for. One mistake can make all functions of a service hang. */
 import { IN_QUEUE } from '../../data/mistake.ts';
 import type { Handlers, WatchContext } from '../../property.ts';
-import { madeAt } from '../../map-entries.ts';
 import { RequestIndex, type IndexedRequest } from '../../programs/services/request-index.ts';
 import { serviceAt } from '../../programs/services/service-at.ts';
 import { Calls, type StartedCall } from '../../programs/services/calls.ts';
@@ -45,7 +44,7 @@ export class Hangs {
       const request = this.#index.get(id)!;
       const { root, facts } = request;
       if (root.kind !== 'call' || facts.routine !== undefined) return;
-      madeAt(this.#requests, root.id, () => []).push(request);
+      this.#requests.getOrInsertComputed(root.id, () => []).push(request);
       this.#notePassing(request, this.#calls.open.get(root.id)?.fromUs ?? 0);
     },
     completed: ({ id }) => {
@@ -105,8 +104,8 @@ export class Hangs {
   }
 
   #notePassing({ taken: { from, via }, facts: { shape } }: IndexedRequest, calledUs: number): void {
-    if (via !== undefined) madeAt(this.#shapesOn, via, () => new Set()).add(shape);
-    const passedUs = madeAt(this.#passedUs, from, () => new Map<string, number>());
+    if (via !== undefined) this.#shapesOn.getOrInsertComputed(via, () => new Set()).add(shape);
+    const passedUs = this.#passedUs.getOrInsertComputed(from, () => new Map<string, number>());
     passedUs.set(shape, Math.max(calledUs, passedUs.get(shape) ?? 0));
   }
 

@@ -3,7 +3,6 @@
  * they decide at once. A note `arrived` may still be on its way, or may have been lost in a crash.
  */
 import type { Envelope } from '../../../core/observe.ts';
-import { madeAt } from '../../map-entries.ts';
 import type { Handlers, CheckedCount, Watch, WatchContext } from '../../property.ts';
 import { Lateness } from '../../from-notes/lateness.ts';
 import { noteEvidence, onNotes, type Doubt, type Noted } from '../../from-notes/notes.ts';
@@ -87,7 +86,7 @@ export class Arrivals implements Watch {
   }
 
   #arrive(note: Arrival): void {
-    const arrivals = madeAt(this.#generations, keyOf(note), () => new Map<string, Arrival>());
+    const arrivals = this.#generations.getOrInsertComputed(keyOf(note), () => new Map<string, Arrival>());
     // Without the boot, so that a participant that restarts counts once.
     const who = `${note.node}.${note.program} ${note.participant}`;
     const first = arrivals.get(who);

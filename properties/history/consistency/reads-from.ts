@@ -3,7 +3,7 @@
  * The relation is used only where it is certain: only one write can have left the value or the version in the
  * answer.
  */
-import { addAt, madeAt } from '../../map-entries.ts';
+import { addAt } from '../../map-entries.ts';
 import { forPeople } from '../linearizability/explain/for-people.ts';
 import type { Operation } from '../history.ts';
 import { componentsOf } from '../linearizability/search/components.ts';
@@ -202,7 +202,7 @@ function accessesOf(
     if (written === null) return false;
     if (!isReadOnly(operation) && model.rank !== undefined) return false;
     const { op, value } = operation;
-    return madeAt(showsInitial, comparableJson([op, value]), () => {
+    return showsInitial.getOrInsertComputed(comparableJson([op, value]), () => {
       const fits = (state: unknown): boolean => model.step(state, op, value) !== null;
       tries += written.length;
       return tries <= triesMax && fits(model.init()) && !written.some(fits);

@@ -2,7 +2,6 @@
  * Guesses the models that fit a history from the names, fields and answers of its operations. Different
  * objects have operations of the same name, so several models may fit.
  */
-import { madeAt } from '../../map-entries.ts';
 import type { Operation } from '../history.ts';
 import type { AnswerKind, Clues } from '../linearizability/history-rules.ts';
 import { modelNamed, modelNames, type ModelName } from '../linearizability/models-by-name.ts';
@@ -34,7 +33,7 @@ export class ModelClues {
       return;
     }
     for (const field in op as object) this.#fields.add(field);
-    const answers = madeAt(this.#answers, name, () => new Set());
+    const answers = this.#answers.getOrInsertComputed(name, () => new Set());
     if (outcome === 'ok' && value !== undefined) answers.add(kindOfAnswer(value));
   }
 

@@ -3,7 +3,6 @@
  * That is NP-complete, but a database commits a transaction shortly before it responds, so a guess by time is
  * nearly right. Each round adds the dependencies of the guess, and corrects it for the cycles that they make.
  */
-import { madeAt } from '../../map-entries.ts';
 import type { Cycle, Dependency } from './anomaly.ts';
 import { Cycles, type Hop } from './cycles.ts';
 import { lastOrdered, type Dependencies } from './dependencies.ts';
@@ -62,7 +61,7 @@ export class OrderSearch {
       const [reader, writer] = [reads.readers[i]!, table.writers[version]!];
       if (writer === NONE) return;
       committedBy[writer] = Math.min(committedBy[writer]!, table.completedAt[reader]!);
-      if (reads.isListed[version] === 0) madeAt(this.#readers, version, () => []).push(reader);
+      if (reads.isListed[version] === 0) this.#readers.getOrInsertComputed(version, () => []).push(reader);
     });
     for (const [key, versions] of known.unordered)
       if (versions.length > 1) this.#addKey(key, versions, committedBy);

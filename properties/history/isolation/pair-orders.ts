@@ -4,8 +4,6 @@
  * plain backtracking search that starts from the last solution is enough.
  */
 
-import { madeAt } from '../../map-entries.ts';
-
 /** `first` is before `second`. */
 export type Ordered = readonly [first: number, second: number];
 
@@ -84,8 +82,8 @@ export class PairOrders<Reason> {
     if (known !== undefined) return known;
     const [low, high] = first < second ? [first, second] : [second, first];
     const pair = { low, high, isLowFirst: first === low, isFixed: false, demands: [] };
-    madeAt(this.#pairs, low, () => new Map()).set(high, pair);
-    madeAt(this.#pairs, high, () => new Map()).set(low, pair);
+    this.#pairs.getOrInsertComputed(low, () => new Map()).set(high, pair);
+    this.#pairs.getOrInsertComputed(high, () => new Map()).set(low, pair);
     return pair;
   }
 }

@@ -4,7 +4,6 @@
  */
 import type { Envelope } from '../../../core/observe.ts';
 import { Entries, isSameUser, releasedBy } from '../../data/lock-releases.ts';
-import { madeAt } from '../../map-entries.ts';
 import type { Handlers, CheckedCount, Watch, WatchContext } from '../../property.ts';
 import { doubts, reportExcess } from './holder-findings.ts';
 import { InnerReleases } from './inner-releases.ts';
@@ -96,7 +95,7 @@ export class Holders implements Watch {
   }
 
   #acquire(grant: Grant): void {
-    const all = madeAt(this.#holdings, grant.lock, () => new Set());
+    const all = this.#holdings.getOrInsertComputed(grant.lock, () => new Set());
     const earlier = [...all].find((one) => isSameUser(one.grant, grant));
     const isRepeat = earlier !== undefined && grant.at < earlier.claimedUntilUs && grant.reentrant !== true;
     if (isRepeat && grant.holder === null)

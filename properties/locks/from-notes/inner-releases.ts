@@ -2,7 +2,6 @@
  * Recognises nested calls in notes that lack `reentrant`. There, the inner grant looks like a renewal, and
  * the inner release like the end. Only a second release shows that the holder was still in its outer call.
  */
-import { madeAt } from '../../map-entries.ts';
 import { permitsAmong } from './permits.ts';
 import { holderKey, type Grant, type Release } from './renewals.ts';
 
@@ -45,7 +44,7 @@ export class InnerReleases {
     const gap = { first, release };
     this.#surplus.set(key, surplus);
     this.#gaps.set(key, gap);
-    madeAt(this.#undisturbed, first.lock, () => new Set()).add(gap);
+    this.#undisturbed.getOrInsertComputed(first.lock, () => new Set()).add(gap);
   }
 
   /** @returns the holder's grant and that of another, if that one came between this release and the last */

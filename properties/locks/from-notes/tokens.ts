@@ -2,7 +2,6 @@
  * Finds fencing tokens that go back. Notes may come in another order than their events. So one event counts
  * as earlier only if its note came before the other event can have happened.
  */
-import { madeAt } from '../../map-entries.ts';
 import type { CheckedCount, WatchContext } from '../../property.ts';
 import { Lateness } from '../../from-notes/lateness.ts';
 import type { Doubt, Noted, NoteHandlers } from '../../from-notes/notes.ts';
@@ -62,7 +61,7 @@ export function followGrants(
       // Readers may all get the token of the last writer.
       if (token === null || rest.shared === true) return;
       const grant = { ...rest, token };
-      const first = madeAt(firstGrants, `${token} ${grant.lock}`, () => grant);
+      const first = firstGrants.getOrInsertComputed(`${token} ${grant.lock}`, () => grant);
       // A renewal keeps its token, and so may a holder that has restarted.
       const isRenewal = first.holder === grant.holder && (grant.holder !== null || first.node === grant.node);
       if (first === grant) checked.count += 1;
@@ -70,7 +69,7 @@ export function followGrants(
       else if (first.node !== grant.node) onOlder(first, grant, nameDoubt);
       // The holder of one permit renews its token while later holders have higher ones.
       if (first !== grant && (first.permits ?? 1) > 1) return;
-      const tokens = madeAt(highest, grant.lock, () => new HighestTokens());
+      const tokens = highest.getOrInsertComputed(grant.lock, () => new HighestTokens());
       tokens.compare(grant, lateness.earliestUs(grant), onOlder);
     },
   };
@@ -91,7 +90,7 @@ export function followWrites(
   /** These hosts take the same writes again after a restart, each at its own pace. */
   const replicas = new Set<number>();
   const tokensOf = ({ lock, resource }: Write, ...scope: number[]): HighestTokens<Write> =>
-    madeAt(highest, JSON.stringify([lock, resource, ...scope]), () => new HighestTokens());
+    highest.getOrInsertComputed(JSON.stringify([lock, resource, ...scope]), () => new HighestTokens());
   return {
     'raft.applied': ({ node }) => replicas.add(node),
     'lock.written'(write) {

@@ -3,7 +3,6 @@
  * explain a long wait, but repeated refusals of a free lock cannot. We do not know where a library's attempt
  * begins or ends, so we look at which commands a call has sent more than once.
  */
-import { madeAt } from '../../map-entries.ts';
 import type { Call } from './calls.ts';
 import type { Command, RecordListener } from './record-uses.ts';
 
@@ -28,7 +27,7 @@ export class Attempts implements RecordListener {
 
   sent({ call, label, phase, atUs }: Command): void {
     if (phase !== 'asking') return;
-    const own = madeAt(this.#sent, call, () => new Map<string, Sent>());
+    const own = this.#sent.getOrInsertComputed(call, () => new Map<string, Sent>());
     own.set(label, { lastUs: atUs, beforeUs: own.get(label)?.lastUs ?? -Infinity });
   }
 

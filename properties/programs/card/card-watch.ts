@@ -21,7 +21,6 @@ import {
 } from '../../data/card.ts';
 import { withoutCheckedCount } from '../../checked-count.ts';
 import { violationOf, type Violation } from '../../finding.ts';
-import { madeAt } from '../../map-entries.ts';
 import { inOrder } from '../../in-order.ts';
 import type { Handlers, OwnHandler, Watch, WatchContext } from '../../property.ts';
 import { barrierNotEarly } from '../../barriers/barrier-not-early.ts';
@@ -238,11 +237,11 @@ export class CardWatch implements Watch, Waits {
   }
 
   #asked(asked: ObservationOf<'cardAsked'>, envelope: Envelope): void {
-    const call = madeAt(this.#calls, asked.call, () => newCall(asked, envelope));
+    const call = this.#calls.getOrInsertComputed(asked.call, () => newCall(asked, envelope));
     call.askedUs = envelope.at;
     this.open.add(call);
     this.#trial.asked(call, envelope.at);
-    if (this.terms.kind === 'barrier') madeAt(this.#rounds, roundKey(call), () => []).push(call);
+    if (this.terms.kind === 'barrier') this.#rounds.getOrInsertComputed(roundKey(call), () => []).push(call);
   }
 
   #entered({ call: id, token, signal }: ObservationOf<'cardEntered'>, nowUs: number): void {

@@ -4,7 +4,6 @@
  * call is the earliest one that can have been its grant.
  */
 import { hasChangedData } from '../data-change.ts';
-import { madeAt } from '../../map-entries.ts';
 import type { Handlers } from '../../property.ts';
 
 export class FirstWrites {
@@ -16,7 +15,7 @@ export class FirstWrites {
     const open = new Map<string, { readonly from: number; readonly at: number }>();
     const changed = (request: string): void => {
       const taken = open.get(request);
-      if (taken !== undefined) madeAt(this.#writesUs, taken.from, () => []).push(taken.at);
+      if (taken !== undefined) this.#writesUs.getOrInsertComputed(taken.from, () => []).push(taken.at);
       open.delete(request);
     };
     this.on = {

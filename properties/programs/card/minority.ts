@@ -4,7 +4,6 @@
  * one occurrence of a fault, and a *record* is a key or a table that the library writes.
  */
 import { group } from 'd3-array';
-import { madeAt } from '../../map-entries.ts';
 import type { Handlers } from '../../property.ts';
 import type { Call, Hold } from './calls.ts';
 import { recordId, type RecordListener, type RecordUse } from './record-uses.ts';
@@ -25,12 +24,12 @@ export class Grants implements RecordListener {
 
   readonly on: Handlers = {
     cardHeard: ({ worker, from }, { at }) => {
-      madeAt(this.#heardUs, worker, () => new Map<number, number>()).set(from, at);
+      this.#heardUs.getOrInsertComputed(worker, () => new Map<number, number>()).set(from, at);
     },
   };
 
   used(use: RecordUse): void {
-    const own = madeAt(this.#own, use.command.call, () => new Map<string, RecordUse>());
+    const own = this.#own.getOrInsertComputed(use.command.call, () => new Map<string, RecordUse>());
     if (['creates', 'adds', 'overwrote', 'renews'].includes(use.change)) own.set(recordId(use), use);
     else own.delete(recordId(use));
   }

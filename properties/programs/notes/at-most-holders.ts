@@ -1,7 +1,6 @@
 import { shown } from '../../../core/text/bad-option.ts';
 import { processOf } from '../../data/process-of.ts';
 import { side } from '../../finding.ts';
-import { madeAt } from '../../map-entries.ts';
 import type { Property } from '../../property.ts';
 import { badProperty } from '../../property.ts';
 import { seconds } from '../../words.ts';
@@ -108,7 +107,7 @@ class Holders {
 
   acquired(note: Note, key: Named): void {
     this.#run.tried();
-    const held = madeAt(this.#held, key.value, () => []);
+    const held = this.#held.getOrInsertComputed(key.value, () => []);
     held.push(note);
     const overlap = { key, notes: held.filter((one) => !this.#excused.has(one)) };
     if (overlap.notes.length <= this.#limit) return;

@@ -1,7 +1,6 @@
 /** Follows one group of a user's Raft: its members, its latest leader, and its messages after the healing. */
 import type { RaftMessage, TrafficSoFar } from '../../../core/observe-messages.ts';
 import type { RaftNote } from '../../../core/observe-notes.ts';
-import { madeAt } from '../../map-entries.ts';
 import { ElectionTimeout } from './election-timeout.ts';
 import { Leadership } from './leadership.ts';
 import { endOf, isOfLeader, type OfLeader, type Passage } from './passage.ts';
@@ -36,7 +35,7 @@ export class Group {
   isInDoubt = false;
 
   member(host: number): Member {
-    return madeAt(this.members, host, () => new Member());
+    return this.members.getOrInsertComputed(host, () => new Member());
   }
 
   get leadership(): Leadership | undefined {

@@ -1,6 +1,5 @@
 /** Sorts the messages and notes of a run into the groups of a user's Raft. Most Rafts have one group. */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
-import { madeAt } from '../../map-entries.ts';
 import type { Handlers, Watch, WatchContext } from '../../property.ts';
 import { Group } from './group.ts';
 import type { Passage } from './passage.ts';
@@ -59,7 +58,7 @@ export class Groups implements Watch {
       ...(apart === undefined ? [] : [[this.#apart, apart] as const]),
     ];
     const heard = readings.map(([groups, { message, shows, doubt }]) => {
-      const group = madeAt(groups, message.group, () => this.#newGroup());
+      const group = groups.getOrInsertComputed(message.group, () => this.#newGroup());
       const passage = { number, from, to, message, sentUs, readUs: Infinity, followsUnreadable: false };
       group.isInDoubt = doubt === 'groups' || apart?.mayNamePeers === true;
       group.sent(passage, shows);

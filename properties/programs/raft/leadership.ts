@@ -1,6 +1,5 @@
 /** One term of one leader of a user's Raft: how far its log reaches, and its followers. */
 import type { RaftNote } from '../../../core/observe-notes.ts';
-import { madeAt } from '../../map-entries.ts';
 import { Follower } from './follower.ts';
 import { endOf, type OfLeader } from './passage.ts';
 
@@ -29,7 +28,7 @@ export class Leadership {
   }
 
   follower(member: number): Follower {
-    return madeAt(this.followers, member, () => new Follower());
+    return this.followers.getOrInsertComputed(member, () => new Follower());
   }
 
   /** Its log reached at least this index at that time. */

@@ -3,7 +3,6 @@
  * helper such as `query()`, and a router. Few pass the line that decides what is sent.
  */
 import type { CallStack, RequestFacts } from '../../../core/observe-requests.ts';
-import { madeAt } from '../../map-entries.ts';
 
 export type Frame = CallStack[number];
 
@@ -38,8 +37,9 @@ export class Plumbing {
       const ormCall = ormCallIn(stack);
       if (ormCall !== undefined) this.#ormCalls.add(ormCall.line);
       for (const [i, frame] of stack.entries()) {
-        madeAt(this.#shapesAt, frame.line, () => new Set()).add(shape);
-        if (i > 0) madeAt(this.#calleesAt, callOf(frame), () => new Set()).add(stack[i - 1]!.start);
+        this.#shapesAt.getOrInsertComputed(frame.line, () => new Set()).add(shape);
+        if (i > 0)
+          this.#calleesAt.getOrInsertComputed(callOf(frame), () => new Set()).add(stack[i - 1]!.start);
       }
     }
   }

@@ -1,5 +1,4 @@
 /** Finds senders that use the replicas of a service in turn, and then leave one out. */
-import { madeAt } from '../../map-entries.ts';
 import type { Handlers, ProgramsPlan, Rotation } from '../../property.ts';
 import { serviceAt, serviceNameAt } from './service-at.ts';
 
@@ -82,7 +81,7 @@ export class Rotations {
         requests: 0,
         left: new Set(to.hosts),
       });
-      const spread = madeAt(this.#spreads, `${from} ${to.name}`, begin);
+      const spread = this.#spreads.getOrInsertComputed(`${from} ${to.name}`, begin);
       spread.requests += 1;
       spread.lastUs = at;
       spread.left.delete(node);

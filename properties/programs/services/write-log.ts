@@ -6,7 +6,6 @@ import type { Cause, ResultFacts } from '../../../core/observe-requests.ts';
 import type { Envelope, KnownObservation, ObservationOf } from '../../../core/observe.ts';
 import { hasChangedData } from '../data-change.ts';
 import { factsOfResult } from '../requests/facts.ts';
-import { madeAt } from '../../map-entries.ts';
 import type { IndexedRequest } from './request-index.ts';
 import { RequestIndex } from './request-index.ts';
 
@@ -113,7 +112,7 @@ export class WriteLog<Own extends object = object> {
     request.result = result;
     request.hasWritten = result.hasChanged;
     request.inTransaction = ran.inTransaction;
-    const statements = madeAt(this.#uncommitted, ran.session, () => []);
+    const statements = this.#uncommitted.getOrInsertComputed(ran.session, () => []);
     statements.push(request);
     const isUndone = result.status === 'failed' || result.status === 'rolled-back';
     if (isUndone) for (const one of statements) one.mayBeUndone = true;
@@ -141,7 +140,7 @@ export class WriteLog<Own extends object = object> {
 
   #connectionOf({ taken: { via } }: LoggedRequest): Connection<LoggedRequest & Own> | null {
     if (via === undefined) return null;
-    return madeAt(this.#connections, via, () => ({ call: null, queued: [], lastWrite: null }));
+    return this.#connections.getOrInsertComputed(via, () => ({ call: null, queued: [], lastWrite: null }));
   }
 }
 

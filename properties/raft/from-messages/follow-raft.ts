@@ -6,7 +6,6 @@ import type { MessageDoubt } from '../../../core/observe-messages.ts';
 import type { RaftNote } from '../../../core/observe-notes.ts';
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import type { Violation } from '../../finding.ts';
-import { madeAt } from '../../map-entries.ts';
 import type { Handlers, WatchContext } from '../../property.ts';
 import { hostNamer } from '../../words.ts';
 import { onNotes, report, type Doubt, type Noted, type NoteHandlers } from '../../from-notes/notes.ts';
@@ -80,7 +79,7 @@ export function followRaft(
       recorded(observation, envelope) {
         const { protocol: note } = observation;
         if (note !== undefined && 'group' in note) {
-          madeAt(notesByHost, envelope.node, () => new Set()).add(note.name);
+          notesByHost.getOrInsertComputed(envelope.node, () => new Set()).add(note.name);
           ofNotes.notes(envelope.node);
         }
         recorded(observation, envelope);

@@ -1,5 +1,4 @@
 /** Keeps what the notes of a replica say about its log when it votes for a log that seems older. */
-import { madeAt } from '../../map-entries.ts';
 import type { Handlers, Watch, WatchContext } from '../../property.ts';
 import type { Entry } from '../near-misses/could-win.ts';
 import { KnownLog } from '../near-misses/known-log.ts';
@@ -13,7 +12,7 @@ export class NotedVoters implements Watch {
     recorded: ({ protocol: note }, { node, boot }) => {
       // Notes and messages may name a group differently, so only the log of a single group is followed.
       if (note === undefined || !('group' in note) || note.group !== null) return;
-      const log = madeAt(this.#logs, `${node} ${boot}`, () => new KnownLog());
+      const log = this.#logs.getOrInsertComputed(`${node} ${boot}`, () => new KnownLog());
       if (note.name === 'raft.recovered') log.replace(note.entries, true);
       if (note.name === 'raft.truncated') log.truncate(note.from);
       if (note.name === 'raft.appended') for (const entry of note.entries) log.append(entry);

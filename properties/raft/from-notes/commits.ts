@@ -2,7 +2,6 @@
  * Finds a leader that lacks a committed entry. Its log at the election proves nothing, because notes may be
  * missing. The proof is an entry of its own term at an index that was applied before that term began.
  */
-import { madeAt } from '../../map-entries.ts';
 import type { CheckedCount } from '../../property.ts';
 import type { Noted, NoteHandlers } from '../../from-notes/notes.ts';
 import type { DifferenceOf } from './same-command.ts';
@@ -29,7 +28,11 @@ export function followCommits(
   const groups = new Map<string | null, Group>();
   const counted = new Set<Noted>();
   const seeTerm = (name: string | null, term: number | null): Group => {
-    const group = madeAt(groups, name, () => ({ highestTerm: 0, commits: new Map(), elections: new Map() }));
+    const group = groups.getOrInsertComputed(name, () => ({
+      highestTerm: 0,
+      commits: new Map(),
+      elections: new Map(),
+    }));
     group.highestTerm = Math.max(group.highestTerm, term ?? 0);
     return group;
   };
@@ -40,7 +43,7 @@ export function followCommits(
     },
     'raft.applied'(applied) {
       const { commits, highestTerm } = seeTerm(applied.group, applied.term);
-      madeAt(commits, applied.index, () => ({ applied, byTerm: highestTerm }));
+      commits.getOrInsertComputed(applied.index, () => ({ applied, byTerm: highestTerm }));
     },
     'raft.appended'(append) {
       for (const entry of append.entries) {

@@ -5,7 +5,6 @@
  * no whole log, so a restart or a snapshot does not end the check.
  */
 import type { EntryFacts } from '../../../core/observe-notes.ts';
-import { madeAt } from '../../map-entries.ts';
 import type { CheckedCount } from '../../property.ts';
 import { entryKey, SparseLog } from '../sparse-log.ts';
 import type { Noted, NoteHandlers } from '../../from-notes/notes.ts';
@@ -76,12 +75,15 @@ class Logs {
   }
 
   #logOf(note: Noted): Log {
-    return madeAt(this.#logs, note.process, () => ({ entries: new SparseLog(), applied: new Set() }));
+    return this.#logs.getOrInsertComputed(note.process, () => ({
+      entries: new SparseLog(),
+      applied: new Set(),
+    }));
   }
 
   #compareCommand(entry: NotedEntry): void {
     if (entry.command === null) return;
-    const first = madeAt(this.#commands, entryKey(entry), () => entry);
+    const first = this.#commands.getOrInsertComputed(entryKey(entry), () => entry);
     if (this.#differenceOf(first, entry) !== null) this.#onMismatch([first, entry], false);
   }
 
@@ -92,7 +94,7 @@ class Logs {
     // this process would not apply that itself.
     const isCovered = before.index <= this.#highestApplied && !log.applied.has(before.index);
     if (isCovered && before.note !== entry.note && before.term !== entry.term) return;
-    const first = madeAt(this.#neighbours, entryKey(entry), () => entry);
+    const first = this.#neighbours.getOrInsertComputed(entryKey(entry), () => entry);
     if (first.before?.term !== before.term)
       this.#onMismatch([first, entry], this.#highestApplied < 0 && entry.note.shownBy === undefined);
   }
@@ -105,7 +107,7 @@ export function followLogs(
 ): NoteHandlers {
   const groups = new Map<string | null, Logs>();
   const logsOf = (group: string | null): Logs =>
-    madeAt(groups, group, () => new Logs(differenceOf, onMismatch));
+    groups.getOrInsertComputed(group, () => new Logs(differenceOf, onMismatch));
   const append = (note: Append): void => {
     checked.count += note.entries.filter(
       ({ command }) => command !== null || note.shownBy !== undefined,

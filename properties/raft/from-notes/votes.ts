@@ -3,7 +3,6 @@
  * candidate that gives up may vote for another without harm, so that vote counts only if it then leads.
  */
 import type { MessageDoubt } from '../../../core/observe-messages.ts';
-import { madeAt } from '../../map-entries.ts';
 import type { CheckedCount } from '../../property.ts';
 import { inGroup, type Doubt, type Noted, type NoteHandlers } from '../../from-notes/notes.ts';
 
@@ -23,7 +22,7 @@ export function followVotes(
   /** By voter and term. */
   const terms = new Map<string, { readonly votes: Vote[]; hasLed: boolean }>();
   const termOf = ({ node, group, term }: Vote | Noted<'raft.leads'>): { votes: Vote[]; hasLed: boolean } =>
-    madeAt(terms, `${node} ${inGroup(group, term)}`, () => ({ votes: [], hasLed: false }));
+    terms.getOrInsertComputed(`${node} ${inGroup(group, term)}`, () => ({ votes: [], hasLed: false }));
   const isCandidacy = (vote: Vote): boolean =>
     vote.shownBy !== undefined && vote.candidate === nameOf(vote.node);
   const compare = (first: Vote, second: Vote, hasLed: boolean): void => {

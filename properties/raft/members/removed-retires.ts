@@ -9,7 +9,6 @@
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
 import { evidence, side, type Evidence } from '../../finding.ts';
 import { checkedCount } from '../../checked-count.ts';
-import { madeAt } from '../../map-entries.ts';
 import type { Property, ReplicaTimings } from '../../property.ts';
 import { hostNamer } from '../../words.ts';
 import { defaultTimings, timingsOf } from '../timings.ts';
@@ -61,7 +60,7 @@ export const removedRetires: Property = {
     const voterSince = new Map<number, number>();
     let isHealed = false;
 
-    const serverAt = (node: number): Server => madeAt(servers, node, fresh);
+    const serverAt = (node: number): Server => servers.getOrInsertComputed(node, fresh);
 
     /** The configuration of a server, if it knows that this is committed. */
     const settled = ({ members, committed }: Server): Configuration | null =>

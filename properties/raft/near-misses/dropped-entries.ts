@@ -5,7 +5,6 @@
  */
 import type { MessageOf } from '../../../core/observe-messages.ts';
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
-import { madeAt } from '../../map-entries.ts';
 import { sentEvidence } from '../from-messages/message-book.ts';
 import { isAnother, type Moment, type NearMiss } from './near-miss.ts';
 
@@ -36,7 +35,7 @@ export class DroppedEntries {
   got({ message }: ObservationOf<'raftGot'>, { node, at, seq }: Envelope): void {
     if (message.type !== 'AppendEntries' || message.prevIndex === null) return;
     const upTo = message.entries.at(-1)?.index ?? message.prevIndex;
-    const open = madeAt(this.#open, node, () => new Map());
+    const open = this.#open.getOrInsertComputed(node, () => new Map());
     const others = open.get(upTo) ?? 0;
     open.set(upTo, others + 1);
     const known = this.#acknowledged.get(node);
@@ -55,7 +54,7 @@ export class DroppedEntries {
     if (message.type === 'AppendEntries') this.#offers(message, at);
     if (message.type !== 'AppendReply' || message.upTo === null) return;
     const { term, upTo, isSuccess } = message;
-    const open = madeAt(this.#open, node, () => new Map());
+    const open = this.#open.getOrInsertComputed(node, () => new Map());
     open.set(upTo, Math.max(0, (open.get(upTo) ?? 0) - 1));
     const known = this.#acknowledged.get(node);
     if (isSuccess && (known === undefined || term > known.term || (term === known.term && upTo > known.upTo)))
@@ -75,7 +74,7 @@ export class DroppedEntries {
     const leadership = this.#leadership;
     if (term !== leadership.term) return;
     leadership.commit = Math.max(leadership.commit, commit ?? 0);
-    for (const { index } of entries) madeAt(leadership.sentAtUs, index, () => atUs);
+    for (const { index } of entries) leadership.sentAtUs.getOrInsertComputed(index, () => atUs);
   }
 
   #dropped({ term, upTo, late }: Acknowledged, refusal: ObservationOf<'raftSent'>, envelope: Envelope): void {

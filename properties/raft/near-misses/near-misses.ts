@@ -1,5 +1,4 @@
 /** Collects the near misses of one run, from the observations of our core, from notes and from messages. */
-import { madeAt } from '../../map-entries.ts';
 import type { Handlers, Property, WatchContext } from '../../property.ts';
 import { hostNamer } from '../../words.ts';
 import { heard } from '../from-messages/follow-raft.ts';
@@ -78,7 +77,7 @@ export class NearMisses {
   #watchPrograms(context: WatchContext): Handlers {
     const nameOf = hostNamer(context);
     const groupOf = (name: string | null): ProgramGroup =>
-      madeAt(this.#groups, name, () => ({
+      this.#groups.getOrInsertComputed(name, () => ({
         logs: new ProgramLogs(nameOf),
         votes: new ProgramVotes(context.servers.map(nameOf)),
         replies: new UnsyncedReplies(nameOf),

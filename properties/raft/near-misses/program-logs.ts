@@ -5,7 +5,6 @@
  */
 import type { RaftMessage } from '../../../core/observe-messages.ts';
 import type { Evidence } from '../../finding.ts';
-import { madeAt } from '../../map-entries.ts';
 import { noteEvidence, type Noted } from '../../from-notes/notes.ts';
 import { entryKey } from '../sparse-log.ts';
 import { couldWinWords, sideThatCouldWin, type Entry, type Replicas } from './could-win.ts';
@@ -100,7 +99,7 @@ export class ProgramLogs implements Replicas {
   }
 
   #logOf(host: number): KnownLog {
-    return madeAt(this.#logs, host, () => new KnownLog());
+    return this.#logs.getOrInsertComputed(host, () => new KnownLog());
   }
 
   #changeLog(note: Noted, log: KnownLog): void {
@@ -110,7 +109,7 @@ export class ProgramLogs implements Replicas {
     if (note.shownBy === undefined) this.#noting.add(note.node);
     for (const entry of note.entries) {
       log.append(entry);
-      madeAt(this.#appendedAtUs, entryKey(entry), () => note.at);
+      this.#appendedAtUs.getOrInsertComputed(entryKey(entry), () => note.at);
     }
   }
 

@@ -3,7 +3,6 @@
  * because only then is it known whose votes can be seen at all, and whether a note was merely late.
  */
 import type { RaftMessage } from '../../../core/observe-messages.ts';
-import { madeAt } from '../../map-entries.ts';
 import { listed } from '../../listed.ts';
 import { LATE_US } from '../../from-notes/lateness.ts';
 import { noteEvidence, type Noted } from '../../from-notes/notes.ts';
@@ -66,11 +65,11 @@ export class ProgramVotes {
     const { node, at } = note;
     const replica = this.#replicaOf(node);
     if (note.name === 'raft.leads')
-      madeAt(this.#elections, `${node} ${note.term}`, () => ({ election: note, seq }));
+      this.#elections.getOrInsertComputed(`${node} ${note.term}`, () => ({ election: note, seq }));
     if (note.name === 'raft.appended')
       replica.highestEntryTerm = Math.max(replica.highestEntryTerm, note.entries.at(-1)?.term ?? 0);
     if (note.shownBy !== undefined) return;
-    madeAt(replica.lives, note.boot, () => ({ fromUs: at, toUs: at })).toUs = at;
+    replica.lives.getOrInsertComputed(note.boot, () => ({ fromUs: at, toUs: at })).toUs = at;
     if (note.name !== 'raft.voted') return;
     const candidate = this.#hostNames.indexOf(note.candidate);
     this.#hasOwnNames ||= candidate < 0;
@@ -88,12 +87,12 @@ export class ProgramVotes {
   }
 
   #replicaOf(host: number): Replica {
-    return madeAt(this.#replicas, host, () => new Replica());
+    return this.#replicas.getOrInsertComputed(host, () => new Replica());
   }
 
   #campaignOf(candidate: number, term: number, atUs: number): Campaign {
     const begun = (): Campaign => ({ sinceUs: atUs, voters: new Set(), asked: new Set() });
-    return madeAt(this.#campaigns, `${candidate} ${term}`, begun);
+    return this.#campaigns.getOrInsertComputed(`${candidate} ${term}`, begun);
   }
 
   #count(election: Noted<'raft.leads'>, seq: number): Count {

@@ -5,7 +5,6 @@
  */
 import type { DiskWrites } from '../../../core/observe-messages.ts';
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
-import { madeAt } from '../../map-entries.ts';
 import type { Noted } from '../../from-notes/notes.ts';
 import { isAnother, type NearMiss } from './near-miss.ts';
 
@@ -46,7 +45,7 @@ export class UnsyncedCommits {
     const { syncedBytes } = last.disk;
     if (note.name === 'raft.appended')
       for (const { index } of note.entries)
-        madeAt(leadership.appended, index, () => ({ atUs: note.at, syncedBytes }));
+        leadership.appended.getOrInsertComputed(index, () => ({ atUs: note.at, syncedBytes }));
     // In a later event, an fsync may have completed.
     if (note.name === 'raft.applied' && last.seq === seq) this.#check(note, seq, leadership, last.disk);
   }

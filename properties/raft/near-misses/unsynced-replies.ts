@@ -5,7 +5,6 @@
  */
 import type { DiskWrites, RaftMessage } from '../../../core/observe-messages.ts';
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
-import { madeAt } from '../../map-entries.ts';
 import { isAnother, type NearMiss } from './near-miss.ts';
 
 export class UnsyncedReplies {
@@ -30,7 +29,7 @@ export class UnsyncedReplies {
   sent({ to, message, shows, disk }: ObservationOf<'raftSent'>, { node, at, seq }: Envelope): void {
     this.#replicas.add(node).add(to);
     const own = requestIn(node, message);
-    if (own !== null) madeAt(this.#sentAtUs, own, () => at);
+    if (own !== null) this.#sentAtUs.getOrInsertComputed(own, () => at);
     const request = agreedIn(to, message);
     const before = request === null ? null : (this.#disks.get(`${node} ${request}`) ?? null);
     if (request === null || before === null || disk === undefined) return;

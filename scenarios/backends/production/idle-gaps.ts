@@ -34,8 +34,8 @@ export function idleLimitsOf(record: RunRecord): readonly number[] {
 }
 
 /**
- * Draws the times at which all clients call at once. @param delayUs the delay of each link: the window is a
- * round trip wide
+ * Draws the times at which all clients call at once.
+ * @param delayUs the delay of each link: the window is a round trip wide
  */
 export function burstsUs(limitUs: number, delayUs: number, random: Random): readonly number[] {
   const bursts = [FIRST_US];

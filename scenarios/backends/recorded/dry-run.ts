@@ -2,7 +2,6 @@
  * Tries each journey (a short sequence of recorded requests) without faults, and corrects the guesses about
  * its values. It only asks for requests and gets their responses; `dry-run-world.ts` sends them.
  */
-import { madeAt } from '../../../properties/map-entries.ts';
 import type { Words } from '../../../sim/random/distributions.ts';
 import type { Field } from '../../programs/services/journeys/fields.ts';
 import { givenFieldsOf } from '../../programs/services/journeys/in-texts.ts';
@@ -158,7 +157,7 @@ export class DryRun {
       if (mismatch === undefined) continue;
       // The session may have ended.
       this.#sessions.clear();
-      if (kept.length > 0) madeAt(this.#failedInSession, journey, () => []).push(at);
+      if (kept.length > 0) this.#failedInSession.getOrInsertComputed(journey, () => []).push(at);
       if (kept.length > 0 || !(yield* this.#correct(journey, at, mismatch, pass))) return false;
     }
     if (session.every((at) => pass.given.has(at)))

@@ -1,6 +1,5 @@
 /** Splits a recording into journeys: short sequences of requests that work without the others. */
 import { group } from 'd3-array';
-import { madeAt } from '../../../properties/map-entries.ts';
 import { needsOf, sessionIn, withNeeds, type Script } from './script.ts';
 import type { Step } from './steps.ts';
 
@@ -25,7 +24,7 @@ export function journeysOf(script: Script): readonly Journey[] {
   const covered = new Map<string, Set<string>>();
   const isNew = (at: number): boolean => {
     const { name, status, hasErrors, variant } = steps[at]!;
-    const variants = madeAt(covered, `${name} ${status} ${hasErrors}`, () => new Set());
+    const variants = covered.getOrInsertComputed(`${name} ${status} ${hasErrors}`, () => new Set());
     if (variants.size >= VARIANTS_MAX || variants.has(variant)) return false;
     variants.add(variant);
     return true;

@@ -1,5 +1,4 @@
 /** Searches a cleaned recording for what the user should look at before it is committed. */
-import { madeAt } from '../../../properties/map-entries.ts';
 import { secrecyOf, isIdName } from '../../engine/secrets/secrecy.ts';
 import { looksRandom } from '../../engine/secrets/signs.ts';
 import { ValueSearch } from '../../programs/services/journeys/encodings.ts';
@@ -45,20 +44,19 @@ export function leftoversOf({ exchanges, secrets }: Cleaned, raw: readonly Excha
   const random = new Map<string, string>();
   for (const { message, before, kind, where } of messages) {
     for (const value of valuesIn(message, search))
-      madeAt(kept, value, () => `the value of ${names.get(value)} in ${where}`);
+      kept.getOrInsertComputed(value, () => `the value of ${names.get(value)} in ${where}`);
     const recorded = new Set(textsOf(before).flatMap(wordsOf));
     for (const [word, name] of randomWordsIn(message))
       if (recorded.has(word) && !ids.has(word)) {
         ids.add(word);
-        madeAt(
-          random,
+        random.getOrInsertComputed(
           Object.values(unnamed).includes(name) ? `${name} ${kind}` : name,
           () => `${name} in ${where}`,
         );
       }
   }
   const listUnsure = (name: string, { where }: (typeof messages)[number]): void => {
-    madeAt(random, name, () => `${name} in ${where}`);
+    random.getOrInsertComputed(name, () => `${name} in ${where}`);
   };
   for (const { step, name } of loginsIn(raw).unsure) listUnsure(name, messages[2 * step]!);
   for (const sent of messages.filter(({ message }) => message.target !== ''))

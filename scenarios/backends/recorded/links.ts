@@ -1,6 +1,5 @@
 /** Finds the values in recorded requests that earlier responses gave, so that a replay uses the live ones. */
 import { group, sort } from 'd3-array';
-import { madeAt } from '../../../properties/map-entries.ts';
 import { looksRandom } from '../../engine/secrets/signs.ts';
 import { ValueSearch } from '../../programs/services/journeys/encodings.ts';
 import { fieldsOf, withFields, type Field } from '../../programs/services/journeys/fields.ts';
@@ -71,7 +70,7 @@ export function linksOf(exchanges: readonly Exchange[]): readonly Links[] {
       const { value } = one.field;
       const alike = sentByValue.get(value)?.slice(0, CANDIDATES_MAX) ?? [];
       if (ofClients.has(value) || alike.some((field) => isEcho(field, wanted(field), one))) continue;
-      const candidates = madeAt(given, value, () => []);
+      const candidates = given.getOrInsertComputed(value, () => []);
       if (one.field.place === 'cookie' || one.isId || isUnique(value)) addCandidate(candidates, one);
       if (isUnique(value)) unique.add(value);
     }

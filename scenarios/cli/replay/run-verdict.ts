@@ -14,7 +14,7 @@ import { formatUntested } from '../../../reports/terminal/terminal.ts';
 import { formatPartlyChecked, formatUnchecked } from '../../../reports/terminal/unchecked-lines.ts';
 import { columns, counted, duration, wrap } from '../../../reports/words/figures.ts';
 import { formatUncalled } from '../../../reports/words/uncalled-checks.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { replayRun, type Replayed, type ReplayOptions } from '../../engine/campaign/replay-run.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';

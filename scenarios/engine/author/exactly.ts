@@ -3,7 +3,7 @@ import type { Group } from '../../../core/groups/host.ts';
 import { isBlank, shown } from '../../../core/text/bad-option.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import type { Fault } from '../../../sim/faults/faults.ts';
 import { builtInFaults } from '../../../sim/faults/nemesis/built-in.ts';
 import { count, forAll, integer } from '../../../sim/faults/nemesis/number-rules.ts';

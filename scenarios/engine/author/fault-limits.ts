@@ -7,7 +7,6 @@
  * A rule that none of these measures shows, such as "only at whole seconds", is not known.
  */
 import { max, sum } from 'd3-array';
-import { madeAt } from '../../../properties/map-entries.ts';
 import type { Episode } from '../../../sim/plan.ts';
 import { earliestUs } from '../../../sim/faults/targets.ts';
 
@@ -156,7 +155,7 @@ export class FaultLimits {
     /** By class and host. */
     const latest = new Map<string, { all?: Span; readonly onHost: Span[] }>();
     for (const draft of drafts) {
-      const own = madeAt(this.#classes, draft.fault, () => new ClassLimits());
+      const own = this.#classes.getOrInsertComputed(draft.fault, () => new ClassLimits());
       const startUs = earliestUs(draft.when);
       const hosts = this.#hostsOf(draft);
       own.startUs.add(startUs);
@@ -164,12 +163,12 @@ export class FaultLimits {
       own.lastedUs.add(Math.min(draft.durationUs, faultPhaseUs - startUs));
       this.#measureLists(own, draft);
       for (const [fault, { all, onHost }] of latest) {
-        if (all !== undefined) madeAt(own.after, fault, () => new Distance()).add(all, startUs);
+        if (all !== undefined) own.after.getOrInsertComputed(fault, () => new Distance()).add(all, startUs);
         for (const earlier of hosts.flatMap((host) => onHost[host] ?? []))
-          madeAt(own.afterOnSameHost, fault, () => new Distance()).add(earlier, startUs);
+          own.afterOnSameHost.getOrInsertComputed(fault, () => new Distance()).add(earlier, startUs);
       }
       const span = { startUs, endUs: startUs + draft.durationUs };
-      const ofClass = madeAt(latest, draft.fault, () => ({ onHost: [] }));
+      const ofClass = latest.getOrInsertComputed(draft.fault, () => ({ onHost: [] }));
       ofClass.all = joined(ofClass.all, span);
       for (const host of hosts) ofClass.onHost[host] = joined(ofClass.onHost[host], span);
       for (const kind of observationsAwaited(draft)) this.awaited.add(kind);
@@ -178,9 +177,9 @@ export class FaultLimits {
 
   #measureTurns(drafts: readonly Draft[]): void {
     for (const [{ args = {} }, turn] of turnsOf(drafts)) {
-      const byName = madeAt(this.#turns, turn, () => new Map<string, number[]>());
+      const byName = this.#turns.getOrInsertComputed(turn, () => new Map<string, number[]>());
       for (const [name, value] of Object.entries(args))
-        if (typeof value === 'number') madeAt(byName, name, () => []).push(value);
+        if (typeof value === 'number') byName.getOrInsertComputed(name, () => []).push(value);
     }
   }
 
@@ -194,7 +193,10 @@ export class FaultLimits {
   #measureLists({ lists }: ClassLimits, draft: Draft): void {
     const { target, args = {} } = draft;
     const add = (name: string, hosts: readonly number[], length: number): void => {
-      const seen = madeAt(lists, name, () => ({ hosts: new Set<number>(), length: new Extent() }));
+      const seen = lists.getOrInsertComputed(name, () => ({
+        hosts: new Set<number>(),
+        length: new Extent(),
+      }));
       for (const host of hosts) seen.hosts.add(host);
       seen.length.add(length);
     };

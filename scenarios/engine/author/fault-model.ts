@@ -7,7 +7,6 @@
  * Where the original plan is already beyond a measured limit, the changed one may go as far, but no further.
  */
 import { max, min } from 'd3-array';
-import { madeAt } from '../../../properties/map-entries.ts';
 import type { DrawContext, Fault, Nemesis } from '../../../sim/faults/faults.ts';
 import type { Episode, WorldPlan } from '../../../sim/plan.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';
@@ -132,8 +131,8 @@ class FaultModel {
   }
 
   #limitsOf(source: Source, { servers, clients, atlas = [] }: WorldPlan): FaultLimits {
-    const byHosts = madeAt(this.#limits, source, () => new Map<string, FaultLimits>());
-    return madeAt(byHosts, `${servers} ${clients} ${atlas.join()}`, () => {
+    const byHosts = this.#limits.getOrInsertComputed(source, () => new Map<string, FaultLimits>());
+    return byHosts.getOrInsertComputed(`${servers} ${clients} ${atlas.join()}`, () => {
       const { spec, system } = this.#scenario;
       const faultPhaseUs = (spec?.durationMs ?? 0) * 1_000;
       const context = {

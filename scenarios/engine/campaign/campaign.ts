@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { hasNoWorkingCall } from '../../../reports/result/idle-baseline.ts';
 import { skippedSeedsOf } from '../../../reports/result/selection.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { statusTo, type CampaignOptions, type CampaignWatch } from './campaign-options.ts';
 import { ReportRuns } from './report-runs.ts';
 import { failureIn, loadingFactor, orLost, planNeverEnded } from './replies.ts';

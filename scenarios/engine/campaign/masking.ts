@@ -1,6 +1,6 @@
 /** Masks the secrets in all that a worker sends, so that no report gets one. */
 import type { Finding } from '../../../properties/finding.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { masked } from '../secrets/mask.ts';
 import type { Reply, Request } from './worker-messages.ts';
 import type { RunWorker } from './worker-thread.ts';

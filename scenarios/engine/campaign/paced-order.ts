@@ -3,7 +3,7 @@
  * seeds, in ascending order. So the order matters only if a violation or a time limit ends the campaign.
  */
 import { leastIndex } from 'd3-array';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 
 /**
  * When the runs of a scenario are due: `{ first: 2, every: 10 }` means at 2, 12, 22 and so on. These numbers

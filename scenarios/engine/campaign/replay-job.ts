@@ -4,7 +4,7 @@ import { HistoryRecorder } from '../../../properties/history/history.ts';
 import { isLinearizability } from '../../../properties/history/linearizability/linearizable.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { isBuiltIn } from '../../../properties/history/linearizability/models-by-name.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { withWholeMessages } from '../../../sim/digest.ts';
 import { planLengthUs } from '../../../sim/plan.ts';
 import { describeScenario } from '../project/load-scenario.ts';

@@ -6,7 +6,7 @@ import { kindOfWarning, requestsIn, type WarningLines } from '../../../propertie
 import { placesOf } from '../../../reports/result/places.ts';
 import type { WarningKind } from '../../../reports/result/warnings.ts';
 import { addLedTo, type ScenarioTally, type ViolationKind } from '../../../reports/result/tally.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { statusTo, type CampaignOptions, type CampaignWatch } from './campaign-options.ts';
 import { failureIn, orLost } from './replies.ts';

@@ -7,7 +7,7 @@ import type { Repro } from '../../../reports/result/repro.ts';
 import type { CampaignTally, ScenarioTally, ViolationKind } from '../../../reports/result/tally.ts';
 import { endOf, type Search } from '../../../reports/terminal/smaller-run.ts';
 import { isWhole, type ShrinkProgress } from '../../../reports/words/shrunk-words.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { InputError } from '../input/input-error.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
 import { shrunkRepro, shrunkViolation, type FoundIn, type ShrunkRun } from '../replay/shrunk-repro.ts';

@@ -3,7 +3,7 @@
  * scenarios, or go seed by seed through all scenarios, or else scenario by scenario. Under a time limit they
  * never go by scenario, so that none is left out.
  */
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import type { ScenarioDescription } from '../project/scenario-ref.ts';
 import type { CampaignOptions } from './campaign-options.ts';
 import { PacedOrder, type Turn } from './paced-order.ts';

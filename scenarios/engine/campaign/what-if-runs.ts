@@ -1,6 +1,6 @@
 /** Executes the runs of a what-if in workers, with the same time limits as in a campaign. */
 import type { RunPage, WhatIf } from '../../../reports/page/run-page.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { unexpected } from './replies.ts';
 import { WorkerLost, type RunWorker, type AcquireWorker } from './worker-thread.ts';
 import { answerWhatIf, brokenAgain } from '../replay/what-if.ts';

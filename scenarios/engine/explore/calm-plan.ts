@@ -1,5 +1,5 @@
 /** The plan of a small world without faults, whose order of events a schedule decides. */
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import type { Deviation } from '../../../sim/explore/schedule.ts';
 import type { DelaySpec } from '../../../sim/plan.ts';
 import { withWorld } from '../author/plan-parts.ts';

@@ -6,7 +6,7 @@
  * inputs, and a run moves all hosts, so it would handle the same events again. One core makes some 3,000 runs
  * of 75 events a second.
  */
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { holdsMessage, type Deviation } from '../../../sim/explore/schedule.ts';
 import type { Bounds } from './bounds.ts';
 import type { Explored } from './explorer.ts';

@@ -14,7 +14,7 @@ import {
   type ListedViolation,
   type UnseenFinding,
 } from '../../../reports/result/tally.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import type { KnownFinding } from './known-file.ts';
 import { knownReproPath } from '../project/known-names.ts';
 import { remove, writeWhole } from '../input/whole-file.ts';

@@ -14,7 +14,7 @@ import {
 } from 'yaml';
 import { z } from 'zod';
 import { conflictMarkerLine } from '../../../core/text/merge-conflict.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { decodeText } from '../input/decode-text.ts';
 import { InputError } from '../input/input-error.ts';
 import { writeWhole } from '../input/whole-file.ts';

@@ -3,7 +3,7 @@ import { mergeCauses } from '../../../reports/result/card/causes.ts';
 import { dropRepeatedWarnings } from '../../../reports/result/findings.ts';
 import { placesOf } from '../../../reports/result/places.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { shownPath } from '../input/shown-path.ts';
 import type { ScenarioDescription } from '../project/scenario-ref.ts';
 import { secretFiles } from '../secrets/sources.ts';

@@ -5,7 +5,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { madeAt } from '../../../properties/map-entries.ts';
 import { isBuilt, packageUrl } from './own-files.ts';
 
 /** A position in a file, counted from 1. */
@@ -45,7 +44,7 @@ export function inSource(frame: string): string {
 }
 
 function mapOf(url: string): SourceMap | null {
-  return madeAt(maps, url, () => {
+  return maps.getOrInsertComputed(url, () => {
     const file = `${fileURLToPath(url)}.map`;
     return existsSync(file)
       ? new SourceMap(JSON.parse(readFileSync(file, 'utf8')) as SourceMapPayload)
@@ -55,7 +54,7 @@ function mapOf(url: string): SourceMap | null {
 
 function sourceFileAt(url: string, line: number): string | undefined {
   const file = fileURLToPath(url);
-  const lines = madeAt(builtLines, url, () =>
+  const lines = builtLines.getOrInsertComputed(url, () =>
     existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [],
   );
   const comment = lines.findLast((text, i) => i < line && sourceComment.test(text));

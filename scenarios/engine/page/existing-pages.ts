@@ -6,7 +6,7 @@ import { readPageRepro } from '../../../reports/page/embedded-repro.ts';
 import { groupedHash } from '../../../reports/page/html/top-html.ts';
 import { passingRunOf } from '../../../reports/result/sample-run.ts';
 import { smallestOf, violationAt, type CampaignTally } from '../../../reports/result/tally.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { hasRoomFor } from '../input/heap-room.ts';
 import { pagedOf, runPageName, runPagesFolder, type PagedViolation } from './page-names.ts';
 import type { LinkedPage, RunPages } from './run-pages.ts';

@@ -6,7 +6,7 @@ import { withoutPlan, type ExplainedViolation } from '../../../reports/result/ta
 import type { Explained } from '../../../reports/timeline/explanation.ts';
 import { preciseDuration } from '../../../reports/words/figures.ts';
 import type { ShrunkFrom } from '../../../reports/words/shrunk-words.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import type { Decision } from '../../../sim/plan.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
 import { withDecisions } from '../author/plan-parts.ts';

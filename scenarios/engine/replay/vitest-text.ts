@@ -1,6 +1,6 @@
 /** Generates a Vitest file that runs one seed with `expectHolds`. */
 import { isAbsolute, relative, resolve } from 'node:path';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { isClientScenario, plantedId, serveName } from '../project/scenario-ref.ts';
 import { splitName } from '../project/variation.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';

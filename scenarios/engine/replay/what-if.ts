@@ -23,7 +23,7 @@ import type { RecordedFault, StepColumns } from '../../../properties/run/run-rec
 import type { Reseeded, WhatIf, WithoutFault } from '../../../reports/page/run-page.ts';
 import type { Timeline } from '../../../reports/timeline/step.ts';
 import { instant } from '../../../reports/words/figures.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { planLengthUs, type Decision, type Resolution } from '../../../sim/plan.ts';
 import type { ReseedAt } from '../../../sim/world-spec.ts';
 import { calmFrom, faultsOf } from '../author/plan-parts.ts';

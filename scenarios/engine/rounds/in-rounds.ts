@@ -1,6 +1,5 @@
 /** Turns the scenario of a user's protocol into one whose faults are rounds (sim/rounds/). */
 import { shown } from '../../../core/text/bad-option.ts';
-import { madeAt } from '../../../properties/map-entries.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { Nemesis } from '../../../sim/faults/faults.ts';
 import { count } from '../../../sim/faults/nemesis/number-rules.ts';
@@ -89,7 +88,9 @@ export function inRounds(usual: Scenario, options: RoundsOptions = {}): Scenario
     const durationMs = Math.ceil((readyUs + TIMEOUTS * timeoutUs) / 1_000);
     knownHealedMs ??= HEALED_MS + (checksEndAtOnce(usual, short.properties) ? lengthMsOf(usual) : 0);
     const healMs = { quorum: 0, all: knownHealedMs };
-    const drawn = madeAt(bySize, nodes, () => scenario({ ...short, nodes, durationMs, healMs })).plan(seed);
+    const drawn = bySize
+      .getOrInsertComputed(nodes, () => scenario({ ...short, nodes, durationMs, healMs }))
+      .plan(seed);
     return settlesFromUs(drawn) === null ? settlingPlan(drawn, [{ settleMs: 0 }]) : drawn;
   };
   return { ...scenario(short), endsEarly, plan };
@@ -148,7 +149,9 @@ function roundsOf(
   return {
     faults: [{ ...round, restartSelectors }],
     drawEpisodes(context) {
-      const allowed = madeAt(allowedBySize, context.servers, () => allowedRestarts(usual, spec, context));
+      const allowed = allowedBySize.getOrInsertComputed(context.servers, () =>
+        allowedRestarts(usual, spec, context),
+      );
       const { readyUs, timeoutUs } = pace();
       return drawRounds(ROUNDS, timeoutUs, context.random).map((one) => ({
         fault: round.id,

@@ -12,7 +12,7 @@ import { Watchers, type RunFacts } from '../../../properties/watchers.ts';
 import { WRITTEN_FAULTS_SECTION } from '../../../reports/result/counts/written-faults.ts';
 import type { FaultData } from '../../../reports/result/tally.ts';
 import { UNASKED } from '../../../reports/result/idle-runs.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import { streamOf } from '../../../sim/random/random.ts';
 import type { World } from '../../../sim/world.ts';

@@ -8,7 +8,7 @@
  */
 import { createHook, executionAsyncId } from 'node:async_hooks';
 import { inspect } from 'node:util';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { DELIVER, FSYNCED, START, SYNC_NOTICE, TIMER } from '../../../sim/events.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';
 import { notSynchronous, type HandledEvent, type Runtime } from '../../../sim/runtime.ts';

@@ -5,7 +5,6 @@
 import type { Envelope, KnownObservation, Observation, ObservationOf } from '../../../core/observe.ts';
 import type { Codec, Process } from '../../../core/ports.ts';
 import { messageLabel } from '../../../core/text/message-words.ts';
-import { madeAt } from '../../../properties/map-entries.ts';
 import { hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
 import { LogRecorder } from '../../../properties/run/log-recorder.ts';
 import { protocolNoteIn } from '../../../properties/run/protocol-notes.ts';
@@ -298,7 +297,7 @@ export class RunRecorder {
   }
 
   #numberOf(group: string | null): number {
-    return madeAt(this.#notedGroups, group, () => this.#notedGroups.size);
+    return this.#notedGroups.getOrInsertComputed(group, () => this.#notedGroups.size);
   }
 
   /** The page draws a replica's log from its notes, or else from its messages. */

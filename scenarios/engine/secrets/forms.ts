@@ -1,7 +1,7 @@
 /** The forms in which a secret may stand in a text. */
 import { Buffer } from 'node:buffer';
 import { parse } from 'dotenv';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { isOpaque, secretPartsOf, type SecretPart } from './parts.ts';
 
 export interface SecretForm {

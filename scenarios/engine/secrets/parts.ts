@@ -1,6 +1,6 @@
 /** Finds the secret parts of the variables of an env file or of the environment. */
 import { percentDecoded } from '../../../core/text/plain-data.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { SharedMap } from '../../../sim/platform/shared-map.ts';
 import { secrecyOf } from './secrecy.ts';
 import { isSecret, looksRandom, pair } from './signs.ts';

@@ -3,7 +3,7 @@
  * file has a mask there, and says where the replay finds the value.
  */
 import type { MaskedSecret } from '../../../reports/result/repro.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { isWhole, type SecretFinder, type SecretMatch } from './finder.ts';
 import { credentialsInField, type Credential } from './headers.ts';
 import { noteCredentials } from './literals.ts';

@@ -1,5 +1,5 @@
 /** Cuts a run at its violation. What comes later cannot be its cause, and makes each further run slow. */
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import type { FaultModel } from '../author/fault-model.ts';
 import { faultsOf, startOf } from '../author/plan-parts.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';

@@ -3,7 +3,7 @@
  * to seeds, so that it survives changes of the code. So each simpler form is tried with several seeds, and
  * kept if enough of them show the violation, and if the scenario's faults allow it.
  */
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { diskOf } from '../author/disk-plan.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import { builtInFaults } from '../../../sim/faults/nemesis/built-in.ts';

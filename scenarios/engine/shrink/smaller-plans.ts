@@ -1,5 +1,5 @@
 /** Smaller plans for a run that shows a violation. Only running them shows whether they still do. */
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import type { Episode, Resolution } from '../../../sim/plan.ts';
 import { waitsForPlace } from '../../../sim/faults/stalls.ts';

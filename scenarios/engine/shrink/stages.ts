@@ -1,5 +1,5 @@
 /** Smaller plans for a run whose load has stages (`../../programs/load/load-stages.ts`). */
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { withWorld } from '../author/plan-parts.ts';
 import type { ScenarioPlan } from '../author/scenario.ts';
 import { plannedId } from '../run/load-driver.ts';

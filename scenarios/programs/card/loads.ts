@@ -3,7 +3,6 @@
  * calls the lock. A load may fail for a while, for example because a server is still starting, or because all
  * workers create the same table at once.
  */
-import { madeAt } from '../../../properties/map-entries.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { Stated } from './options.ts';
 import type { CardConfiguration } from './scripts/script.ts';
@@ -39,7 +38,7 @@ export class Loads {
   /** The process of a worker has ended. @returns the error for the user, if the worker gives up */
   ended(worker: number, nowUs: number, cause: string): CannotRun | null {
     if (this.#loaded.has(worker)) return null;
-    const failures = madeAt(this.#failing, worker, () => ({ count: 0, sinceUs: nowUs }));
+    const failures = this.#failing.getOrInsertComputed(worker, () => ({ count: 0, sinceUs: nowUs }));
     failures.count += 1;
     const { adapter, startMs = 0 } = this.#stated;
     const isLate = nowUs - failures.sinceUs > startMs * 1_000 + PATIENCE.us;

@@ -2,7 +2,6 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { madeAt } from '../../../properties/map-entries.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { GoBinary } from '../../../sim/programs/index.ts';
 import { ownWork } from '../../../sim/heartbeat.ts';
@@ -34,7 +33,7 @@ const builds = new Map<string, GoBuild | CannotRun>();
  * @throws CannotRun
  */
 export function buildOf(target: GoTarget, beforeCompiling?: (version: string) => void): GoBuild {
-  const built = madeAt(builds, JSON.stringify(target), () => {
+  const built = builds.getOrInsertComputed(JSON.stringify(target), () => {
     try {
       const what = `the Go program in ${basename(target.folder)}`;
       return inPhase('set up', what, () => ownWork(() => build(target, beforeCompiling)));

@@ -5,7 +5,6 @@
  * a candidate at `/raft/2` has an entry of term 4, and votes for term 4 were only ever requested at
  * `/raft/1`, then both share a log. So the second segment of a path does not name a group.
  */
-import { madeAt } from '../../../properties/map-entries.ts';
 import type { Address } from './decoded.ts';
 import type { Hop } from './heard.ts';
 import type { PaperForm } from './paper-form.ts';
@@ -70,7 +69,7 @@ export class Addresses {
   }
 
   #placeAt(words: Words, name: string): Place {
-    return madeAt(this.#places, this.#keyOf(words), () => ({
+    return this.#places.getOrInsertComputed(this.#keyOf(words), () => ({
       name,
       words,
       terms: new Set(),

@@ -5,7 +5,6 @@
  */
 import type { Breach, MessageOf } from '../../../core/observe-messages.ts';
 import type { EntryFacts } from '../../../core/observe-notes.ts';
-import { madeAt } from '../../../properties/map-entries.ts';
 import { heardAs, type Heard } from './heard.ts';
 
 /** An entry that a replica's log has at least. */
@@ -89,7 +88,7 @@ export class Breaches {
 
   grants(vote: Heard<'VoteReply'>, request: Heard<'RequestVote'> | null): Breach | null {
     const { from, to, message } = vote;
-    madeAt(this.#voters, `${to} ${message.term}`, () => new Set()).add(from);
+    this.#voters.getOrInsertComputed(`${to} ${message.term}`, () => new Set()).add(from);
     const held = request === null || message.isPreVote ? undefined : this.#newerThan(request, vote);
     if (held === undefined) return null;
     const { lastIndex, lastTerm } = request!.message;
@@ -121,7 +120,7 @@ export class Breaches {
     termAt: (index: number) => number | undefined,
   ): void {
     const { from, to, number, message } = reply;
-    const all = madeAt(this.#acknowledged, `${to} ${message.term}`, () => new Map());
+    const all = this.#acknowledged.getOrInsertComputed(`${to} ${message.term}`, () => new Map());
     if (upTo > (all.get(from)?.upTo ?? -Infinity)) all.set(from, { upTo, number });
     const onMajority = this.#onReplicas(to, message.term, this.#majority);
     const isOfThisTerm = (termAt(onMajority) ?? message.term) === message.term;

@@ -5,7 +5,7 @@
  * order. Its receivers are the replicas that read that channel or key. If several do, a field `to` chooses
  * among them, by the names that they have given in their own field `from`.
  */
-import { addAt, madeAt } from '../../../properties/map-entries.ts';
+import { addAt } from '../../../properties/map-entries.ts';
 import type { OnRead } from '../../../sim/programs/index.ts';
 import type { BrokerCommand } from '../../../sim/programs/wire/broker.ts';
 import { messagesIn, type Fields } from './fields.ts';
@@ -25,8 +25,8 @@ export class Channels {
   readonly #waiting = new Map<string, OnRead[]>();
 
   noteReader(host: number, { reads = [], patterns = [] }: BrokerCommand): void {
-    for (const channel of reads) madeAt(this.#readers, channel, () => new Set()).add(host);
-    for (const pattern of patterns) madeAt(this.#patterns, pattern, () => new Set()).add(host);
+    for (const channel of reads) this.#readers.getOrInsertComputed(channel, () => new Set()).add(host);
+    for (const pattern of patterns) this.#patterns.getOrInsertComputed(pattern, () => new Set()).add(host);
   }
 
   /** @returns the other hosts that may get it, and whether it is certainly meant for them */

@@ -5,7 +5,6 @@
  * as real only once a replica has become leader after requests of the same channel. If elections are won on
  * two channels, they are probably those of two Raft groups.
  */
-import { madeAt } from '../../../properties/map-entries.ts';
 import { noProof, type Heard, type Proof } from './heard.ts';
 
 export class Elections {
@@ -33,9 +32,9 @@ export class Elections {
   ): Proof {
     const { from, to, message } = request;
     if (message.isPreVote) return noProof;
-    const ports = madeAt(this.#ports, server.host, () => new Set()).add(server.port);
+    const ports = this.#ports.getOrInsertComputed(server.host, () => new Set()).add(server.port);
     this.mayBeOfSeveralGroups ||= ports.size > 1;
-    madeAt(this.#lastAsked, `${from} ${message.term}`, () => new Map()).set(to, channel);
+    this.#lastAsked.getOrInsertComputed(`${from} ${message.term}`, () => new Map()).set(to, channel);
     return mayPrecedeOwnVote ? noProof : this.#voted(request, from, channel, to);
   }
 
@@ -54,7 +53,7 @@ export class Elections {
     if (this.#leaderships.has(leadership)) return false;
     this.#leaderships.add(leadership);
     for (const [voter, channel] of this.#lastAsked.get(`${from} ${term}`) ?? []) {
-      const channels = madeAt(this.#winningChannels, voter, () => new Set()).add(channel);
+      const channels = this.#winningChannels.getOrInsertComputed(voter, () => new Set()).add(channel);
       this.mayBeOfSeveralGroups ||= channels.size > 1;
     }
     return true;
@@ -70,7 +69,7 @@ export class Elections {
     const { from, number, message } = heard;
     const { term, group } = message;
     if (!this.isWinning(channel) && this.#winningChannels.has(asked)) return noProof;
-    const votes = madeAt(this.#votes, `${from} ${term}`, () => []);
+    const votes = this.#votes.getOrInsertComputed(`${from} ${term}`, () => []);
     if (votes.some((one) => one.candidate === candidate && one.channel === channel)) return noProof;
     const other = votes.findLast((one) => one.candidate !== candidate);
     votes.push({ candidate, channel, number });

@@ -1,7 +1,6 @@
 /** Decodes what only Go programs send: gob, their gRPC, and the messages of etcd's Raft library. */
 import { basename } from 'node:path';
 import { isObject } from '../../../core/text/plain-data.ts';
-import { madeAt } from '../../../properties/map-entries.ts';
 import { etcdMessageIn } from '../../../sim/programs/wire/etcd-message.ts';
 import { afterLength } from '../../../sim/programs/wire/etcd-streams.ts';
 import { gobIn } from '../../../sim/programs/wire/gob.ts';
@@ -41,8 +40,7 @@ export class GoDecoder {
   }
 
   grpc(payload: Payload): Decoded {
-    this.#protobuf ??= madeAt(
-      schemas,
+    this.#protobuf ??= schemas.getOrInsertComputed(
       this.#folders().join('\n'),
       () => new GoProtobuf(this.#folders().flatMap(descriptorsInFolder)),
     );

@@ -3,7 +3,6 @@ import { createRequire } from 'node:module';
 import type * as Protobuf from '@bufbuild/protobuf';
 import type * as Reflection from '@bufbuild/protobuf/reflect';
 import type * as WellKnown from '@bufbuild/protobuf/wkt';
-import { madeAt } from '../../../properties/map-entries.ts';
 import { numberOrDigits } from '../../../sim/programs/wire/bytes.ts';
 import type { Payload } from '../../../sim/programs/wire/payload.ts';
 import type { Decoded } from './decoded.ts';
@@ -36,7 +35,9 @@ export class GoProtobuf {
   decode({ route, isResponse, data: bytes }: Payload): Decoded {
     // A route is like `/raft.Raft/AppendEntries`.
     const [, name = '', called] = route.split('/');
-    const service = madeAt(this.#services, name, () => unlessItThrows(() => this.#serviceNamed(name)));
+    const service = this.#services.getOrInsertComputed(name, () =>
+      unlessItThrows(() => this.#serviceNamed(name)),
+    );
     const method = service?.methods.find((one) => one.name === called);
     if (method === undefined) return { bytes, failure: `no .pb.go file of the program describes ${route}` };
     const type = isResponse ? method.output : method.input;

@@ -1,7 +1,6 @@
 /** Listens to all that the programs of one world send each other, and emits the messages of Raft among it. */
 import type { Ports } from '../../../core/ports.ts';
 import { formatError } from '../../../core/text/errors.ts';
-import { madeAt } from '../../../properties/map-entries.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { OnRead, SentPayload, Wiretap } from '../../../sim/programs/index.ts';
 import type { Broker } from '../../../sim/programs/wire/broker.ts';
@@ -219,7 +218,7 @@ export class RaftListener implements Wiretap {
     if (group !== null && exchange !== null) this.#groupsOfExchanges.set(exchange, group);
     const newReadings = (): Readings => new Readings((host) => this.#nameOf(host), this.unreadable);
     // The replicas within one host cannot be told apart, so their messages must not add up to facts.
-    const readings = from === to ? newReadings() : madeAt(this.#groups, group, newReadings);
+    const readings = from === to ? newReadings() : this.#groups.getOrInsertComputed(group, newReadings);
     const transcribed = readings.sent({ number, from, boot, to, exchange, server }, form, address);
     if (transcribed === null && form.type !== 'Reply') this.traffic.addUnreadable(to);
     if (transcribed === null) return null;

@@ -1,7 +1,6 @@
 /** Decodes the messages of gRPC by the project's `.proto` files, because Protocol Buffers send no names. */
 import { basename, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { madeAt } from '../../../properties/map-entries.ts';
 import type { Payload } from '../../../sim/programs/wire/payload.ts';
 import type { Decoded } from './decoded.ts';
 import { ProtoFiles, unlessItThrows } from './proto-files.ts';
@@ -23,7 +22,7 @@ export function grpcDecoderOf(folder: string): DecodeGrpc {
   return ({ route, isResponse, data: bytes }) => {
     // A route is like `/raft.Raft/AppendEntries`.
     const [, service = '', method = ''] = route.split('/');
-    const schemas = madeAt(schemasOfServices, service, () =>
+    const schemas = schemasOfServices.getOrInsertComputed(service, () =>
       files.declaring(service.replace(/^.*\./, '')).map((file) => loadSchema(protobuf, files, file)),
     );
     const [first, ...others] = schemas.flatMap((schema) => {

@@ -3,7 +3,6 @@
  * reads those of each address alone, because what they prove there holds in either case.
  */
 import type { ReadingApart } from '../../../core/observe-messages.ts';
-import { madeAt } from '../../../properties/map-entries.ts';
 import { Addresses } from './addresses.ts';
 import type { Address } from './decoded.ts';
 import { Numbering } from './numbering.ts';
@@ -33,7 +32,7 @@ export class Readings {
       return together;
     }
     const group = form.group === null ? place : `${form.group} at ${place}`;
-    const transcript = madeAt(this.#apart, place, this.#newTranscript);
+    const transcript = this.#apart.getOrInsertComputed(place, this.#newTranscript);
     // The receiver may have got entries earlier, or at another address.
     transcript.sentUnknown(sending.to);
     const alone = transcript.sent(sending, { ...form, group });

@@ -1,6 +1,5 @@
 /** Works out the logs of replicas from the AppendEntries and the replies that they send. */
 import type { EntryFacts, RaftNote } from '../../../core/observe-notes.ts';
-import { madeAt } from '../../../properties/map-entries.ts';
 import { isSameCommand } from '../../../properties/raft/from-notes/same-command.ts';
 import { entryKey, SparseLog } from '../../../properties/raft/sparse-log.ts';
 import { noProof, type Heard, type Proof } from './heard.ts';
@@ -50,7 +49,7 @@ export class Replication {
     // A retry of an earlier term shows a log that its sender may no longer have.
     if (term < sender.highestTerm) return noProof;
     sender.highestTerm = term;
-    const shown = madeAt(this.#leaders, `${from} ${boot} ${term}`, (): Shown => ({
+    const shown = this.#leaders.getOrInsertComputed(`${from} ${boot} ${term}`, (): Shown => ({
       entries: new Map(),
       uncommitted: new Set(),
     }));
@@ -129,7 +128,7 @@ export class Replication {
   }
 
   #replica(host: number): Replica {
-    return madeAt(this.#replicas, host, () => new Replica());
+    return this.#replicas.getOrInsertComputed(host, () => new Replica());
   }
 }
 

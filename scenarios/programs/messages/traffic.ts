@@ -1,6 +1,6 @@
 /** Counts all messages between replicas, understood or not, and notes the ports that they use. */
 import type { TrafficSoFar } from '../../../core/observe-messages.ts';
-import { countAt, madeAt } from '../../../properties/map-entries.ts';
+import { countAt } from '../../../properties/map-entries.ts';
 
 export class Traffic {
   count = 0;
@@ -19,7 +19,7 @@ export class Traffic {
     this.hasData = true;
     countAt(this.#sent, `${from} ${to}`);
     this.hosts.add(from).add(to);
-    madeAt(this.#ports, host, () => new Set()).add(port);
+    this.#ports.getOrInsertComputed(host, () => new Set()).add(port);
   }
 
   addUnreadable(to: number): void {

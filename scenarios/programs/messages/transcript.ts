@@ -1,6 +1,5 @@
 /** Follows the messages of one Raft group, in the order in which they are sent and read. */
 import type { FallenTerm, RaftMessage } from '../../../core/observe-messages.ts';
-import { madeAt } from '../../../properties/map-entries.ts';
 import { Breaches } from './breaches.ts';
 import { Elections } from './elections.ts';
 import { heardAs, noProof, type Heard, type Hop, type Proof } from './heard.ts';
@@ -89,7 +88,7 @@ export class Transcript {
     const first =
       form.leader === null
         ? sending.from
-        : madeAt(this.#leaders, `${term} ${form.leader}`, () => sending.from);
+        : this.#leaders.getOrInsertComputed(`${term} ${form.leader}`, () => sending.from);
     if (first !== sending.from || (isBare(form) && !this.#elections.hasCampaigned(sending.from, term))) {
       this.sentUnknown(sending.to);
       return null;
@@ -190,7 +189,7 @@ export class Transcript {
   }
 
   #openAt(asker: number, receiver: number, boot: number): OpenRequests<Request> {
-    return madeAt(this.#open, `${asker} ${receiver} ${boot}`, () => new OpenRequests());
+    return this.#open.getOrInsertComputed(`${asker} ${receiver} ${boot}`, () => new OpenRequests());
   }
 }
 

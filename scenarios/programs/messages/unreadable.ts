@@ -1,5 +1,4 @@
 /** Remembers the messages of a run that could not be decoded, because each leaves a gap among the others. */
-import { madeAt } from '../../../properties/map-entries.ts';
 
 interface Way {
   readonly from: number;
@@ -15,7 +14,7 @@ export class Unreadable {
   #highestTerm = 0;
 
   add(way: Way, reason: string, sample: () => string): void {
-    madeAt(this.failures, reason, () => ({ count: 0, sample: sample() })).count += 1;
+    this.failures.getOrInsertComputed(reason, () => ({ count: 0, sample: sample() })).count += 1;
     this.mayHaveMissed(way);
   }
 

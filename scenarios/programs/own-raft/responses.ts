@@ -4,7 +4,6 @@
  * back. Whatever remains unclear is an unknown outcome, which accuses nobody.
  */
 import { isObject } from '../../../core/text/plain-data.ts';
-import { madeAt } from '../../../properties/map-entries.ts';
 import { parsed } from '../messages/decoded.ts';
 
 export interface Response {
@@ -74,7 +73,7 @@ export class KnownWrites {
     if (value === undefined) return this.#saysAbsent(key, response) ? null : undefined;
     if (other !== undefined || isRefusal(response)) return undefined;
     const form = written.get(value);
-    if (form != null) madeAt(this.#readBack, form, () => new Set()).add(value);
+    if (form != null) this.#readBack.getOrInsertComputed(form, () => new Set()).add(value);
     for (const word of wordsIn(parsed(response.text), key)) this.#wordsOfValues.add(word);
     return value;
   }
@@ -91,7 +90,7 @@ export class KnownWrites {
   }
 
   #valuesOf(key: string): Map<string, string | null> {
-    return madeAt(this.#written, key, () => new Map());
+    return this.#written.getOrInsertComputed(key, () => new Map());
   }
 }
 

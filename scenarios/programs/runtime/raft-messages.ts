@@ -1,6 +1,5 @@
 /** Lets the checkers of Raft hear the messages of a world, and counts them for the summary. */
 import type { Count, Counter } from '../../../properties/counters.ts';
-import { madeAt } from '../../../properties/map-entries.ts';
 import { TRANSLATED } from '../../../reports/result/counts/raft-messages.ts';
 import type { ServiceFacts } from '../../../sim/faults/faults.ts';
 import { tapNetwork } from '../../../sim/programs/index.ts';
@@ -23,7 +22,9 @@ export function listenToRaft(world: World, { system, properties }: Scenario): vo
   const isReplica = ({ kind, name }: ServiceFacts): boolean =>
     ownRaft?.replicas?.includes(name) ?? kind === 'program';
   const hosts = services.filter(isReplica).flatMap((one) => one.hosts);
-  const decoders = folders.map((folder) => madeAt(grpcDecoders, folder, () => grpcDecoderOf(folder)));
+  const decoders = folders.map((folder) =>
+    grpcDecoders.getOrInsertComputed(folder, () => grpcDecoderOf(folder)),
+  );
   const go = goFolders && new GoDecoder(goFolders);
   const listener = new RaftListener({
     programs: new Map(hosts.map((host) => [host, hostNames[host]!])),

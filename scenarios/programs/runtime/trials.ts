@@ -5,7 +5,7 @@
 import type { Finding } from '../../../properties/finding.ts';
 import { textsIn } from '../../../properties/ignored-texts.ts';
 import { addCounters } from '../../../reports/result/counts/counters.ts';
-import { defined } from '../../../sim/defined.ts';
+import { defined } from '../../../core/assert.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { explainSeed } from '../../engine/run/run-seed.ts';
 import type { FollowUp, Runs } from '../../engine/run/second-runs/follow-up.ts';

@@ -5,7 +5,6 @@ import type { RaftNote } from '../../../core/observe-notes.ts';
 import type { Envelope, Observation, ObservationOf } from '../../../core/observe.ts';
 import type { Random } from '../../../core/ports.ts';
 import { Entries, isSameUser, releasedBy, type LockUser } from '../../../properties/data/lock-releases.ts';
-import { madeAt } from '../../../properties/map-entries.ts';
 import {
   endsPrograms,
   notesShownBy,
@@ -58,7 +57,7 @@ export class NotedSelectors implements Selectors {
       this.#endLeases(({ grant }) => grant.process === recorderIn(observation, node));
     const note = protocolNoteIn(observation) ?? notesShownBy(observation)[0] ?? noteOfGroup(observation);
     if (note === undefined) return;
-    const roles = madeAt(this.#hosts, node, (): Roles => ({
+    const roles = this.#hosts.getOrInsertComputed(node, (): Roles => ({
       isReplica: false,
       terms: new Map(),
       waits: new Set(),

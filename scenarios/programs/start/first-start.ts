@@ -2,7 +2,6 @@
  * A campaign starts the system once before it learns anything. If that fails, all seeds have one short plan
  * that shows why, and the campaign ends after the first of them.
  */
-import { madeAt } from '../../../properties/map-entries.ts';
 import { NOT_READY } from '../../../reports/result/idle-runs.ts';
 import { scenario as define } from '../scenario.ts';
 import { experimentsBehind, type Experiments } from '../schedule/experiments.ts';
@@ -24,7 +23,7 @@ const FAILING: Usage = { actors: [], atStart: new Set(), ran: new Set(), hasWork
 const started = new WeakMap<Scenario, Scenario>();
 
 export function startingFirst(scenario: Scenario): Scenario {
-  return madeAt(started, scenario, () => withFirstStart(scenario));
+  return started.getOrInsertComputed(scenario, () => withFirstStart(scenario));
 }
 
 function withFirstStart(scenario: Scenario): Scenario {

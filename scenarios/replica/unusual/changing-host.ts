@@ -4,7 +4,8 @@
  */
 import type { ClientMessage } from '../../../core/client-messages.ts';
 import { replicaCodec } from '../../../core/codec.ts';
-import { CoreError, defined } from '../../../core/errors.ts';
+import { CoreError } from '../../../core/errors.ts';
+import { defined } from '../../../core/assert.ts';
 import { GroupHost } from '../../../core/groups/host.ts';
 import type { Group, GroupHostOptions, GroupMessage, MakeMember } from '../../../core/groups/host.ts';
 import type { DiskError, Ports, Process } from '../../../core/ports.ts';

@@ -5,7 +5,7 @@
  */
 import { Client } from '../../../core/client/client.ts';
 import type { ClientMessage } from '../../../core/client-messages.ts';
-import { defined } from '../../../core/errors.ts';
+import { defined } from '../../../core/assert.ts';
 import type { RequestCommand } from '../../../core/machine/commands.ts';
 import type { Context } from '../../../core/machine/siblings/operations.ts';
 import type { Ports } from '../../../core/ports.ts';

@@ -1,5 +1,5 @@
 /** A group in the middle of an upgrade: its first server still runs a release before level 4. */
-import { assert } from '../../../core/errors.ts';
+import { assert } from '../../../core/assert.ts';
 import { levels, ownLevel } from '../../../core/level.ts';
 import { levelOfCommand } from '../../../core/machine/commands.ts';
 import { levelOfRead } from '../../../core/machine/queries.ts';

@@ -1,6 +1,6 @@
 /** Limits a fault to the hosts of named services. */
 import { nearest } from '../../../core/text/nearest.ts';
-import { defined } from '../../defined.ts';
+import { defined } from '../../../core/assert.ts';
 import { oneOf } from '../../random/distributions.ts';
 import type { DrawContext, Nemesis } from '../faults.ts';
 import { confined } from '../targets.ts';

@@ -5,7 +5,6 @@
  * strings that are no prefix of any answer are indistinguishable.
  */
 import { countWhile } from '../../../../core/text/count-while.ts';
-import { madeAt } from '../../../map-entries.ts';
 import type { Operation } from '../../history.ts';
 
 /** The response of a later get, and the responses of all gets. */
@@ -134,7 +133,7 @@ class Puts {
     puts.sort((a, b) => a.invokedAt - b.invokedAt);
     for (const { op, invokedAt, completedAt } of puts) {
       const text = (op as KvOp).value!;
-      const same = madeAt(this.#byText, text, () => []);
+      const same = this.#byText.getOrInsertComputed(text, () => []);
       same.push({ invokedAt, doneBy: Math.max(completedAt, same.at(-1)?.doneBy ?? -Infinity) });
     }
     this.#lengths = [...new Set([...this.#byText.keys()].map((text) => text.length))];

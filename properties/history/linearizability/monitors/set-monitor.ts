@@ -5,7 +5,6 @@
  * history is linearizable if and only if each read contains all smaller ones, and this order agrees with real
  * time. The monitor checks the reads in the order of their returns, in time linear in their total size.
  */
-import { madeAt } from '../../../map-entries.ts';
 import type { Operation } from '../../history.ts';
 import { nameOfValue } from '../models/json-value.ts';
 import { byInvocation, elementOf, isNamed, returnOf, type Accepted, type Refuted } from './monitor.ts';
@@ -76,7 +75,7 @@ function membersOf(adds: readonly Operation[]): ReadonlyMap<string | number, Mem
   const members = new Map<string | number, Member>();
   for (const add of adds) {
     const value = elementOf(add);
-    const member = madeAt(members, nameOfValue(value), (): Member => {
+    const member = members.getOrInsertComputed(nameOfValue(value), (): Member => {
       return { value, adds: [], firstInvoked: add, firstReturned: add, shownBy: null };
     });
     member.adds.push(add);

@@ -2,7 +2,6 @@
  * The nodes of a depth-first search from which no order was found. A node is known by the hash of its placed
  * operations and the identity of its state. A collision of hashes can only make the search miss an order.
  */
-import { madeAt } from '../../../map-entries.ts';
 
 /** The search gives up at so many sets of placed operations, or so many nodes. That bounds its memory. */
 const limits = { hashes: 1_000_000, nodes: 8_000_000 };
@@ -20,7 +19,8 @@ export class DeadEnds {
   }
 
   add(hash: number, identity: string | number, used: number): void {
-    const node = madeAt(this.#stateNumbers, identity, () => this.#stateNumbers.size) * hashRange + hash;
+    const node =
+      this.#stateNumbers.getOrInsertComputed(identity, () => this.#stateNumbers.size) * hashRange + hash;
     this.#hashes.add(hash);
     this.#used.set(node, Math.min(used, this.#used.get(node) ?? Infinity));
   }

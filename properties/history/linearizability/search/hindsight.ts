@@ -4,7 +4,7 @@
  * effect before the answer returned. If no answer shows a value, its write is interchangeable with others
  * like it.
  */
-import { countAt, madeAt } from '../../../map-entries.ts';
+import { countAt } from '../../../map-entries.ts';
 import type { Operation } from '../../history.ts';
 import type { AnyModel } from '../model.ts';
 import { comparableJson } from '../models/json-value.ts';
@@ -55,7 +55,7 @@ export function inHindsight(
     const value = rules.shows(o.op, o.value);
     if (value === undefined) return;
     const name = comparableJson(value);
-    const known = madeAt(shown, name, () => ({ first: null, answers: new Map() }));
+    const known = shown.getOrInsertComputed(name, () => ({ first: null, answers: new Map() }));
     known.answers.set(comparableJson(o.value), o.value);
     if (o.outcome !== 'ok' || position === doubted) return;
     if (known.first === null || o.completedAt < operations[known.first]!.completedAt) known.first = position;

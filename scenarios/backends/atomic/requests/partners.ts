@@ -1,7 +1,7 @@
 /** Given a request A, proposes requests B that may race with it, such as the same booking by another user. */
 import assert from 'node:assert';
 import { mayIdentify, mayRemove } from '../../../../properties/programs/requests/name-hints.ts';
-import { firstOfEach, madeAt } from '../../../../properties/map-entries.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { isBefore, type Position, type Request } from '../plan/trial.ts';
 import { areNamedAlike, fieldsOf, labelOf, USER, withFields, type Fields, type Value } from './fields.ts';
 import { exampleOf, type Instance, type Operation, type Place, type Sample } from './operations.ts';
@@ -315,7 +315,7 @@ function valuesByLabel(
   for (const { fields, request } of [operations].flat().flatMap(({ instances }) => instances))
     for (const [name, value] of fields)
       if (typeof value !== 'boolean')
-        madeAt(values, labelOf(name, request), () => new Set()).add(String(value));
+        values.getOrInsertComputed(labelOf(name, request), () => new Set()).add(String(value));
   labelled.set(operations, values);
   return values;
 }

@@ -6,7 +6,7 @@ import {
   mayLogIn,
   mayNameAccount,
 } from '../../../../properties/programs/requests/name-hints.ts';
-import { addAt, madeAt } from '../../../../properties/map-entries.ts';
+import { addAt } from '../../../../properties/map-entries.ts';
 import { isBefore, type Position, type Request } from '../plan/trial.ts';
 import { fieldsOf, USER, withFields, type Value } from './fields.ts';
 import { byPosition, type Instance, type Operation } from './operations.ts';
@@ -73,7 +73,7 @@ export function bodyOf({ got = '' }: Instance): string {
 export function mirrorOfUsers(request: Request, at: Position, all: readonly Operation[]): Request | null {
   const fields = fieldsOf(request);
   const user = userOf({ fields });
-  const byUser = madeAt(owned, all, () => ownedIn(all));
+  const byUser = owned.getOrInsertComputed(all, () => ownedIn(all));
   const own = user === undefined ? undefined : byUser.get(user);
   const named = [...fields].flatMap(([name, value]) =>
     name !== USER && typeof value !== 'boolean' ? [String(value)] : [],
@@ -116,7 +116,7 @@ const given = new WeakMap<Instance, readonly (readonly [string, string])[]>();
 
 /** The values in its response that its request lacks, by their paths. */
 function givenBy(instance: Instance): readonly (readonly [string, string])[] {
-  return madeAt(given, instance, () => {
+  return given.getOrInsertComputed(instance, () => {
     const sent = [...instance.fields.values()].map(String);
     return [...leavesOf(bodyOf(instance))].flatMap(([path, value]) =>
       typeof value !== 'object' && typeof value !== 'boolean' && !sent.includes(String(value))
@@ -131,7 +131,7 @@ function ownedIn(all: readonly Operation[]): Owned {
   const users = [...new Set(instances.flatMap((instance) => userOf(instance) ?? []))];
   const byUser = new Map<string, Map<string, { value: string; position: Position }[]>>();
   const add = (user: string, position: Position, values: readonly (readonly [string, unknown])[]): void => {
-    const places = madeAt(byUser, user, () => new Map());
+    const places = byUser.getOrInsertComputed(user, () => new Map());
     for (const [place, value] of values) addAt(places, place, { value: String(value), position });
   };
   for (const instance of instances) {

@@ -1,7 +1,6 @@
 /** For `show --emit script`: finds an existing account's values in a request, which become env variables. */
 import type { Json } from '../../../../core/observe-requests.ts';
 import { leavesOf } from '../../../../properties/backends/atomic/items.ts';
-import { madeAt } from '../../../../properties/map-entries.ts';
 import { isPassword } from '../../../engine/secrets/secrecy.ts';
 import { withValues } from '../../../programs/services/clients/references.ts';
 import type { WholeResult } from '../../../programs/services/clients/whole-result.ts';
@@ -71,7 +70,7 @@ export class AccountValues {
 
   #variable({ account, label, value }: Omit<Sent, 'isName'>): Variable {
     const number = this.#accounts.indexOf(account) + 1;
-    return madeAt(this.#variables, `${number} ${value}`, () => {
+    return this.#variables.getOrInsertComputed(`${number} ${value}`, () => {
       const taken = [...this.#variables.values()].map(({ name }) => name);
       const name = freeName(nameOfVariable(`account_${number}_${label.replace(/^_+/, '')}`), taken, '_');
       return { name, value, about: `the ${label} of ${account.about}`, account };

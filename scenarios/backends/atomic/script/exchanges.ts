@@ -1,6 +1,5 @@
 /** For `show --emit script`: records the clients' HTTP requests and responses, from the first login on. */
 import { areasIn } from '../../../../properties/backends/atomic/steps.ts';
-import { madeAt } from '../../../../properties/map-entries.ts';
 import type { Traffic } from '../../../../sim/faults/steering.ts';
 import { WholeRequests } from '../../../../sim/programs/wire/whole-requests.ts';
 import { wholeResponse } from '../../../../sim/programs/wire/whole-response.ts';
@@ -105,7 +104,7 @@ export class Exchanges {
       if (open !== undefined) open.received += text;
       return;
     }
-    for (const whole of madeAt(this.#readers, connection, () => new WholeRequests()).read(data)) {
+    for (const whole of this.#readers.getOrInsertComputed(connection, () => new WholeRequests()).read(data)) {
       const http = { ...whole, host: peer, port, isTls: 'encrypted' in socket };
       const route = routeOf(http, {});
       const request = { client: host - hosts.ofClient(0), route, call: route, http };

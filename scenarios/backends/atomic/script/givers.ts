@@ -2,7 +2,6 @@
 import type { Json } from '../../../../core/observe-requests.ts';
 import { opened } from '../../../../properties/backends/atomic/items.ts';
 import { isTime, looksGenerated } from '../../../../properties/backends/atomic/tokens.ts';
-import { madeAt } from '../../../../properties/map-entries.ts';
 import { singular } from '../../../programs/services/clients/response-values.ts';
 import { isSafe } from '../requests/operations.ts';
 import type { Exchange } from './exchanges.ts';
@@ -81,7 +80,7 @@ function thingsIn(words: readonly string[]): readonly string[] {
 }
 
 function leavesOf(exchange: Exchange): readonly Leaf[] {
-  return madeAt(leaves, exchange, () => {
+  return leaves.getOrInsertComputed(exchange, () => {
     const { body, text } = exchange.response;
     const [, before, id] = /^location: .*(\/[^/\n]+\/)([^/\n?]+)$/m.exec(text) ?? [];
     const json = opened(body);

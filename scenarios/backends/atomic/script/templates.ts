@@ -1,7 +1,6 @@
 /** For `show --emit script`: puts placeholders into a recorded request, for ids, names and secrets. */
 import { isIdempotencyHeader } from '../../../../core/text/shapes.ts';
 import { isTime } from '../../../../properties/backends/atomic/tokens.ts';
-import { madeAt } from '../../../../properties/map-entries.ts';
 import { keyPrefix } from '../../../engine/secrets/signs.ts';
 import type { AccountValue, AccountValues } from './account-values.ts';
 import type { Exchange } from './exchanges.ts';
@@ -160,7 +159,7 @@ export class Templates {
     for (const [i, { key, places }] of slots.entries()) {
       const choice = choices[i] ?? CONSTANT;
       const [first] = places as [FoundValue];
-      if (choice.type === 'name') madeAt(this.#names, nameKey(first), () => choice);
+      if (choice.type === 'name') this.#names.getOrInsertComputed(nameKey(first), () => choice);
       // The same password in a later request may be that of another user.
       if (choice.type !== 'account') this.#chosen.set(key, choice);
     }
@@ -226,7 +225,7 @@ export class Templates {
   }
 
   #variableOf({ value, label, kind }: FoundValue, { request }: Exchange): Variable {
-    return madeAt(this.#variables, value, () => {
+    return this.#variables.getOrInsertComputed(value, () => {
       const taken = [...this.#variables.values()].map(({ name }) => name);
       const name = freeName(nameOfVariable(label), taken, '_');
       const what = kind === 'header' || kind === 'cookie' ? kind : 'field';

@@ -4,7 +4,6 @@
  */
 import { looksGenerated } from '../../../../properties/backends/atomic/tokens.ts';
 import { namedIdsIn } from '../../../../properties/programs/requests/name-hints.ts';
-import { madeAt } from '../../../../properties/map-entries.ts';
 import type { Traffic } from '../../../../sim/faults/steering.ts';
 import { WholeRequests } from '../../../../sim/programs/wire/whole-requests.ts';
 import { tokensIn } from '../requests/needed-calls.ts';
@@ -84,7 +83,7 @@ export class Gate {
       if (host === this.#client) this.#learnResponse(Buffer.from(data).toString('latin1'));
       return;
     }
-    const requests = madeAt(this.#readers, connection, () => new WholeRequests()).read(data);
+    const requests = this.#readers.getOrInsertComputed(connection, () => new WholeRequests()).read(data);
     if (host !== this.#client) return;
     for (const request of requests) {
       const waiting = this.waiting.find((held) => held.connection === connection) ?? this.#hold(connection);
@@ -108,7 +107,7 @@ export class Gate {
 
   #learn(text: string, names: readonly string[], isOfResponse = false): void {
     const call = this.#call;
-    const places = madeAt(this.#places, call, () => new Map());
+    const places = this.#places.getOrInsertComputed(call, () => new Map());
     const named = new Set(names);
     let label = '';
     for (const word of tokensIn(text)) {

@@ -1,5 +1,4 @@
 /** Tracks which earlier calls a request may take ids from, so that each user works on their own data. */
-import { madeAt } from '../../../../properties/map-entries.ts';
 import type { Call } from './call-log.ts';
 import type { Side } from './recipe.ts';
 
@@ -27,7 +26,7 @@ export class Scope {
   }
 
   get ofOtherUser(): Scope {
-    return madeAt(this.#sides, 'other', () => new Scope(this.user === 0 ? 1 : 0));
+    return this.#sides.getOrInsertComputed('other', () => new Scope(this.user === 0 ? 1 : 0));
   }
 
   keepOnly(isKept: (call: Call) => boolean): void {
@@ -47,7 +46,7 @@ export class Scope {
   ): Scope {
     if (side === undefined) return this;
     if (side === 'other') return this.ofOtherUser;
-    return madeAt(this.#sides, thing, () => {
+    return this.#sides.getOrInsertComputed(thing, () => {
       const firsts = new Set([...this.calls, ...(session?.calls ?? [])].filter(isMaker));
       return new Scope(this.user, [...this.calls], (call) => firsts.has(call));
     });

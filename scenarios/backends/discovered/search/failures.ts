@@ -1,5 +1,4 @@
 /** Keeps the requests that failed under instrumentation, to check later whether they also fail without it. */
-import { madeAt } from '../../../../properties/map-entries.ts';
 import type { Book, Recipe, Role, Route } from '../play/recipe.ts';
 import type { Attempt } from './attempt.ts';
 
@@ -41,7 +40,7 @@ export class Failures {
     this.#open.delete(route.name);
     if (attempt.works) return;
     const { recipe, sent, observed } = attempt;
-    const ways = madeAt(this.#ways, route.name, () => new Map<string, Tried>());
+    const ways = this.#ways.getOrInsertComputed(route.name, () => new Map<string, Tried>());
     const way = JSON.stringify([sent.status, sent.steps.length, observed.line, observed.blocks.size]);
     if (!ways.has(way)) ways.set(way, { route, recipe, attempt });
   }

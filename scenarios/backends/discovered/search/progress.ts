@@ -1,7 +1,6 @@
 /** Decides which of two requests got further in the program, whatever the language of its errors. */
 import { sum } from 'd3-array';
 import type { Step } from '../../../../properties/backends/atomic/steps.ts';
-import { madeAt } from '../../../../properties/map-entries.ts';
 import { isWithin } from '../play/recipe.ts';
 import type { Place } from '../watch/observed.ts';
 import { hasFound, type Attempt } from './attempt.ts';
@@ -18,7 +17,7 @@ export class Progress {
 
   hear(route: string, { observed }: Attempt): void {
     for (const block of observed.blocks) {
-      const routes = madeAt(this.#routes, block, () => new Set<string>());
+      const routes = this.#routes.getOrInsertComputed(block, () => new Set<string>());
       if (routes.size < SHARED_ROUTES) routes.add(route);
     }
   }

@@ -1,5 +1,5 @@
 /** The main loop of the search for working requests: gives each route its turns, and records what works. */
-import { firstOfEach, madeAt } from '../../../../properties/map-entries.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import { ScenarioError } from '../../../engine/input/scenario-error.ts';
 import { NO_FUNCTION } from '../../../programs/services/clients/linked-calls.ts';
@@ -195,7 +195,7 @@ export class Search {
       hear: ({ name, isFunction }, attempt) => {
         if (isFunction && attempt.sent.status === NO_FUNCTION) throw noFunction(name, attempt);
         for (const line of [attempt.observed.line, ...attempt.observed.otherLines])
-          madeAt(this.#statuses, line, () => new Set()).add(attempt.sent.status);
+          this.#statuses.getOrInsertComputed(line, () => new Set()).add(attempt.sent.status);
         const hasFailed = (attempt.crash ?? attempt.observed.uncaught) !== undefined;
         if (hasFailed || (attempt.sent.status >= 500 && !this.errors.has(name)))
           this.errors.set(name, attempt);

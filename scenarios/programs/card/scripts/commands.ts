@@ -8,7 +8,6 @@ import type { KnownObservation, Origin } from '../../../../core/observe.ts';
 import { causeWithId } from '../../../../core/text/causes.ts';
 import type { OfSubprocess } from '../../../../core/text/subprocess.ts';
 import { fileLabel, requestLabel, type CallPhase } from '../../../../properties/programs/card/step-keys.ts';
-import { madeAt } from '../../../../properties/map-entries.ts';
 import { factsOfRequest } from '../../../../properties/programs/requests/facts.ts';
 import { distinctNames } from './distinct-names.ts';
 
@@ -127,7 +126,7 @@ interface Asker extends Pick<Origin, 'place'> {
 function lineFinder(all: readonly Asker[]): (asker: Asker) => string {
   const labelsAt = new Map<string, Set<string>>();
   for (const { stack, label } of all)
-    for (const { line } of stack) madeAt(labelsAt, line, () => new Set()).add(label);
+    for (const { line } of stack) labelsAt.getOrInsertComputed(line, () => new Set()).add(label);
   const countAt = ({ line }: CallStack[number]): number => labelsAt.get(line)?.size ?? 0;
   return ({ stack, place }) => {
     const driver = stack[0]?.owner;

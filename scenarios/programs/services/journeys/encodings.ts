@@ -2,7 +2,7 @@
  * Finds and replaces values in a text, however they are encoded. It decodes the text layer by layer, because
  * no list has all the ways in which programs escape a value. Inside this file, each character is one byte.
  */
-import { firstOfEach, madeAt } from '../../../../properties/map-entries.ts';
+import { firstOfEach } from '../../../../properties/map-entries.ts';
 
 /** The characters `from` … `to` − 1 of a text become `text`. */
 interface Edit {
@@ -97,7 +97,7 @@ export class ValueSearch {
     const bytes = bytesOf(value);
     if (bytes.length < START_LENGTH) return;
     this.#values.set(bytes, value);
-    madeAt(this.#lengths, startAt(bytes, 0), () => new Set()).add(bytes.length);
+    this.#lengths.getOrInsertComputed(startAt(bytes, 0), () => new Set()).add(bytes.length);
   }
 
   /** @param isBinary each character of the text is one byte */
@@ -117,7 +117,7 @@ export class ValueSearch {
     // Layers that are taken off in another order mostly give the same text.
     const known = Array.from({ length: LAYERS_MAX + 1 }, () => new Map<string, readonly Edit[]>());
     const editsIn = (own: Layer, depth: number): readonly Edit[] =>
-      madeAt(known[depth]!, own.text, () => {
+      known[depth]!.getOrInsertComputed(own.text, () => {
         const decodings = depth < LAYERS_MAX ? decodingsOf(own) : [];
         const inner = decodings.flatMap((one) => one.encoded(editsIn(one, depth + 1)));
         return withoutOverlaps([...this.#plainEdits(own.text, replace), ...inner]);

@@ -41,7 +41,7 @@ export function algorithmOf(given: Name): Algorithm {
   const found = known.find((one) => one.toLowerCase() === String(name).toLowerCase());
   const guest = currentGuest();
   if (guest !== null && seenBy(guest).major >= 24 && ofNode24.test(String(name)))
-    throw unsupported(`The algorithm ${name} of WebCrypto`, 'Use one that Node 20 has, too.');
+    throw unsupported(`The algorithm ${name} of WebCrypto`, `Use one of ${known.join(', ')}.`);
   if (found === undefined) throw error('Unrecognized algorithm name', 'NotSupportedError');
   return typeof given === 'string' ? { name: found } : { ...given, name: found };
 }

@@ -3,7 +3,7 @@
  * operations. The end of a session becomes one operation for each tree that it affects.
  */
 import { countWhile } from '../../../../../core/text/count-while.ts';
-import { addAt, countAt, madeAt } from '../../../../map-entries.ts';
+import { addAt, countAt } from '../../../../map-entries.ts';
 import type { Operation, Waited } from '../../../history.ts';
 import type { BarrierTerms } from './barrier-tree.ts';
 
@@ -136,7 +136,7 @@ export function prepareBarriers(
     if (op.f === 'createBarrier' && (op.timeoutUs ?? 0) > 0) timed.add(tree);
     if (joins(op) && errorOf(o) === undefined) {
       if (session === 0) addAt(strangersOf, tree, o);
-      else madeAt(sessionsOf, tree, () => new Set()).add(session);
+      else sessionsOf.getOrInsertComputed(tree, () => new Set()).add(session);
     }
     if (o.outcome !== 'ok' || renewsNothing.has(errorOf(o) ?? '')) return;
     const alive = aliveOf.get(session);
@@ -145,7 +145,7 @@ export function prepareBarriers(
   }
 
   function endsOf(session: number): Ends {
-    return madeAt(ends, session, () => ({}));
+    return ends.getOrInsertComputed(session, () => ({}));
   }
 
   function prepared(o: Operation): readonly Operation[] {

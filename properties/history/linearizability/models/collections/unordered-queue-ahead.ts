@@ -4,7 +4,6 @@
  * the call of its dequeue, or not at all if these two overlap. Then no order has to be chosen. This works for
  * values that were enqueued once and dequeued once.
  */
-import { madeAt } from '../../../../map-entries.ts';
 import type { Operation } from '../../../history.ts';
 import { nameOfValue } from '../json-value.ts';
 
@@ -36,7 +35,7 @@ interface Life {
 export function foreseePresence(operations: readonly Operation[], doubted: number): readonly Operation[] {
   const lives = new Map<string | number, Life>();
   const lifeOf = (value: unknown): Life =>
-    madeAt(lives, nameOfValue(value), () => ({ enqueues: [], dequeues: [], shown: 0 }));
+    lives.getOrInsertComputed(nameOfValue(value), () => ({ enqueues: [], dequeues: [], shown: 0 }));
   operations.forEach((o, position) => {
     const op = o.op as QueueOp;
     if (op.f === 'enqueue') lifeOf(op.value).enqueues.push(position);

@@ -4,7 +4,6 @@
  * independent, and a history is checked as a whole. `etcd-monitor.ts` decides histories, because the general
  * search cannot handle hundreds of writes of unknown outcome on one object.
  */
-import { madeAt } from '../../../../map-entries.ts';
 import type { Model } from '../../model.ts';
 import { apply } from './apply.ts';
 import { checkShape, isEtcdRequest } from './check-shape.ts';
@@ -32,7 +31,7 @@ interface Past {
 let pastsNumbered = 0;
 
 function extended({ longer }: Past, store: Store): Past {
-  return madeAt(longer, JSON.stringify(store), () => {
+  return longer.getOrInsertComputed(JSON.stringify(store), () => {
     pastsNumbered += 1;
     return { number: pastsNumbered, longer: new Map() };
   });

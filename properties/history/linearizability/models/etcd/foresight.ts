@@ -5,7 +5,7 @@
  * no response can tell them apart.
  */
 import { countWhile } from '../../../../../core/text/count-while.ts';
-import { addAt, countAt, madeAt } from '../../../../map-entries.ts';
+import { addAt, countAt } from '../../../../map-entries.ts';
 import { hasRevision, putsOf, revisionRead, shownKeysOf } from './requests.ts';
 import type { EtcdOperation, EtcdRequest, EtcdValue, EtcdShownKey } from './requests.ts';
 import { holdingOf, type Store } from './store.ts';
@@ -45,7 +45,7 @@ export class Foresight {
         // An operation that may not have taken effect proves nothing.
         if (!hasRevision(operation)) continue;
         const until = revisionRead(operation);
-        const ofKey = madeAt(sightings, key, () => new Map<number, Sighting>());
+        const ofKey = sightings.getOrInsertComputed(key, () => new Map<number, Sighting>());
         const known = ofKey.get(modRevision);
         if (known !== undefined) known.until = Math.max(known.until, until);
         else ofKey.set(modRevision, { modRevision, until });
@@ -71,7 +71,8 @@ export class Foresight {
   }
 
   #noteUse(key: string, field: 'modRevision' | 'version', equals: number, until: number): void {
-    if (field === 'modRevision') madeAt(this.#modRevisionsInUse, key, () => new Set()).add(equals);
+    if (field === 'modRevision')
+      this.#modRevisionsInUse.getOrInsertComputed(key, () => new Set()).add(equals);
     else this.#versionInUseUntil.set(key, Math.max(until, this.#versionInUseUntil.get(key) ?? 0));
   }
 

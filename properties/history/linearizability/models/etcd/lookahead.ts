@@ -5,7 +5,6 @@
  * decides only what is tried first, so it cannot change a verdict.
  */
 import { countWhile } from '../../../../../core/text/count-while.ts';
-import { madeAt } from '../../../../map-entries.ts';
 import { intervalOf } from './read-range.ts';
 import { hasRevision, revisionRead, stepsOf } from './requests.ts';
 import type { AtRevision, EtcdOperation, EtcdRequest } from './requests.ts';
@@ -47,7 +46,9 @@ export class Lookahead {
     for (const { key } of isRevoke ? before.slots : stepsOf(request)) {
       const [was, is] = [holdingOf(before, key), holdingOf(after, key)];
       if (was === is) continue;
-      const need = madeAt(this.#needs, `${after.revision} ${key}`, () => this.#needOf(key, after.revision));
+      const need = this.#needs.getOrInsertComputed(`${after.revision} ${key}`, () =>
+        this.#needOf(key, after.revision),
+      );
       cost += writesBetween(is, need) - writesBetween(was, need);
     }
     return cost;

@@ -4,7 +4,7 @@
  * go. It has to guess where no response claims a revision: one of the writes of unknown outcome must have
  * created it.
  */
-import { addAt, madeAt } from '../../../../map-entries.ts';
+import { addAt } from '../../../../map-entries.ts';
 import { progressEvery } from '../../search/progress.ts';
 import { apply } from './apply.ts';
 import { Foresight } from './foresight.ts';
@@ -140,7 +140,10 @@ class Search {
   }
 
   #noteDeadEnd({ position, missed }: Frame): void {
-    const byStore = madeAt(this.#deadEnds, remainingOf(position), () => new Map<string, OptionalSet[]>());
+    const byStore = this.#deadEnds.getOrInsertComputed(
+      remainingOf(position),
+      () => new Map<string, OptionalSet[]>(),
+    );
     addAt(byStore, this.#identityOf(position), missed);
   }
 

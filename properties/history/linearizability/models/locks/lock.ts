@@ -23,7 +23,7 @@
  *   are accepted.
  */
 import { checkNotNegative } from '../../../../../core/text/bad-option.ts';
-import { addAt, madeAt } from '../../../../map-entries.ts';
+import { addAt } from '../../../../map-entries.ts';
 import { seconds } from '../../../../words.ts';
 import type { Operation, Waited } from '../../../history.ts';
 import { asClient } from '../../explain/for-people.ts';
@@ -645,7 +645,7 @@ function prepare(operations: readonly Operation[], sessionTtlUs: number): readon
     const op = rawOf(o);
     if (op === null || o.outcome === 'fail' || typeof op.lock !== 'string') continue;
     const session = o.session ?? 0;
-    madeAt(sessions, op.lock, () => new Set()).add(session);
+    sessions.getOrInsertComputed(op.lock, () => new Set()).add(session);
     const reply = o.outcome === 'ok' ? fieldsOf(o.value) : undefined;
     if (op.phase === 'grant' && reply?.token !== undefined) served.add(op.of!);
     noteTerms(op, op.lock, o, reply);

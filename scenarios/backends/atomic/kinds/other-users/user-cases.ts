@@ -3,7 +3,7 @@ import { sort } from 'd3-array';
 import { common } from '../../../../../properties/backends/atomic/areas.ts';
 import { nameOfPair } from '../../../../../properties/backends/atomic/findings.ts';
 import { valuesOfBody, type UserFacts } from '../../../../../properties/backends/atomic/other-users.ts';
-import { firstOfEach, madeAt } from '../../../../../properties/map-entries.ts';
+import { firstOfEach } from '../../../../../properties/map-entries.ts';
 import type { LeftOutLog } from '../../plan/caps.ts';
 import { isBefore, type Case, type Request } from '../../plan/trial.ts';
 import { fieldsOf, formatHttpRequest, USER, withFields } from '../../requests/fields.ts';
@@ -141,7 +141,10 @@ function withOtherRoutes(
 const values = new WeakMap<Instance, readonly string[]>();
 
 function valuesOf(instance: Instance): readonly string[] {
-  return madeAt(values, instance, () => [...valuesOfBody(bodyOf(instance)), ...sentBy(instance.request)]);
+  return values.getOrInsertComputed(instance, () => [
+    ...valuesOfBody(bodyOf(instance)),
+    ...sentBy(instance.request),
+  ]);
 }
 
 /** The values of these other requests that the walk has given to one of the users, too. */
