@@ -25,7 +25,7 @@ const runPrograms = [
   'scenarios/backends/{production,atomic,discovered,open-api}/**/*.test.ts',
   'scenarios/programs/{services,explain,print,load,shrink}/**/*.test.ts',
   'scenarios/programs/jobs/fewer-calls.test.ts',
-  'scenarios/testing/vitest-failure.test.ts',
+  'scenarios/testing/programs/vitest-failure.test.ts',
 ];
 
 const folders = '{core,sim,properties,reports,scenarios,dev}';

@@ -5,7 +5,7 @@
  * Your own processes may emit kinds of their own: any object with a string `kind` is an observation. Fields
  * are integers, booleans and short strings; an index or term of 0 means "none".
  */
-import type { CardObservation } from './observe-card.ts';
+import type { CardObservation } from '../properties/programs/data/card-observations.ts';
 import type { MessageObservation } from './observe-messages.ts';
 import type { DetailObservation, ProgramObservation } from './observe-programs.ts';
 import type { ProtocolObservation, SelfCheckObservation, TrafficObservation } from './observe-traffic.ts';

@@ -6,11 +6,11 @@
  */
 import type { Breach } from '../core/observe-messages.ts';
 import type { Envelope, Observation } from '../core/observe.ts';
-import type { CardCause, CardLimit } from './data/card.ts';
+import type { CardCause, CardLimit } from './programs/data/card.ts';
 import type { ComparedField } from './data/compared-field.ts';
-import type { Fixes } from './data/fixes.ts';
+import type { Fixes } from './programs/data/fixes.ts';
 import type { Mistake } from './data/mistake.ts';
-import type { TrialReport } from './data/trial-report.ts';
+import type { TrialReport } from './backends/data/trial-report.ts';
 import { describeMessage, isMessage } from './heard-messages.ts';
 
 /**

@@ -302,6 +302,6 @@ export { recorded } from './backends/recorded/recorded.ts';
 export type { RecordedOptions } from './backends/recorded/recorded.ts';
 export { secretValue } from './programs/services/secret-value.ts';
 export type { SecretValueOptions } from './programs/services/secret-value.ts';
-export { expectAtomic } from './testing/expect-atomic.ts';
+export { expectAtomic } from './testing/backends/expect-atomic.ts';
 export { clientScenario } from './programs/public-client/scenarios.ts';
 export { serveScenario } from './backends/serve/scenario.ts';

@@ -213,7 +213,7 @@ export function syncReplica<Call extends { readonly id: string }>(
   /** Why `open()` last failed. Edits fail with it, so that reports can name its line. */
   let refusal: unknown;
   let last: string | undefined;
-  // The names of these notes, and the longest pause, are those of properties/data/sync-notes.ts.
+  // The names of these notes, and the longest pause, are those of properties/programs/data/sync-notes.ts.
   const traffic = (): object => ({ sent: hook?.sentBySync() });
   let nextLook: ReturnType<typeof setTimeout> | undefined;
   let looks = 0;

@@ -1,8 +1,8 @@
 /** The sections of the benchmark, in the order in which they run. */
 import { coreSections } from './core-sections.ts';
 import type { Section } from './section.ts';
-import * as application from './sections/application.ts';
-import * as campaign from './sections/campaign.ts';
+import * as application from './backends/application.ts';
+import * as campaign from './backends/campaign.ts';
 import * as checker from './sections/checker.ts';
 import * as checkerGrid from './sections/checker-grid.ts';
 import * as checkerTechniques from './sections/checker-techniques.ts';
@@ -14,13 +14,13 @@ import * as host from './sections/host.ts';
 import * as manyKeys from './sections/many-keys.ts';
 import * as manyWorlds from './sections/many-worlds.ts';
 import * as profile from './sections/profile.ts';
-import * as services from './sections/services.ts';
+import * as services from './backends/services.ts';
 import * as shrink from './sections/shrink.ts';
 import * as simulator from './sections/simulator.ts';
 import * as standardChaos from './sections/standard-chaos.ts';
-import * as stores from './sections/stores.ts';
+import * as stores from './backends/stores.ts';
 import * as transactions from './sections/transactions.ts';
-import * as trials from './sections/trials.ts';
+import * as trials from './backends/trials.ts';
 
 /** The sections of `npm run bench`. Some need files of the repository. */
 export const allSections: readonly Section[] = [

@@ -23,7 +23,7 @@ export const entries = [
   'scenarios/cli/detection-time.ts',
   'scenarios/cli/vary.ts',
   'scenarios/cli/findings/after-violation.ts',
-  'scenarios/cli/findings/emit-finding.ts',
+  'scenarios/cli/backends/emit-finding.ts',
   // The build, the benchmarks and the fixtures.
   'dev',
 ];

@@ -21,7 +21,7 @@ import { style } from '../words/style.ts';
 import { cut } from '../words/visible-text.ts';
 import { element } from './xml.ts';
 import { checkedRunsIn, whyRunsWereIdle } from '../result/untested.ts';
-import { vanishedSentence } from '../result/counts/sync-counts.ts';
+import { vanishedSentence } from '../programs/sync/counts.ts';
 import { NOT_THIS_PROJECT } from '../terminal/no-failure.ts';
 
 /** The first word in the name of a warning's test case. CI systems follow a test case by its name. */

@@ -5,7 +5,7 @@
  */
 import { byHeadline } from '../../properties/finding.ts';
 import { boundedKind, withoutMiddle } from './bounded-violation.ts';
-import { cardMarkdown, comparisonMarkdown } from './card-markdown.ts';
+import { cardMarkdown, comparisonMarkdown } from '../programs/card/markdown.ts';
 import { counted, exact } from '../words/figures.ts';
 import { asItIs, formatForCheckout, type InRepository } from './for-checkout.ts';
 import { codeName, fenced } from './markdown-text.ts';

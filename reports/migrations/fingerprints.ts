@@ -3,7 +3,7 @@
  * stores only digests, which no step can convert. So the conversion goes the other way: today's finding also
  * matches the fingerprints that it would have had.
  */
-import type { CardCause } from '../../properties/data/card.ts';
+import type { CardCause } from '../../properties/programs/data/card.ts';
 import type { Finding } from '../../properties/finding.ts';
 
 /** How today's code names the parts of a finding. It reads the user's files, so the engine supplies it. */

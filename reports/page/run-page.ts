@@ -7,7 +7,7 @@
  * world. Big parts are columns: all columns of one table have one length.
  */
 import type { ComparedField } from '../../properties/data/compared-field.ts';
-import type { TrialReport } from '../../properties/data/trial-report.ts';
+import type { TrialReport } from '../../properties/backends/data/trial-report.ts';
 import type { RunHosts } from '../../properties/run/hosts.ts';
 import type { BarrierHistory } from '../../properties/run/barrier-history.ts';
 import type { HostSpan } from '../../properties/run/host-states.ts';

@@ -3,7 +3,7 @@
  * long run, the timeline shows the failing call or value and the faults that touched it. Neither claims a
  * cause: only an experiment can mark a step as the one that decides.
  */
-import { isOfCard } from '../../properties/data/card.ts';
+import { isOfCard } from '../../properties/programs/data/card.ts';
 import { citesRaftMessages, type Finding } from '../../properties/finding.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import {
@@ -15,7 +15,7 @@ import {
   type Timeline,
 } from '../timeline/step.ts';
 import { untilEnd } from './aftermath.ts';
-import { cardRows } from './card-timeline.ts';
+import { cardRows } from './card/timeline.ts';
 import { keySteps, mostTelling, type Interest } from './choose.ts';
 import { sharesData } from './data.ts';
 import { callsIn, focusOf, isTouched, lingersUs, makesLate, someRequests, type Focus } from './focus.ts';

@@ -6,7 +6,7 @@ import { counted } from '../words/figures.ts';
 import { whyCallsFailed } from './counts/call-errors.ts';
 import { addCounters, type Counters } from './counts/counters.ts';
 import { whyTooFewWrites } from './counts/raft-messages.ts';
-import { isolatedRunsIn } from './counts/sync-counts.ts';
+import { isolatedRunsIn } from '../programs/sync/counts.ts';
 import { whyNothingWritten } from './counts/writes.ts';
 import type { CountData, ScenarioTally, SeedOutcome } from './tally.ts';
 

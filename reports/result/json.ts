@@ -1,7 +1,7 @@
 /** A campaign as the document of `run --json` and `run --out`, and back. */
-import type { CardLayout } from '../../properties/data/card.ts';
+import type { CardLayout } from '../../properties/programs/data/card.ts';
 import { kindOfViolation, type Finding } from '../../properties/finding.ts';
-import { cellsOfCard } from './card/cells.ts';
+import { cellsOfCard } from '../programs/card/cells.ts';
 import { ignoredIn } from './counts/counters.ts';
 import { isConsistent } from './counts/histogram.ts';
 import { storedSmallest, withoutKnownSmallest } from './known-smallest.ts';

@@ -4,7 +4,7 @@
  * would be a verdict on nothing.
  */
 import { exact } from '../words/figures.ts';
-import { mergeCauses } from './card/causes.ts';
+import { mergeCauses } from '../programs/card/causes.ts';
 import { ignoredIn } from './counts/counters.ts';
 import { dropRepeatedWarnings } from './findings.ts';
 import { fromRunDocument } from './json.ts';

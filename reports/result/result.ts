@@ -5,8 +5,8 @@
  * `story`, `suspicions` and `notJudged`, so they stay, and `json.ts` translates them.
  */
 import { z } from 'zod';
-import { cardColumns, limitCauses } from '../../properties/data/card.ts';
-import { fixKinds, fixVerdicts } from '../../properties/data/fixes.ts';
+import { cardColumns, limitCauses } from '../../properties/programs/data/card.ts';
+import { fixKinds, fixVerdicts } from '../../properties/programs/data/fixes.ts';
 import { completeResult, reshapeResult } from '../migrations/result.ts';
 import { binCount } from './counts/histogram.ts';
 import { byMeasure } from './counts/measures.ts';
@@ -46,7 +46,7 @@ const violation = z.strictObject({
 
 const side = z.looseObject({ answer: z.string(), reason: z.string(), entry: count.optional() });
 
-/** As in `properties/data/fixes.ts`. */
+/** As in `properties/programs/data/fixes.ts`. */
 const fixes = z.strictObject({
   facts: z.array(z.string()),
   candidates: z.array(

@@ -2,7 +2,7 @@
  * The sums of a campaign for each scenario, as plain data. Seeds are added one by one, and their order does
  * not matter. For each kind of violation, the details are those of the lowest seed.
  */
-import type { CardLayout, SeenLimit } from '../../properties/data/card.ts';
+import type { CardLayout, SeenLimit } from '../../properties/programs/data/card.ts';
 import { kindOfViolation, type Finding, type Warning } from '../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
 import type { Explanation } from '../timeline/explanation.ts';
@@ -10,9 +10,9 @@ import type { Timeline, TimelineCalls } from '../timeline/step.ts';
 import type { FailingRun, ScenarioTest } from '../words/commands.ts';
 import type { RunSize, ShrunkFrom } from '../words/shrunk-words.ts';
 import { addHashes, emptyHash } from './campaign-hash.ts';
-import { joinedIdentity } from './card/causes.ts';
-import { addLimits } from './card/cells.ts';
-import { withLongestTimes, withSeedOfTimes } from './counts/card-times.ts';
+import { joinedIdentity } from '../programs/card/causes.ts';
+import { addLimits } from '../programs/card/cells.ts';
+import { withLongestTimes, withSeedOfTimes } from '../programs/card/time-counts.ts';
 import { addCounters, ignoredIn, type Counters } from './counts/counters.ts';
 import { addMeasures, emptyMeasures, type Measures } from './counts/measures.ts';
 import { betterSample, sampleOf, type SampleRun } from './sample-run.ts';

@@ -1,20 +1,20 @@
 /** The lines of the summary for what runs have counted. A section without an entry here is only stored. */
-import { SYNC_SECTION } from '../../properties/data/sync-notes.ts';
+import { SYNC_SECTION } from '../../properties/programs/data/sync-notes.ts';
 import type { Counters, Counts } from '../result/counts/counters.ts';
 import { UNSYNCED_NAMES, unsyncedFolders } from '../result/counts/folder-syncs.ts';
 import { reliesOnFileSystem } from '../words/disk-words.ts';
-import { newestOf } from '../result/counts/refusals.ts';
-import { syncSentences } from '../result/counts/sync-counts.ts';
+import { newestOf } from '../backends/refusals.ts';
+import { syncSentences } from '../programs/sync/counts.ts';
 import type { CampaignTally, ScenarioTally } from '../result/tally.ts';
 import { counted, hanging, label } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
 import { computedLines } from './computed-lines.ts';
-import { noteLines, sometimesLines } from './note-lines.ts';
-import { addonLines, inVainLines } from './program-lines.ts';
-import { groupLines, raftMessageLines, raftRuleLines, undecodedLines } from './raft-lines.ts';
-import { refusalLines } from './refusal-lines.ts';
-import { callLines, crashLines, excusedLines, ignoredLines, uncheckedLines } from './service-lines.ts';
-import { pairLines, unsweptLines } from './sweep-lines.ts';
+import { noteLines, sometimesLines } from '../programs/counters/note-lines.ts';
+import { addonLines, inVainLines } from '../programs/counters/program-lines.ts';
+import { groupLines, raftMessageLines, raftRuleLines, undecodedLines } from '../programs/counters/raft-lines.ts';
+import { refusalLines } from '../backends/refusal-lines.ts';
+import { callLines, crashLines, excusedLines, ignoredLines, uncheckedLines } from '../programs/counters/service-lines.ts';
+import { pairLines, unsweptLines } from '../backends/sweep-lines.ts';
 import {
   boundsLines,
   guessLines,
@@ -22,7 +22,7 @@ import {
   trialLines,
   unfinishedLines,
   untriedLines,
-} from './trial-lines.ts';
+} from '../backends/trial-lines.ts';
 
 /**
  * A label of at most 11 characters, and a text of any length. A warning that introduces a list also has a

@@ -1,8 +1,8 @@
 /** The verdict of a campaign without a new failure. It says "Passed" only of what was tried. */
 import { sum } from 'd3-array';
 import { shownCall } from '../../core/text/call-names.ts';
-import { cellsLeft } from '../result/card/cells.ts';
-import { vanishedSentence, whyDurabilityUntried } from '../result/counts/sync-counts.ts';
+import { cellsLeft } from '../programs/card/cells.ts';
+import { vanishedSentence, whyDurabilityUntried } from '../programs/sync/counts.ts';
 import { idleIn } from '../result/idle-runs.ts';
 import { findingsOf } from '../result/findings.ts';
 import { isSelectionCovered, leftToTry } from '../result/left-to-try.ts';
@@ -14,7 +14,7 @@ import { uncalledChecks } from '../result/verdict.ts';
 import { counted, exact } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
 import { countedTests, experimentWords } from '../words/experiment-words.ts';
-import { BOUNDS } from './trial-lines.ts';
+import { BOUNDS } from '../backends/trial-lines.ts';
 
 export const NOT_THIS_PROJECT =
   'These runs have tested the built-in Raft, and not this project, because it has no file stormglass/*.scenario.ts, and no stormglass.config.mjs lists one. To test your own code, start with npx stormglass init, or pass --scenario FILE.';

@@ -31,7 +31,7 @@ import { busiestSentences } from './computed-lines.ts';
 import { counterLines, warningLinesOf } from './counter-lines.ts';
 import { formatSelections } from './selection-lines.ts';
 import { formatWarnings } from './warnings.ts';
-import { hasTrials } from './trial-lines.ts';
+import { hasTrials } from '../backends/trial-lines.ts';
 import { formatAllUnchecked } from './unchecked-lines.ts';
 import { someSeeds, formatKind } from './why.ts';
 import { injectedFaults } from './injected-faults.ts';

@@ -2,7 +2,7 @@
  * A violation told: the sentence, the observations that conflict, the faults in force, the timeline of what
  * led to it, and the command that runs it again.
  */
-import { wayLines, wholeLinesOf } from '../../properties/data/trial-report.ts';
+import { wayLines, wholeLinesOf } from '../../properties/backends/data/trial-report.ts';
 import type { Evidence, Finding } from '../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import { faultsByState } from '../result/finding-faults.ts';

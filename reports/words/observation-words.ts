@@ -11,7 +11,7 @@ import { gotWords, sentWords } from '../../core/text/message-words.ts';
 import { noteWords } from '../../core/text/note-words.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import { clientName, sessionName } from '../../properties/run/session-hosts.ts';
-import { cardEvents } from './card-events.ts';
+import { cardEvents } from '../programs/card/events.ts';
 import { counted, exact, preciseDuration } from './figures.ts';
 import { fileLossWords } from './file-loss-words.ts';
 import { roundWords } from './round-words.ts';

@@ -1,6 +1,6 @@
 /** The jobs that a worker thread does for backends, such as trying fixes or selecting for `run --changed`. */
 import { serialize } from 'node:v8';
-import type { Fixes } from '../../properties/data/fixes.ts';
+import type { Fixes } from '../../properties/programs/data/fixes.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
 import { onCompiled } from '../../sim/programs/index.ts';
 import type { Read } from '../../sim/platform/real-reads.ts';

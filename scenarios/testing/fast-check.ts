@@ -16,7 +16,7 @@ import * as fc from 'fast-check';
 import { sidesOf } from '../../reports/words/about-words.ts';
 import { counted, duration, instant } from '../../reports/words/figures.ts';
 import { hostName } from '../../properties/run/hosts.ts';
-import { lacksChoiceOfDurability } from '../../reports/result/counts/sync-counts.ts';
+import { lacksChoiceOfDurability } from '../../reports/programs/sync/counts.ts';
 import { whyIdle } from '../../reports/result/idle-runs.ts';
 import { addSeed, type ScenarioTally } from '../../reports/result/tally.ts';
 import { inWords, missedIn } from '../../reports/result/untested.ts';

@@ -4,11 +4,11 @@
  */
 import { badOption, isBlank, shown } from '../../core/text/bad-option.ts';
 import { formatError } from '../../core/text/errors.ts';
-import { cellsLeft } from '../../reports/result/card/cells.ts';
+import { cellsLeft } from '../../reports/programs/card/cells.ts';
 import { unquoted } from '../../sim/faults/nemesis/option-numbers.ts';
 import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
 import { addSeed } from '../../reports/result/tally.ts';
-import { syncSentences, vanishedSentence } from '../../reports/result/counts/sync-counts.ts';
+import { syncSentences, vanishedSentence } from '../../reports/programs/sync/counts.ts';
 import { hasNoWorkingCall } from '../../reports/result/idle-baseline.ts';
 import { inWords, missedIn, whyRunsWereIdle } from '../../reports/result/untested.ts';
 import { verdictOf } from '../../reports/result/verdict.ts';

@@ -4,7 +4,7 @@ import { assert } from '../../../core/assert.ts';
 import { decidingLines, type Deciding } from '../../programs/requests/deciding-lines.ts';
 import type { Mistake } from '../../data/mistake.ts';
 import { isOwn, Plumbing } from '../../programs/requests/plumbing.ts';
-import { cut, shortLinesOf, type TrialReport } from '../../data/trial-report.ts';
+import { cut, shortLinesOf, type TrialReport } from '../data/trial-report.ts';
 import type { Evidence, Violation } from '../../finding.ts';
 import { wholeText } from '../../programs/requests/requests.ts';
 import type { HalfDone } from './all-or-nothing.ts';

@@ -18,7 +18,7 @@ import {
   timeKey,
   timeSections,
   type CardColumn,
-} from '../../data/card.ts';
+} from '../data/card.ts';
 import { withoutCheckedCount } from '../../checked-count.ts';
 import { violationOf, type Violation } from '../../finding.ts';
 import { inOrder } from '../../in-order.ts';

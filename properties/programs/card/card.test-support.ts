@@ -1,6 +1,6 @@
 /** Plays observations that a test has written down to the checkers of a card. */
 import type { Observation } from '../../../core/observe.ts';
-import type { CardColumn } from '../../data/card.ts';
+import type { CardColumn } from '../data/card.ts';
 import type { Finding } from '../../finding.ts';
 import { Watchers } from '../../watchers.ts';
 import { propertiesOfCard } from './properties.ts';

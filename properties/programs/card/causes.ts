@@ -9,7 +9,7 @@
  *
  * Reports also use these facts to merge the failures of many runs into one finding.
  */
-import type { CardCause, Witness } from '../../data/card.ts';
+import type { CardCause, Witness } from '../data/card.ts';
 import type { Violation } from '../../finding.ts';
 import { seconds } from '../../words.ts';
 import type { Blocker } from './blockers.ts';

@@ -15,7 +15,7 @@ import {
   SCRIPTS_SECTION,
   type CardColumn,
   type LimitCause,
-} from '../../data/card.ts';
+} from '../data/card.ts';
 import type { Violation } from '../../finding.ts';
 import type { WatchContext } from '../../property.ts';
 import type { Blocker } from './blockers.ts';

@@ -6,7 +6,7 @@
  * An overlap of covered holders is a mistake. A *lapse* is a time at which the cover ends, with its reason.
  * Whatever is in doubt ends the cover, so that a correct library is not blamed.
  */
-import { limitCauses, type LimitCause } from '../../data/card.ts';
+import { limitCauses, type LimitCause } from '../data/card.ts';
 import type { Call, Hold } from './calls.ts';
 import type { FirstWrites } from './first-writes.ts';
 import { feltByHolder } from './minority.ts';

@@ -7,7 +7,7 @@
  * Stormglass tries again, and `stalls.ts` notices if the caller never gets in.
  */
 import type { Envelope, ObservationOf } from '../../../core/observe.ts';
-import type { LimitCause } from '../../data/card.ts';
+import type { LimitCause } from '../data/card.ts';
 import { evidence, side } from '../../finding.ts';
 import { callerName, citing, citingEntry, citingExit, type Hold } from './calls.ts';
 import type { Verdict } from './cells.ts';

@@ -4,7 +4,7 @@
  * one was not covered, for example because it was paused beyond its lease, the verdict has that as its
  * `excuse`, and the report card shows a limit of the design.
  */
-import type { LimitCause } from '../../data/card.ts';
+import type { LimitCause } from '../data/card.ts';
 import { side } from '../../finding.ts';
 import { listed } from '../../listed.ts';
 import { seconds } from '../../words.ts';

@@ -4,7 +4,7 @@
  * property reports the *limits*: failures that no lock of the stated kind could prevent. All of them share
  * one `CardWatch`, which does the checking.
  */
-import { CARD_LIMITS, cardProperties, type CardColumn } from '../../data/card.ts';
+import { CARD_LIMITS, cardProperties, type CardColumn } from '../data/card.ts';
 import { checkedCount } from '../../checked-count.ts';
 import { MAY_CHECK_NOTHING_SECTION } from '../../data/checked.ts';
 import type { Property, WatchContext } from '../../property.ts';

@@ -7,7 +7,7 @@
  * instead of a mistake. A `Trouble` is one occurrence of a fault, and a *hindrance* is one that keeps a
  * worker process from its servers. A *blocker* is the key or the transaction that keeps the callers out.
  */
-import type { LimitCause } from '../../data/card.ts';
+import type { LimitCause } from '../data/card.ts';
 import { side, type Evidence } from '../../finding.ts';
 import { seconds } from '../../words.ts';
 import type { Blocker, Blockers } from './blockers.ts';

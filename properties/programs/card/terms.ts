@@ -3,7 +3,7 @@
  * fixed before a run, and the checkers compare the run with them. A *worker* is a process that calls the
  * lock.
  */
-import type { CardLayout } from '../../data/card.ts';
+import type { CardLayout } from '../data/card.ts';
 
 /** The checkers know a fault only by its effect on the hosts or the process that it hits. */
 export type FaultEffect =

@@ -10,7 +10,7 @@
  * A `LimitCause` names a reason why even a correct lock may fail. Times are in virtual microseconds.
  */
 import { sum } from 'd3-array';
-import type { LimitCause } from '../../data/card.ts';
+import type { LimitCause } from '../data/card.ts';
 import type { Handlers, ProgramsPlan } from '../../property.ts';
 import type { Call } from './calls.ts';
 import type { FaultEffect, Terms } from './terms.ts';

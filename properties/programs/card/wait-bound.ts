@@ -4,7 +4,7 @@
  * if the library sleeps between attempts, or if a fault (a `Trouble`) has hit this caller, a server that it
  * needs, or another caller that may have the lock.
  */
-import type { LimitCause } from '../../data/card.ts';
+import type { LimitCause } from '../data/card.ts';
 import type { Attempts } from './attempts.ts';
 import type { Call } from './calls.ts';
 import { tryUs, type Run } from './cover.ts';

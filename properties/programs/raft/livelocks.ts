@@ -77,7 +77,7 @@ function watchFor(context: WatchContext, id: string, things: string, decide: Dec
     end({ at }) {
       for (const verdict of hasFailed ? [] : verdictsAt(at).map(closed)) {
         if (verdict.is === 'fine') checked.count += 1;
-        // reports/terminal/raft-lines.ts reads this.
+        // reports/programs/counters/raft-lines.ts reads this.
         if (verdict.is === 'not checked') context.count('raft-livelocks', JSON.stringify([id, verdict.why]));
       }
     },

@@ -1,6 +1,6 @@
 /** Follows the replicas of a sync engine through one run, and decides when `converges()` compares them. */
 import { sum } from 'd3-array';
-import { LOOK_MAX_MS, SYNC_SECTION, syncCounts, syncNotes } from '../../data/sync-notes.ts';
+import { LOOK_MAX_MS, SYNC_SECTION, syncCounts, syncNotes } from '../data/sync-notes.ts';
 import type { Watch } from '../../property.ts';
 import { seconds } from '../../words.ts';
 import { divergenceOf, vanishedFrom, type Edit, type Replica } from './divergence.ts';

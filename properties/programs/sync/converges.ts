@@ -1,4 +1,4 @@
-import { LOOK_MAX_MS } from '../../data/sync-notes.ts';
+import { LOOK_MAX_MS } from '../data/sync-notes.ts';
 import { badProperty, type Property } from '../../property.ts';
 import { ConvergesWatch } from './converges-watch.ts';
 import { noteProperty } from '../notes/note-property.ts';

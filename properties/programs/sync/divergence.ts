@@ -2,7 +2,7 @@
  * Decides whether the replicas of a sync engine have converged, and names the edit that shows it best if not.
  */
 import { ellipsized } from '../../../core/text/cut-apart.ts';
-import { hasId } from '../../data/sync-notes.ts';
+import { hasId } from '../data/sync-notes.ts';
 import type { Violation } from '../../finding.ts';
 import { listed } from '../../listed.ts';
 import { seconds } from '../../words.ts';

@@ -1,5 +1,5 @@
 /** Follows whether an edit of a sync engine has ever got from one replica to another. */
-import { hasId } from '../../data/sync-notes.ts';
+import { hasId } from '../data/sync-notes.ts';
 import type { Edit } from './divergence.ts';
 import { authorOf, type Note } from '../notes/note.ts';
 

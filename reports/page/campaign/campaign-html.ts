@@ -6,7 +6,7 @@ import type { CampaignTally } from '../../result/tally.ts';
 import { cut } from '../../words/visible-text.ts';
 import { campaignFiguresHtml, distributionsHtml, faultsHtml } from './campaign-figures-html.ts';
 import { kindsHtml } from './campaign-kinds-html.ts';
-import { cardHtml, comparisonHtml } from './card-html.ts';
+import { cardHtml, comparisonHtml } from '../../programs/card/html.ts';
 import { matrixHtml } from './campaign-matrix-html.ts';
 import { campaignPageOf, type CampaignPageOptions } from './campaign-page-of.ts';
 import type { CampaignCount, CampaignPage, CampaignVerdict, ShownTrouble } from './campaign-page.ts';

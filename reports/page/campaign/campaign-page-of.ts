@@ -1,8 +1,8 @@
 /** Makes the page of a campaign from its tally. */
 import { sum } from 'd3-array';
 import { notesToAdd } from '../../terminal/unchecked-lines.ts';
-import { comparisonsOf } from '../../result/card/comparison.ts';
-import { shownCard } from '../../result/card/shown-card.ts';
+import { comparisonsOf } from '../../programs/card/comparison.ts';
+import { shownCard } from '../../programs/card/shown-card.ts';
 import { seedCommand, shellWord } from '../../words/commands.ts';
 import { counted, duration, exact, short } from '../../words/figures.ts';
 import { summaryOf } from '../../result/summary.ts';

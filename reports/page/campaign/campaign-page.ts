@@ -3,8 +3,8 @@
  * itself decides nothing: what is counted, grouped, sorted or left out is decided when this is made. Times
  * are virtual microseconds unless they say "wall".
  */
-import type { Comparison } from '../../result/card/comparison.ts';
-import type { ShownCard } from '../../result/card/shown-card.ts';
+import type { Comparison } from '../../programs/card/comparison.ts';
+import type { ShownCard } from '../../programs/card/shown-card.ts';
 import type { Measure } from '../../result/counts/measures.ts';
 import type { CampaignTally, SlowSeed, Trouble } from '../../result/tally.ts';
 import type { Verdict } from '../../result/verdict.ts';

@@ -14,7 +14,7 @@ import { placedHtml } from './placed-html.ts';
 import { replicasHtml } from './replicas-html.ts';
 import { isOfPrograms, type RunPage } from '../run-page.ts';
 import { stateAt, stopBefore } from '../state/state-at.ts';
-import { serviceHtml } from './service-html.ts';
+import { serviceHtml } from '../../programs/page/service-html.ts';
 import { stateHtml } from './state-html.ts';
 import { timelineHtml } from './timeline-html.ts';
 import { runBarHtml, topHtml } from './top-html.ts';

@@ -13,7 +13,7 @@ import { copyMark, heldMark, ring, undecidedMark, violationMark } from './marks-
 import { barHtml, pairsHtml } from './parts-html.ts';
 import { linkOf } from './timeline-html.ts';
 import { rich, tokenColours, type TokenColours } from './rich-text.ts';
-import { trialHtml } from './trial-html.ts';
+import { trialHtml } from '../../backends/trial-html.ts';
 import type { ConflictSide, RunPage } from '../run-page.ts';
 
 /** A first sentence that is longer is cut in the heading; the whole stands in the details. */

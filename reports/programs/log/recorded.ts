@@ -1,5 +1,5 @@
 /** Describes what programs have said of themselves, with `record()` and `sometimes()`. */
-import { syncNotes } from '../../../properties/data/sync-notes.ts';
+import { syncNotes } from '../../../properties/programs/data/sync-notes.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { formatObservation } from '../../words/observation-words.ts';
 import type { Entry } from './entry.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { RecordedServices } from '../recorded-services.test-support.ts';
-import { serviceHtml } from '../../page/html/service-html.ts';
+import { serviceHtml } from './service-html.ts';
 import { serviceWork } from './service-work.ts';
 
 const long = 'k'.repeat(300);

@@ -1,7 +1,7 @@
 /** The steps that list the edits of a sync engine's run, and the states in which its replicas have ended. */
 import { group } from 'd3-array';
 import { ellipsized } from '../../../core/text/cut-apart.ts';
-import { syncNotes } from '../../../properties/data/sync-notes.ts';
+import { syncNotes } from '../../../properties/programs/data/sync-notes.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import { hostName } from '../../../properties/run/hosts.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';

@@ -1,6 +1,6 @@
 /** A failure in 30 lines: what went wrong, its cause, the user's lines, a few steps, and one command. */
-import { isOfCard } from '../../../properties/data/card.ts';
-import { wayLines } from '../../../properties/data/trial-report.ts';
+import { isOfCard } from '../../../properties/programs/data/card.ts';
+import { wayLines } from '../../../properties/backends/data/trial-report.ts';
 import { citesRaftMessages } from '../../../properties/finding.ts';
 import { keptFaultsSentence } from '../../result/finding-faults.ts';
 import { isOfService, mistakeOf, placesOf, type CodePlace } from '../../result/places.ts';

@@ -8,7 +8,7 @@ import { leftToTry } from '../../result/left-to-try.ts';
 import { idleIn } from '../../result/idle-runs.ts';
 import { campaignHash, type CampaignTally } from '../../result/tally.ts';
 import { missedIn } from '../../result/untested.ts';
-import { syncSentences } from '../../result/counts/sync-counts.ts';
+import { syncSentences } from '../../programs/sync/counts.ts';
 import { verdictOf } from '../../result/verdict.ts';
 import { countedTests } from '../../words/experiment-words.ts';
 import { counted, duration, exact } from '../../words/figures.ts';
@@ -18,7 +18,7 @@ import { busiestSentences } from '../computed-lines.ts';
 import { workingWrites } from '../../result/counts/writes.ts';
 import { indentOf, warningLinesOf, writeLinesOf } from '../counter-lines.ts';
 import { injectedFaults } from '../injected-faults.ts';
-import { raftRuleLines } from '../raft-lines.ts';
+import { raftRuleLines } from '../../programs/counters/raft-lines.ts';
 import { formatSelections } from '../selection-lines.ts';
 import {
   formatLostRepros,
@@ -29,7 +29,7 @@ import {
   verdictMentionsWarnings,
   verdictSentence,
 } from '../terminal.ts';
-import { leftOutSentence } from '../trial-lines.ts';
+import { leftOutSentence } from '../../backends/trial-lines.ts';
 import { formatAllUnchecked } from '../unchecked-lines.ts';
 import { paragraph, width } from './width.ts';
 

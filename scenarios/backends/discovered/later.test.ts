@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { addCounters } from '../../../reports/result/counts/counters.ts';
 import { workingWrites } from '../../../reports/result/counts/writes.ts';
 import { writeLinesOf } from '../../../reports/terminal/counter-lines.ts';
-import { refusalLines } from '../../../reports/terminal/refusal-lines.ts';
+import { refusalLines } from '../../../reports/backends/refusal-lines.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { atomicCalls, discovered, inMacrotask, scenario } from '../../index.ts';
 import { processOf } from './learn.test-support.ts';

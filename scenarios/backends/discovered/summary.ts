@@ -1,7 +1,7 @@
 /** The summary of `discovered()`: which writing routes work, why others do not, and how the user can help. */
 import { zeroCounts, type Counters } from '../../../reports/result/counts/counters.ts';
-import { refusalKey } from '../../../reports/result/counts/refusals.ts';
-import { refusalLines } from '../../../reports/terminal/refusal-lines.ts';
+import { refusalKey } from '../../../reports/backends/refusals.ts';
+import { refusalLines } from '../../../reports/backends/refusal-lines.ts';
 import { counted, exact } from '../../../reports/words/figures.ts';
 import { oneLine } from '../../../reports/words/visible-text.ts';
 import type { Operations } from '../../engine/run/phases.ts';

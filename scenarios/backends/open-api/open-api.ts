@@ -7,7 +7,7 @@ import type { Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { Learner } from '../../programs/extensions.ts';
 import { searchDocumented } from '../discovered/documented.ts';
-import { fileOfCaller } from '../../programs/services/caller-folder.ts';
+import { fileOfCaller } from '../../engine/input/caller-folder.ts';
 import type { CallFields, CallsOptions } from '../../programs/services/clients/calls.ts';
 import { calls, checkLoad } from '../../programs/services/clients/calls.ts';
 import { lazyWorkload } from '../../programs/services/clients/lazy-workload.ts';

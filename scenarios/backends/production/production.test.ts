@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { addCounters } from '../../../reports/result/counts/counters.ts';
-import { pairLines } from '../../../reports/terminal/sweep-lines.ts';
+import { pairLines } from '../../../reports/backends/sweep-lines.ts';
 import { streamOf } from '../../../sim/random/random.ts';
 import type { ProductionOptions, ScenarioSpec } from '../../index.ts';
 import {

@@ -8,7 +8,7 @@ import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
 import { showOperations } from '../../engine/run/phases.ts';
 import type { Learner } from '../../programs/extensions.ts';
-import { fileOfCaller } from '../../programs/services/caller-folder.ts';
+import { fileOfCaller } from '../../engine/input/caller-folder.ts';
 import {
   calls,
   checkLoad,

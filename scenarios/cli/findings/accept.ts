@@ -1,7 +1,7 @@
 /** `stormglass accept`: adds findings of the last run to the known ones, and removes those that are gone. */
 import { existsSync, readFileSync } from 'node:fs';
 import { canBeAccepted } from '../../../reports/migrations/known-entries.ts';
-import { hasTriedAll } from '../../../reports/result/card/cells.ts';
+import { hasTriedAll } from '../../../reports/programs/card/cells.ts';
 import {
   fingerprintsOf,
   isAmong,

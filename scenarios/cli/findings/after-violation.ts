@@ -16,7 +16,7 @@ import type { RunPages } from '../../engine/page/run-pages.ts';
 import { writeShrunkRepro, type FoundIn, type ShrunkRun } from '../../engine/replay/shrunk-repro.ts';
 import { withEventLimit } from '../event-limit.ts';
 import type { Printer, ShrinkBudget } from './printer.ts';
-import { tryFixesOfWorst } from './try-fixes.ts';
+import { tryFixesOfWorst } from '../backends/try-fixes.ts';
 
 /** What the user has asked for. Undefined: the default. */
 export interface Asked {

@@ -7,10 +7,10 @@ import {
   type ViolationKind,
 } from '../../../reports/result/tally.ts';
 import { verdictOf } from '../../../reports/result/verdict.ts';
-import { formatCard, formatComparisons } from '../../../reports/terminal/card-table.ts';
+import { formatCard, formatComparisons } from '../../../reports/programs/card/table.ts';
 import { formatProtocolEnd } from '../../../reports/terminal/protocol-end.ts';
 import { formatFindingList, formatUnseen } from '../../../reports/terminal/short/finding-list.ts';
-import { formatFixes } from '../../../reports/terminal/short/fixes.ts';
+import { formatFixes } from '../../../reports/backends/fix-lines.ts';
 import { formatShortFailure } from '../../../reports/terminal/short/short-failure.ts';
 import { formatShortEnd, formatUntried } from '../../../reports/terminal/short/short-summary.ts';
 import { formatEnd, formatScenario, formatViolations } from '../../../reports/terminal/terminal.ts';

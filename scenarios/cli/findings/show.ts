@@ -1,13 +1,13 @@
 /** `stormglass show`: prints a finding of the last run in full, or opens its page. */
 import { spawn } from 'node:child_process';
 import { join, resolve } from 'node:path';
-import { wayLines } from '../../../properties/data/trial-report.ts';
+import { wayLines } from '../../../properties/backends/data/trial-report.ts';
 import { causeOf, type ListedFailure, type ListedFinding } from '../../../reports/result/findings.ts';
 import { mistakeOf, placesOf } from '../../../reports/result/places.ts';
 import { shownRun } from '../../../reports/result/tally.ts';
 import { formatCodeFrame } from '../../../reports/terminal/short/code-frame.ts';
 import { formatFindingList, formatUnseen } from '../../../reports/terminal/short/finding-list.ts';
-import { formatFixes } from '../../../reports/terminal/short/fixes.ts';
+import { formatFixes } from '../../../reports/backends/fix-lines.ts';
 import { formatCode } from '../../../reports/terminal/short/short-failure.ts';
 import { formatWarningKind } from '../../../reports/terminal/warnings.ts';
 import { formatKind } from '../../../reports/terminal/why.ts';
@@ -21,9 +21,9 @@ import { Outlet, standardOut } from '../../engine/output/outlet.ts';
 import { loadConfig } from '../../engine/project/config.ts';
 import { SourceFiles } from '../../engine/sources/source-files.ts';
 import type { ArgumentsOf } from '../commands.ts';
-import { emitFinding } from './emit-finding.ts';
+import { emitFinding } from '../backends/emit-finding.ts';
 import { findingNumbered } from './numbers.ts';
-import { showTriedFixes } from './try-fixes.ts';
+import { showTriedFixes } from '../backends/try-fixes.ts';
 
 const codeLinesMax = 16;
 const openers: { readonly [P in NodeJS.Platform]?: string } = { darwin: 'open', win32: 'explorer.exe' };

@@ -8,11 +8,11 @@ import { exitCodes } from '../../../reports/result/exit-codes.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import { checkedFolder, writeNew } from './init-files.ts';
 import { protocol, type Example } from './init-templates.ts';
-import { lock } from './lock-template.ts';
+import { lock } from '../programs/templates/lock-template.ts';
 import { machine } from './machine-template.ts';
-import { payments } from './payments-template.ts';
-import { raft } from './raft-template.ts';
-import { sync } from './sync-template.ts';
+import { payments } from '../programs/templates/payments-template.ts';
+import { raft } from '../programs/templates/raft-template.ts';
+import { sync } from '../programs/templates/sync-template.ts';
 
 export const examples = {
   protocol: (): Example => protocol,

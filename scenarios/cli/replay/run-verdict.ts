@@ -1,6 +1,6 @@
 /** The verdict of a replay without a violation. It follows the same rule as that of a campaign. */
 import { hostsOf } from '../../../properties/run/hosts.ts';
-import { timeLinesOfRun } from '../../../reports/result/card/times.ts';
+import { timeLinesOfRun } from '../../../reports/programs/card/times.ts';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
 import { unstruckFaultsIn } from '../../../reports/result/counts/written-faults.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
@@ -8,7 +8,7 @@ import { addSeed, type ScenarioTally } from '../../../reports/result/tally.ts';
 import { inWords, missedIn, uncalledChecksIn, type Untested } from '../../../reports/result/untested.ts';
 import { neverRan } from '../../../reports/result/unchecked.ts';
 import { decide } from '../../../reports/result/verdict.ts';
-import { vanishedSentence } from '../../../reports/result/counts/sync-counts.ts';
+import { vanishedSentence } from '../../../reports/programs/sync/counts.ts';
 import { isPartlyChecked } from '../../../reports/terminal/no-failure.ts';
 import { formatUntested } from '../../../reports/terminal/terminal.ts';
 import { formatPartlyChecked, formatUnchecked } from '../../../reports/terminal/unchecked-lines.ts';

@@ -5,7 +5,7 @@ import type { Pattern } from '../../../sim/plan.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { checkNames } from './check-names.ts';
 import type { ExactFault } from './exactly.ts';
-import { kindsOfPrograms } from './kinds-of-programs.ts';
+import { kindsOfPrograms } from '../../programs/runtime/observations.ts';
 import type { System } from './scenario.ts';
 import { runsPrograms } from './traits.ts';
 

@@ -7,7 +7,7 @@ import type { Group } from '../../../core/groups/host.ts';
 import type { Envelope, Observation, Outcome } from '../../../core/observe.ts';
 import type { Codec, Ports, Process, Random } from '../../../core/ports.ts';
 import type { Baseline } from '../../../properties/baseline.ts';
-import type { CardLayout } from '../../../properties/data/card.ts';
+import type { CardLayout } from '../../../properties/programs/data/card.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Property, ReplicaTimings, Rotation } from '../../../properties/property.ts';
 import type { DrawnOption } from '../../../reports/words/shrunk-words.ts';

@@ -1,7 +1,7 @@
 /** Adds the results of a campaign's tasks to its tally, and keeps the repros of their violations. */
 import assert from 'node:assert';
 import { kindOfViolation, type Finding } from '../../../properties/finding.ts';
-import { isSameLimit } from '../../../reports/result/card/cells.ts';
+import { isSameLimit } from '../../../reports/programs/card/cells.ts';
 import { thrownAt } from '../../../reports/result/places.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import {

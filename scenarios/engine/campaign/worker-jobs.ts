@@ -7,7 +7,7 @@ import type { Explorer } from '../explore/explorer.ts';
 import { inPhase } from '../run/phases.ts';
 import { printAsText } from '../run/print-as-text.ts';
 import { explainSeed, runSeed } from '../run/run-seed.ts';
-import { mayBlameClock } from '../run/second-runs/blamed-clocks.ts';
+import { mayBlameClock } from '../../programs/runtime/blamed-clocks.ts';
 import { hasSecondRuns, NEAR_MISS } from '../run/second-runs/near-misses.ts';
 import { processMs, usedMs } from '../run/thread-time.ts';
 import { verifySeed } from '../run/verify-run.ts';

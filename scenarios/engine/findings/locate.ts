@@ -1,5 +1,5 @@
 /** Gives the violations and warnings of a campaign their places in the user's code. */
-import { mergeCauses } from '../../../reports/result/card/causes.ts';
+import { mergeCauses } from '../../../reports/programs/card/causes.ts';
 import { dropRepeatedWarnings } from '../../../reports/result/findings.ts';
 import { placesOf } from '../../../reports/result/places.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';

@@ -1,5 +1,5 @@
 /** References to scenarios, for workers and files: functions can be neither sent nor stored. */
-import type { CardLayout } from '../../../properties/data/card.ts';
+import type { CardLayout } from '../../../properties/programs/data/card.ts';
 import type { Range } from '../author/scenario.ts';
 
 /** `file`: an absolute path, or a path within the package for the catalogue. */

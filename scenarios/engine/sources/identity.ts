@@ -4,7 +4,7 @@ import type { Finding } from '../../../properties/finding.ts';
 import { earlierFingerprintsOf, type Naming } from '../../../reports/migrations/fingerprints.ts';
 import { mistakeOf, placesOf, placesWithoutMistake, thrownAt } from '../../../reports/result/places.ts';
 import type { ExplainedViolation, Identity } from '../../../reports/result/tally.ts';
-import { namesOfCardMistake } from './card-identity.ts';
+import { namesOfCardMistake } from '../../../reports/programs/card/identity.ts';
 import { digestOf, relatedChecksOf } from './fingerprints.ts';
 import type { SourceFiles } from './source-files.ts';
 import { stableName, withStableNames } from './stable-name.ts';

@@ -7,7 +7,7 @@
  * scripts and samples again and again, and each time through is a *pass*.
  */
 import assert from 'node:assert';
-import { CARD_RUNS_MIN, scriptKey, SCRIPTS_SECTION } from '../../../properties/data/card.ts';
+import { CARD_RUNS_MIN, scriptKey, SCRIPTS_SECTION } from '../../../properties/programs/data/card.ts';
 import type { Nemesis } from '../../../sim/faults/faults.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { Scenario, ScenarioPlan, ScenarioSpec } from '../../engine/author/scenario.ts';

@@ -3,7 +3,7 @@
  * hits, and for how long. A *worker* is a process that calls the lock, and a *step* is a request or a file
  * operation of the library. Most lengths are multiples of the lease (`Leases`).
  */
-import type { StepKind } from '../../../core/observe-card.ts';
+import type { StepKind } from '../../../properties/programs/data/card-observations.ts';
 import type { Random } from '../../../core/ports.ts';
 import { oneOf } from '../../../sim/random/distributions.ts';
 import type { Draft, Fault } from '../../../sim/faults/faults.ts';

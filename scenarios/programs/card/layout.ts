@@ -5,7 +5,7 @@
  */
 import { resolve } from 'node:path';
 import { FREE_AFTER_LEASES, SLOW_POLL_US } from '../../../properties/programs/card/wait-bound.ts';
-import type { CardColumn, CardLayout } from '../../../properties/data/card.ts';
+import type { CardColumn, CardLayout } from '../../../properties/programs/data/card.ts';
 import { duration, preciseDuration } from '../../../reports/words/figures.ts';
 import type { ServiceFacts } from '../../../sim/faults/faults.ts';
 import { definitionOf, kindOf, type LockFacts } from '../../../sim/programs/servers/index.ts';

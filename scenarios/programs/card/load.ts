@@ -8,7 +8,7 @@ import type { Random } from '../../../core/ports.ts';
 import type { PlannedOperation, Workload } from '../../engine/author/scenario.ts';
 import { adapterExports, type Stated } from './options.ts';
 import type { SampleRow } from './rows.ts';
-import { CARD_RUNS_MIN } from '../../../properties/data/card.ts';
+import { CARD_RUNS_MIN } from '../../../properties/programs/data/card.ts';
 import { drawUs, LENGTH, LONGEST_US, type Leases, type Setting } from './setting.ts';
 
 /** An operation of a plan. A repro stores it. */

@@ -1,6 +1,6 @@
 /** The options of `lockScenario()`, `electionScenario()` and `barrierScenario()`, and their checks. */
 import { inspect } from 'node:util';
-import type { CardLayout } from '../../../properties/data/card.ts';
+import type { CardLayout } from '../../../properties/programs/data/card.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { Service, ServicesOptions } from '../services/services.ts';

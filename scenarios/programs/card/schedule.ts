@@ -3,7 +3,7 @@
  * user's lock, or a random *sample* for one row of the card. The seeds go through one list in a circle, so
  * any stretch of seeds that is as long as the list tries everything once.
  */
-import { CARD_RUNS_MIN } from '../../../properties/data/card.ts';
+import { CARD_RUNS_MIN } from '../../../properties/programs/data/card.ts';
 import type { SampleRow } from './rows.ts';
 import type { ListedScript } from './scripts/list.ts';
 

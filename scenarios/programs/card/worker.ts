@@ -5,7 +5,7 @@
  * library.
  */
 import { inspect } from 'node:util';
-import type { CardObservation, StepKind } from '../../../core/observe-card.ts';
+import type { CardObservation, StepKind } from '../../../properties/programs/data/card-observations.ts';
 import { idOfCall } from '../../../core/text/causes.ts';
 import { formatError } from '../../../core/text/errors.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';

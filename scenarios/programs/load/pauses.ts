@@ -3,7 +3,7 @@
  * that, and no property does, so the hash of a run does not depend on which properties watch it.
  */
 import type { Envelope, Observation, ObservationOf } from '../../../core/observe.ts';
-import { syncNotes } from '../../../properties/data/sync-notes.ts';
+import { syncNotes } from '../../../properties/programs/data/sync-notes.ts';
 import type { World } from '../../../sim/world.ts';
 
 /** An engine may show an edit only when its server has confirmed it, so the first looks prove little. */

@@ -1,7 +1,7 @@
 /** The faults and the clients of `raftScenario()` that need a working cluster, on small programs. */
 import { expect, test } from 'vitest';
 import { heldConnections, lateFileOperations } from '../../../sim/faults/nemesis/late-things.ts';
-import { raft } from '../../cli/init/raft-template.ts';
+import { raft } from '../../cli/programs/templates/raft-template.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { exactly, raftScenario, scenario, services } from '../../index.ts';

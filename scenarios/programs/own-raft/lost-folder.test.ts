@@ -1,6 +1,6 @@
 /** The example of `init raft`, without its notes, and with its log in a new folder. */
 import { expect, test } from 'vitest';
-import { raft } from '../../cli/init/raft-template.ts';
+import { raft } from '../../cli/programs/templates/raft-template.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';

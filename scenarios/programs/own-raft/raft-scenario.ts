@@ -12,7 +12,7 @@ import { definitionOf } from '../../../sim/programs/servers/index.ts';
 import { checkDisk } from '../../engine/author/disk-plan.ts';
 import type { Scenario, System, Workload } from '../../engine/author/scenario.ts';
 import { scenario } from '../scenario.ts';
-import { callerFolder } from '../services/caller-folder.ts';
+import { callerFolder } from '../../engine/input/caller-folder.ts';
 import { calls, type CallContext } from '../services/clients/calls.ts';
 import { folderAt } from '../services/services.ts';
 import { raftClient, type ClientOptions, type Operation } from './client.ts';

@@ -82,7 +82,7 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   for (const property of all?.unchecked ?? []) count('unchecked', property);
   const found =
     all?.findings ?? checkers.watchers.findings.map((one) => (plan.seeks ? withId(scenario, one) : one));
-  // reports/terminal/service-lines.ts reads this.
+  // reports/programs/counters/service-lines.ts reads this.
   const isCut = all === null && plan.trials === undefined && world.nowUs < plan.world.phases.faultPhaseUs;
   if (isCut && found.length > 0) count('ended-early', 'runs');
   for (const one of counters) one.end?.(world.nowUs, found.length > 0);

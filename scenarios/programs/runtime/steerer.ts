@@ -4,7 +4,7 @@
  */
 import type { Envelope, Observation } from '../../../core/observe.ts';
 import type { Process } from '../../../core/ports.ts';
-import type { Fixes } from '../../../properties/data/fixes.ts';
+import type { Fixes } from '../../../properties/programs/data/fixes.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { Probe } from '../../../sim/faults/steering.ts';
 import type { World } from '../../../sim/world.ts';

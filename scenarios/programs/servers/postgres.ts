@@ -6,7 +6,7 @@ import { findPackage } from '../../../sim/programs/servers/postgres/package.ts';
 import { isValidSetting, type Settings } from '../../../sim/programs/servers/postgres/settings.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import { callerFolder } from '../services/caller-folder.ts';
+import { callerFolder } from '../../engine/input/caller-folder.ts';
 import type { Service } from '../services/services.ts';
 import { readSchema } from './postgres-schema.ts';
 

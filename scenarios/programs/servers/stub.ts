@@ -9,7 +9,7 @@ import { checkNumbers } from '../../engine/author/check-numbers.ts';
 import type { Range } from '../../engine/author/scenario.ts';
 import { waitingTime } from '../../engine/author/workload.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import { fileOfCaller } from '../services/caller-folder.ts';
+import { fileOfCaller } from '../../engine/input/caller-folder.ts';
 import type { Service } from '../services/services.ts';
 
 export type { Answers, StubAnswer, StubRequest } from '../../../sim/programs/servers/stub/routes.ts';

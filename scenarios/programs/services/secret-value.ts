@@ -5,7 +5,7 @@ import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { ENVIRONMENT } from '../../engine/secrets/environment.ts';
 import { PLAIN_VALUE } from '../../engine/secrets/forms.ts';
 import { placeInWords, takeSecret } from '../../engine/secrets/sources.ts';
-import { callerFolder } from './caller-folder.ts';
+import { callerFolder } from '../../engine/input/caller-folder.ts';
 
 /** Where `secretValue()` finds its value. */
 export interface SecretValueOptions {

@@ -17,7 +17,7 @@ import { programRuntime } from '../runtime/runtime.ts';
 import { inPhase } from '../../engine/run/phases.ts';
 import { noteGivenSecrets } from './given-secrets.ts';
 import { notePublic } from '../../engine/secrets/parts.ts';
-import { callerFolder } from './caller-folder.ts';
+import { callerFolder } from '../../engine/input/caller-folder.ts';
 import { clientsOf, type Client } from './clients/client-hosts.ts';
 import { hostsOf, knowing } from './hosts.ts';
 import { nodeOption } from './node-option.ts';

@@ -1,7 +1,7 @@
 /** `show --try-fixes`: tests each proposed fix of a race, such as a unique index, and words the verdicts. */
 import type { Outcome } from '../../../../properties/backends/atomic/outcome.ts';
-import type { Fix, Fixes } from '../../../../properties/data/fixes.ts';
-import { cut } from '../../../../properties/data/trial-report.ts';
+import type { Fix, Fixes } from '../../../../properties/programs/data/fixes.ts';
+import { cut } from '../../../../properties/backends/data/trial-report.ts';
 import { withOverrides } from '../../../../sim/programs/servers/index.ts';
 import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { FixesToTry } from '../../../programs/runtime/steerer.ts';

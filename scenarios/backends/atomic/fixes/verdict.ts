@@ -8,7 +8,7 @@ import {
   type Side,
 } from '../../../../properties/backends/atomic/outcome.ts';
 import { A_THEN_B, B_THEN_A } from '../../../../properties/backends/atomic/race.ts';
-import type { Loser } from '../../../../properties/data/fixes.ts';
+import type { Loser } from '../../../../properties/programs/data/fixes.ts';
 import { firstOfEach } from '../../../../properties/map-entries.ts';
 import { race } from '../kinds/race/race.ts';
 import { holdsOf } from '../search/holds.ts';

@@ -5,7 +5,7 @@ import { textsIn } from '../../../../properties/backends/atomic/items.ts';
 import type { DataChange, Outcome, Side } from '../../../../properties/backends/atomic/outcome.ts';
 import { responseIn, stepsOfFirst } from '../../../../properties/backends/atomic/outcome.ts';
 import { isBeginningOfSerial } from '../../../../properties/backends/atomic/tokens.ts';
-import type { TrialReport } from '../../../../properties/data/trial-report.ts';
+import type { TrialReport } from '../../../../properties/backends/data/trial-report.ts';
 import { WINNER, type Case, type Request } from '../plan/trial.ts';
 import { formatHttpRequest, textsOf } from '../requests/fields.ts';
 import type { Operation, Sample, Survey } from '../requests/operations.ts';

@@ -1,6 +1,6 @@
 /** Tests what `production()` learns of systems whose baseline run is not a plain one. */
 import { expect, test } from 'vitest';
-import { unsweptLines } from '../../../../reports/terminal/sweep-lines.ts';
+import { unsweptLines } from '../../../../reports/backends/sweep-lines.ts';
 import type { Scenario, ScenarioSpec } from '../../../index.ts';
 import { calls, healthy, inMacrotask, production, runSeed, scenario, services } from '../../../index.ts';
 import { ignoring } from '../../../engine/run/ignoring.ts';

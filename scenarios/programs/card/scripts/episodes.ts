@@ -4,7 +4,7 @@
  * marks the step. Most faults end at `cardResumed`, when competing callers have taken the lock. The scene
  * `orphan` also kills a holder beforehand, at `cardDoomed`.
  */
-import type { CardObservation } from '../../../../core/observe-card.ts';
+import type { CardObservation } from '../../../../properties/programs/data/card-observations.ts';
 import type { Draft, Fault } from '../../../../sim/faults/faults.ts';
 import { hosts, matched } from '../../../../sim/faults/targets.ts';
 import { hostFaults, processFaults } from '../faults.ts';

@@ -6,9 +6,9 @@
  * steps, such as GET and DEL. Each fault is tried once in each distinct gap.
  */
 import { rollup } from 'd3-array';
-import type { VictimPhase } from '../../../../core/observe-card.ts';
+import type { VictimPhase } from '../../../../properties/programs/data/card-observations.ts';
 import { stepKey } from '../../../../properties/programs/card/step-keys.ts';
-import type { CardLayout } from '../../../../properties/data/card.ts';
+import type { CardLayout } from '../../../../properties/programs/data/card.ts';
 import type { Scene, ServerFault, WorkerFault } from './script.ts';
 import type { Step } from './steps.ts';
 

@@ -2,7 +2,7 @@
  * The rows of a report card whose runs are *scripts*. A script tests a user's lock with one fault at one step
  * of the library, and a row has the scripts of one kind of fault.
  */
-import type { CardLayout } from '../../../../properties/data/card.ts';
+import type { CardLayout } from '../../../../properties/programs/data/card.ts';
 import type { Setting } from '../setting.ts';
 import type { WorkerFault } from './script.ts';
 

@@ -13,7 +13,7 @@
  * part.leave();
  * ```
  */
-import type { CardObservation, VictimPhase } from '../../../../core/observe-card.ts';
+import type { CardObservation, VictimPhase } from '../../../../properties/programs/data/card-observations.ts';
 import type { CardCall } from '../load.ts';
 import type { Stated } from '../options.ts';
 import type { Setting } from '../setting.ts';

@@ -5,7 +5,7 @@
  * line.
  */
 import { bisector } from 'd3-array';
-import type { Moment, VictimPhase } from '../../../../core/observe-card.ts';
+import type { Moment, VictimPhase } from '../../../../properties/programs/data/card-observations.ts';
 import { fileLabel, stepKey } from '../../../../properties/programs/card/step-keys.ts';
 import { factsOfRequest } from '../../../../properties/programs/requests/facts.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';

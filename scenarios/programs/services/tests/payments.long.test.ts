@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { payments } from '../../../cli/init/payments-template.ts';
+import { payments } from '../../../cli/programs/templates/payments-template.ts';
 import { pauses } from '../../../index.ts';
 import type { Nemesis } from '../../../index.ts';
 import { atEnd } from '../../../engine/author/at-end.ts';

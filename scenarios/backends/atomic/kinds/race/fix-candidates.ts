@@ -10,7 +10,7 @@ import type { Race } from '../../../../../properties/backends/atomic/race.ts';
 import { racingSteps } from '../../../../../properties/backends/atomic/racing-steps.ts';
 import { areasIn, isInsert, isWrite, type Step } from '../../../../../properties/backends/atomic/steps.ts';
 import { decidingLines } from '../../../../../properties/programs/requests/deciding-lines.ts';
-import type { Fix, Fixes } from '../../../../../properties/data/fixes.ts';
+import type { Fix, Fixes } from '../../../../../properties/programs/data/fixes.ts';
 import { Plumbing } from '../../../../../properties/programs/requests/plumbing.ts';
 import { firstOfEach } from '../../../../../properties/map-entries.ts';
 import { serviceAt } from '../../../../../properties/programs/services/service-at.ts';
