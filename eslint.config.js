@@ -1,7 +1,8 @@
 import { readdirSync } from 'node:fs';
 import tseslint from 'typescript-eslint';
 import { createNodeResolver, importX } from 'eslint-plugin-import-x';
-import { entries, filesOf, forbiddenFor } from './dev/build/layers.mjs';
+import { filesOf, forbiddenFor } from './dev/build/layers.mjs';
+import { noKind } from './dev/build/no-kind.mjs';
 import { serverNames } from './dev/build/server-names.mjs';
 
 /**
@@ -112,10 +113,10 @@ const observations = [
   'core/observe.ts',
   'core/observe-messages.ts',
   'core/observe-notes.ts',
-  'properties/programs/data/card-observations.ts',
   'core/observe-requests.ts',
   'core/observe-traffic.ts',
   'core/fault-excuse.ts',
+  'core/process-hit.ts',
   'core/final-check.ts',
 ];
 
@@ -128,9 +129,9 @@ const allowed = {
     'core/ports.ts',
     'core/observe-messages.ts',
     'core/observe-notes.ts',
-    'properties/programs/data/card-observations.ts',
     'core/observe-requests.ts',
     'core/fault-excuse.ts',
+    'core/process-hit.ts',
     'core/final-check.ts',
     ...helpers,
   ],
@@ -139,6 +140,10 @@ const allowed = {
     ...observations,
     ...helpers,
     'properties/data',
+    'properties/programs/data',
+    'properties/backends/data',
+    'properties/programs/details.ts',
+    'properties/programs/traits.ts',
     'properties/programs/requests',
     'properties/programs/data-change.ts',
     'properties/run',
@@ -212,8 +217,8 @@ const orders = {
     ['locks', 'barriers', 'limits', 'watches'],
     ['keys'],
   ],
-  'properties/programs': [['requests', 'card', 'client'], ['services'], ['notes'], ['sync']],
-  'properties/backends': [['health'], ['warnings'], ['atomic']],
+  'properties/programs': [['data'], ['requests', 'card', 'client'], ['services'], ['notes'], ['sync']],
+  'properties/backends': [['data'], ['health'], ['warnings'], ['atomic']],
   reports: [
     ['words'],
     ['timeline'],
@@ -222,6 +227,7 @@ const orders = {
     ['terminal', 'trace'],
     ['ci', 'page'],
     ['programs'],
+    ['backends'],
   ],
   scenarios: [
     ['engine'],
@@ -346,7 +352,6 @@ const entryZones = [
 
 const sourceZones = [...folderZones, ...orderZones, ...entryZones];
 const tests = ['**/*.test.ts', '**/*.test-support.ts'];
-const patternOf = (path) => (path.endsWith('.ts') ? path : `${path}/**/*.ts`);
 
 /** The rule for the source of one layer. A later one takes the place of an earlier one for its files. */
 function importsOf(layer, files) {
@@ -376,7 +381,7 @@ export default tseslint.config(
     ],
   },
   ...tseslint.configs.recommended,
-  { plugins: { stormglass: { rules: { 'server-names': serverNames } } } },
+  { plugins: { stormglass: { rules: { 'no-kind': noKind, 'server-names': serverNames } } } },
   { rules: { 'no-restricted-syntax': ['error', spreadLiteral] } },
   {
     // The formatter wraps code, but not comments. The hashes of test programs depend on their line numbers.
@@ -412,7 +417,18 @@ export default tseslint.config(
   importsOf('testbed', ['**/*.ts']),
   importsOf('programs', [filesOf('programs')]),
   importsOf('backends', [filesOf('backends')]),
-  importsOf('entry', entries.map(patternOf)),
+  // The programs that test Stormglass use all of it.
+  importsOf('backends', ['dev/programs/**/*.ts']),
+  {
+    // The list of layers, and the files in which a layer joins its parts.
+    files: ['scenarios/layers.ts', 'scenarios/{programs,backends}/{layer,index}.ts'],
+    rules: { 'import-x/no-restricted-paths': 'off' },
+  },
+  {
+    files: ['{core,sim,properties,reports,scenarios}/**/*.ts'],
+    ignores: [...tests, ...forbiddenFor('testbed')],
+    rules: { 'stormglass/no-kind': 'error' },
+  },
   {
     // A `!` silences a belief. In the core, the world and the engine, a type or an assertion states it.
     files: ['core', 'sim', 'scenarios/engine'].map((folder) => `${folder}/**/*.ts`),
@@ -449,9 +465,9 @@ export default tseslint.config(
       '**/*.{test,test-support}.ts',
       // The list of servers, and the exports.
       'sim/programs/servers/list.ts',
-      'scenarios/index.ts',
+      'scenarios/{programs,backends}/index.ts',
       // The texts of the examples of `init services` and `init lock`.
-      'scenarios/cli/init/{payments,lock}-template.ts',
+      'scenarios/cli/programs/templates/{payments,lock}-template.ts',
       // Parts of the file of options of PostgreSQL.
       'scenarios/programs/servers/{postgres-schema,migration-folder,prisma-tables}.ts',
       // Prisma names its providers, and the stand-in for its engine is a client of PostgreSQL.

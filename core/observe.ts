@@ -5,7 +5,6 @@
  * Your own processes may emit kinds of their own: any object with a string `kind` is an observation. Fields
  * are integers, booleans and short strings; an index or term of 0 means "none".
  */
-import type { CardObservation } from '../properties/programs/data/card-observations.ts';
 import type { MessageObservation } from './observe-messages.ts';
 import type { DetailObservation, ProgramObservation } from './observe-programs.ts';
 import type { ProtocolObservation, SelfCheckObservation, TrafficObservation } from './observe-traffic.ts';
@@ -471,6 +470,10 @@ export interface CustomObservation {
 /** A replica of the built-in server `group()` has made this observation. `group` names its service. */
 export type GroupObservation = { kind: 'inGroup'; group: string; observation: Observation };
 
+/** A lower layer adds the type of its own observations here. @internal */
+// eslint-disable-next-line @typescript-eslint/no-empty-object-type -- the testbed has none
+export interface LayerObservations {}
+
 /** The kinds that this package knows. */
 export type KnownObservation =
   | ReplicaObservation
@@ -481,7 +484,7 @@ export type KnownObservation =
   | DetailObservation
   | MessageObservation
   | GroupObservation
-  | CardObservation
+  | LayerObservations[keyof LayerObservations]
   | TrafficObservation
   | ProtocolObservation
   | SelfCheckObservation

@@ -6,11 +6,8 @@
  */
 import type { Breach } from '../core/observe-messages.ts';
 import type { Envelope, Observation } from '../core/observe.ts';
-import type { CardCause, CardLimit } from './programs/data/card.ts';
 import type { ComparedField } from './data/compared-field.ts';
-import type { Fixes } from './programs/data/fixes.ts';
 import type { Mistake } from './data/mistake.ts';
-import type { TrialReport } from './backends/data/trial-report.ts';
 import { describeMessage, isMessage } from './heard-messages.ts';
 
 /**
@@ -92,15 +89,42 @@ export interface About {
  */
 export type DetailRole = 'wrong' | 'proof' | 'legend' | 'context' | 'field';
 
-/** @internal */
-export interface StuckEdit {
-  /** The host of a replica that is wrong. */
-  readonly replica: number;
-  /** The hosts of all replicas, if their states differ in another way than by a lost or a doubled edit. */
-  readonly differing?: readonly number[];
-  /** Missing if the replica never opened, or if the difference names no edit. */
-  readonly edit?: { readonly id: string; readonly author: number; readonly at: number };
+/**
+ * What only some violations have, by the tag of its kind. A lower layer adds its own kinds here, and
+ * registers how reports treat them (`reports/layer.ts`). @internal
+ */
+export interface Details {
+  /** The `details` list a history. */
+  history: {
+    /** The role of each line, for a report that must cut some. */
+    readonly detailRoles?: readonly DetailRole[];
+    /** For a lock or a barrier: the wrong response beside the closest one that the model allows. */
+    readonly fields?: readonly ComparedField[];
+    /** The message cannot be understood without the lines, so even a short report has them. */
+    readonly needsDetails?: true;
+  };
+  /**
+   * A user's property gave no evidence, so a timeline looks for the other side of the conflict among the
+   * kinds of observation that it listens to.
+   */
+  heard: { readonly heardKinds: readonly string[] };
+  /** The violation of a Raft whose messages were read. */
+  raft: {
+    /** The rule of the paper that was broken first. It identifies the bug, which shows at many lines. */
+    readonly raftRule: Breach['rule'] | 'unknown';
+    /** The message that broke it, by its `number` and its time. It is among the evidence. */
+    readonly breach?: { readonly number: number; readonly at: number };
+  };
+  /** A power cut has removed a synced file. This identifies the violation that has followed from that. */
+  'lost-folder': {
+    readonly consequence: Pick<Finding, 'property' | 'rule' | 'topic' | 'variant' | 'details'> & {
+      readonly raftRule?: string;
+    };
+  };
 }
+
+/** @internal */
+export type Detail = { [Kind in keyof Details]: { readonly kind: Kind } & Details[Kind] }[keyof Details];
 
 /** A violation as a property reports it. */
 export interface Violation {
@@ -116,37 +140,20 @@ export interface Violation {
    * field, the page cuts the message at its first full stop, which may be inside a value. @internal
    */
   readonly headline?: string;
-  /** The message without an opening that all findings of the property share, for lists. @internal */
-  readonly shortMessage?: string;
   readonly expected?: Side;
   readonly observed?: Side;
   readonly about?: About;
   /** The observations that prove it. */
   readonly evidence?: readonly Evidence[];
   /**
-   * Set if a user's property gave no evidence: the kinds of observation that it listens to. A timeline looks
-   * among them for the other side of the conflict. @internal
-   */
-  readonly heardKinds?: readonly string[];
-  /**
    * More lines for the reader, such as the part of a history that is not linearizable, or a diff of two
    * values.
    */
   readonly details?: readonly string[];
-  /** The message cannot be understood without the `details`, so even a short report has them. @internal */
-  readonly needsDetails?: true;
-  /** The one of the `details` that shows how to accept the finding in the scenario. @internal */
-  readonly acceptLine?: string;
-  /** The one of the `details` that names the edited accounts. A report never cuts it. @internal */
-  readonly editLine?: string;
-  /** If the `details` list a history: the role of each line, for a report that must cut some. @internal */
-  readonly detailRoles?: readonly DetailRole[];
   /** Set if the response to one operation is wrong. */
   readonly wrongAnswer?: WrongAnswer;
-  /** For a lock or a barrier: that response beside the closest one that the model allows. @internal */
-  readonly fields?: readonly ComparedField[];
   /**
-   * Identifies a finding of `atomicCalls()`, which can report many different bugs under one property.
+   * Identifies the bug, if a check with runs of its own can report many different ones under one property.
    * Findings with the same subject count as one. @internal
    */
   readonly subject?: string;
@@ -157,14 +164,8 @@ export interface Violation {
    */
   readonly earlierPlace?: string;
   /**
-   * For a warning: the program's own lines in the stack of the last request of its evidence. A warning about
-   * a partial write is dropped if `atomicCalls()` has already reported a partial write at one of these lines.
-   * @internal
-   */
-  readonly passedLines?: readonly string[];
-  /**
    * A sentence that says under which condition the failure happens. Only a check that has established this
-   * with runs of its own sets it, as `atomicCalls()` does. @internal
+   * with runs of its own sets it. @internal
    */
   readonly cause?: string;
   /**
@@ -178,31 +179,10 @@ export interface Violation {
    */
   readonly mistake?: Mistake;
   /**
-   * For the Raft of a program: the rule of the paper whose breach has led to this violation. It identifies
-   * the bug in place of a line, because one bug shows at different lines in different seeds. @internal
-   */
-  readonly raftRule?: Breach['rule'] | 'unknown';
-  /**
-   * The message of Raft that broke that rule, by its `number` and its time. It is among the evidence, and the
-   * cause of the violation, so no experiment needs to look for one. @internal
-   */
-  readonly breach?: { readonly number: number; readonly at: number };
-  /**
    * Something had still not happened at the end of the run. Its cause may come after all the evidence, so the
    * timeline goes on to that end. @internal
    */
   readonly lastsToEnd?: true;
-  /** For `converges()`: the replica that its timeline follows, and the edit. @internal */
-  readonly stuck?: StuckEdit;
-  /**
-   * For a lost update: the ids of the racing read and write, whose stacks locate the bug, and the data.
-   * @internal
-   */
-  readonly racing?: { readonly requests: readonly [string, string]; readonly data: string };
-  /** The full report on a trial of `atomicCalls()`, of which `details` is the short form. @internal */
-  readonly trial?: TrialReport;
-  /** For a race of two requests: possible fixes, such as a unique index. @internal */
-  readonly fixes?: Fixes;
   /** The bug duplicates or loses no row, amount or outside request, so lists rank it lower. @internal */
   readonly isMinor?: boolean;
   /**
@@ -210,21 +190,8 @@ export interface Violation {
    * seed. @internal
    */
   readonly variant?: string;
-  /**
-   * The program logged no stack trace for this error, so a different error of the same route may have the
-   * same `variant`. @internal
-   */
-  readonly hasNoStack?: boolean;
-  /**
-   * Set if a lock's report card counts this as a limit of all such locks and not as a bug, as when a lease
-   * expires during a pause. A limit fails a run only if the plan asks for it, as its own repro does.
-   * @internal
-   */
-  readonly limit?: CardLimit;
-  /** Set for a mistake of a report card: what tells its cause from others. @internal */
-  readonly card?: CardCause;
-  /** The table or the group of keys. One line of code that writes two tables gets two findings. @internal */
-  readonly data?: string;
+  /** What only violations of its kind have. @internal */
+  readonly detail?: Detail;
 }
 
 /** A violation with its property and the time of its detection. */
@@ -246,13 +213,34 @@ export interface Finding extends Omit<Violation, 'rule' | 'evidence'> {
   readonly id?: string;
   /** Set for a wrong response that was only found after another violation had ended the run. @internal */
   readonly isBesideAnother?: true;
+  /** The one of the `details` that says which data the run has edited. A report never cuts it. @internal */
+  readonly editLine?: string;
+  /** For a warning: the program's own lines in the stack of the last request of its evidence. @internal */
+  readonly passedLines?: readonly string[];
   /**
    * For the headline of a run: the other properties that the run has violated. One that has no report of its
    * own comes with its sentence. @internal
    */
   readonly alsoViolated?: readonly { readonly property: string; readonly sentence?: string }[];
-  /** For a lost folder: what identifies the violation that has followed from it. @internal */
-  readonly consequence?: Pick<Finding, 'property' | 'rule' | 'raftRule' | 'topic' | 'variant' | 'details'>;
+}
+
+/** Undefined if the violation has no detail of this kind. */
+export function detailOf<Kind extends keyof Details>(
+  violation: Pick<Violation, 'detail'> | null | undefined,
+  kind: Kind,
+): (Details[Kind] & { readonly kind: Kind }) | undefined {
+  return violation?.detail?.kind === kind ? (violation.detail as never) : undefined;
+}
+
+export function breachOf(violation: Pick<Violation, 'detail'> | null | undefined): Details['raft']['breach'] {
+  return detailOf(violation, 'raft')?.breach;
+}
+
+/**
+ * A message that broke a rule of Raft is the cause, and so is a lost folder. No run needs to look for one.
+ */
+export function hasKnownCause(finding: Finding): boolean {
+  return breachOf(finding) !== undefined || finding.detail?.kind === 'lost-folder';
 }
 
 /** The pieces of a finding's evidence that refer to a request to a server. */
@@ -288,7 +276,7 @@ export function kindOfViolation({
   return rule === undefined ? property : `${property} ${JSON.stringify(rule)}`;
 }
 
-/** Tells a user what to do about a warning, which the code calls a warning. */
+/** Tells a user what to do about a warning. */
 export interface WarningAdvice {
   /** The line to put into the scenario so that this warning becomes a violation. */
   readonly toRule: string;

@@ -144,7 +144,7 @@ export function property<S>(id: string, spec: FoldSpec<S>): Property {
     needs: spec.needs ?? 'nothing',
     ...(spec.acrossGroups === undefined ? {} : { acrossGroups: spec.acrossGroups }),
     ...(spec.mayNeverRun === true && { mayNeverRun: true }),
-    ...((spec.sent ?? spec.received) !== undefined && { readsMessages: true }),
+    ...((spec.sent ?? spec.received) !== undefined && { hears: ['messages'] }),
     watch: (context) => watchFold(id, spec, context),
   };
 }
@@ -274,7 +274,7 @@ function watchFold<S>(id: string, spec: FoldSpec<S>, context: WatchContext): Wat
         const isGiven = violation.evidence?.some((one) => one.at === at && one.node === node) === true;
         context.fail({
           ...violation,
-          ...(violation.evidence === undefined && { heardKinds: Object.keys(on) }),
+          ...(violation.evidence === undefined && { detail: { kind: 'heard', heardKinds: Object.keys(on) } }),
           evidence: isGiven ? before : joinedByStep([...before, cite(observation, envelope)]),
         });
       }

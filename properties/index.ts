@@ -1,8 +1,6 @@
 /**
- * Properties of Raft, coordination, sessions, processes and histories; `property`, which defines your own;
- * and `Watchers`, which checks properties against observations.
- *
- * @module stormglass/properties
+ * The names of the testbed in `stormglass/properties`. A lower layer may extend this entry
+ * (`scenarios/layer.ts`).
  */
 
 export { evidence } from './finding.ts';
@@ -72,17 +70,6 @@ export { workUnderLease } from './locks/work-under-lease.ts';
 export { barrierProperties, lockProperties, raftSafety } from './built-in.ts';
 export * from './keys/merge-laws.ts';
 export { progress } from './liveness/progress.ts';
-export { lostUpdates, type LostUpdatesOptions } from './programs/services/lost-updates.ts';
-export { converges, type ConvergesOptions } from './programs/sync/converges.ts';
-export { allDone, type AllDoneOptions } from './programs/notes/all-done.ts';
-export { atMostHolders, type AtMostHoldersOptions } from './programs/notes/at-most-holders.ts';
-export { atMostOnce, type AtMostOnceOptions } from './programs/notes/at-most-once.ts';
-export { checkNotes, type FailNotes, type NotesCheck } from './programs/notes/check-notes.ts';
-export { inOrder, type InOrderOptions } from './programs/notes/in-order.ts';
-export { inSequence, type InSequenceOptions } from './programs/notes/in-sequence.ts';
-export type { FieldNames, Note } from './programs/notes/note.ts';
-export { nothingLost, type NothingLostOptions } from './programs/notes/nothing-lost.ts';
-export type { NoteNames, NoteOptions } from './programs/notes/options.ts';
 export { guessModel, type FittingModels } from './history/formats/guess-model.ts';
 export { HistoryError, type HistoryErrorCode, type TextPlace } from './history/formats/history-error.ts';
 export type {

@@ -51,7 +51,7 @@ export function invariant<State>(
     sentence: options.sentence ?? `The invariant ${id} holds for the states of the servers ${when}.`,
     assumes: [],
     needs: 'virtual-time',
-    readsStates: true,
+    hears: ['states'],
     ...(isSettled && { settleMs: SETTLE_MS }),
     watch: (context) => (isSettled ? watchSettled : watchEachStep)(new States(id, check, context), context),
   };

@@ -33,7 +33,7 @@ export class ObservedRun {
       hosts: servers + clients,
       progressBoundUs: 10_000_000,
       rhoPpm: 10_000,
-      system: timings === undefined ? 'protocol' : 'core',
+      traits: timings === undefined ? undefined : {},
       timings,
       groups,
       maxStates: 1_000,

@@ -90,7 +90,7 @@ export const processAlive: Property = {
           });
         },
         printed: (o, e) => {
-          if (o.uncaught !== undefined && context.system === 'programs') warnOfUncaught(o, e, context);
+          if (o.uncaught !== undefined && context.traits?.isAsynchronous) warnOfUncaught(o, e, context);
         },
         stopped: (o, e) => {
           // A user's protocol may have an observation of this name that means something else.

@@ -12,6 +12,7 @@ import type {
 } from '../core/observe.ts';
 import type { About, Evidence, WarningAdvice, Violation, WrongAnswer } from './finding.ts';
 import type { Baseline } from './baseline.ts';
+import type { Traits } from './data/traits.ts';
 
 /** A condition of the property. If a plan breaks it, the property is switched off. */
 export type Assumption = 'drift<=rho' | 'damage<=f' | 'healed-at-end';
@@ -107,12 +108,26 @@ export type ShrunkLimits = {
   ]?: number;
 };
 
-/**
- * - `core`: the built-in replica.
- * - `protocol`: synchronous processes that a user has written against the ports.
- * - `programs`: ordinary programs and built-in servers.
- */
-export type SystemKind = 'core' | 'protocol' | 'programs';
+/** The observations that a run makes only if a property needs them. */
+export type Input =
+  /** The requests of programs, such as those to their databases. */
+  | 'requests'
+  /** The same, for a property that also checks systems without programs. */
+  | 'calls'
+  /** The messages of Raft that programs send each other. */
+  | 'raft-messages'
+  /** The messages of the built-in replica, from the start of the run. */
+  | 'core-messages'
+  /** What the built-in replicas and clients find when they check themselves. */
+  | 'self-checks'
+  /** The state of each server of a user's protocol after each step. */
+  | 'states'
+  /** Each message that the processes of a user's protocol send and receive. */
+  | 'messages';
+
+export function hears(property: Pick<Property, 'hears'>, input: Input): boolean {
+  return property.hears?.includes(input) === true;
+}
 
 /** The facts about the watched run. */
 export interface WatchContext {
@@ -133,8 +148,8 @@ export interface WatchContext {
   readonly progressBoundUs: number;
   /** The clock drift that the system allows for, in ppm. */
   readonly rhoPpm: number;
-  /** Default: `protocol`. @internal */
-  readonly system?: SystemKind | undefined;
+  /** Default: those of a user's protocol. @internal */
+  readonly traits?: Traits | undefined;
   /** The timeouts and limits of the built-in replica. @internal */
   readonly timings?: ReplicaTimings | undefined;
   /** The budget of searches, in states. */
@@ -229,23 +244,8 @@ export interface Property {
    * campaign has not passed if the property had nothing to check in any run.
    */
   readonly mayNeverRun?: boolean;
-  /**
-   * Whether it needs what only recorded runs tell of programs, such as their requests to databases. This
-   * costs time.
-   */
-  readonly hearsNotes?: boolean;
-  /** As `hearsNotes`, for a property that also checks systems without programs. @internal */
-  readonly followsCalls?: boolean;
-  /** Whether it needs the messages of Raft that programs send each other. @internal */
-  readonly hearsMessages?: boolean;
-  /** Whether it needs the messages of the built-in replica from the start of the run. @internal */
-  readonly hearsProtocol?: boolean;
-  /** Whether it needs the built-in replicas and clients to check themselves. @internal */
-  readonly inspectsCore?: boolean;
-  /** Whether it needs the state of each server of a user's protocol after each step. @internal */
-  readonly readsStates?: boolean;
-  /** Whether it needs each message that the processes of a user's protocol send and receive. @internal */
-  readonly readsMessages?: boolean;
+  /** What it needs besides the observations that every run makes. Each of these costs time. @internal */
+  readonly hears?: readonly Input[];
   /**
    * How long its watch may wait for the system to settle, in milliseconds of virtual time. That counts from
    * when all faults are healed and the clients' calls are over. `end` is only called in a run that gave it

@@ -15,6 +15,7 @@ import {
   type Watch,
   type WatchContext,
 } from './property.ts';
+import { protocolTraits } from './data/traits.ts';
 
 /** The facts about the watched run. */
 export interface RunFacts extends Omit<
@@ -218,7 +219,7 @@ export class Watchers {
       groups: facts.groups,
       progressBoundUs: facts.progressBoundUs,
       rhoPpm: facts.rhoPpm,
-      system: facts.system ?? 'protocol',
+      traits: facts.traits ?? protocolTraits,
       timings: facts.timings,
       maxStates: facts.maxStates,
       searchAnyway: facts.searchAnyway,
@@ -262,7 +263,10 @@ export class Watchers {
   private withHeardKinds(owner: number, violation: Violation): Violation {
     const { family = 'own' } = this.properties[owner] as Property;
     if (family !== 'own' || violation.evidence !== undefined) return violation;
-    return { ...violation, heardKinds: Object.keys(this.watches[owner]?.on ?? {}) };
+    return {
+      ...violation,
+      detail: { kind: 'heard', heardKinds: Object.keys(this.watches[owner]?.on ?? {}) },
+    };
   }
 
   private suspect(warning: Warning): void {

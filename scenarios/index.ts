@@ -1,52 +1,7 @@
-/**
- * The main entry of the package. It begins with the testbed, on which the rest is built.
- *
- * **The testbed** runs a system under seeded faults, and checks its properties:
- *
- * ```ts
- * export default scenario({
- *   name: 'split',
- *   nodes: 3,
- *   clients: 2,
- *   durationMs: 10_000,
- *   process: replica(),
- *   workload: mix({ put: 1, get: 2 }),
- *   faults: [partitions(), crashes()],
- *   properties: [...raftSafety, linearizable('register')],
- * });
- * ```
- *
- * - **The scenario:** {@link scenario}. The built-in ones are the {@link catalogue}.
- * - **The system:** {@link replica} is the built-in Raft, and {@link protocol} makes one of your own.
- * - **Load:** {@link mix}.
- * - **Faults:** {@link crashes}, {@link pauses}, {@link partitions}, or the mix {@link raftFaults}.
- * - **Properties:** {@link raftSafety} has election safety and log matching, and {@link lockProperties} has
- *   fencing monotonicity. {@link linearizable} checks the clients' history, and {@link property} makes your
- *   own.
- * - **Running it:** {@link runSeed}, or {@link expectHolds} in Vitest or Jest.
- *
- * **Your own programs** run on the same simulated hosts:
- *
- * - **Ready-made scenarios:** {@link raftScenario}, {@link lockScenario}, {@link electionScenario},
- *   {@link barrierScenario}.
- * - **Any Node program:** {@link services}, with the load {@link calls} and the assertions of {@link atEnd}.
- * - **Servers:** {@link postgres}, {@link mongodb}, {@link redis}, {@link sentinel}, {@link smtp},
- *   {@link stub}, {@link balancer}.
- *
- * **A backend** is tested without assertions:
- *
- * - **Load:** {@link discovered}, {@link openApi}, {@link recorded}.
- * - **Faults:** {@link production} chooses them.
- * - **Checks:** {@link healthy}, {@link atomicCalls}, {@link lostUpdates}.
- *
- * docs/reference/exports.md lists the rest. Single checkers of the Raft and the models of histories belong to
- * {@link "stormglass/properties"}.
- *
- * @module stormglass
- */
+/** The names of the testbed in the package's main entry. Each lower layer extends it (`layer.ts`). */
 
 /* The testbed: define a scenario, and run it in a test. */
-export { scenario } from './programs/scenario.ts';
+export { scenario } from './engine/author/define.ts';
 export { expectHolds } from './testing/vitest.ts';
 export type { ExpectHoldsOptions } from './testing/vitest.ts';
 
@@ -54,7 +9,7 @@ export type { ExpectHoldsOptions } from './testing/vitest.ts';
 export { catalogue } from './catalogue/index.ts';
 export { variedScenario } from './catalogue/varied.ts';
 export type { Variation } from './engine/project/variation.ts';
-export { plantedScenario } from './bugs/programs/planted-scenario.ts';
+export { plantedScenario } from './bugs/planted-scenario.ts';
 export type { CatalogueEntry } from './catalogue/index.ts';
 export { standardChaosLasting } from './catalogue/standard-chaos.ts';
 export { builtInGoals as builtInReaches } from './coverage-goals/built-in.ts';
@@ -110,42 +65,24 @@ export { hosts, matched, selected } from '../sim/faults/targets.ts';
 
 /* The testbed: properties. */
 export {
-  allDone,
-  atMostHolders,
-  atMostOnce,
   barrierProperties,
-  checkNotes,
-  converges,
   evidence,
-  inOrder,
-  inSequence,
   invariant,
   isolation,
   linearizable,
   lockProperties,
-  lostUpdates,
-  nothingLost,
   processAlive,
   progress,
   property,
   raftSafety,
 } from '../properties/index.ts';
 export type {
-  AllDoneOptions,
   InvariantCheck,
   InvariantOptions,
   IsolationLevel,
-  ConvergesOptions,
-  AtMostHoldersOptions,
-  AtMostOnceOptions,
   Evidence,
   Finding,
-  InOrderOptions,
-  InSequenceOptions,
-  LostUpdatesOptions,
   Model,
-  Note,
-  NothingLostOptions,
   Property,
   Violation,
 } from '../properties/index.ts';
@@ -244,64 +181,7 @@ export type {
   CheckedHistory as JudgedHistory,
 } from './testing/expect-linearizable.ts';
 
-/* Your own programs: a Raft, a lock, an election or a barrier. */
-export { raftScenario } from './programs/own-raft/raft-scenario.ts';
-export type { RaftOptions, RaftReplica } from './programs/own-raft/options.ts';
-export type { ReadMessage, ReplicaMessage } from './programs/messages/translation.ts';
-export { barrierScenario, electionScenario, lockScenario } from './programs/card/card-scenario.ts';
-export type { BarrierOptions, CardOptions, ElectionOptions, LockOptions } from './programs/card/options.ts';
-
-/* Your own programs: any services, with their load and their servers. */
+/* The testbed: check the state at the end. */
 export { atEnd } from './engine/author/at-end.ts';
 export type { AtEndOptions } from './engine/author/at-end.ts';
 export type { AtEndProperty } from './engine/author/at-end.ts';
-export { calls } from './programs/services/clients/calls.ts';
-export { transactionCalls } from './programs/services/clients/transaction-calls.ts';
-export type { TransactionCallsOptions } from './programs/services/clients/transaction-calls.ts';
-export type { CallContext, CallFields, CallsOptions } from './programs/services/clients/calls.ts';
-export { combined } from './programs/services/clients/combined.ts';
-export * from './programs/servers/balancer.ts';
-export * from './programs/each-step/at-each-step.ts';
-export * from './programs/servers/group.ts';
-export * from './programs/servers/mongodb.ts';
-export * from './programs/servers/postgres.ts';
-export * from './programs/servers/redis.ts';
-export * from './programs/servers/sentinel.ts';
-export * from './programs/servers/smtp.ts';
-export * from './programs/servers/stub.ts';
-export { services } from './programs/services/services.ts';
-export type {
-  Client,
-  Environment,
-  Service,
-  ServicesOptions,
-  ServicesOptionsWithClient,
-  SetupJob,
-} from './programs/services/services.ts';
-export type { ComputeHeaders, HeadersOption, OutgoingRequest } from './programs/services/clients/signing.ts';
-export type { CommandAnswer, CommandCall, CommandStub } from '../sim/programs/index.ts';
-
-/* Backends, which are tested without assertions. */
-export { atomicCalls } from './backends/atomic/atomic-calls.ts';
-export type { AtomicCallsOptions } from './backends/atomic/plan/options.ts';
-export { healthy } from './backends/production/healthy.ts';
-export type { HealthCheckOption, HealthyOptions } from './backends/production/healthy.ts';
-export { warnings } from './backends/production/warnings.ts';
-export type { WarningOptions, WarningRules } from './backends/production/warnings.ts';
-export { warnings as suspicions } from './backends/production/warnings.ts';
-export type { WarningRules as SuspicionRules } from './backends/production/warnings.ts';
-export { production } from './backends/production/production.ts';
-export type { ProductionOptions } from './backends/production/production.ts';
-export { openApi } from './backends/open-api/open-api.ts';
-export type { OpenApiOptions } from './backends/open-api/open-api.ts';
-export { discovered } from './backends/discovered/discovered.ts';
-export { fromResponse } from './backends/discovered/given-values.ts';
-export type { RouteValues } from './backends/discovered/given-values.ts';
-export type { DiscoveredOptions } from './backends/discovered/options.ts';
-export { recorded } from './backends/recorded/recorded.ts';
-export type { RecordedOptions } from './backends/recorded/recorded.ts';
-export { secretValue } from './programs/services/secret-value.ts';
-export type { SecretValueOptions } from './programs/services/secret-value.ts';
-export { expectAtomic } from './testing/backends/expect-atomic.ts';
-export { clientScenario } from './programs/public-client/scenarios.ts';
-export { serveScenario } from './backends/serve/scenario.ts';

@@ -8,7 +8,7 @@ export { exactly } from './engine/author/exactly.ts';
 export { protocol } from './engine/author/protocol.ts';
 export { withConnections } from './engine/author/with-connections.ts';
 export { mix } from './engine/author/workload.ts';
-export { scenario } from './programs/scenario.ts';
+export { scenario } from './engine/author/define.ts';
 export { clientFaults } from '../sim/faults/nemesis/clients.ts';
 export { driftingClocks, jumpingWallClocks } from '../sim/faults/nemesis/clocks.ts';
 export { crashes, majorityRestarts, minorityRestarts, outages } from '../sim/faults/nemesis/crashes.ts';

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Ports, Process } from '../core/ports.ts';
 import { Chatter, planOf, ran } from './chatter.test-support.ts';
 import { restCutOff } from './faults/nemesis/partitions.ts';
+import { trustingProcesses } from './world-spec.ts';
 
 /** Five servers; the plan heals 0, 1 and 2 first. */
 const plan = planOf({
@@ -63,7 +64,7 @@ describe('the quorum that heals first', () => {
           ports.emit({ kind: 'membersChanged', since: 7, voters: [4], outgoing: [0, 1, 2], learners: [] });
         return naming([0, 1, 2])(ports);
       };
-      const run = ran(plan, { faults: [restCutOff], factory, hasBuiltInProcesses: true });
+      const run = ran(plan, { faults: [restCutOff], factory, ...trustingProcesses });
       expect(run.of('healed')[0]?.['hosts']).toEqual(hosts);
     },
   );

@@ -24,7 +24,7 @@ export class Post {
 
   /** @throws Error if the plan sends messages as bytes, and the codec cannot */
   constructor(
-    { plan, codec, heldBack, hasBuiltInProcesses }: WorldSpec,
+    { plan, codec, heldBack, sharesMessages }: WorldSpec,
     network: Network,
     scheduler: Scheduler,
     audience: Audience,
@@ -33,7 +33,7 @@ export class Post {
     this.byteCodec = plan.wire === 'bytes' && isByteCodec(codec) ? codec : null;
     if (plan.wire === 'bytes' && this.byteCodec === null)
       throw new Error('the plan sends messages as bytes, but the codec has no encode and decode');
-    this.copy = hasBuiltInProcesses === true ? null : copierOf(codec);
+    this.copy = sharesMessages === true ? null : copierOf(codec);
     this.#network = network;
     this.#scheduler = scheduler;
     this.#audience = audience;

@@ -7,6 +7,7 @@ import type { Detail, Probe } from './faults/steering.ts';
 import type { Observer } from './observer.ts';
 import type { Decision, Resolution, WorldPlan } from './plan.ts';
 import type { Runtime } from './runtime.ts';
+import { hashBuiltIn } from './built-in-hash.ts';
 
 /**
  * Another future for the same past: the run is the same up to event `seq`, and later random numbers also
@@ -28,11 +29,12 @@ export interface WorldSpec {
    */
   readonly factory: (ports: Ports) => Process;
   readonly codec: Codec;
-  /**
-   * Whether the processes are Stormglass's own. It then knows the kinds that they emit (`built-in-hash.ts`),
-   * and need not copy their messages. @internal
-   */
-  readonly hasBuiltInProcesses?: boolean;
+  /** Adds what a process emits to the hash. Default: all its data. @internal */
+  readonly hashEmitted?: typeof hashBuiltIn;
+  /** The observations of its processes show which servers are members, as those of Raft do. @internal */
+  readonly followsMembers?: boolean;
+  /** No process changes a message that it has sent or received, so none needs a copy. @internal */
+  readonly sharesMessages?: boolean;
   /** The fault classes that the plan's episodes name. */
   readonly faults: readonly Fault[];
   readonly selectors?: Selectors | undefined;
@@ -73,3 +75,9 @@ export interface WorldStats {
   readonly cuts: number;
   readonly bytesWritten: number;
 }
+
+/**
+ * For processes that Stormglass has written. It knows what they emit, and they leave messages alone.
+ * @internal
+ */
+export const trustingProcesses = { hashEmitted: hashBuiltIn, followsMembers: true, sharesMessages: true };

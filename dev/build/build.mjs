@@ -24,6 +24,8 @@ import { isFresh, markFresh, stampOfInputs } from './freshness.mjs';
 import { keepClassNames } from './class-names.mjs';
 import { keepUrl } from './import-meta.mjs';
 import { inOneFunction, withCodeInCommonJs } from './one-function.mjs';
+import { sourceOfEntry } from '../../scenarios/layer.ts';
+import '../../scenarios/layers.ts';
 import { buildBrowser } from './browser.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -33,8 +35,12 @@ const { bin, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'ut
 
 /** The files that `package.json` names. */
 const published = [...Object.values(bin), ...Object.values(exports).flatMap((entry) => entry.default ?? [])];
+// The testbed also builds without the folders of the lower layers.
+const exists = (name) => ['', '.ts'].some((ending) => existsSync(join(root, name + ending)));
 const inFolder = (folder) =>
-  readdirSync(join(root, folder)).map((file) => `${folder}/${file.replace(/\.ts$/, '')}`);
+  exists(folder)
+    ? readdirSync(join(root, folder)).map((file) => `${folder}/${file.replace(/\.ts$/, '')}`)
+    : [];
 /** The sections that `stormglass consensus-bench` measures, each in a process of its own. */
 const coreSections = [
   ...readFileSync(join(root, 'dev/bench/core-sections.ts'), 'utf8').matchAll(/\/(sections\/.+)\.ts'/g),
@@ -56,26 +62,26 @@ const programs = [
 ];
 /** Files that share no code with others: programs that run inside the simulation, and a small thread. */
 const single = [
-  ...inFolder('sim/programs/servers')
-    .map((folder) => `${folder}/main`)
-    .filter((name) => existsSync(join(root, `${name}.ts`))),
+  ...inFolder('sim/programs/servers').map((folder) => `${folder}/main`),
   'scenarios/programs/public-client/program/main',
   'scenarios/bugs/programs/main',
   'scenarios/cli/npm-watch',
 ];
 /** These are among the single files. */
-const largeServers = ['mongodb', 'postgres', 'redis', 'sentinel'].map(
-  (name) => `sim/programs/servers/${name}`,
-);
+const largeServers = ['mongodb', 'postgres', 'redis', 'sentinel']
+  .map((name) => `sim/programs/servers/${name}`)
+  .filter(exists);
 /** The package leaves out the next two lists, and the chunks that only they import. */
 const devPrograms = [
   ...['golden', 'real-bugs', 'kill', 'machines', 'bench'].map((folder) => `dev/${folder}/main`),
-  'dev/mutants/client-scenarios',
+  'dev/golden/programs/hashes',
+  'dev/mutants/programs/client-scenarios',
   'dev/kill/replica-process',
   'dev/kill/upgrade-main',
   'dev/bench/host/bank',
   'dev/bench/host/replica',
   ...inFolder('dev/bench/checker'),
+  ...inFolder('dev/bench/backends'),
   ...inFolder('dev/bench/sections').filter((name) => !coreSections.includes(name)),
   'scenarios/catalogue/thousand-groups',
 ];
@@ -150,7 +156,7 @@ const plugins = [hashTransformer, scriptParts, keepNames, copyZod];
 /** Bundles files of the package, named without their extension. */
 const bundle = (files, options) =>
   build({
-    entryPoints: files.map((file) => `${file}.ts`),
+    entryPoints: files.filter(exists).map((out) => ({ out, in: `${sourceOfEntry(out)}.ts` })),
     absWorkingDir: root,
     outdir: 'dist',
     outbase: '.',
@@ -243,7 +249,8 @@ const declarations = await writeDeclarations(
   root,
   Object.values(exports)
     .flatMap(({ types }) => types ?? [])
-    .map(sourceOf),
+    .map(sourceOf)
+    .map((entry) => [entry, sourceOfEntry(entry)]),
 );
 if (declarations === null) process.exit(1);
 const shared = [...published.map(sourceOf).filter((name) => name !== notes), ...programs];
@@ -264,7 +271,7 @@ removeOld(
   ]),
 );
 ignoreDevFiles({ ...made[0].metafile.outputs, ...made[1].metafile.outputs }, [...shared, ...single, notes]);
-cpSync(join(root, goOverlay), join(root, 'dist', goOverlay), { recursive: true });
+if (exists(goOverlay)) cpSync(join(root, goOverlay), join(root, 'dist', goOverlay), { recursive: true });
 // Jest and bundlers may not be able to `require` an ES module.
 await bundle([notes], { format: 'cjs', outExtension: { '.js': '.cjs' }, sourcemap: false });
 const ofCheck = await buildCheck(root, bundle, plugins);

@@ -1,14 +1,15 @@
 /**
- * The built package, for the tests that need it. Importing this module builds `dist/` if a source has changed,
- * so a test that does not import it waits for no build. It then installs the files that npm would publish, once
- * for all tests. The repository itself would hide wrong paths, because there the sources are beside `dist/`.
+ * The built package, for the tests that need it. Importing this module builds `dist/` if a source has
+ * changed, so a test that does not import it waits for no build. It then installs the files that npm would
+ * publish, once for all tests. The repository itself would hide wrong paths, because there the sources are
+ * beside `dist/`.
  */
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import lockfile from 'proper-lockfile';
 import { inject } from 'vitest';
-import { longTestMs } from './time-limits.ts';
+import { testMs } from './time-limits.ts';
 
 const root = join(import.meta.dirname, '../..');
 const folder = inject('sharedFolder');
@@ -34,11 +35,16 @@ function install(): void {
   }
 }
 
-// Several workers of Vitest may get here at once.
+// Workers of several projects may get here at once.
 const done = join(folder, 'installed');
 if (!existsSync(done)) {
+  mkdirSync(join(root, 'node_modules/.cache'), { recursive: true });
   const retries = { forever: true, minTimeout: 100, maxTimeout: 100 };
-  const release = await lockfile.lock(folder, { lockfilePath: `${done}.lock`, stale: longTestMs, retries });
+  const release = await lockfile.lock(root, {
+    lockfilePath: join(root, 'node_modules/.cache/build.lock'),
+    stale: testMs,
+    retries,
+  });
   try {
     if (!existsSync(done)) {
       execFileSync(process.execPath, [join(root, 'dev/build/build.mjs')], { stdio: 'inherit' });

@@ -1,6 +1,6 @@
 /**
- * Builds a script for `check`, which `scenarios/cli/check/quick-start.ts` loads with V8's code cache. A module in
- * a script still runs only when a command imports it.
+ * Builds a script for `check`, which `scenarios/cli/check/quick-start.ts` loads with V8's code cache. A
+ * module in a script still runs only when a command imports it.
  */
 import { tokenizer, tokTypes } from 'acorn';
 import { createHash } from 'node:crypto';

@@ -14,7 +14,7 @@ import { join } from 'node:path';
 const UNBUNDLED = 'dist-types';
 
 /**
- * @param entries the sources, without their extension
+ * @param entries pairs of an entry and its source, without their extensions
  * @returns the files that it wrote, relative to `root`; null if the compiler found an error
  */
 export async function writeDeclarations(root, entries) {
@@ -46,7 +46,9 @@ async function bundle(root, entries) {
   // Loading these takes longer than a build without changes.
   const [{ rollup }, { dts }] = await Promise.all([import('rollup'), import('rollup-plugin-dts')]);
   const bundled = await rollup({
-    input: Object.fromEntries(entries.map((entry) => [entry, join(root, UNBUNDLED, `${entry}.d.ts`)])),
+    input: Object.fromEntries(
+      entries.map(([entry, source]) => [entry, join(root, UNBUNDLED, `${source}.d.ts`)]),
+    ),
     external: (id, importer) => importer !== undefined && !id.startsWith('.') && !id.startsWith(root),
     plugins: [findAugmented, dts()],
     onwarn(warning, warn) {

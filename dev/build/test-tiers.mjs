@@ -24,12 +24,10 @@ export const dearTests = [
   'reports/ci/sequence-diagram.test.ts',
   'scenarios/engine/page/planted-page.test.ts',
   'scenarios/engine/page/run-page.browser.test.ts',
-  'scenarios/programs/servers/recorded-redis.test.ts',
   'scenarios/engine/replay/reduce.test.ts',
   'scenarios/engine/replay/vitest-text.test.ts',
   'scenarios/engine/replay/what-if.test.ts',
   'scenarios/engine/run/timeline.test.ts',
-  'scenarios/programs/shrink/allowed-runs.test.ts',
   'scenarios/replica/journal.test.ts',
   // Most tests of commands start processes, and many run programs.
   'scenarios/cli/',
@@ -38,6 +36,7 @@ export const dearTests = [
 /** `npm test` has these, whatever their layer or their folder. */
 export const alwaysTested = [
   'scenarios/cli/tests/main-uses.test.ts',
+  'scenarios/cli/backends/main-uses.test.ts',
   'dev/build/',
   'dev/golden/',
   'dev/corpus/entries.test.ts',

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { scenario } from '../../scenarios/programs/scenario.ts';
+import { scenario } from '../../scenarios/engine/author/define.ts';
 import { runSeed } from '../../scenarios/engine/run/run-seed.ts';
 import { verifySeed } from '../../scenarios/engine/run/verify-run.ts';
 import primaryBackup, { noLostWrite } from './primary-backup.ts';

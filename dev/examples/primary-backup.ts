@@ -7,7 +7,7 @@
 import type { Ports, Process } from '../../core/ports.ts';
 import { partitions } from '../../sim/faults/nemesis/partitions.ts';
 import { property } from '../../properties/fold.ts';
-import { scenario } from '../../scenarios/programs/scenario.ts';
+import { scenario } from '../../scenarios/engine/author/define.ts';
 import type { ClientProcess, Done, System } from '../../scenarios/engine/author/scenario.ts';
 
 type Message =

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { plainCodec } from '../../sim/digest.ts';
-import { scenario } from '../../scenarios/programs/scenario.ts';
+import { scenario } from '../../scenarios/engine/author/define.ts';
 import type { Codec, Scenario } from '../../scenarios/index.ts';
 import { runSeed } from '../../scenarios/engine/run/run-seed.ts';
 import { verifySeed } from '../../scenarios/engine/run/verify-run.ts';

@@ -9,7 +9,6 @@ import { seedEpoch } from '../../scenarios/engine/author/draw-plan.ts';
 import type { Scenario } from '../../scenarios/engine/author/scenario.ts';
 import type { SeedResult } from '../../scenarios/engine/run/run-contract.ts';
 import { runSeed } from '../../scenarios/engine/run/run-seed.ts';
-import { allNames, names, runProgram } from '../programs/packages/worlds.ts';
 
 /** Seeds whose plans are hashed: the first ones, and the largest possible one. */
 const planSeeds = [1, 2, 3, Number.MAX_SAFE_INTEGER] as const;
@@ -39,23 +38,6 @@ const runLine = (name: string, runs: readonly SeedResult[]): string =>
 export function runHashes(): string {
   const lines = catalogue.map(({ name, scenario }) => runLine(name, hashedRuns(scenario)));
   return `${lines.join('\n')}\n`;
-}
-
-/**
- * One line for each program that uses packages, with the trace hash of its first seed.
- * @param committed a program that needs a newer Node keeps its line from here
- */
-export async function packageHashes(committed: string): Promise<string> {
-  const lines: string[] = [];
-  for (const name of allNames) {
-    if (!names.includes(name)) {
-      lines.push(`${committed.split('\n').find((line) => line.startsWith(`${name} `)) ?? name}\n`);
-      continue;
-    }
-    const { hash } = await runProgram(name);
-    lines.push(`${name} ${hash}\n`);
-  }
-  return lines.join('');
 }
 
 /** The lines that differ between two files of hashes, as `- committed` and `+ now`. */

@@ -5,7 +5,8 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { differences, packageHashes, planHashes, runHashes } from './hashes.ts';
+import { differences, planHashes, runHashes } from './hashes.ts';
+import { ownFile } from '../../scenarios/engine/input/own-files.ts';
 
 /** Relative to the package folder, which `npm run` makes the current one. */
 const files = [
@@ -22,7 +23,9 @@ const files = [
   },
   {
     path: 'dev/golden/packages.txt',
-    hashes: packageHashes,
+    // By its path, because the testbed also builds without the lower layers.
+    hashes: async (committed: string): Promise<string> =>
+      (await import(ownFile('dev/golden/programs/hashes').href)).packageHashes(committed),
     means: 'Ordinary programs now run differently: is that intended, or the effect of a newer package?',
   },
 ] as const;

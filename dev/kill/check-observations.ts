@@ -32,7 +32,7 @@ export function check(
   const watchers = new Watchers(checkedOfRecordings, {
     servers: replicas.map((_, id) => id),
     hosts,
-    system: 'core',
+    traits: {},
     progressBoundUs: 0,
     rhoPpm: 10_000,
     maxStates: 2_000_000,

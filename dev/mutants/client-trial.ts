@@ -22,7 +22,12 @@ export async function tryInClientPrograms(mutant: Mutant, seeds: number): Promis
   const program = join(folder.path, 'main.mjs');
   writeFileSync(program, await clientProgramWith(mutant));
   const flags = `--seeds ${seeds} --fail-fast --no-shrink --workers 1 --json`.split(' ');
-  const command = ['dist/scenarios/cli/main.js', 'run', '--scenario', 'dist/dev/mutants/client-scenarios.js'];
+  const command = [
+    'dist/scenarios/cli/main.js',
+    'run',
+    '--scenario',
+    'dist/dev/mutants/programs/client-scenarios.js',
+  ];
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     [...command, ...flags, '--out', folder.path],

@@ -1,8 +1,7 @@
 /** Files of release 0.10.0 still open. README.md in this folder says what each is. `npm test` builds first. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { GroupClient, startReplica } from '../../core/host/index.ts';
-import { needGo } from '../../scenarios/programs/go/go.test-support.ts';
 import { freePorts } from '../bench/host/free-ports.ts';
 import { releasedProject } from './project.test-support.ts';
 
@@ -24,18 +23,6 @@ test.each([
   expect(out).toContain(`✗ ${property}`);
   expect(out).toContain(message);
   expect(code).toBe(1);
-});
-
-describe('the Raft in Go', () => {
-  needGo();
-  const inGo = releasedProject('508059ed/go');
-
-  test('its repro replays to the same violation', async () => {
-    const { code, out } = await inGo(`replay raft-1.shrunk.json ${onlyReplay}`);
-    expect(out).toContain('✗ leader-completeness');
-    expect(out).toContain('raft.go:108');
-    expect(code).toBe(1);
-  });
 });
 
 test.each(['e2d8f4a66a3b', '790997dbdb1c', '3b9332b41a86'])(

@@ -47,7 +47,7 @@ export const barrierNotEarly: Property = {
   watch(context) {
     const checked = checkedCount(context, 'generations');
     const nameOf = hostNamer(context);
-    if (context.system === 'programs')
+    if (context.traits?.showsByNotes)
       return new Arrivals(context, checked, (early, doubt) => {
         report(context, withHint(releasedEarly(early, nameOf), hintFor(early)), doubt);
       });

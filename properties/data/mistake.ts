@@ -13,3 +13,7 @@ export interface Mistake {
 
 /** The `variant` of a hang that may wait for a full pool. Where it waits then says nothing of the mistake. */
 export const IN_QUEUE = 'in a queue';
+
+export function wayLines(way: readonly string[]): readonly string[] {
+  return way.length < 2 ? [] : [`From the handler: ${way.join(' → ')}`];
+}

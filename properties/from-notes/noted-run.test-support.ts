@@ -19,7 +19,7 @@ export class NotedRun {
     rhoPpm: 10_000,
     maxStates: 1_000,
     searchAnyway: false,
-    system: 'programs',
+    traits: { showsByNotes: true, hasConnections: true, isAsynchronous: true },
     programs: {
       services: [],
       episodes: [],

@@ -14,7 +14,7 @@ const timings = {
 };
 const property: Property = {
   ...progress,
-  watch: (context) => progress.watch({ ...context, system: 'core', timings }),
+  watch: (context) => progress.watch({ ...context, traits: {}, timings }),
 };
 
 /** An observation of n1, seconds that pass, or anything else that happens. */

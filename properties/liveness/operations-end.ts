@@ -23,7 +23,7 @@ interface OperationsRule extends Rule {
 export function operationsEnd(setting: Setting, fail: Fail): OperationsRule {
   const { context, health, checked, boundUs } = setting;
   const { servers, hosts, firstClient = servers.length } = context;
-  const terms = context.system === 'core' ? coreTerms(setting) : ownTerms(setting);
+  const terms = context.timings === undefined ? ownTerms(setting) : coreTerms(setting);
   /** Operations in flight, oldest first. */
   const open = new Map<number, OpenOperation>();
   /** Whether a healed client has invoked an operation since the healing, or an earlier wait was answered. */

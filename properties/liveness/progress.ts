@@ -28,7 +28,7 @@ export const progress: Property = {
   family: 'run',
   assumes: ['damage<=f'],
   needs: 'virtual-time',
-  hearsProtocol: true,
+  hears: ['core-messages'],
   watch: (context) => watchProgress(context, context.progressBoundUs),
 };
 
@@ -78,7 +78,7 @@ function watchProgress(context: WatchContext, boundUs: number): Watch {
   const deadlines = new Deadlines(context, rules, fail);
   const members: Watch = context.timings === undefined ? { on: {} } : watchHealedMembers(setting);
   const report: Fail = (violation) => context.fail(violation);
-  const duringFaults = context.system === 'core' ? [changesEnd, waitersStandInQueues] : [];
+  const duringFaults = context.timings === undefined ? [] : [changesEnd, waitersStandInQueues];
 
   const look = (_o: unknown, { at }: Pick<Envelope, 'at'>): void => {
     nowUs = at;
@@ -108,7 +108,7 @@ function watchProgress(context: WatchContext, boundUs: number): Watch {
       operations.end(e.at);
       const { isTold, notReady } = readiness;
       // reports/terminal/unchecked-lines.ts reads these keys.
-      if (!isTold && context.system === 'protocol') context.count('only-clients', 'progress');
+      if (!isTold && context.traits?.showsStates) context.count('only-clients', 'progress');
       if (notReady.size > 0) context.count('unchecked-servers', 'progress', notReady.size);
       else if (isTold && health.allHealedAt < Infinity) checked.count += 1;
       members.end?.(e);

@@ -43,7 +43,7 @@ export function errorOf(value: unknown): string {
 /** The terms of a user's own system. Its names mean nothing here: only the field `waitUs` does. */
 export function ownTerms(setting: Setting): Terms {
   const { context, health, boundUs } = setting;
-  const broken = context.system === 'programs' ? new BrokenConnections(boundUs) : null;
+  const broken = context.traits?.hasConnections ? new BrokenConnections(boundUs) : null;
   return {
     on: { faultStarted: () => broken?.faultStarted() },
     opened(id, op, node, invokedAt) {

@@ -18,7 +18,7 @@ export const deadWaiterPassedOver: Property = {
   family: 'locks',
   assumes: ['drift<=rho', 'damage<=f'],
   needs: 'virtual-time',
-  hearsProtocol: true,
+  hears: ['core-messages'],
   watch(context) {
     const { timings, rhoPpm } = context;
     const checked = checkedCount(context, 'grants to waiters');

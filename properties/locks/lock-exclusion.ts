@@ -27,7 +27,7 @@ export const lockExclusion: Property = {
   needs: 'global-order',
   watch(context) {
     const checked = checkedCount(context, 'grants');
-    if (context.system === 'programs') return new Holders(context, checked);
+    if (context.traits?.showsByNotes) return new Holders(context, checked);
     const order = new LogOrder();
     const clients = SessionClients.of(context);
     const grants = new Map<string, SeenKind<'lockGranted'>>();

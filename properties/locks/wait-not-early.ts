@@ -25,7 +25,7 @@ export const waitNotEarly: Property = {
   family: 'locks',
   assumes: ['drift<=rho'],
   needs: 'virtual-time',
-  hearsProtocol: true,
+  hears: ['core-messages'],
   watch(context) {
     const checked = checkedCount(context, 'waits that timed out');
     const nameOf = hostNamer(context);

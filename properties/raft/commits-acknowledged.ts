@@ -24,7 +24,7 @@ export const commitsAcknowledged: Property = {
   family: 'raft',
   assumes: [],
   needs: 'virtual-time',
-  hearsProtocol: true,
+  hears: ['core-messages'],
   watch(context) {
     const checked = checkedCount(context, 'commits of a leader');
     const nameOf = hostNamer(context);

@@ -17,7 +17,7 @@ export const electionSafety: Property = {
   family: 'raft',
   assumes: [],
   needs: 'nothing',
-  hearsMessages: true,
+  hears: ['raft-messages'],
   watch(context) {
     const checked = checkedCount(context, 'elections');
     const members = Members.of(context);

@@ -43,7 +43,7 @@ export const leaderCompleteness: Property = {
   family: 'raft',
   assumes: ['damage<=f'],
   needs: 'nothing',
-  hearsMessages: true,
+  hears: ['raft-messages'],
   watch(context) {
     const checked = checkedCount(context, 'elections after a commit');
     const nameOf = hostNamer(context);

@@ -11,7 +11,7 @@ export const leaderStays: Property = {
   assumes: [],
   needs: 'virtual-time',
   mayNeverRun: true,
-  hearsProtocol: true,
+  hears: ['core-messages'],
   watch(context) {
     const { electionMinUs, heartbeatUs } = timingsOf(context);
     /** The terms whose leaders have committed. Rivals of an election may depose a leader before that. */

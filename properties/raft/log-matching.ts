@@ -122,7 +122,7 @@ export const logMatching: Property = {
   family: 'raft',
   assumes: ['damage<=f'],
   needs: 'nothing',
-  hearsMessages: true,
+  hears: ['raft-messages'],
   watch(context) {
     const checked = checkedCount(context, 'entries');
     const nameOf = hostNamer(context);

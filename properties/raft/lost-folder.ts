@@ -7,6 +7,7 @@
 import { LOST_FOLDER } from '../data/lost-folder.ts';
 import type { Finding } from '../finding.ts';
 import { listed } from '../listed.ts';
+import { detailOf } from '../finding.ts';
 
 /** A power cut has removed `file` from the disk of a host, because it has lost `name`. */
 export interface FolderLoss {
@@ -22,7 +23,8 @@ export interface FolderLoss {
 /** @param consequence the violation that did not happen in a run with the missing fsyncs */
 export function lostFolderFinding(consequence: Finding, loss: FolderLoss, hostName: string): Finding {
   const { host, atUs, file, name, folders } = loss;
-  const { property, rule, raftRule, topic, variant, details } = consequence;
+  const { property, rule, topic, variant, details } = consequence;
+  const raftRule = detailOf(consequence, 'raft')?.raftRule;
   const { at, seq, nodes, evidence, lastsToEnd } = consequence;
   const unsynced = `${folders.length === 1 ? 'the folder' : 'the folders'} ${listed(folders)}`;
   const removed = name === file ? 'the file' : `${name} with the file`;
@@ -38,13 +40,16 @@ export function lostFolderFinding(consequence: Finding, loss: FolderLoss, hostNa
       `The consequence was a violation of ${property}. The same run does not have that violation if the folders are synced.`,
       `Only disk: 'reordering' loses such names. If your file system keeps them, use the default disk, or run with --ignore ${LOST_FOLDER}. Seeds that fail like this one are then tested with the folders synced.`,
     ],
-    consequence: {
-      property,
-      ...(rule !== undefined && { rule }),
-      ...(raftRule !== undefined && { raftRule }),
-      ...(topic !== undefined && { topic }),
-      ...(variant !== undefined && { variant }),
-      ...(details !== undefined && { details }),
+    detail: {
+      kind: 'lost-folder',
+      consequence: {
+        property,
+        ...(rule !== undefined && { rule }),
+        ...(raftRule !== undefined && { raftRule }),
+        ...(topic !== undefined && { topic }),
+        ...(variant !== undefined && { variant }),
+        ...(details !== undefined && { details }),
+      },
     },
     at,
     seq,

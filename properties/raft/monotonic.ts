@@ -26,7 +26,7 @@ export const monotonic: Property = {
   family: 'raft',
   assumes: ['damage<=f'],
   needs: 'nothing',
-  hearsMessages: true,
+  hears: ['raft-messages'],
   watch(context) {
     const checked = checkedCount(context, 'terms and indexes');
     const nameOf = hostNamer(context);
@@ -67,7 +67,7 @@ export const monotonic: Property = {
       if (term > (termsOut[node] as number)) termsOut[node] = term;
     };
 
-    const book = context.system === 'programs' ? MessageBook.of(context) : null;
+    const book = context.traits?.showsByNotes ? MessageBook.of(context) : null;
 
     return {
       on: {

@@ -35,7 +35,7 @@ export const readsConfirmed: Property = {
   family: 'raft',
   assumes: ['drift<=rho'],
   needs: 'virtual-time',
-  hearsProtocol: true,
+  hears: ['core-messages'],
   watch(context) {
     const checked = checkedCount(context, 'reads at a leader');
     const nameOf = hostNamer(context);

@@ -10,7 +10,12 @@ import type { Property, Watch, WatchContext } from '../property.ts';
 import { hostNamer } from '../words.ts';
 import { reportedAtEnd } from './reported-at-end.ts';
 
-const ofCore = { family: 'raft', assumes: ['damage<=f'], needs: 'virtual-time', inspectsCore: true } as const;
+const ofCore = {
+  family: 'raft',
+  assumes: ['damage<=f'],
+  needs: 'virtual-time',
+  hears: ['self-checks'],
+} as const;
 
 export const invariantsHold: Property = {
   id: 'invariants-hold',

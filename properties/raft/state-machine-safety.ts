@@ -74,7 +74,7 @@ export const stateMachineSafety: Property = {
   family: 'raft',
   assumes: ['damage<=f'],
   needs: 'nothing',
-  hearsMessages: true,
+  hears: ['raft-messages'],
   watch(context) {
     const checked = checkedCount(context, 'applied entries');
     const nameOf = hostNamer(context);

@@ -52,7 +52,7 @@ export const voteOnce: Property = {
   family: 'raft',
   assumes: ['damage<=f'],
   needs: 'nothing',
-  hearsMessages: true,
+  hears: ['raft-messages'],
   watch(context) {
     const checked = checkedCount(context, 'votes');
     const nameOf = hostNamer(context);

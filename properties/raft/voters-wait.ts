@@ -29,7 +29,7 @@ export const votersWait: Property = {
   family: 'raft',
   assumes: ['drift<=rho'],
   needs: 'virtual-time',
-  hearsProtocol: true,
+  hears: ['core-messages'],
   watch: (context) =>
     reportedAtEnd(context, (fail) => {
       const checked = checkedCount(context, 'votes after a heartbeat');

@@ -10,6 +10,7 @@ import type { Observation } from '../../core/observe.ts';
 import { countWhile } from '../../core/text/count-while.ts';
 import type { RunHosts } from './hosts.ts';
 import type { RecordedState, StateSpan } from './states.ts';
+import type { Traits } from '../data/traits.ts';
 
 /** Steps in the order of the run. All columns have the same length. */
 export interface StepColumns {
@@ -96,8 +97,8 @@ export interface RecordedFault {
 export interface RunRecord extends RunHosts {
   readonly scenario: string;
   readonly seed: number;
-  /** Whether its hosts run ordinary programs, whose messages are requests and responses. */
-  readonly ofPrograms?: boolean;
+  /** Those of its system. @internal */
+  readonly traits?: Traits | undefined;
   readonly hosts: number;
   /** The number of events, and the time of the last one in virtual microseconds. */
   readonly events: number;

@@ -1,8 +1,15 @@
 /** A finding of `atomicCalls()`: its requests side by side, its lines of code, and the fields that differ. */
 import { withInner, type TrialReport } from '../../properties/backends/data/trial-report.ts';
 import { cut } from '../words/visible-text.ts';
-import type { CodeExcerpt, PageTrial } from '../page/run-page.ts';
+import type { CodeExcerpt } from '../page/run-page.ts';
 import { html, type Html } from '../page/html/html.ts';
+
+interface PageTrial extends TrialReport {
+  readonly cause: string;
+  readonly code: readonly CodeExcerpt[];
+  /** The line that tells how to accept it. */
+  readonly toAccept: string | null;
+}
 
 const textMax = 20_000;
 

@@ -21,8 +21,7 @@ import { style } from '../words/style.ts';
 import { cut } from '../words/visible-text.ts';
 import { element } from './xml.ts';
 import { checkedRunsIn, whyRunsWereIdle } from '../result/untested.ts';
-import { vanishedSentence } from '../programs/sync/counts.ts';
-import { NOT_THIS_PROJECT } from '../terminal/no-failure.ts';
+import { NOT_THIS_PROJECT, caveatsOf } from '../terminal/no-failure.ts';
 
 /** The first word in the name of a warning's test case. CI systems follow a test case by its name. */
 const JUNIT_WARNING = 'suspicion';
@@ -108,12 +107,11 @@ function unselectedCase({ changed }: ScenarioTally): Case[] {
 /** What the headline of a pass admits. */
 function weakeningCases(campaign: CampaignTally, tally: ScenarioTally): Case[] {
   const idle = whyRunsWereIdle(tally);
-  const vanished = vanishedSentence([tally]);
   const isFallback = campaign.isFallback === true && tally === campaign.scenarios[0];
   const skipped = (name: string, why: string): Case => ({ name, outcome: { as: 'skipped', why } });
   return [
     ...(idle === null ? [] : [skipped('runs that did no work', idle)]),
-    ...(vanished === null ? [] : [skipped('edits survive a crash', vanished)]),
+    ...caveatsOf([tally]).map(({ check, sentence }) => skipped(check, sentence)),
     ...(isFallback ? [skipped('this project', NOT_THIS_PROJECT)] : []),
   ];
 }

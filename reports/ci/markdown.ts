@@ -5,7 +5,6 @@
  */
 import { byHeadline } from '../../properties/finding.ts';
 import { boundedKind, withoutMiddle } from './bounded-violation.ts';
-import { cardMarkdown, comparisonMarkdown } from '../programs/card/markdown.ts';
 import { counted, exact } from '../words/figures.ts';
 import { asItIs, formatForCheckout, type InRepository } from './for-checkout.ts';
 import { codeName, fenced } from './markdown-text.ts';
@@ -20,6 +19,7 @@ import { formatFigures, formatHeader, formatTroubles, verdictSentence } from '..
 import { verdictOf, type Verdict } from '../result/verdict.ts';
 import { cut } from '../words/visible-text.ts';
 import { noFailureTitle } from '../terminal/no-failure.ts';
+import { sections } from '../layer.ts';
 
 const plain = style(false);
 export const maxBytes = 60_000;
@@ -64,9 +64,8 @@ export function formatMarkdown(campaign: CampaignTally, inRepository: InReposito
     `## ${titleOf(campaign)}`,
     verdictSentence(campaign),
     `${codeSpan(formatHeader(campaign))} · commit ${codeName(commit)} · hash ${codeName(campaignHash(campaign))}`,
-    ...comparisonMarkdown(scenarios),
-    ...scenarios.flatMap(cardMarkdown),
-    ...(scenarios.every(({ about }) => about.card !== undefined) ? [] : matrix(scenarios)),
+    ...sections.flatMap((section) => section.markdown?.(scenarios) ?? []),
+    ...(scenarios.every(({ about }) => about.traits?.hasOwnTable) ? [] : matrix(scenarios)),
     block(formatFigures(campaign)),
     ...(troubles.length === 0 ? [] : [block(troubles)]),
     ...(warnings.length === 0 ? [] : ['### ? Warnings', block(warnings.slice(0, -1))]),

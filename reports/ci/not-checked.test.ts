@@ -25,7 +25,18 @@ function checking(seeds: readonly Counts[], more: Partial<ScenarioAbout> = {}): 
   const families = properties.map((property) => ({ property, family: 'raft' }));
   return {
     ...all,
-    scenarios: [{ ...tally, about: { ...tally.about, properties, families, ofPrograms: true, ...more } }],
+    scenarios: [
+      {
+        ...tally,
+        about: {
+          ...tally.about,
+          properties,
+          families,
+          traits: { showsByNotes: true, hasConnections: true },
+          ...more,
+        },
+      },
+    ],
   };
 }
 
@@ -37,7 +48,7 @@ test.each([
   ['no checker of Raft has checked', checking([blind]), 4],
   ['only sessions were checked', checking([{ ...blind, 'exactly-once requests': 3 }]), 4],
   ['one checker has checked in one seed', checking([blind, elected]), 0],
-  ['the hosts run a protocol', checking([blind], { ofPrograms: undefined }), 0],
+  ['the hosts run a protocol', checking([blind], { traits: undefined }), 0],
   ['an own property has a built-in id', checking([blind], { families: [] }), 4],
   ['an own property has a built-in family', checking([{ 'one-leader terms': 0 }]), 0],
 ])('the exit code if %s', (_, tally, code) => expect(exitCodes[verdictOf(tally)]).toBe(code));
@@ -67,7 +78,7 @@ test('beside a checker that has checked, the others are only listed', () => {
   expect(summaryOf(checking([elected]))).toMatch(
     /^Passed: [^]*not checked +log-matching, 1 rule of the built-in Raft \(the runs had nothing\s+for them to check\)\n +hash/,
   );
-  expect(summaryOf(checking([blind], { ofPrograms: undefined }))).toMatch(/^Not all was checked/);
+  expect(summaryOf(checking([blind], { traits: undefined }))).toMatch(/^Not all was checked/);
 });
 
 test('a fault that aims at a role needs its note', () => {

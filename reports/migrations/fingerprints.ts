@@ -3,8 +3,8 @@
  * stores only digests, which no step can convert. So the conversion goes the other way: today's finding also
  * matches the fingerprints that it would have had.
  */
-import type { CardCause } from '../../properties/programs/data/card.ts';
 import type { Finding } from '../../properties/finding.ts';
+import { kindOfDetail } from '../layer.ts';
 
 /** How today's code names the parts of a finding. It reads the user's files, so the engine supplies it. */
 export interface Naming {
@@ -25,9 +25,11 @@ export interface Places {
 }
 
 export function earlierFingerprintsOf(finding: Finding, places: Places, naming: Naming): readonly string[] {
-  if (finding.consequence !== undefined) return [];
-  if (finding.raftRule !== undefined) return inRaft(finding, places, naming);
-  if (finding.card !== undefined) return onCard(finding, finding.card, naming);
+  const { detail } = finding;
+  if (detail?.kind === 'lost-folder') return [];
+  if (detail?.kind === 'raft') return inRaft(finding, places, naming);
+  const ofLayer = detail && kindOfDetail(finding)?.earlierNames?.(detail, finding, naming);
+  if (ofLayer !== undefined) return ofLayer;
   const isHang = finding.rule === 'never-ends' && finding.variant !== undefined;
   return isHang ? ofHang(finding, places, naming) : [];
 }
@@ -36,23 +38,9 @@ export function earlierFingerprintsOf(finding: Finding, places: Places, naming: 
  * Up to 0.8.0, no finding had a rule of Raft. It was known by a line of its timeline in 0.7.0, and by the
  * lines that sent the offending messages in 0.8.0.
  */
-function inRaft({ raftRule: _, ...finding }: Finding, places: Places, naming: Naming): readonly string[] {
+function inRaft({ detail: _, ...finding }: Finding, places: Places, naming: Naming): readonly string[] {
   const candidates = [places.ofMistake ?? [], ...places.others.map((place) => [place])];
   return [naming.idOf(finding), ...candidates.flatMap((one) => naming.matchesAt(finding.property, one))];
-}
-
-/**
- * Up to 0.8.0, all mistakes of a rule were one finding, which also covered the other rules of its column.
- * Release 0.9.0 did not trace a stall to the command that blocks.
- */
-function onCard(finding: Finding, cause: CardCause, naming: Naming): readonly string[] {
-  const { property, rule = '' } = finding;
-  const isTraced = cause.harm === undefined && cause.blocker !== undefined;
-  return [
-    naming.digestOf([naming.scenario, property, rule, '', '']),
-    naming.digestOf([property, naming.stableName(cause.adapter), '']),
-    ...(isTraced ? [naming.idOf({ ...finding, topic: cause.steps?.join(', ') ?? '' })] : []),
-  ];
 }
 
 /** Up to 0.6.0, a hang was known only by its handler, or by the server for which it waits. */

@@ -7,7 +7,6 @@
  * world. Big parts are columns: all columns of one table have one length.
  */
 import type { ComparedField } from '../../properties/data/compared-field.ts';
-import type { TrialReport } from '../../properties/backends/data/trial-report.ts';
 import type { RunHosts } from '../../properties/run/hosts.ts';
 import type { BarrierHistory } from '../../properties/run/barrier-history.ts';
 import type { HostSpan } from '../../properties/run/host-states.ts';
@@ -17,6 +16,8 @@ import type { RoleSpan } from '../../properties/run/roles.ts';
 import type { CheckedProperty } from '../result/unchecked.ts';
 import type { Explanation } from '../timeline/explanation.ts';
 import type { Timeline } from '../timeline/step.ts';
+import type { Detail } from '../../properties/finding.ts';
+import type { Traits } from '../../properties/data/traits.ts';
 
 /** Rises when an older page could not be drawn from newer data, or the other way round. */
 export const runPageSchemaVersion = 3;
@@ -100,6 +101,7 @@ export interface ServiceRequest {
 }
 
 export interface RunAbout extends RunHosts {
+  readonly traits?: Traits | undefined;
   readonly scenario: string;
   readonly seed: number;
   /** 12 hex digits; null where the run never ended. */
@@ -148,14 +150,11 @@ export interface PageVerdict {
   /** The details are the finding itself, so the page opens with them. */
   readonly showsDetails?: boolean;
   /** Takes the place of the details. @internal */
-  readonly trial?: PageTrial;
-}
-
-export interface PageTrial extends TrialReport {
-  readonly cause: string;
-  readonly code: readonly CodeExcerpt[];
-  /** The line that tells how to accept it. */
-  readonly toAccept: string | null;
+  readonly report?: {
+    readonly detail: Detail;
+    readonly cause: string;
+    readonly code: readonly CodeExcerpt[];
+  };
 }
 
 export interface CodeExcerpt {
@@ -508,12 +507,12 @@ export interface Reseeded {
   readonly inevitableUs: number | null;
 }
 
-/** Whether the run is one of programs. Only they give their hosts names. */
-export function isOfPrograms({ about }: Pick<RunPage, 'about'>): boolean {
-  return about.hostNames !== undefined;
+/** Whether the hosts talk over connections. Their messages are then requests and responses. */
+export function hasConnections({ about }: Pick<RunPage, 'about'>): boolean {
+  return about.traits?.hasConnections === true;
 }
 
-/** Whether the run is one of a user's protocol. The built-in Raft has roles, and records no states. */
-export function isOfOwnProtocol(page: RunPage): boolean {
-  return !isOfPrograms(page) && (page.replicas !== undefined || page.timeline.roles.length === 0);
+/** Whether the messages are a user's own objects. The built-in Raft has roles, and records no states. */
+export function hasOwnMessages(page: RunPage): boolean {
+  return !hasConnections(page) && (page.replicas !== undefined || page.timeline.roles.length === 0);
 }

@@ -12,11 +12,16 @@ import { formatAnnotations } from '../ci/annotations.ts';
 import { explanation, hostNames, soldTwice, timeline } from '../ci/explained.test-support.ts';
 import { formatJunit } from '../ci/junit.ts';
 import { formatMarkdown, maxBytes } from '../ci/markdown.ts';
+import { programTraits } from '../../properties/programs/traits.ts';
 
 function explained(more: Partial<ExplainedViolation> = {}): CampaignTally {
   const tally = campaign([outcome(1, [soldTwice])]);
   const scenario = tally.scenarios[0]!;
-  Object.assign(scenario.about, { name: 'seats', ofPrograms: true, properties: ['process-alive'] });
+  Object.assign(scenario.about, {
+    name: 'seats',
+    traits: programTraits,
+    properties: ['process-alive'],
+  });
   const kind = scenario.kinds[0]!;
   kind.told = { ...kind.told, scenario: 'seats', servers: 2, hostNames };
   const size = { faults: 0, operations: 2, servers: 2 };

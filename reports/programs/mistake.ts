@@ -2,19 +2,21 @@
 import type { ObservationOf } from '../../core/observe.ts';
 import { decidingLines, nearestCallersOf } from '../../properties/programs/requests/deciding-lines.ts';
 import { wayTo } from '../../properties/programs/requests/plumbing.ts';
-import { citesRaftMessages, type Finding } from '../../properties/finding.ts';
+import { citesRaftMessages, type Finding, detailOf } from '../../properties/finding.ts';
 import { plumbingOf, requestsOf, type Request } from '../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import type { PlacedMistake } from '../timeline/step.ts';
 import { inSource } from './log/asking-lines.ts';
 import { notedIn } from './log/noted.ts';
 import { sendingLines } from './log/raft-messages.ts';
+import type { RacingRequests } from '../../properties/programs/details.ts';
 
 const SERVER_ERROR = 500;
 
 /** Undefined: the steps of the timeline say as much. */
 export function mistakeIn(record: RunRecord, finding: Finding): PlacedMistake | undefined {
-  const { rule, racing, about } = finding;
+  const { rule, about } = finding;
+  const racing = detailOf(finding, 'lost-update')?.racing;
   if (racing !== undefined) return ofLostUpdate(record, racing);
   if (citesRaftMessages(finding)) return ofBreaches(record, finding);
   const ofCall = requestsOf(record).filter(
@@ -46,7 +48,7 @@ function ofBreaches(record: RunRecord, { evidence }: Finding): PlacedMistake | u
   return places.length === 0 ? undefined : { places, lines: places, data: [], way: [] };
 }
 
-function ofLostUpdate(record: RunRecord, racing: NonNullable<Finding['racing']>): PlacedMistake | undefined {
+function ofLostUpdate(record: RunRecord, racing: RacingRequests): PlacedMistake | undefined {
   const { data } = racing;
   const requests = requestsOf(record);
   const [read, write] = racing.requests.map((id) =>

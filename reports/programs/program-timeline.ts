@@ -4,7 +4,7 @@
  * cause: only an experiment can mark a step as the one that decides.
  */
 import { isOfCard } from '../../properties/programs/data/card.ts';
-import { citesRaftMessages, type Finding } from '../../properties/finding.ts';
+import { citesRaftMessages, type Finding, detailOf } from '../../properties/finding.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import {
   keyStepsMax,
@@ -65,7 +65,7 @@ export function programTimeline(
 ): ProgramTimeline {
   const required = requiredLines(record, all, finding);
   if (isOfCard(finding)) return wholeTimeline(cardRows(record, all, finding), required);
-  if (finding.stuck !== undefined)
+  if (detailOf(finding, 'sync')?.stuck !== undefined)
     return wholeTimeline(stuckEditRows(record, all, finding, findings?.decides), required, findings?.decides);
   const { log, aftermath } = untilEnd(
     finding.subject === undefined ? all : ofTrial(all, finding),

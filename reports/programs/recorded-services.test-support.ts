@@ -6,6 +6,7 @@ import { evidence } from '../../properties/finding.ts';
 import { RecordBuilder } from '../../properties/run/run-record.test-support.ts';
 import type { RunRecord } from '../../properties/run/run-record.ts';
 import { statingFacts } from '../../sim/programs/servers/notes.test-support.ts';
+import { programTraits } from '../../properties/programs/traits.ts';
 
 export interface RequestOptions {
   /** The id of the request, call or check that led to it; default: the program's own loop. */
@@ -134,7 +135,7 @@ export class RecordedServices {
   }
 
   record(): RunRecord {
-    return { ...this.#run.record(), ofPrograms: true, hostNames: this.#names };
+    return { ...this.#run.record(), traits: programTraits, hostNames: this.#names };
   }
 
   get nowUs(): number {

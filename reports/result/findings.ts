@@ -1,6 +1,6 @@
 /** The list of a campaign's findings: each mistake once, the worst first. */
 import { ascending } from 'd3-array';
-import { byHeadline, kindOfViolation, type Finding } from '../../properties/finding.ts';
+import { byHeadline, kindOfViolation, type Finding, breachOf } from '../../properties/finding.ts';
 import { replayCommand, replayCommands } from '../words/commands.ts';
 import { harmOf, harms, type Harm } from './harm.ts';
 import { mistakeOf, type CodePlace } from './places.ts';
@@ -142,7 +142,7 @@ function worstFirst(a: Unnumbered<Listed>, b: Unnumbered<Listed>): number {
     Number(a.finding.isMinor ?? false) - Number(b.finding.isMinor ?? false) ||
     Number(tellsLess(a.finding)) - Number(tellsLess(b.finding)) ||
     // A Raft that has broken a rule often fails in further ways, which do not name the mistake.
-    Number(b.finding.breach !== undefined) - Number(a.finding.breach !== undefined) ||
+    Number(breachOf(b.finding) !== undefined) - Number(breachOf(a.finding) !== undefined) ||
     a.seed - b.seed ||
     a.finding.seq - b.finding.seq ||
     byHeadline(a.finding, b.finding) ||

@@ -4,9 +4,8 @@
  */
 import { counted } from '../words/figures.ts';
 import { whyCallsFailed } from './counts/call-errors.ts';
-import { addCounters, type Counters } from './counts/counters.ts';
+import { addCounters, kindsIn, type Counters } from './counts/counters.ts';
 import { whyTooFewWrites } from './counts/raft-messages.ts';
-import { isolatedRunsIn } from '../programs/sync/counts.ts';
 import { whyNothingWritten } from './counts/writes.ts';
 import type { CountData, ScenarioTally, SeedOutcome } from './tally.ts';
 
@@ -56,7 +55,7 @@ export function whyIdle(counts: CountData, unserved?: string): string | null {
 
 /** The counters of a run, with one more if it was idle. Its key has no figures, so that runs add up. */
 export function withIdleRun({ findings, counts, counters, unserved }: SeedOutcome): Counters | undefined {
-  if (findings.length > 0 || isolatedRunsIn(counters) > 0) return counters;
+  if (findings.length > 0 || idleByCounters(counters).length > 0) return counters;
   const isUnserved = counts.operationsOk === 0 && (askedIn(counts) > 0 || unserved?.startsWith(NOT_READY));
   const reason = isUnserved
     ? 'no operation succeeded'
@@ -68,6 +67,12 @@ export function withIdleRun({ findings, counts, counters, unserved }: SeedOutcom
   return reason === null ? counters : addCounters(counters, { [IDLE_SECTION]: { [reason]: 1 } });
 }
 
+function idleByCounters(counters: Counters = {}): readonly { why: string; runs: number }[] {
+  return kindsIn(counters)
+    .flatMap((kind) => kind.idleRuns?.(counters) ?? [])
+    .filter(({ runs }) => runs > 0);
+}
+
 function unaskedRunsIn(counters: Counters | undefined): number {
   const [section, key] = UNASKED;
   return counters?.[section]?.[key] ?? 0;
@@ -77,7 +82,7 @@ function unaskedRunsIn(counters: Counters | undefined): number {
 export function idleRunsIn(counters: Counters | undefined): readonly { why: string; runs: number }[] {
   return [
     ...Object.entries(counters?.[IDLE_SECTION] ?? {}).map(([why, runs]) => ({ why, runs })),
-    { why: 'no replica showed an edit of another one', runs: isolatedRunsIn(counters) },
+    ...idleByCounters(counters),
   ]
     .filter(({ runs }) => runs > 0)
     .sort((a, b) => b.runs - a.runs);

@@ -1,7 +1,5 @@
 /** A campaign as the document of `run --json` and `run --out`, and back. */
-import type { CardLayout } from '../../properties/programs/data/card.ts';
-import { kindOfViolation, type Finding } from '../../properties/finding.ts';
-import { cellsOfCard } from '../programs/card/cells.ts';
+import { kindOfViolation } from '../../properties/finding.ts';
 import { ignoredIn } from './counts/counters.ts';
 import { isConsistent } from './counts/histogram.ts';
 import { storedSmallest, withoutKnownSmallest } from './known-smallest.ts';
@@ -15,6 +13,8 @@ import { uncheckedIn } from './unchecked.ts';
 import { verdictOf } from './verdict.ts';
 import { causeOf, commandOf, findingsOf, fingerprintsOf, type ListedFinding } from './findings.ts';
 import { isCovered } from './left-to-try.ts';
+import { kindOfDetail, sections } from '../layer.ts';
+import { findingIn, storedFinding } from './stored-finding.ts';
 
 type ScenarioDocument = RunDocument['scenarios'][number];
 type ViolationRunDocument = ScenarioDocument['told'][number];
@@ -66,10 +66,7 @@ function toListed(listed: ListedFinding): Unwritten<NonNullable<RunDocument['fin
     places,
     cause: causeOf(listed),
     command: commandOf(listed),
-    fixes: finding.fixes && {
-      ...finding.fixes,
-      candidates: finding.fixes.candidates.map(({ change: _, ...fix }) => fix),
-    },
+    ...(finding.detail && kindOfDetail(finding)?.listed?.(finding.detail)),
     fingerprints: listed.status === 'warning' ? [] : fingerprintsOf(listed),
   };
 }
@@ -110,9 +107,8 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
     properties,
     assumptions,
     families,
-    ofPrograms: tally.about.ofPrograms,
+    ...Object.assign({}, ...sections.map(({ stored }) => stored?.write(tally))),
     optionalFaults: tally.about.optionalFaults,
-    card: tally.about.card && { ...tally.about.card, limits: tally.limits ?? [], cells: cellsOfCard(tally) },
     progressBoundUs: tally.about.progressBoundUs ?? null,
     goalSentences: tally.about.goalSentences ?? [],
     test,
@@ -130,7 +126,10 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
     counters: tally.counters,
     ...(notChecked.length > 0 && { notJudged: notChecked }),
     sample: tally.sample,
-    suspicions: tally.warnings as Unwritten<ScenarioDocument>['suspicions'],
+    suspicions: tally.warnings?.map((one) => ({
+      ...one,
+      finding: storedFinding(one.finding),
+    })) as Unwritten<ScenarioDocument>['suspicions'],
     unserved,
     measures,
     slowest,
@@ -158,7 +157,7 @@ function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<Violation
     seed,
     servers,
     hostNames,
-    finding: finding as Unwritten<ViolationRunDocument['finding']>,
+    finding: storedFinding(finding) as Unwritten<ViolationRunDocument['finding']>,
     // JSON has no infinity.
     inForce: violation.inForce.map((fault) => ({
       ...fault,
@@ -217,6 +216,8 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
   if (odd !== undefined) throw new Error(`the counts of the measure "${odd}" of ${name} do not add up`);
   const { firstSeed, planned, seeds, verified, troubled, events, elapsedMs, hash, unserved } = document;
   const { switchedOff, slowest, violations, undecided } = document;
+  const read = sections.map(({ stored }) => stored?.read(document as never));
+  const { limits, ...ofLayers }: NonNullable<(typeof read)[number]> = Object.assign({}, ...read);
   return {
     about: {
       name,
@@ -227,9 +228,8 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
       properties,
       assumptions,
       families,
-      ofPrograms: document.ofPrograms,
       optionalFaults: document.optionalFaults,
-      ...(document.card !== undefined && { card: layoutIn(document.card) }),
+      ...ofLayers,
       test,
       goalSentences,
       progressBoundUs,
@@ -256,8 +256,11 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
     counts: document.counts,
     counters: document.counters,
     ...(document.sample !== undefined && { sample: document.sample }),
-    warnings: document.suspicions as ScenarioTally['warnings'],
-    ...(document.card !== undefined && { limits: document.card.limits }),
+    warnings: document.suspicions?.map((one) => ({
+      ...one,
+      finding: findingIn(one.finding),
+    })) as ScenarioTally['warnings'],
+    ...(limits !== undefined && { limits }),
     measures: document.measures,
     ...(document.envFiles !== undefined && { envFiles: document.envFiles }),
     ...(document.folders !== undefined && { folders: document.folders }),
@@ -270,10 +273,6 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
     violations,
     undecided,
   };
-}
-
-function layoutIn({ limits: _, cells: __, ...layout }: NonNullable<ScenarioDocument['card']>): CardLayout {
-  return layout;
 }
 
 /** The finding that stands for a violation: that of its rule, or else another one of its property. */
@@ -314,8 +313,7 @@ function fromViolationRun(
     file,
     test,
     ...ignoredIn(counters),
-    // A field that JSON does not hold is absent, never undefined.
-    finding: reported.finding as Finding,
+    finding: findingIn(reported.finding),
     inForce: reported.inForce.map((fault) => ({ ...fault, toUs: fault.toUs ?? Infinity })),
   };
 }

@@ -24,24 +24,13 @@ function shrunk(finding: Finding): CampaignTally {
   return tally;
 }
 
-test("a card's script is its own smallest run, in the result only", () => {
-  const card = { row: 'long-pauses', isScripted: true } as NonNullable<Finding['card']>;
-  const tally = campaign([outcome(1, [{ ...lostEntry, card }])]);
-  const { repro } = kindIn(tally).told;
-  expect(smallestIn(tally)).toMatchObject({
-    repro,
-    finding: { card },
-    shrunkFrom: { seed: 1, isSmallest: true },
-  });
-
-  const read = fromRunDocument(documentOf(tally));
-  expect(kindIn(read).smallest).toBeUndefined();
-  expect(smallestIn(read)).toEqual(smallestIn(tally));
-});
-
 test('the message that broke a rule of Raft explains the smallest run, in the result only', () => {
   const headline = 'n1 broke a rule of Raft';
-  const tally = shrunk({ ...lostEntry, headline, breach: { number: 7, at: 1 } });
+  const tally = shrunk({
+    ...lostEntry,
+    headline,
+    detail: { kind: 'raft', raftRule: 'unknown', breach: { number: 7, at: 1 } },
+  });
   expect(smallestIn(tally)?.explanation).toMatchObject({ outcome: 'condition', cause: headline, runs: 0 });
 
   const read = fromRunDocument(documentOf(tally));

@@ -7,6 +7,8 @@ import type { Explanation } from '../timeline/explanation.ts';
 import type { Counters } from './counts/counters.ts';
 import { isRaftOfProgram } from './counts/raft-messages.ts';
 import type { ExplainedViolation, ViolationKind } from './tally.ts';
+import { treatmentOf } from '../layer.ts';
+import { hasKnownCause, breachOf } from '../../properties/finding.ts';
 
 type Runs = Pick<ViolationKind, 'told' | 'smallest'>;
 
@@ -15,8 +17,8 @@ export function storedSmallest(
   { told, smallest }: Runs,
   counters?: Counters,
 ): ExplainedViolation | undefined {
-  const isOfRaft = told.finding.breach !== undefined || isRaftOfProgram(counters);
-  const isScripted = told.finding.card?.isScripted === true;
+  const isOfRaft = breachOf(told.finding) !== undefined || isRaftOfProgram(counters);
+  const isScripted = treatmentOf(told.finding).isSmallest === true;
   const run = smallest ?? (isOfRaft || isScripted ? asItsOwnSmallest(told, isScripted) : undefined);
   if (run === undefined || !isOfRaft) return run;
   return { ...run, explanation: run.explanation ?? knownExplanation(run) };
@@ -37,7 +39,7 @@ export function withoutKnownSmallest({ told, smallest: stored }: Runs): Runs {
   return isTold ? { told: { ...told, size: after } } : { told, smallest };
 }
 
-/** @param isSmallest true for the script of a report card, which has only what its scene needs */
+/** @param isSmallest as in `Treatment` */
 function asItsOwnSmallest(told: ExplainedViolation, isSmallest: boolean): ExplainedViolation | undefined {
   const { seed, repro, size } = told;
   return size && { ...told, shrunkFrom: { seed, repro, before: size, after: size, isSmallest } };
@@ -45,7 +47,7 @@ function asItsOwnSmallest(told: ExplainedViolation, isSmallest: boolean): Explai
 
 function knownExplanation({ finding }: ExplainedViolation): Explanation {
   const withoutRuns = { also: [], waits: [], runs: 0 };
-  if (finding.breach === undefined && finding.consequence === undefined) {
+  if (!hasKnownCause(finding)) {
     const condition = 'No experiments were made on this run, so its cause is not known.';
     return { ...withoutRuns, outcome: 'open', condition, isComplete: false };
   }

@@ -4,7 +4,6 @@
  * would be a verdict on nothing.
  */
 import { exact } from '../words/figures.ts';
-import { mergeCauses } from '../programs/card/causes.ts';
 import { ignoredIn } from './counts/counters.ts';
 import { dropRepeatedWarnings } from './findings.ts';
 import { fromRunDocument } from './json.ts';
@@ -19,6 +18,7 @@ import {
   type ScenarioTally,
 } from './tally.ts';
 import { verdictOf, type Verdict } from './verdict.ts';
+import { sections } from '../layer.ts';
 
 /** A result document, and what it is called in what is said of it: the path of its file. */
 export interface NamedResult {
@@ -86,8 +86,8 @@ function open({ name, document }: NamedResult): Part {
   const { shard, first, seeds } = document;
   if (shard.index > shard.of) throw bad(`it is shard ${shard.index} of ${shard.of}`);
   const planned = Math.ceil((seeds - (shard.index - 1)) / shard.of);
-  // A report card needs as many seeds as it has scripts, and the other scenarios then keep their number.
-  const hasOwnCounts = campaign.scenarios.some(({ about }) => about.card !== undefined);
+  // If one scenario takes as many seeds as it needs, the others keep their number.
+  const hasOwnCounts = campaign.scenarios.some(({ about }) => about.traits?.hasOwnSeedCount);
   for (const tally of campaign.scenarios) {
     // A test says for itself which seeds it runs.
     if (tally.about.test !== undefined) continue;
@@ -251,7 +251,7 @@ function addScenario(into: ScenarioTally, tallies: readonly ScenarioTally[]): Sc
     addSkippedSeeds(into, skippedSeedsOf(tally));
   }
   dropRepeatedWarnings(into);
-  mergeCauses(into);
+  for (const section of sections) section.joinFindings?.(into);
   for (const seen of [into.violations, into.undecided]) seen.sort((a, b) => a.seed - b.seed);
   for (const { seeds } of into.kinds) seeds.sort((a, b) => a - b);
   return into;

@@ -14,6 +14,6 @@ test('one seed whose clients could not begin misses its coverage, and the verdic
 test('so does one seed of programs in which no call succeeded', () => {
   const idle = outcome(1);
   const tally = campaign([{ ...idle, counts: { ...idle.counts, operationsOk: 0, operationsFail: 5 } }]);
-  Object.assign(tally.scenarios[0]!.about, { ofPrograms: true });
+  Object.assign(tally.scenarios[0]!.about, { traits: { showsByNotes: true, hasConnections: true } });
   expect(verdictSentence(tally)).toMatch(/^Coverage not met/);
 });

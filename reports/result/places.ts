@@ -2,6 +2,8 @@
 import type { Mistake } from '../../properties/data/mistake.ts';
 import type { Finding } from '../../properties/finding.ts';
 import type { Timeline, TimelineStep } from '../timeline/step.ts';
+import { treatmentOf } from '../layer.ts';
+import { detailOf } from '../../properties/finding.ts';
 
 /** A line in a file of the user. */
 export interface CodePlace {
@@ -37,7 +39,7 @@ export function thrownAt({ details = [] }: Finding): readonly string[] {
 /** The places of a finding, the main one first. They may be in packages. */
 export function placesOf(run: RunWithTimeline): readonly string[] {
   // The mistake behind a lost folder is a call that is missing, so it has no line.
-  if (run.finding.consequence !== undefined) return [];
+  if (detailOf(run.finding, 'lost-folder')?.consequence !== undefined) return [];
   // The lines of other messages would be taken for the mistake's.
   const mistake = run.timeline?.find(({ isMistake }) => isMistake === true);
   if (mistake !== undefined) return mistake.place === undefined ? [] : [mistake.place];
@@ -64,8 +66,8 @@ function inPackages(run: RunWithTimeline): RunWithTimeline {
 
 /** The places that the finding itself names, or else the steps of its timeline. */
 export function placesWithoutMistake(run: RunWithTimeline): readonly string[] {
-  const { place = '', earlierPlace = '', trial } = run.finding;
-  const more = trial?.steps[0]?.inner ?? thrownAt(run.finding)[0] ?? '';
+  const { place = '', earlierPlace = '' } = run.finding;
+  const more = treatmentOf(run.finding).innerPlace ?? thrownAt(run.finding)[0] ?? '';
   const lines = [place, earlierPlace, more].filter((one) => /:\d+$/.test(one));
   if (lines.length > 0) return [...new Set(lines)];
   return place === '' ? [...new Set(placesInTimeline(run))] : [place];

@@ -5,8 +5,6 @@
  * `story`, `suspicions` and `notJudged`, so they stay, and `json.ts` translates them.
  */
 import { z } from 'zod';
-import { cardColumns, limitCauses } from '../../properties/programs/data/card.ts';
-import { fixKinds, fixVerdicts } from '../../properties/programs/data/fixes.ts';
 import { completeResult, reshapeResult } from '../migrations/result.ts';
 import { binCount } from './counts/histogram.ts';
 import { byMeasure } from './counts/measures.ts';
@@ -18,6 +16,15 @@ import type { Verdict } from './verdict.ts';
 import type { HasRoom } from './json-size.ts';
 import { readVersioned, type Reading } from './versioned-json.ts';
 import { harms } from './harm.ts';
+import { detailKinds, sections } from '../layer.ts';
+
+/**
+ * Adds the keys that lower layers store. The schema is made when it is first used, after they have
+ * registered.
+ */
+function withKeys<S extends z.ZodObject>(schema: S, parts: Iterable<{ readonly schema?: z.ZodRawShape }>): S {
+  return schema.extend(Object.assign({}, ...Array.from(parts, (part) => part.schema))) as S;
+}
 
 const whole = z.int();
 const count = z.int().nonnegative();
@@ -38,7 +45,7 @@ const violation = z.strictObject({
   subject: z.string().optional(),
   /** The same for findings in programs. */
   id: z.string().optional(),
-  /** Its row in a report card. */
+  /** As in `Treatment`. */
   row: z.string().optional(),
   message: z.string(),
   repro: z.string().nullable(),
@@ -46,27 +53,8 @@ const violation = z.strictObject({
 
 const side = z.looseObject({ answer: z.string(), reason: z.string(), entry: count.optional() });
 
-/** As in `properties/programs/data/fixes.ts`. */
-const fixes = z.strictObject({
-  facts: z.array(z.string()),
-  candidates: z.array(
-    z.strictObject({
-      kind: z.enum(fixKinds),
-      name: z.string(),
-      rule: z.string().optional(),
-      statements: z.array(z.strictObject({ text: z.string(), place: z.string().optional() })),
-      verdict: z.enum(fixVerdicts),
-      message: z.string().optional(),
-      loser: z
-        .strictObject({ request: z.string(), status: z.string(), error: z.string().optional() })
-        .optional(),
-      change: z.unknown().optional(),
-    }),
-  ),
-});
-
 /** A finding says what broke, with the observations that prove it. Properties of users may say more. */
-const finding = z.looseObject({
+const findingOfTestbed = z.looseObject({
   property: z.string(),
   rule: z.string().optional(),
   subject: z.string().optional(),
@@ -90,13 +78,14 @@ const finding = z.looseObject({
   expected: side.optional(),
   observed: side.optional(),
   details: z.array(z.string()).optional(),
-  fixes: fixes.optional(),
   /**
    * The client's operation whose answer is wrong: what a right one would have shown, and what it was
    * answered.
    */
   wrongAnswer: z.looseObject({ operation: whole, expected: z.string(), observed: z.string() }).optional(),
 });
+
+const finding = z.lazy(() => withKeys(findingOfTestbed, detailKinds.values()));
 
 const optionValue = z.union([z.number(), z.string(), z.boolean()]);
 
@@ -217,41 +206,7 @@ const selection = z.strictObject({
   skippedSeeds: count,
 });
 
-const column = z.enum(cardColumns);
-const cause = z.enum(limitCauses);
-
-/** As `CardLayout`, with its results. `cells` follows from the counters, so readers do not use it. */
-const card = z.strictObject({
-  kind: z.enum(['lock', 'election', 'barrier']),
-  promise: z.string(),
-  waitBound: z.string().optional(),
-  leaseMs: z.number().optional(),
-  permits: count.optional(),
-  rows: z
-    .array(
-      z.strictObject({ id: z.string(), title: z.string(), scripts: z.enum(['steps', 'outages']).optional() }),
-    )
-    .min(1),
-  columns: z.array(z.strictObject({ id: column, unchecked: z.string().optional() })),
-  blind: z.array(z.strictObject({ title: z.string(), why: z.string() })),
-  limits: z.array(z.strictObject({ row: z.string(), column, cause, seed, repro: z.string().nullable() })),
-  cells: z.array(
-    z.strictObject({
-      row: z.string(),
-      column,
-      answer: z.enum(['passed', 'mistake', 'limit', 'not checked']),
-      runs: count,
-      of: count,
-      causes: z.array(cause),
-      why: z.string().optional(),
-      /** In a row of scripts: those that have not run, and those that ran without checking the column. */
-      notTried: z.array(z.string()).optional(),
-      missed: z.array(z.string()).optional(),
-    }),
-  ),
-});
-
-const scenario = z.strictObject({
+const scenarioOfTestbed = z.strictObject({
   name: z.string(),
   /** The user's file that holds it, and the line; null for the catalogue's. */
   file: z.string().nullable(),
@@ -285,12 +240,8 @@ const scenario = z.strictObject({
   assumptions: z.array(z.strictObject({ property: z.string(), assumes: z.array(z.string()) })),
   /** Under which heading reports group properties, of those that name one. */
   families: z.array(z.strictObject({ property: z.string(), family: z.string() })).optional(),
-  /** Set if its hosts run programs. */
-  ofPrograms: z.literal(true).optional(),
   /** Fault classes that coverage does not require. */
   optionalFaults: z.array(z.string()).optional(),
-  /** Set for `lockScenario()`, `electionScenario()` and `barrierScenario()`. */
-  card: card.optional(),
   /** Bound of `progress`; null where that is not watched. */
   progressBoundUs: us.nullable(),
   /** A sentence explains each coverage goal that has one. */
@@ -332,6 +283,13 @@ const scenario = z.strictObject({
   switchedOff: z.array(z.strictObject({ property: z.string(), seeds: count })),
 });
 
+const scenario = z.lazy(() =>
+  withKeys(
+    scenarioOfTestbed,
+    sections.flatMap(({ stored }) => stored ?? []),
+  ),
+);
+
 /** A seed whose run could not be checked. `trace`: where it broke. */
 const trouble = z.strictObject({
   scenario: z.string(),
@@ -341,7 +299,7 @@ const trouble = z.strictObject({
 });
 
 /** An entry of the list that `run` prints. It follows from the scenarios, so readers do not use it. */
-const listed = z.strictObject({
+const listed = z.looseObject({
   number: z.int().positive(),
   status: z.enum(['new', 'known', 'warning']),
   harm: z.enum(harms),
@@ -353,8 +311,6 @@ const listed = z.strictObject({
   /** Null: no experiment has measured it. */
   cause: z.string().nullable(),
   command: z.string(),
-  /** Set for a race of two requests. */
-  fixes: fixes.optional(),
   fingerprints,
 });
 

@@ -2,7 +2,6 @@
  * The sums of a campaign for each scenario, as plain data. Seeds are added one by one, and their order does
  * not matter. For each kind of violation, the details are those of the lowest seed.
  */
-import type { CardLayout, SeenLimit } from '../../properties/programs/data/card.ts';
 import { kindOfViolation, type Finding, type Warning } from '../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../properties/run/hosts.ts';
 import type { Explanation } from '../timeline/explanation.ts';
@@ -10,16 +9,15 @@ import type { Timeline, TimelineCalls } from '../timeline/step.ts';
 import type { FailingRun, ScenarioTest } from '../words/commands.ts';
 import type { RunSize, ShrunkFrom } from '../words/shrunk-words.ts';
 import { addHashes, emptyHash } from './campaign-hash.ts';
-import { joinedIdentity } from '../programs/card/causes.ts';
-import { addLimits } from '../programs/card/cells.ts';
-import { withLongestTimes, withSeedOfTimes } from '../programs/card/time-counts.ts';
-import { addCounters, ignoredIn, type Counters } from './counts/counters.ts';
+import { addCounters, ignoredIn, ofSeed, trimmed, type Counters } from './counts/counters.ts';
 import { addMeasures, emptyMeasures, type Measures } from './counts/measures.ts';
 import { betterSample, sampleOf, type SampleRun } from './sample-run.ts';
 import { withIdleRun } from './idle-runs.ts';
 import type { Selection } from './selection.ts';
 import { addWarnings, type WarningKind } from './warnings.ts';
 import type { CodePlace } from './places.ts';
+import type { Traits } from '../../properties/data/traits.ts';
+import { treatmentOf } from '../layer.ts';
 
 /** A fault in force around a violation; `toUs` is Infinity while it lasts. */
 export interface FaultData {
@@ -220,12 +218,12 @@ export interface ScenarioAbout {
   readonly assumptions: readonly { readonly property: string; readonly assumes: readonly string[] }[];
   /** Under which heading reports group properties, of those that name one. */
   readonly families?: readonly { readonly property: string; readonly family: string }[] | undefined;
-  /** Set if its hosts run programs. */
-  readonly ofPrograms?: true | undefined;
+  /** Those of its system. @internal */
+  readonly traits?: Traits | undefined;
   /** Fault classes that coverage does not require. */
   readonly optionalFaults?: readonly string[] | undefined;
-  /** Set if its result is a report card. @internal */
-  readonly card?: CardLayout | undefined;
+  /** What the section of its layer must know, such as the rows of a table. @internal */
+  readonly layout?: object | undefined;
   /**
    * Digest of the code that runs it, hex: shards of another one are not added up. Null where nobody will ask.
    */
@@ -261,10 +259,24 @@ export interface ListedViolation {
   readonly rule?: string | undefined;
   readonly subject?: string | undefined;
   readonly id?: string | undefined;
-  /** Its row in a report card. @internal */
+  /** As in `Treatment`. @internal */
   readonly row?: string | undefined;
   readonly message: string;
   /** Path of its file; null past the files that a run keeps. */
+  readonly repro: string | null;
+}
+
+/** A violation that its scenario excuses, because no system of its kind can avoid it. @internal */
+export interface Limit {
+  /** The situation, the check, and the reason. */
+  readonly row: string;
+  readonly column: string;
+  readonly cause: string;
+}
+
+/** @internal */
+export interface SeenLimit extends Limit {
+  readonly seed: number;
   readonly repro: string | null;
 }
 
@@ -312,7 +324,7 @@ export interface ScenarioTally {
   counts: typeof noCounts;
   counters?: Counters | undefined;
   warnings?: readonly WarningKind[] | undefined;
-  /** The limits of a report card, each with its lowest seed. @internal */
+  /** Each with its lowest seed. @internal */
   limits?: readonly SeenLimit[] | undefined;
   unserved?: Unserved | undefined;
   measures: Measures;
@@ -428,7 +440,7 @@ export function addSeed(
     file,
     test,
     ...ignoredIn(outcome.counters),
-    ...(finding.card?.isScripted === true && { size: sizeOfRun(outcome, run) }),
+    ...(treatmentOf(finding).isSmallest && { size: sizeOfRun(outcome, run) }),
     ...(secondRun && { secondRun: withoutPlan(secondRun), secondWorld: secondRun.plan.world }),
     ...(finding === findings[0] && {
       timeline: outcome.timeline,
@@ -441,7 +453,7 @@ export function addSeed(
   ];
   addTally(tally, {
     ...outcome,
-    counters: withSeedOfTimes(withIdleRun(outcome), seed),
+    counters: ofSeed(withIdleRun(outcome), seed),
     limits: undefined,
     seeds: 1,
     verified: 0,
@@ -466,14 +478,15 @@ export function addSeed(
       told: reported(finding),
     })),
     violations: findings.map((finding) => {
-      const { property, rule, subject, id, card, message } = finding;
+      const { property, rule, subject, id, message } = finding;
+      const { row } = treatmentOf(finding);
       return {
         seed,
         property,
         rule,
         ...(subject !== undefined && { subject }),
         ...(id !== undefined && { id }),
-        ...(card !== undefined && { row: card.row }),
+        ...(row !== undefined && { row }),
         message,
         repro: reproOf(finding),
       };
@@ -512,7 +525,7 @@ export function addTally(
   addCounts(into.goalHits, from.goalHits);
   for (const name of Object.keys(noCounts) as (keyof CountData)[]) into.counts[name] += from.counts[name];
   into.measures = addMeasures(into.measures, from.measures);
-  into.counters = withLongestTimes(addCounters(into.counters, from.counters));
+  into.counters = trimmed(addCounters(into.counters, from.counters));
   if (from.lastSeed !== undefined) into.lastSeed = from.lastSeed;
   if (from.envFiles !== undefined) into.envFiles = from.envFiles;
   if (from.folders !== undefined) into.folders = from.folders;
@@ -565,14 +578,35 @@ function addKind(kinds: ViolationKind[], kind: ViolationKind): void {
   }
   known.seeds.push(...kind.seeds);
   const isLower = kind.told.seed < known.told.seed;
-  // In each shard, the finding of a card may have taken in other neighbouring steps.
-  if (kind.told.finding.card !== undefined && kind.identity !== undefined)
+  // In each shard, the finding of a cause may have taken in other violations.
+  if (treatmentOf(kind.told.finding).row !== undefined && kind.identity !== undefined)
     known.identity = joinedIdentity(isLower ? kind : known, [known, kind]);
   else if (isLower && kind.identity !== undefined) known.identity = kind.identity;
   if (!isLower) return;
   known.told = kind.told;
   delete known.smallest;
   if (kind.smallest !== undefined) known.smallest = kind.smallest;
+}
+
+export function joinedIdentity(lead: ViolationKind, all: readonly ViolationKind[]): Identity {
+  const union = (field: 'fingerprints' | 'matches'): readonly string[] => [
+    ...new Set([lead, ...all].flatMap(({ identity }) => identity?.[field] ?? [])),
+  ];
+  return {
+    places: lead.identity?.places ?? [],
+    fingerprints: union('fingerprints'),
+    matches: union('matches'),
+  };
+}
+
+export function isSameLimit(a: Limit, b: Limit): boolean {
+  return a.row === b.row && a.column === b.column && a.cause === b.cause;
+}
+
+/** Keeps the lowest seed of each limit. */
+function addLimits(a: readonly SeenLimit[] = [], b: readonly SeenLimit[]): readonly SeenLimit[] {
+  const all = [...a, ...b].sort((x, y) => x.seed - y.seed);
+  return all.filter((limit) => all.find((one) => isSameLimit(one, limit)) === limit);
 }
 
 function lowest<S extends { readonly seed: number }>(a: S | undefined, b: S | undefined): S | undefined {

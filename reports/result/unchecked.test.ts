@@ -4,7 +4,7 @@ import { unexpectedlyUnchecked, uncheckedIn } from './unchecked.ts';
 test('a checker that checked nothing names only the notes that it needs', () => {
   const runs = {
     counters: { checked: { 'lock-exclusion grants': 0 } },
-    about: { ofPrograms: true },
+    about: { traits: { showsByNotes: true, hasConnections: true } },
   } as const;
   expect(uncheckedIn(runs)[0]?.why).toBe(
     'There were no grants. It needs lock.acquired(name, { ttlMs, askedAt }) and lock.releasing(name) of stormglass/notes.',

@@ -12,7 +12,7 @@ import type { ScenarioAbout, ScenarioTally } from './tally.ts';
 
 /** The runs of a scenario, or one run. */
 export interface CountedRuns extends Partial<Pick<ScenarioTally, 'counters' | 'kinds' | 'known'>> {
-  readonly about?: Pick<ScenarioAbout, 'families' | 'ofPrograms'>;
+  readonly about?: Pick<ScenarioAbout, 'families' | 'traits'>;
   readonly undecided?: readonly { readonly property: string }[];
 }
 
@@ -67,7 +67,7 @@ function whyNothing({ property, things }: CheckedProperty, runs: CountedRuns): s
       ? `It had seen no ${things} when the runs ended.`
       : `There were no ${things}.`;
   if (isForCoreOnly(property, runs)) return 'It applies only to the built-in Raft.';
-  const group = about?.ofPrograms === true ? groupOf(property, runs) : undefined;
+  const group = about?.traits?.showsByNotes === true ? groupOf(property, runs) : undefined;
   const calls = group?.lines
     .get(property)
     ?.map(({ code }) => code)
@@ -143,7 +143,7 @@ export function groupOf(property: string, runs: CountedRuns): CheckerGroup | und
 
 /** Whether the runs are of ordinary programs, and no note could give the property anything to check. */
 export function isForCoreOnly(property: string, runs: CountedRuns): boolean {
-  if (runs.about?.ofPrograms !== true) return false;
+  if (runs.about?.traits?.showsByNotes !== true) return false;
   // It is in `raftSafety`, but checks sessions, so it says nothing of whether Raft was checked.
   if (property === 'exactly-once') return familyOf(property, runs) === 'raft';
   return groupOf(property, runs)?.ofCore.includes(property) === true;

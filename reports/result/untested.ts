@@ -57,9 +57,9 @@ export function checkedRunsIn(tally: ScenarioTally): number {
   return tally.seeds - sum(idleRunsOf(tally), ({ runs }) => runs);
 }
 
-/** A script of a report card, like a written run, may be meant to let no call succeed. */
+/** A written run may be meant to let no call succeed. */
 function idleRunsOf(tally: ScenarioTally): ReturnType<typeof idleRunsIn> {
-  return isWrittenRun(tally) || tally.about.card !== undefined ? [] : idleRunsIn(tally.counters);
+  return isWrittenRun(tally) || tally.about.traits?.mayBeIdle ? [] : idleRunsIn(tally.counters);
 }
 
 /** A sentence about the other runs. Null if there are none. */
@@ -136,7 +136,7 @@ export function uncalledChecksIn({ about, switchedOff, seeds }: ScenarioTally): 
 
 /** Ordinary programs show Raft, locks and barriers only by notes. Checkers and aimed faults need them. */
 export function missedNotes(tally: ScenarioTally): readonly string[] {
-  if (tally.about.ofPrograms !== true || tally.kinds.length > 0 || isPartial(tally)) return [];
+  if (tally.about.traits?.showsByNotes !== true || tally.kinds.length > 0 || isPartial(tally)) return [];
   if (mayLackMessages(tally.counters)) return [];
   const groups = uncheckedGroups(tally).map(({ name }) => name);
   const lack =

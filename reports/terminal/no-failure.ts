@@ -1,8 +1,6 @@
 /** The verdict of a campaign without a new failure. It says "Passed" only of what was tried. */
 import { sum } from 'd3-array';
 import { shownCall } from '../../core/text/call-names.ts';
-import { cellsLeft } from '../programs/card/cells.ts';
-import { vanishedSentence, whyDurabilityUntried } from '../programs/sync/counts.ts';
 import { idleIn } from '../result/idle-runs.ts';
 import { findingsOf } from '../result/findings.ts';
 import { isSelectionCovered, leftToTry } from '../result/left-to-try.ts';
@@ -14,33 +12,41 @@ import { uncalledChecks } from '../result/verdict.ts';
 import { counted, exact } from '../words/figures.ts';
 import { oneLine } from '../words/visible-text.ts';
 import { countedTests, experimentWords } from '../words/experiment-words.ts';
-import { BOUNDS } from '../backends/trial-lines.ts';
+import { sections } from '../layer.ts';
+import type { Caveat } from '../layer.ts';
 
 export const NOT_THIS_PROJECT =
   'These runs have tested the built-in Raft, and not this project, because it has no file stormglass/*.scenario.ts, and no stormglass.config.mjs lists one. To test your own code, start with npx stormglass init, or pass --scenario FILE.';
+
+export const NOT_ALL_CHECKED = 'Not all was checked';
 
 /** Whether the runs of a scenario without a failure have left something unchecked that it asks for. */
 export function isPartlyChecked(tally: ScenarioTally): boolean {
   const unchecked =
     untestedIn(tally).length + unexpectedlyUnchecked(tally).length + uncheckedGroups(tally).length;
-  return unchecked > 0 || idleIn(tally) !== null || whyDurabilityUntried(tally) !== null;
+  return unchecked > 0 || idleIn(tally) !== null || sections.some((one) => one.isPartlyChecked?.(tally));
 }
 
 /** What a pass must admit right after its figures. Sentences, each after a space. */
-export function whatWeakens({ shard, scenarios }: CampaignTally): string {
+export function whatWeakens(campaign: CampaignTally): string {
+  const { shard, scenarios } = campaign;
   return [
     shard.of > 1 ? 'stormglass report decides whether all shards together have tested enough.' : null,
     whyRunsWereIdle(...scenarios),
-    vanishedSentence(scenarios),
+    ...caveatsOf(scenarios, noFailureTitle(campaign)).map(({ sentence }) => sentence),
   ]
     .map((sentence) => (sentence === null ? '' : ` ${sentence}`))
     .join('');
 }
 
+/** What the sections of the layers add to a verdict with this title. */
+export function caveatsOf(scenarios: readonly ScenarioTally[], title = ''): readonly Caveat[] {
+  return sections.flatMap((section) => section.caveat?.(scenarios, title) ?? []);
+}
+
 export function noFailureTitle(campaign: CampaignTally): string {
   const { scenarios } = campaign;
   const hasKnown = findingsOf(campaign).some(({ status }) => status === 'known');
-  const isUnchecked = scenarios.some(isPartlyChecked);
   if (campaign.isFallback === true) return 'This project was not tested';
   if (campaign.shard.of > 1) return `No ${hasKnown ? 'new ' : ''}failure in this shard`;
   if (scenarios.length > 0 && scenarios.every(isSkipped)) return 'Nothing was tried';
@@ -49,13 +55,14 @@ export function noFailureTitle(campaign: CampaignTally): string {
   if (isCut || !isSelectionCovered(campaign)) return hasKnown ? 'No new failure so far' : 'No failure so far';
   if (scenarios.some(isPartial)) return `No ${hasKnown ? 'new ' : ''}failure in what was selected`;
   if (hasKnown) return 'No new failure';
-  if (scenarios.some((one) => cellsLeft(one) > 0)) return 'Not all was checked';
-  if (isUnchecked || uncalledChecks(campaign).length > 0) return 'Not all was checked';
+  const isUnchecked = scenarios.some(isPartlyChecked) || uncalledChecks(campaign).length > 0;
   const ignored = sum(scenarios, ({ counters }) => sum(Object.values(counters?.['ignored'] ?? {})));
-  if (vanishedSentence(scenarios) !== null) return 'Passed, with lost edits';
-  if (ignored > 0) return 'All but the ignored findings passed';
-  // A card may have limits, and cells that no run can check.
-  return scenarios.some(({ about }) => about.card !== undefined) ? 'No mistake' : 'Passed';
+  const usual = isUnchecked
+    ? NOT_ALL_CHECKED
+    : ignored > 0
+      ? 'All but the ignored findings passed'
+      : 'Passed';
+  return sections.reduce((title, section) => section.title?.(scenarios, title) ?? title, usual);
 }
 
 /** Sentences, each after a space. Empty: nothing is left. */
@@ -68,9 +75,7 @@ export function whatIsLeft(campaign: CampaignTally): string {
     others.length === 0 ? shownCall(oneLine(first, 60)) : counted(others.length + 1, noun);
   const since = campaign.scenarios.find(isPartial)?.changed?.since;
   const flag = since === undefined ? '--until-covered' : `--changed ${oneLine(since, 60)}`;
-  const hasBounds = campaign.scenarios.some(({ counters }) => counters?.['atomic-caps'] !== undefined);
   return [
-    hasBounds && noFailureTitle(campaign) === 'Passed' && ` ${BOUNDS}`,
     since !== undefined && ' Tests that the changes do not select were skipped.',
     pairsLeft.length > 0 &&
       ` ${exact(pairsLeft.length)} of ${countedTests(pairs)} ${pairsLeft.length === 1 ? 'is' : 'are'} left.`,

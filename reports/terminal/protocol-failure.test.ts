@@ -18,7 +18,7 @@ const details = ['• put 1', ...Array<string>(20).fill('  put 2'), '✗ get 0',
 const detailRoles = ['proof', ...Array<'context'>(20).fill('context'), 'wrong', 'context', 'legend'] as const;
 const format = (room: number): string[] =>
   formatProtocolFailure(
-    { ...told, timeline, finding: { ...lostEntry, details, detailRoles } },
+    { ...told, timeline, finding: { ...lostEntry, details, detail: { kind: 'history', detailRoles } } },
     room,
     style(false),
   );
@@ -52,8 +52,11 @@ test('a wrong response keeps the table of its fields, and all steps', () => {
   const finding = {
     ...lostEntry,
     details: [...table, ...details],
-    detailRoles: [...table.map(() => 'field' as const), ...detailRoles],
-    fields: [{ name: 'count', expected: '2', observed: '1', differs: true }],
+    detail: {
+      kind: 'history' as const,
+      detailRoles: [...table.map(() => 'field' as const), ...detailRoles],
+      fields: [{ name: 'count', expected: '2', observed: '1', differs: true }],
+    },
     alsoViolated: [{ property: 'limits-exact' }],
   };
   const text = formatProtocolFailure({ ...told, timeline, finding }, 5, style(false)).join('\n');

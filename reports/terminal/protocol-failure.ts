@@ -29,6 +29,7 @@ import {
   replayHere,
   stateLines,
 } from './why.ts';
+import { detailOf } from '../../properties/finding.ts';
 
 /** The whole output of a command with one failure fits in so many lines. */
 export const screenLines = 45;
@@ -47,7 +48,8 @@ export function formatProtocolFailure(violation: ExplainedViolation, room: numbe
   const { finding } = violation;
   const timeline = violation.timeline ?? [];
   if (timeline.length === 0) return formatViolation(violation, style);
-  const { details = [], detailRoles } = finding;
+  const { details = [] } = finding;
+  const detailRoles = detailOf(finding, 'history')?.detailRoles;
   // A timeline has only one step for an event, so it may lack some of the evidence. That is shown above it.
   const notInTimeline = finding.evidence.filter(
     ({ text }) => !timeline.some((step) => step.text.includes(text)),
@@ -75,7 +77,7 @@ export function formatProtocolFailure(violation: ExplainedViolation, room: numbe
   // A table of fields would push out the steps that say how the lock or the barrier came to its response.
   // Among changes of state, any step may be the faulty one.
   const canShorten = (): boolean =>
-    finding.fields === undefined &&
+    detailOf(finding, 'history')?.fields === undefined &&
     statesIn(timeline).length === 0 &&
     steps.length > stepsMin &&
     !steps.every(mustStay);

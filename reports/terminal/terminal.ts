@@ -31,12 +31,12 @@ import { busiestSentences } from './computed-lines.ts';
 import { counterLines, warningLinesOf } from './counter-lines.ts';
 import { formatSelections } from './selection-lines.ts';
 import { formatWarnings } from './warnings.ts';
-import { hasTrials } from '../backends/trial-lines.ts';
 import { formatAllUnchecked } from './unchecked-lines.ts';
 import { someSeeds, formatKind } from './why.ts';
 import { injectedFaults } from './injected-faults.ts';
 import { noFailureTitle, NOT_THIS_PROJECT, whatIsLeft, whatWeakens } from './no-failure.ts';
 import { isCovered } from '../result/left-to-try.ts';
+import { sections } from '../layer.ts';
 
 const maxGoalsNamed = 8;
 const troublesListedMax = 3;
@@ -47,7 +47,7 @@ const maxOpenNamed = 3;
 export function formatHeader(campaign: CampaignTally, untilCovered = false, isChanged = false): string {
   const { version, node, workers, scenarios, first, seeds, shard } = campaign;
   const fixed = seeds === 1 ? `seed ${first}` : `seeds ${first}–${first + seeds - 1}`;
-  const all = scenarios.every(({ about }) => about.card !== undefined)
+  const all = scenarios.every(({ about }) => about.traits?.hasOwnSeedCount)
     ? 'all scripts and samples'
     : 'all tests';
   const from = first === 1 ? '' : `, from seed ${first}`;
@@ -79,7 +79,7 @@ function formatSeedsOf(
 export function formatScenario(tally: ScenarioTally, style: Style): string[] {
   const { runs, virtualUs, operations } = summaryOf([tally]);
   const seeds = `${exact(runs)} ${runs === 1 ? 'seed ' : 'seeds'}`;
-  const { name, ofPrograms } = tally.about;
+  const { name } = tally.about;
   const nameWidth = 25;
   const figures = `${seeds.padStart(12)}${duration(virtualUs).padStart(13)} simulated${exact(operations).padStart(11)} ops`;
   const { warnings } = tally;
@@ -94,7 +94,7 @@ export function formatScenario(tally: ScenarioTally, style: Style): string[] {
       : []),
   ];
   const start = `  ${mark(tally, style)} `;
-  const hasLongOptions = ofPrograms !== true && name.includes(' --') && name.length > nameWidth;
+  const hasLongOptions = name.includes(' --') && name.length > nameWidth;
   const head = hasLongOptions
     ? [start + name, ' '.repeat(4 + nameWidth) + figures]
     : [start + name.padEnd(nameWidth) + figures];
@@ -386,12 +386,11 @@ function propertiesSentence(campaign: CampaignTally): string {
   const switchedOff = new Set(campaign.scenarios.flatMap((s) => s.switchedOff.map((off) => off.property)));
   const { operations: ended, observations } = summaryOf(campaign.scenarios);
   const operations = linearizableOperations(campaign) ?? counted(ended, 'operation');
-  const off =
-    switchedOff.size === 0
-      ? ''
-      : campaign.scenarios.every(hasTrials)
-        ? '; seeds that run the tests of atomicCalls() check no other property'
-        : `; skipped in seeds that break their assumptions: ${[...switchedOff].map((one) => skippedShare(campaign, one)).join(', ')}`;
+  const shares = [...switchedOff].map((one) => skippedShare(campaign, one)).join(', ');
+  const [why = `skipped in seeds that break their assumptions: ${shares}`] = sections.flatMap(
+    (section) => section.whySkipped?.(campaign.scenarios) ?? [],
+  );
+  const off = switchedOff.size === 0 ? '' : `; ${why}`;
   return `checked ${checkedProperties(campaign)}, over ${short(observations)} observations (facts that the runs recorded); ${operations}${off}`;
 }
 
@@ -409,7 +408,7 @@ function faultsSentence(campaign: CampaignTally): string {
           ? 'the only kind of fault occurred'
           : `all ${exact(classes.size)} kinds of fault occurred`
         : `${exact(classes.size - silent.length)} of ${counted(classes.size, 'kind of fault', 'kinds of fault')} ${did} (missing: ${silent.slice(0, maxSilentNamed).join(', ')}${silent.length > maxSilentNamed ? ', …' : ''})`;
-  if (campaign.scenarios.every(({ about }) => about.ofPrograms === true))
+  if (campaign.scenarios.every(({ about }) => about.traits?.hasConnections === true))
     return `${injectedFaults(campaign, Infinity)}${silent.length === 0 ? '' : `; ${fired}`}`;
   const { crashes, crashesInFsync: inFsync, partitions, messagesLost: lost } = summaryOf(campaign.scenarios);
   const aimed = inFsync === 0 ? '' : ` (${exact(inFsync)} during an fsync)`;

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { notesToAdd } from './unchecked-lines.ts';
 
-const runs = { about: { ofPrograms: true }, counters: { checked: { 'election-safety elections': 0 } } };
+const runs = {
+  about: { traits: { showsByNotes: true, hasConnections: true } },
+  counters: { checked: { 'election-safety elections': 0 } },
+};
 
 test('notes are advised unless a checker has got some, and is undecided', () => {
   expect(notesToAdd(runs as never).join()).toContain('raft.leads(term)');

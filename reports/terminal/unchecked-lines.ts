@@ -107,7 +107,7 @@ function missingNotes(runs: CountedRuns, unchecked: readonly CheckerGroup[]): st
   // A checker that is undecided has got notes, and says itself what is wrong with them.
   const isUndecided = ({ lines }: CheckerGroup): boolean =>
     runs.undecided?.some(({ property }) => lines.has(property)) === true;
-  const blind = runs.about?.ofPrograms === true ? unchecked.filter((one) => !isUndecided(one)) : [];
+  const blind = runs.about?.traits?.showsByNotes === true ? unchecked.filter((one) => !isUndecided(one)) : [];
   const aimedAt = checkerGroups.filter(({ roles }) => unnotedRoles(runs).some((role) => roles.has(role)));
   const groups = [...new Set([...blind, ...aimedAt])];
   if (groups.length === 0) return [];

@@ -2,7 +2,7 @@
  * A violation told: the sentence, the observations that conflict, the faults in force, the timeline of what
  * led to it, and the command that runs it again.
  */
-import { wayLines, wholeLinesOf } from '../../properties/backends/data/trial-report.ts';
+import { wayLines } from '../../properties/data/mistake.ts';
 import type { Evidence, Finding } from '../../properties/finding.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import { faultsByState } from '../result/finding-faults.ts';
@@ -19,6 +19,7 @@ import { secondRunSentence } from './second-run-words.ts';
 import { notShrunkSentence, shrunkSentence } from '../words/shrunk-words.ts';
 import type { Style } from '../words/style.ts';
 import { formatExplanation } from './explanation.ts';
+import { treatmentOf } from '../layer.ts';
 
 /** More of the last events than this would push the sentence off the screen. */
 const maxLastEvents = 12;
@@ -105,7 +106,7 @@ export function formatBody(
     (finding.details ?? []).every((line) => line === finding.editLine)
       ? evidenceLines(finding.evidence, violation)
       : [],
-    wholeDetailsOf(finding).map(detailLine),
+    (treatmentOf(finding).wholeDetails ?? finding.details ?? []).map(detailLine),
     sidesOf(finding, violation).flatMap(([name, text]) => hanging(label(name), text)),
     ...(explanation === undefined
       ? [
@@ -151,7 +152,6 @@ export function detailLine(line: string): string {
   return line === '' ? '' : `    ${line}`;
 }
 
-/** A trial has these lines in its details. */
 function placeLines(violation: ExplainedViolation): readonly string[] {
   const { timeline } = violation;
   const { places = [], way = [] } = timeline?.at(-1)?.mistake ?? {};
@@ -160,13 +160,6 @@ function placeLines(violation: ExplainedViolation): readonly string[] {
     ...hanging(label('place'), places.join(', ')),
     ...wayLines(way).flatMap((line) => hanging(label(''), line)),
   ];
-}
-
-/** The details of a trial begin with its short form. */
-function wholeDetailsOf({ trial, details = [], acceptLine }: Finding): readonly string[] {
-  return trial === undefined
-    ? details
-    : [...wholeLinesOf(trial), ...(acceptLine === undefined ? [] : [acceptLine])];
 }
 
 export function replayHere(violation: ExplainedViolation): string[] {

@@ -20,6 +20,8 @@ import type { RunRecord } from '../../properties/run/run-record.ts';
 import type { ConflictStep } from './conflict.ts';
 import { handledBy, type Moment } from './handled-by.ts';
 import { strikes } from './strikes.ts';
+import { treatmentOf } from '../layer.ts';
+import { breachOf } from '../../properties/finding.ts';
 
 /** More faults than these would leave a timeline no room for what they have caused. */
 const fewFaults = 4;
@@ -52,7 +54,7 @@ export function decidingSteps(
   const violations = violatingSteps(record, finding, conflict);
   const causes = violations.flatMap((one) => withCauses(record, one));
   const untilByHost = involvedHosts(record, finding, [...conflict, ...causes]);
-  const fromUs = finding.stuck?.edit?.at ?? steps.at[conflict[0]!.step]!;
+  const fromUs = treatmentOf(finding).pending?.fromUs ?? steps.at[conflict[0]!.step]!;
   // A replica that has broken a rule of Raft may go on for long, so we also look back from that step.
   const ends = [...violations.map(({ step }) => [steps.host[step]!, step] as const), ...untilByHost];
   const replaced = ends.flatMap(([host, until]) => replacedState(record, host, fromUs, until));
@@ -71,18 +73,15 @@ export function decidingSteps(
  * The last step of the evidence, and the message of Raft that broke a rule before it. Evidence such as "still
  * waited" is about what has not happened, so no step has violated anything then.
  */
-function violatingSteps(
-  record: RunRecord,
-  { breach, property }: Finding,
-  conflict: readonly ConflictStep[],
-): Moment[] {
+function violatingSteps(record: RunRecord, finding: Finding, conflict: readonly ConflictStep[]): Moment[] {
+  const breach = breachOf(finding);
   const broken = record.observations.filter(
     ({ observation }) =>
       breach !== undefined && observation.kind === 'raftSent' && observation.number === breach.number,
   );
   const { step, evidence, observation } = conflict.at(-1)!;
   const isAtStep = evidence === null || evidence.at === record.steps.at[step];
-  const hasActed = observation !== null || (isAtStep && property !== 'progress');
+  const hasActed = observation !== null || (isAtStep && finding.property !== 'progress');
   const last = hasActed ? [{ step, observation: observation ?? undefined }] : [];
   return firstOfEach<Moment>([...broken, ...last], (one) => one.step);
 }
@@ -128,15 +127,16 @@ function termOf(observation: Observation): number | undefined {
  */
 function involvedHosts(
   { steps }: RunRecord,
-  { lastsToEnd, stuck, nodes, seq }: Finding,
+  finding: Finding,
   parts: readonly { readonly step: number }[],
 ): ReadonlyMap<number, number> {
+  const { lastsToEnd, nodes, seq } = finding;
+  const { pending } = treatmentOf(finding);
   const inOrder = parts.toSorted((a, b) => a.step - b.step);
   const untilByHost = new Map(inOrder.map(({ step }) => [steps.host[step]!, step]));
   const end = countWhile(steps.seq.length, (step) => steps.seq[step]! <= seq) - 1;
-  if (lastsToEnd === true || stuck !== undefined)
-    for (const host of [...nodes, stuck?.replica, stuck?.edit?.author])
-      if (host !== undefined) untilByHost.set(host, end);
+  if (lastsToEnd === true || pending !== undefined)
+    for (const host of [...nodes, ...(pending?.hosts ?? [])]) untilByHost.set(host, end);
   return untilByHost;
 }
 

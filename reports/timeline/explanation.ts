@@ -54,3 +54,13 @@ export interface Explained {
   readonly timeline: Timeline;
   readonly explanation: Explanation;
 }
+
+/** The limits of a search for the cause. */
+export interface ExplainOptions {
+  /** The most runs. Undefined: a number that suits the size of the run. */
+  readonly runsMax?: number | undefined;
+  /** Called now and then, so that a worker can show that it is alive. */
+  readonly onProgress: () => void;
+  /** Called before each run with what is known so far, because that run may be the last. */
+  readonly onKnown?: (known: Explained) => void;
+}

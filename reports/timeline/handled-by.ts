@@ -21,7 +21,7 @@ export interface Handled {
 }
 
 export function handledBy(record: RunRecord, moment: Moment): Handled {
-  const ofRaft = record.ofPrograms === true ? messageOfRaft(record, moment) : undefined;
+  const ofRaft = record.traits?.showsByNotes === true ? messageOfRaft(record, moment) : undefined;
   return ofRaft ?? delivery(record, moment.step) ?? fsync(record, moment.step) ?? {};
 }
 
@@ -54,10 +54,10 @@ function messageOfRaft(
 }
 
 /** A client may report a response in a further step of the same instant. */
-function delivery({ steps, messages, servers, ofPrograms }: RunRecord, of: number): Handled | undefined {
+function delivery({ steps, messages, servers, traits }: RunRecord, of: number): Handled | undefined {
   const host = steps.host[of]!;
-  const fromUs = steps.at[of]! - (ofPrograms === true ? readsUs : 0);
-  const first = ofPrograms === true || host >= servers ? 0 : of;
+  const fromUs = steps.at[of]! - (traits?.hasConnections === true ? readsUs : 0);
+  const first = traits?.hasConnections === true || host >= servers ? 0 : of;
   for (let step = of; step >= first && steps.at[step]! >= fromUs; step -= 1) {
     const sent = messages.step[steps.message[step]!];
     if (steps.host[step] === host && sent !== undefined) return { input: { step }, sender: { step: sent } };

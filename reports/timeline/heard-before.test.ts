@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import type { Finding } from '../../properties/finding.ts';
 import { RecordBuilder } from '../../properties/run/run-record.test-support.ts';
 import { timelineSentence } from './step.ts';
 import { buildTimeline } from './timeline.ts';
@@ -7,7 +6,7 @@ import { buildTimeline } from './timeline.ts';
 /** Each observation is a step of its host. The property fails at the last one. */
 function timelineOf(
   fill: (run: RecordBuilder) => number,
-  heardKinds: Finding['heardKinds'] = ['decided', 'acked', 'read'],
+  heardKinds: readonly string[] = ['decided', 'acked', 'read'],
   failing?: { kind: string; tx: string },
 ) {
   const run = new RecordBuilder(3, 3);
@@ -15,7 +14,15 @@ function timelineOf(
   const record = run.record();
   const [at, seq, node] = [record.steps.at[last]!, record.steps.seq[last]!, record.steps.host[last]!];
   const evidence = [{ at, node, text: 'failed', ...(failing && { observation: failing }) }];
-  const finding = { property: 'own', message: '', at, seq, nodes: [node], evidence, heardKinds };
+  const finding = {
+    property: 'own',
+    message: '',
+    at,
+    seq,
+    nodes: [node],
+    evidence,
+    detail: { kind: 'heard', heardKinds },
+  } as const;
   return buildTimeline(record, finding).map((step) => timelineSentence(step, record));
 }
 

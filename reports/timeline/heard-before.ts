@@ -22,14 +22,13 @@ export interface HeardBefore extends ObservedStep {
 }
 
 /** The most telling one comes first. Empty if the property gave evidence of its own. */
-export function heardBefore(
-  record: RunRecord,
-  { heardKinds, seq, evidence }: Finding,
-): readonly HeardBefore[] {
-  if (heardKinds === undefined || record.ofPrograms === true) return [];
+export function heardBefore(record: RunRecord, { detail, seq, evidence }: Finding): readonly HeardBefore[] {
+  if (detail?.kind !== 'heard' || record.traits?.tracesRequests === true) return [];
   const { steps, observations } = record;
   const heard = observations
-    .filter(({ step, observation }) => steps.seq[step]! <= seq && heardKinds.includes(observation.kind))
+    .filter(
+      ({ step, observation }) => steps.seq[step]! <= seq && detail.heardKinds.includes(observation.kind),
+    )
     .reverse();
   // One step may emit further observations after the failing one. A check at the end of a run has none.
   const reference = evidence.at(-1)?.observation;

@@ -83,7 +83,7 @@ export function buildTimeline(whole: RunRecord, finding: Finding): Timeline {
     inVain.length === 0 || record.steps.host[step]! < record.servers;
   // The messages of the built-in Raft have short words of their own, so its timelines need no more room.
   const isCore = record.log.step.length > 0;
-  const isOwn = finding.heardKinds !== undefined && !isCore;
+  const isOwn = finding.detail?.kind === 'heard' && !isCore;
   const messages = heard(sources);
   // No rule knows the roles in a user's protocol. A crash of whoever sent a message may explain that message.
   const senders = isOwn ? [...conflict, ...messages].flatMap(({ step }) => senderOf(record, step) ?? []) : [];

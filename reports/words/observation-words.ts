@@ -2,7 +2,7 @@
  * An observation of a host, as the rest of a sentence that begins with its name: `n2` "appended entry 118
  * (term 3)".
  */
-import type { KnownObservation, Observation, ObservationOf } from '../../core/observe.ts';
+import type { KnownObservation, Observation, ObservationOf, LayerObservations } from '../../core/observe.ts';
 import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../core/final-check.ts';
 import { cutApart, ellipsized } from '../../core/text/cut-apart.ts';
 import { callWords } from '../../core/text/machine-words.ts';
@@ -11,7 +11,6 @@ import { gotWords, sentWords } from '../../core/text/message-words.ts';
 import { noteWords } from '../../core/text/note-words.ts';
 import { hostName, type RunHosts } from '../../properties/run/hosts.ts';
 import { clientName, sessionName } from '../../properties/run/session-hosts.ts';
-import { cardEvents } from '../programs/card/events.ts';
 import { counted, exact, preciseDuration } from './figures.ts';
 import { fileLossWords } from './file-loss-words.ts';
 import { roundWords } from './round-words.ts';
@@ -21,7 +20,11 @@ const valueMax = 40;
 
 type Name = (host: number) => string;
 type Words = {
-  readonly [K in KnownObservation['kind']]: (o: ObservationOf<K>, name: Name, run: RunHosts) => string;
+  readonly [K in Exclude<KnownObservation, LayerObservations[keyof LayerObservations]>['kind']]: (
+    o: ObservationOf<K>,
+    name: Name,
+    run: RunHosts,
+  ) => string;
 };
 
 const us = (value: number): string => `${exact(value / 1_000)} ms`;
@@ -325,9 +328,13 @@ const words: Words = {
   ...userMachine,
   ...clients,
   ...programs,
-  ...cardEvents,
   ...world,
 };
+
+/** Adds the words for the observations of a lower layer. */
+export function addWords(more: { readonly [kind: string]: (observation: never) => string }): void {
+  Object.assign(words, more);
+}
 
 /** @forTests The kinds that have words here, without those that only the simulator emits. */
 export const kindsOfProcesses: readonly string[] = Object.keys(words).filter((kind) => !(kind in world));

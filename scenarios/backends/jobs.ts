@@ -4,7 +4,6 @@ import type { Fixes } from '../../properties/programs/data/fixes.ts';
 import { CannotRun } from '../../sim/cannot-run.ts';
 import { onCompiled } from '../../sim/programs/index.ts';
 import type { Read } from '../../sim/platform/real-reads.ts';
-import type { Scenario } from '../engine/author/scenario.ts';
 import { tuneForPrograms } from '../engine/campaign/engine.ts';
 import type { FoundRun, Request } from '../engine/campaign/worker-messages.ts';
 import type { Work, WorkerTools } from '../engine/campaign/worker-service.ts';
@@ -12,7 +11,7 @@ import type { ScenarioRef } from '../engine/project/scenario-ref.ts';
 import { checkFit, type Pinned } from '../engine/replay/repro-fit.ts';
 import { ignoring } from '../engine/run/ignoring.ts';
 import { narrowed } from './changed/narrowed.ts';
-import type { HandedOver, HandOver } from '../programs/extensions.ts';
+import type { HandedOver, HandOver, Scenario } from '../programs/types.ts';
 import { programJob } from '../programs/jobs/jobs.ts';
 import { runSteered } from '../programs/runtime/run-once.ts';
 import { runPrograms } from '../programs/runtime/run-programs.ts';
@@ -22,6 +21,7 @@ import { startingFirst } from '../programs/start/first-start.ts';
 import type { Changes } from './changed/git.ts';
 import { enterCopy, oldSchemaOf, type OldSchema } from './changed/old-schema.ts';
 import { select, type Asked, type Selected } from './changed/select.ts';
+import { kindOf } from '../engine/author/system-kind.ts';
 
 declare module '../engine/campaign/worker-messages.ts' {
   interface Messages {
@@ -49,14 +49,13 @@ type BackendReply =
   | { readonly type: 'tried-fixes'; readonly fixes: Fixes }
   | { readonly type: 'handed-over'; readonly handedOver: HandedOver };
 
-/** Call it once in a worker thread, before a scenario loads. @param reads all that the thread has read */
 export function setUpWorker(reads: () => readonly Read[]): void {
   // Sources have no hash that tells their version.
   startCaching({ reads, mayStore: !import.meta.url.endsWith('.ts') });
   onCompiled(tuneForPrograms);
 }
 
-export async function backendJob(
+export async function job(
   request: Exclude<Request, { type: 'describe' }>,
   load: (ref: ScenarioRef) => Promise<Scenario>,
   worker: WorkerTools,
@@ -65,7 +64,7 @@ export async function backendJob(
     return (await import('../programs/coverage/count-code.ts')).taking(request.isLast);
   if (request.type === 'old-schema') enterCopy(request.copy, request.changes);
   const { only, ignore } = request.ref;
-  const scenario = ignoring(narrowed(startingFirst(await load(request.ref)), only), ignore);
+  const scenario: Scenario = ignoring(narrowed(startingFirst(await load(request.ref)), only), ignore);
   const pinned = 'pinned' in request ? request.pinned : null;
   if (pinned !== null) checkFit(scenario, pinned, misfitOfTrial);
   checkInstallation(scenario, pinned);
@@ -106,7 +105,7 @@ export async function backendJob(
  * @throws CannotRun if the scenario imports another installation than the command
  */
 function checkInstallation(scenario: Scenario, pinned: Pinned | null): void {
-  const runtime = scenario.system.runtime;
+  const runtime = kindOf(scenario.system).runtime;
   const hasTrials = pinned === null ? steererOf(scenario) !== undefined : pinned.plan.trials !== undefined;
   if (!hasTrials || runtime === undefined || runtime.run === runPrograms) return;
   throw new CannotRun(

@@ -209,57 +209,9 @@ export const others = [
   ['process-alive', 'damaged-snapshot-installed', 'follower-behind-snapshot', 7],
 ] as const;
 
-/** The bugs of the public client (programs/). */
-export const ofClient = [
-  ['client-results-true', 'unknown-told-as-failed', 'public-client', 1],
-  ['client-results-true', 'guard-not-sent', 'public-client', 1],
-  ['client-results-true', 'cas-never-ephemeral', 'public-client', 1],
-  ['client-results-true', 'reads-from-cache', 'public-client', 1],
-  ['client-calls-end', 'put-never-gives-up', 'public-client', 1],
-  ['client-calls-end', 'get-gives-up-early', 'public-client', 1],
-  ['client-results-true', 'listing-ends-early', 'public-client', 1],
-  ['client-results-true', 'update-never-repeats', 'public-client', 1],
-  ['client-signal-first', 'signal-after-lease', 'public-client', 1],
-  ['client-signal-first', 'lease-never-renewed', 'public-client', 2],
-  ['client-signal-first', 'lost-lock-unreported', 'public-client', 1],
-  ['client-signal-first', 'lock-signal-ignored', 'public-client', 1],
-  ['client-locks-wanted', 'cancel-stays-in-queue', 'public-client', 1],
-  ['client-locks-wanted', 'late-grant-kept', 'public-client', 1],
-  ['client-calls-end', 'passed-over-gives-up', 'public-client', 3],
-  ['client-calls-end', 'campaign-ends-with-session', 'public-client', 1],
-  ['client-signal-first', 'resign-does-nothing', 'public-client', 1],
-  ['client-watches-exact', 'watch-starts-now', 'public-client', 1],
-  ['client-watches-exact', 'watch-stops-in-outage', 'public-client', 1],
-  ['client-watches-exact', 'streams-outlive-client', 'public-client', 3],
-  ['client-observers-exact', 'observer-misses-vacancy', 'public-client', 1],
-  ['client-arrivals-true', 'cancelled-arrival-counts', 'public-client', 1],
-  ['client-calls-end', 'arrival-signal-ignored', 'public-client', 1],
-  ['client-arrivals-true', 'generation-not-advanced', 'public-client', 1],
-  ['client-arrivals-true', 'take-over-ignored', 'public-client', 1],
-  ['client-arrivals-true', 'missing-names-nobody', 'public-client', 1],
-  ['client-callbacks-true', 'disconnected-by-one-replica', 'public-client-failovers', 1],
-  ['client-callbacks-true', 'disconnect-untold', 'public-client', 1],
-  ['client-callbacks-true', 'connect-untold', 'public-client', 1],
-  ['client-callbacks-true', 'session-loss-untold', 'public-client', 1],
-  ['client-callbacks-true', 'leave-told-as-loss', 'public-client', 1],
-  ['client-ends-clean', 'leave-keeps-session', 'public-client', 1],
-  ['client-signal-first', 'leave-aborts-nothing', 'public-client', 1],
-  ['client-signal-first', 'leave-overtakes-work', 'public-client', 3],
-  ['client-signal-first', 'close-overtakes-work', 'public-client', 1],
-  ['client-ends-clean', 'close-aborts-nothing', 'public-client', 1],
-  ['client-ends-clean', 'closed-client-takes-calls', 'public-client', 1],
-  ['client-ends-clean', 'close-keeps-keys', 'public-client', 1],
-  ['client-ends-clean', 'leave-ignores-limit', 'public-client', 2],
-] as const;
-
-/** It loads no such bug, and so no code of the layer of programs. */
-export function isClientBug(id: string | undefined): boolean {
-  return ofClient.some(([, bug]) => bug === id);
-}
-
 /** The first row of a bug. @throws Error if it has none */
 export function knownSeedOf(id: string): { readonly scenario: string; readonly seed: number } {
-  const row = [...proofs, ...wrongAnswers, ...others, ...ofClient].find(([, bug]) => bug === id);
+  const row = [...proofs, ...wrongAnswers, ...others].find(([, bug]) => bug === id);
   if (row === undefined) throw new Error(`no seed is known for ${id}`);
   return { scenario: row[2], seed: row[3] };
 }

@@ -7,14 +7,17 @@ import { plantedPrefix } from '../engine/project/scenario-ref.ts';
 import { bugs } from './all.ts';
 import { plant, type PlantedBug } from './bug.ts';
 import { catalogued } from './catch.ts';
-import { knownSeedOf, ofClient } from './known-seeds.ts';
+import { knownSeedOf } from './known-seeds.ts';
+import { layers } from '../layer.ts';
 
 export const findBug = (id: string): PlantedBug | undefined => bugs.find((bug) => bug.id === id);
 
-const allIds = [...bugs.map(({ id }) => id), ...ofClient.map(([, id]) => id)];
-
 function adviceFor(id: string): string {
-  const near = nearest(id, allIds, 3);
+  const near = nearest(
+    id,
+    [...bugs.map((one) => one.id), ...layers.flatMap((layer) => layer.bugs?.ids ?? [])],
+    3,
+  );
   return near.length === 0 ? 'all: npx stormglass list --all' : `nearest: ${near.join(', ')}`;
 }
 
@@ -25,7 +28,10 @@ export function bugNamed(id: string): PlantedBug {
   throw new InputError('UNKNOWN_BUG', `there is no planted bug "${id}".`, [adviceFor(id)]);
 }
 
-export const plantedNames = (): readonly string[] => allIds.map((id) => plantedPrefix + id);
+export const plantedNames = (): readonly string[] =>
+  [...bugs.map((one) => one.id), ...layers.flatMap((layer) => layer.bugs?.ids ?? [])].map(
+    (id) => plantedPrefix + id,
+  );
 
 /** The scenario of the catalogue that is known to show the bug, with the bug, and with its own name. */
 export function plantWhereKnown(bug: PlantedBug): Scenario {

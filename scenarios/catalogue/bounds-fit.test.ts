@@ -61,7 +61,7 @@ function isReported(scenario: Scenario, plan: ScenarioPlan, lengthUs: number, ha
       hosts: 4,
       progressBoundUs: scenario.progressBoundUs,
       rhoPpm: scenario.rhoPpm,
-      system: 'core',
+      traits: {},
       timings: scenario.system.timings?.(plan.configuration),
       maxStates: 1,
       searchAnyway: false,

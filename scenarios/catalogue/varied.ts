@@ -14,7 +14,7 @@ import type { Range, Scenario, ScenarioSpec } from '../engine/author/scenario.ts
 import { ScenarioError } from '../engine/input/scenario-error.ts';
 import { variedName, type Variation } from '../engine/project/variation.ts';
 import { faultNamed, faultNames } from './named-faults.ts';
-import { runsPrograms } from '../engine/author/traits.ts';
+import { traitsOf } from '../engine/author/system-kind.ts';
 
 /** A plan holds all operations of its run in memory. */
 const LONGEST_MS = 3_600_000;
@@ -102,7 +102,7 @@ export function variedScenario(base: Scenario, given: Variation): Scenario {
   const name = variedName(base.name, variation);
   const refused = ([reason, next]: Refusal): ScenarioError =>
     new ScenarioError(`${name} cannot run: ${reason}.`, next);
-  if (base.spec === undefined || runsPrograms(base.system))
+  if (base.spec === undefined || traitsOf(base.system).isAsynchronous)
     throw refused(['it runs programs, whose hosts and faults are fixed', 'the scenario standard-chaos']);
   const unfit = whyOutOfBounds(variation) ?? whyFixed(base, variation);
   if (unfit !== undefined) throw refused(unfit);

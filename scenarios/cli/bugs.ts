@@ -8,10 +8,6 @@ import { optimizeLater, tuneEngine } from '../engine/campaign/engine.ts';
 import { bugs as ofCore } from '../bugs/all.ts';
 import type { PlantedBug } from '../bugs/bug.ts';
 import { catchBug, catchIn, violationsIn, withoutBug, type Catch } from '../bugs/catch.ts';
-import { clientBugs, findClientBug } from '../bugs/programs/all.ts';
-import type { ClientBug } from '../bugs/programs/client-bug.ts';
-import { plantInClients } from '../bugs/programs/planted-scenario.ts';
-import { clientScenario } from '../programs/public-client/scenarios.ts';
 import { bugNamed } from '../bugs/planted-scenario.ts';
 import { exitCodes } from '../../reports/result/exit-codes.ts';
 import { inMacrotask } from '../engine/run/macrotask.ts';
@@ -19,10 +15,12 @@ import type { Outlet } from '../engine/output/outlet.ts';
 import { seedRange } from './arguments.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { DETECTION_SECONDS_MAX, timeDetection, type Detection } from './detection-time.ts';
+import { loadBugs } from '../layer.ts';
+import type { LayerBugs } from '../layer.ts';
 
-type Bug = PlantedBug | ClientBug;
+/** A bug of the core, or one of a lower layer with the means to plant it. */
+type Bug = PlantedBug | (LayerBugs['all'][number] & Pick<LayerBugs, 'scenario'>);
 
-const planted: readonly Bug[] = [...ofCore, ...clientBugs];
 const firstSeeds = [1, 10_001, 20_001] as const;
 const seedsMax = 2_000;
 
@@ -53,7 +51,11 @@ export async function bugs(args: ArgumentsOf<'bugs'>, outlet: Outlet): Promise<n
   tuneEngine();
   const { ids = [] } = args;
   const { first } = seedRange({ first: args.first }, 1, Math.random);
-  const named = ids.map((id) => findClientBug(id) ?? bugNamed(id));
+  const ofLayers = (await loadBugs()).flatMap(({ all, scenario }) =>
+    all.map((bug) => ({ ...bug, scenario })),
+  );
+  const planted: readonly Bug[] = [...ofCore, ...ofLayers];
+  const named = ids.map((id) => planted.find((bug) => bug.id === id) ?? bugNamed(id));
   const wanted = ids.length === 0 ? planted : planted.filter((bug) => named.includes(bug));
   const hunts = args['only-catalogue'] ? [] : await inMacrotask(() => huntInOwnScenarios(wanted, outlet));
   const detections = await huntInCatalogue(wanted, first, outlet);
@@ -122,13 +124,18 @@ function huntOf(bug: Bug, first: number): Hunt {
     'parts' in bug
       ? catchBug(bug, hunt)
       : catchIn(
-          bug.scenarios.map((name) => plantInClients(name, bug.id)),
+          bug.scenarios.map((name) => bug.scenario(name, bug.id)),
           bug,
           hunt,
         );
   const tried = { first, seedsMax: caught?.seeds ?? 0 };
   const withoutIt =
-    'parts' in bug ? withoutBug(bug, tried) : violationsIn(bug.scenarios.map(clientScenario), tried);
+    'parts' in bug
+      ? withoutBug(bug, tried)
+      : violationsIn(
+          bug.scenarios.map((name) => bug.scenario(name)),
+          tried,
+        );
   return { bug: bug.id, first, seedsMax, caught, withoutIt };
 }
 

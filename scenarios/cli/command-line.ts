@@ -23,6 +23,8 @@ import { checkMachine, exitCodeOf, problemOf } from './problems.ts';
 import { endWithNpm } from './npm-above.ts';
 import { endWithReader, Outlet } from '../engine/output/outlet.ts';
 import { sharedEntries } from '../../sim/platform/shared-entries.ts';
+import { partOf } from './parts.ts';
+import { loadReports } from '../layer.ts';
 
 /** Replaces `-` in the arguments, because yargs drops it. No argument can contain this character. */
 const dash = '\0';
@@ -51,7 +53,7 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>, caller: Cal
   list: async (args) => (await import('./list/list.ts')).list(args),
   run: async (args) => (await import('./run.ts')).run(args),
   record: async (args, { givenCommand, environment }) =>
-    (await import('./backends/record.ts')).record(args, givenCommand, environment),
+    (await partOf('record'))(args, givenCommand, environment),
   show: async (args) => (await import('./findings/index.ts')).show(args),
   accept: async (args) => (await import('./findings/index.ts')).accept(args),
   explore: async (args) => (await import('./explore.ts')).explore(args),
@@ -82,20 +84,11 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>, caller: Cal
         '--node, --write, --read, --join, --client and --modules go with init raft only.',
         ["try: npx stormglass init raft --node 'PORT=7101 node server.js' --node …"],
       );
-    if (example === 'app')
-      return (await import('./backends/init-app.ts')).initApp(
-        dir,
-        { compose, service, entry, agents, member, start, addons },
-        outlet,
-      );
+    if (example === 'app') return (await partOf('init app'))(dir, args, outlet);
     const isOfApp = [member, service, entry].some((one) => one !== undefined) || agents || !start;
     const isOfProject = compose !== undefined || addons !== undefined;
     if (!isOfApp && example === 'raft' && (isOwnRaft || isOfProject))
-      return (await import('./programs/init-raft.ts')).initRaft(
-        dir,
-        { node, compose, write, read, join, client, addons, modules },
-        outlet,
-      );
+      return (await partOf('init raft'))(dir, args, outlet);
     if (!isOfApp && !isOfProject) return (await import('./init/init.ts')).init(example, dir, outlet);
     throw new InputError(
       'BAD_OPTION',
@@ -124,6 +117,18 @@ const actions: { readonly [C in CommandName]: (args: ArgumentsOf<C>, caller: Cal
     (await import('./group/index.ts')).members(args, new Outlet(args.color, args.json)),
 };
 
+/** The commands that may read or print the findings of any layer. */
+const withFindings: readonly CommandName[] = [
+  'run',
+  'show',
+  'accept',
+  'explore',
+  'report',
+  'replay',
+  'shrink',
+  'diff',
+];
+
 async function main(words: readonly string[], caller: Caller): Promise<number> {
   let exitCode = 0;
   // yargs lays out the help of a command each time that it runs one. Without its texts, that is quick.
@@ -137,6 +142,7 @@ async function main(words: readonly string[], caller: Caller): Promise<number> {
       false,
       (y) => y,
       async ({ color, debug }) => {
+        await loadReports();
         const { runMainJob } = await import('./main-job.ts');
         exitCode = await inProject('run', {}, () => runMainJob(color, debug));
       },
@@ -161,6 +167,7 @@ async function main(words: readonly string[], caller: Caller): Promise<number> {
       async (args) => {
         refuseBothNames(command, words);
         const action = actions[name as CommandName];
+        if (withFindings.includes(name as CommandName)) await loadReports();
         exitCode = await inProject(name as CommandName, args, (moved) => action(moved as never, caller));
       },
     );

@@ -9,10 +9,9 @@ import { defaultWatchdogMs } from '../engine/campaign/replies.ts';
 import { acquireWorker, stopReleasedWorkers } from '../engine/campaign/worker-thread.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import { inMacrotask } from '../engine/run/macrotask.ts';
-import { isClientScenario } from '../engine/project/scenario-ref.ts';
 import { variedBySeed } from '../bugs/catch.ts';
 import { paceOf } from '../catalogue/schedule.ts';
-import { clientScenario } from '../programs/public-client/scenarios.ts';
+import { scenarioOfLayer } from '../layer.ts';
 
 export const DETECTION_SECONDS_MAX = 60;
 
@@ -45,7 +44,7 @@ export async function timeDetection(bug: string, first: number): Promise<Detecti
     const measured = { bug, cpuSeconds: cpuSeconds(), caught };
     if (caught?.seed === undefined) return { ...measured, failsWithoutIt: false };
     const { scenario: name, seed } = caught;
-    const unplanted = isClientScenario(name) ? clientScenario(name) : variedBySeed(name);
+    const unplanted = (await scenarioOfLayer(name)?.load()) ?? variedBySeed(name);
     const control = await inMacrotask(() => runSeed(unplanted, seed));
     return { ...measured, failsWithoutIt: control.findings.length > 0 };
   } finally {

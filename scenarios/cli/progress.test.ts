@@ -5,18 +5,13 @@ import { Progress } from './progress.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-function logged(timeLimitMs?: number, ofPrograms?: true): { progress: Progress; lines: string[] } {
+function logged(timeLimitMs?: number, isLarge = false): { progress: Progress; lines: string[] } {
   const lines: string[] = [];
   const outlet = Object.assign(new Outlet(false, true, true), {
     say: (said: readonly string[]) => lines.push(...said),
   });
   return {
-    progress: new Progress(
-      outlet,
-      [{ name: 'payments', ...(ofPrograms && { ofPrograms }) }],
-      100,
-      timeLimitMs,
-    ),
+    progress: new Progress(outlet, [{ name: 'payments', traits: { isLarge } }], 100, timeLimitMs),
     lines,
   };
 }

@@ -5,7 +5,7 @@
 import { formatActivity, formatDeath, formatOperations } from '../../reports/terminal/status-lines.ts';
 import { formatProgress, formatProgressPlainly } from '../../reports/terminal/terminal.ts';
 import type { Outlet } from '../engine/output/outlet.ts';
-import { runsOwnPrograms, type ScenarioDescription } from '../engine/project/scenario-ref.ts';
+import { type ScenarioDescription } from '../engine/project/scenario-ref.ts';
 import type { Status } from '../engine/run/phases.ts';
 
 const redrawEveryMs = 200;
@@ -23,7 +23,7 @@ export class Progress {
   #violations = 0;
   #findings = 0;
   /** A seed of programs may take ten times as long as the one before it, so the rate predicts nothing. */
-  readonly #hasPrograms: boolean;
+  readonly #hasLongRuns: boolean;
   /** The latest activity of any worker. */
   #activity: string | null = null;
   /** The keys of the lines that are printed only once. */
@@ -31,14 +31,14 @@ export class Progress {
 
   constructor(
     outlet: Outlet,
-    scenarios: readonly Pick<ScenarioDescription, 'name' | 'ofPrograms'>[],
+    scenarios: readonly Pick<ScenarioDescription, 'name' | 'traits'>[],
     perScenario: number,
     timeLimitMs = Infinity,
   ) {
     this.#timeLimitMs = timeLimitMs;
     this.#outlet = outlet;
     this.#names = scenarios.map(({ name }) => name);
-    this.#hasPrograms = scenarios.some(runsOwnPrograms);
+    this.#hasLongRuns = scenarios.some(({ traits }) => traits.isLarge);
     this.#perScenario = perScenario;
     this.#done = scenarios.map(() => 0);
     this.#timer = setInterval(() => this.#show(), outlet.live ? redrawEveryMs : plainEveryMs);
@@ -91,10 +91,10 @@ export class Progress {
     const at = this.#done.findIndex((done) => done < this.#perScenario);
     if (at < 0) return;
     const planned = this.#perScenario * this.#names.length;
-    const estimateMs = this.#hasPrograms ? Infinity : ((planned - runs) * elapsedMs) / runs;
+    const estimateMs = this.#hasLongRuns ? Infinity : ((planned - runs) * elapsedMs) / runs;
     const leftMs = Math.min(estimateMs, this.#timeLimitMs - elapsedMs);
     // Scenarios without programs take turns, so they have one bar together.
-    const takeTurns = !this.#hasPrograms && this.#names.length > 1;
+    const takeTurns = !this.#hasLongRuns && this.#names.length > 1;
     const common = {
       scenario: takeTurns ? `${this.#names.length} scenarios in turn` : (this.#names[at] ?? ''),
       pace: runs === 0 ? null : { seedsPerMinute: (runs * 60_000) / elapsedMs, leftMs },

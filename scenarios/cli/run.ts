@@ -23,7 +23,6 @@ import {
 } from '../engine/output/reporters.ts';
 import { isInOtherProject } from '../engine/project/build-identity.ts';
 import { loadConfig } from '../engine/project/config.ts';
-import { runsOwnPrograms } from '../engine/project/scenario-ref.ts';
 import { writeRepro } from '../engine/replay/repro-file.ts';
 import {
   experimentRuns,
@@ -34,7 +33,6 @@ import {
   wallTime,
   workerCount,
 } from './arguments.ts';
-import type { Select } from './backends/changed.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { eventLimitOf, withEventLimit } from './event-limit.ts';
 import { Progress } from './progress.ts';
@@ -48,6 +46,8 @@ import { LiveFindings } from './findings/live-findings.ts';
 import { Printer } from './findings/printer.ts';
 import { checkUntilCovered, isUntilCovered } from './until-covered.ts';
 import { thoseThatVary, variationOf, withVariation } from './vary.ts';
+import { partOf } from './parts.ts';
+import type { Select } from './parts.ts';
 
 /** Runs of programs are long. So long after `--time-limit`, seeds are cut off, and then all other runs. */
 const GRACE_MS = { seeds: 25_000, all: 45_000 };
@@ -63,9 +63,7 @@ export async function run(
   const experiments = experimentRuns(args.experiments);
   const { options: given, plan, entries, changed } = await prepare(args);
   if (given.paces !== undefined) optimizeLater();
-  const coverage = args.coverage
-    ? (await import('../programs/coverage/coverage.ts')).coverageOf(given)
-    : null;
+  const coverage = args.coverage ? (await partOf('run --coverage'))(given) : null;
   const outlet = wordsOutlet(plan);
   const printer = new Printer(outlet, args, given.scenarios, entries.length === 0);
   const header = formatHeader(emptyCampaign(given), given.untilCovered !== undefined, changed !== undefined);
@@ -147,10 +145,7 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
   const out = args.out ?? config.config.out ?? standardOut;
   checkWritable(out);
   const entries = await readKnown();
-  const changed =
-    args.changed === undefined
-      ? undefined
-      : (await import('./backends/changed.ts')).selectorOfChanges(args.changed, out);
+  const changed = args.changed === undefined ? undefined : (await partOf('run --changed'))(args.changed, out);
   const { json, color } = args;
   const { index, of } = asked.shard;
   const resultName = of === 1 ? 'result.json' : `result-${index}of${of}.json`;
@@ -173,22 +168,22 @@ async function prepare(args: ArgumentsOf<'run'>): Promise<Prepared> {
     ? withVariation(selected, variation)
     : thoseThatVary(selected, variation, outlet));
   const scenarios = varied.map((one) => withIgnored(one, args.ignore, config));
-  const runsPrograms = scenarios.some(runsOwnPrograms);
-  const workers = givenWorkers ?? config.config.workers ?? usualWorkers(runsPrograms);
-  // Without --seeds, a report card gets as many as its scripts and samples need.
+  const isLarge = scenarios.some(({ traits }) => traits.isLarge);
+  const workers = givenWorkers ?? config.config.workers ?? usualWorkers(isLarge);
+  // Without --seeds, a scenario that knows how many it needs gets those.
   const isUsual = args.seeds === undefined && args.seed === undefined;
-  const countsCards = isUsual && scenarios.some(({ card }) => card !== undefined);
+  const hasOwnCounts = isUsual && scenarios.some(({ traits }) => traits.hasOwnSeedCount);
   // Each shard needs a seed. The first ones run before the campaign knows how many it needs.
   const least = Math.max(args.seeds === undefined ? 1 : seeds, of);
   const range = args['until-covered']
     ? { seeds: least, untilCovered: { seedsWithoutPairs: seeds } }
-    : countsCards
-      ? { seeds: least, untilCovered: { seedsWithoutPairs: seeds, onlyCards: true } as const }
+    : hasOwnCounts
+      ? { seeds: least, untilCovered: { seedsWithoutPairs: seeds, onlyOwnCounts: true } as const }
       : { seeds };
-  const graceMs = runsPrograms ? GRACE_MS.seeds : undefined;
+  const graceMs = isLarge ? GRACE_MS.seeds : undefined;
   // A bug often shows in the first seed of the right scenario. A worker that changes between scenarios of
   // programs, however, has to keep all their programs and databases in memory.
-  const isBySeed = !runsPrograms;
+  const isBySeed = !isLarge;
   const isCatalogue = !args.names?.length && scenarios.every(({ ref }) => ref.from === 'catalogue');
   const paces = isCatalogue ? scenarios.map(({ name }) => paceOf(name)) : undefined;
   const isFallback = isCatalogue && isInOtherProject();

@@ -7,8 +7,8 @@ import type { LoadedConfig } from '../engine/project/config.ts';
 import type { AcquireWorker } from '../engine/campaign/worker-thread.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { nearest } from '../../core/text/nearest.ts';
-import { clientScenarioNames, serveName } from '../engine/project/scenario-ref.ts';
 import type { ScenarioDescription, Source } from '../engine/project/scenario-ref.ts';
+import { scenariosOfLayers } from '../layer.ts';
 
 /**
  * With `--scenario FILE`, only that file counts; else the project's files; else the catalogue.
@@ -84,7 +84,7 @@ export function pick(
     ]);
   }
   if (names.length === 0) return known;
-  const all = [...known.map((scenario) => scenario.name), ...clientScenarioNames, serveName, ...unlisted];
+  const all = [...[...known, ...scenariosOfLayers()].map((scenario) => scenario.name), ...unlisted];
   return [...new Set(names)].map(
     (name) => known.find((scenario) => scenario.name === name) ?? unknown(name, all),
   );

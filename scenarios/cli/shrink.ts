@@ -9,7 +9,6 @@ import { formatViolation } from '../../reports/terminal/why.ts';
 import { shellWord } from '../../reports/words/commands.ts';
 import { columns, duration, wrap } from '../../reports/words/figures.ts';
 import { interruptedSearch, shrinkingWords } from '../../reports/words/shrunk-words.ts';
-import { explainShrunk } from '../programs/explain/explain-violation.ts';
 import { shrinkViolation, type ShrinkOutcome } from '../engine/campaign/shrink-violation.ts';
 import { acquireWorker, type WorkerLost } from '../engine/campaign/worker-thread.ts';
 import { InputError } from '../engine/input/input-error.ts';
@@ -28,8 +27,8 @@ import { checkedRef } from './replay/checked-ref.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { emitTarget } from './emit-target.ts';
 import { emitTest } from './emit-test.ts';
-import { emitTrial } from './backends/emit-trial.ts';
 import { eventLimitOf, withEventLimit } from './event-limit.ts';
+import { partOf, partIfAny } from './parts.ts';
 
 /** Processor time of the search, unless the user gives a limit. */
 const standardCpuMs = 90_000;
@@ -60,10 +59,8 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
     ]);
   checkWritable(out);
   const ref = await checkedRef(repro, { what, scenario }, watchdogMs);
-  if (isTrial && target !== null) {
-    const { seed, violation: finding } = repro;
-    return emitTrial([target], { ref, watchdogMs, seed, finding, plan: pinnedOf(repro).plan }, outlet);
-  }
+  if (isTrial && target !== null)
+    return (await partOf('shrink --emit'))(target, repro, ref, watchdogMs, outlet);
   const stop = stopOnSignal();
   const beganMs = performance.now();
   const outcome = await shrinkViolation(
@@ -93,12 +90,8 @@ export async function shrink(args: ArgumentsOf<'shrink'>): Promise<number> {
     leftMs === null
       ? stop
       : AbortSignal.any([stop, leftMs > 0 ? AbortSignal.timeout(leftMs) : AbortSignal.abort()]);
-  const explained = await explainShrunk(
-    outcome,
-    { ref, runsMax: experiments, watchdogMs, onKnown },
-    acquireWorker,
-    end,
-  );
+  const task = { ref, runsMax: experiments, watchdogMs, onKnown };
+  const explained = (await (await partIfAny('explain'))?.(outcome, task, acquireWorker, end)) ?? outcome;
   outlet.redraw('');
   if (stop.aborted) outlet.say([...wrap(interruptedSearch(String(stop.reason)), columns), '']);
   printShrunk(explained, repro, ref, what, out, watchdogMs, outlet);

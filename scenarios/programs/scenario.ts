@@ -4,13 +4,14 @@
  */
 import { addCounters } from '../../reports/result/counts/counters.ts';
 import { scenario as plainScenario } from '../engine/author/define.ts';
-import type { Scenario, ScenarioSpec, System, WrittenSpec } from '../engine/author/scenario.ts';
+import type { WrittenSpec } from '../engine/author/scenario.ts';
 import { plainPlans } from '../engine/author/vary.ts';
-import './extensions.ts';
 import { withLivelockCheckers } from './own-raft/livelock-checkers.ts';
 import { Experiments, experimentsBehind } from './schedule/experiments.ts';
 import { mixedOf } from './schedule/fault-mix.ts';
-import { runsPrograms } from '../engine/author/traits.ts';
+import { traitsOf } from '../engine/author/system-kind.ts';
+import { runsPrograms } from '../../properties/programs/traits.ts';
+import type { Scenario, ScenarioSpec, System } from './types.ts';
 
 const USUAL_DURATION_MS = 20_000;
 
@@ -56,7 +57,7 @@ export function scenario(written: WrittenSpec): Scenario {
 /** A system of services need not say how long its runs are. */
 function withDefaults(written: WrittenSpec): ScenarioSpec {
   const system = written.process as System | undefined;
-  const isUsual = written.durationMs === undefined && runsPrograms(system ?? {});
+  const isUsual = written.durationMs === undefined && runsPrograms(traitsOf(system ?? {}));
   return {
     ...written,
     ...(isUsual && { durationMs: USUAL_DURATION_MS }),

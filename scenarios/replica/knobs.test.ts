@@ -15,10 +15,12 @@ import { mix } from '../engine/author/workload.ts';
 import { describeScenario } from '../engine/project/load-scenario.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import { shrinkRepro } from '../engine/shrink/shrink-repro.ts';
-import { scenario as exportedScenario } from '../programs/scenario.ts';
+import { sourceOfEntry } from '../layer.ts';
 import { replicaKnobs } from './knobs.ts';
 import type { ReplicaConfiguration } from './replica-configuration.ts';
 import { replica } from './replica-system.ts';
+
+const { scenario: exportedScenario } = await import(`../../${sourceOfEntry('scenarios/index')}.ts`);
 
 const spec: ScenarioSpec = {
   name: 'case',

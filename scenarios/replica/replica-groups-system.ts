@@ -35,7 +35,7 @@ import { checkDraws, checkLimits, checkRules, ReplicaClient } from './replica-sy
 import type { ReplicaConfiguration, ReplicaDraws } from './replica-configuration.ts';
 import type { ReplicaParts, ReplicaSystem } from './replica-system.ts';
 import type { ClientProcess, Range } from '../engine/author/scenario.ts';
-import { traitsOfReplica } from '../engine/author/traits.ts';
+import { replicaKind } from '../engine/author/system-kind.ts';
 
 /** Draws groups for each seed: numbered 1, 2 …, each with its own hosts. */
 export interface GroupDraws {
@@ -149,7 +149,7 @@ export function replicaGroups(
     );
   return {
     name: 'replica-groups',
-    traits: traitsOfReplica,
+    kind: replicaKind,
     configure: (random) => configure(draws, random),
     timings: (configuration) => ({
       ...timingsOf(configurationFor(configuration, parts), parts.options),

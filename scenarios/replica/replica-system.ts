@@ -46,7 +46,7 @@ import { endWhenRemoved, FollowingLinks } from './following.ts';
 import { inspector } from './inspector.ts';
 import { isTurn, LockTasks } from './lock-tasks.ts';
 import type { Ask, ClientProcess, Done, System, Waits } from '../engine/author/scenario.ts';
-import { traitsOfReplica } from '../engine/author/traits.ts';
+import { replicaKind } from '../engine/author/system-kind.ts';
 import { CoordinationSelectors } from './coordination-selectors.ts';
 import { replicaKnobs } from './knobs.ts';
 import {
@@ -383,7 +383,7 @@ function replicaSystem(draws: ReplicaDraws, parts: ReplicaParts, draw: typeof co
   const make = parts.make ?? ((ports: Ports, options: ReplicaOptions) => new Replica(ports, options));
   return {
     name: 'replica',
-    traits: traitsOfReplica,
+    kind: replicaKind,
     serversMax: limits.clusterSize,
     configure: (random) => draw(draws, random),
     timings(configuration) {

@@ -138,8 +138,9 @@ function namesOf({ name = '', suite }: Task): readonly string[] {
  * file.
  */
 export function callingLine(file: string, stack: string): number | null {
-  const frame = stack.split('\n').findLast((one) => one.includes(`${file}:`));
-  const line = frame?.slice(frame.lastIndexOf(`${file}:`) + file.length + 1).match(/^\d+/)?.[0];
+  // Without its module runner, Vitest imports the file with a query.
+  const place = new RegExp(`${RegExp.escape(file)}(?:\\?[^\\s:]*)?:(\\d+)`, 'g');
+  const line = [...stack.matchAll(place)].at(-1)?.[1];
   return line === undefined ? null : Number(line);
 }
 

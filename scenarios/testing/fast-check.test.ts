@@ -5,7 +5,7 @@ import { crashes } from '../../sim/faults/nemesis/crashes.ts';
 import { mix, raftSafety, replica } from '../index.ts';
 import { plant } from '../bugs/bug.ts';
 import { voteNotPersisted } from '../bugs/elections.ts';
-import { scenario } from '../programs/scenario.ts';
+import { scenario } from '../engine/author/define.ts';
 import { holds, planArbitrary, sizeOf } from './fast-check.ts';
 import { catalogued } from '../bugs/catch.ts';
 

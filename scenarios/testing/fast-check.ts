@@ -16,7 +16,6 @@ import * as fc from 'fast-check';
 import { sidesOf } from '../../reports/words/about-words.ts';
 import { counted, duration, instant } from '../../reports/words/figures.ts';
 import { hostName } from '../../properties/run/hosts.ts';
-import { lacksChoiceOfDurability } from '../../reports/programs/sync/counts.ts';
 import { whyIdle } from '../../reports/result/idle-runs.ts';
 import { addSeed, type ScenarioTally } from '../../reports/result/tally.ts';
 import { inWords, missedIn } from '../../reports/result/untested.ts';
@@ -29,6 +28,7 @@ import { masked } from '../engine/secrets/mask.ts';
 import { noteSecretsOfCaller } from './test-secrets.ts';
 import type { Scenario, ScenarioPlan } from '../engine/author/scenario.ts';
 import { asShrinks, type Shrinks } from './fast-check-versions.ts';
+import { testParts } from './parts.ts';
 
 /**
  * A run to try: the plan, and the seed of the random streams for everything that the plan leaves open. Plain
@@ -154,7 +154,7 @@ function hasTestedEnough(scenario: Scenario, result: SeedResult): boolean {
   const tally = tallies.get(scenario) ?? emptyTallyOf(describeScenario(scenario), { first: 1, seeds: 0 });
   tallies.set(scenario, tally);
   addSeed(tally, { ...result, undecided: [] }, { servers: 0 }, null);
-  if (lacksChoiceOfDurability(result.counters)) throw new Error(result.undecided[0]?.message);
+  if (testParts.lacksChoice(result)) throw new Error(result.undecided[0]?.message);
   // fast-check draws more plans in place of idle ones, and demands no coverage of faults and goals.
   const [untested] = missedIn(tally).filter(({ property }) => property !== undefined);
   if (untested === undefined || tally.seeds < PATIENCE_RUNS) return untested === undefined;

@@ -6,7 +6,7 @@ import { counted, hanging, label } from '../../reports/words/figures.ts';
 import { headingOf } from '../../reports/words/heading.ts';
 import { style } from '../../reports/words/style.ts';
 import { logLines } from '../../reports/words/visible-text.ts';
-import { traitsOf } from '../engine/author/traits.ts';
+import { traitsOf } from '../engine/author/system-kind.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { shrunkViolation, type ShrunkRun } from '../engine/replay/shrunk-repro.ts';
 import type { SeedResult } from '../engine/run/run-contract.ts';
@@ -61,7 +61,7 @@ function examine(
   violation: ExplainedViolation,
   { scenario, test, deadline, shrinkMs }: FailedCall,
 ): Examined {
-  const { isSlow, tracesRequests } = traitsOf(scenario.system);
+  const { isSlow = false, tracesRequests } = traitsOf(scenario.system);
   const began = performance.now();
   const leftMs = deadline === null ? null : deadline - began;
   const time = shrinkTime({ shrinkMs, environment: process.env, leftMs, isSlow });

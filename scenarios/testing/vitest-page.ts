@@ -12,10 +12,9 @@ import { runSeed } from '../engine/run/run-seed.ts';
 import { recordAgain } from '../engine/run/record-again.ts';
 import { recorderOf } from '../engine/run/what-led-to.ts';
 import { masked } from '../engine/secrets/mask.ts';
-import { isOwnProtocol } from '../engine/author/traits.ts';
+import { traitsOf } from '../engine/author/system-kind.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
-import { pageOfAnyRun } from '../programs/jobs/page-of-any-run.ts';
-import { shownPlan } from '../programs/runtime/run-programs.ts';
+import { testParts } from './parts.ts';
 
 /**
  * Runs the seed again with a recorder. The page has no what-if, because some hundred runs would exceed the
@@ -32,9 +31,9 @@ export function testPage(
 ): string | null {
   const second = secondRun && { plan: secondRun.plan, decisions: [], resolutions: [] };
   const pinned = shrunk?.smallest.run ?? second ?? null;
-  const plan = pinned?.plan ?? shownPlan(scenario, seed);
+  const plan = pinned?.plan ?? testParts.shownPlan(scenario, seed);
   // Only the result says where the page needs the states of a user's protocol.
-  const recorder = isOwnProtocol(scenario.system) ? undefined : recorderOf(scenario, plan);
+  const recorder = traitsOf(scenario.system).showsStates === true ? undefined : recorderOf(scenario, plan);
   const checked = shrunk === undefined ? scenario : watching(scenario, shrunk.result.findings[0]!.property);
   const result = {
     ...runSeed(checked, plan.world.seed, { ...pinned, plan, ...(recorder && { recorder }) }),
@@ -46,7 +45,7 @@ export function testPage(
     recorder?.record(scenario.name, plan.world.seed, plan.world) ??
     recordAgain({ scenario: checked, seed: plan.world.seed, plan, options: { ...pinned } }, result);
   const ref = { from: 'catalogue', name: scenario.name, file: '', exportName: 'default' } as const;
-  const { page } = pageOfAnyRun(
+  const { page } = testParts.pageOfRun(
     { scenario, ref, seed: plan.world.seed, pinned, plan, result, record, onProgress: () => {} },
     requestOfTest(test, seed, property, shrunk),
   );

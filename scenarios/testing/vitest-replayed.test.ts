@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { projectWith } from '../programs/files.test-support.ts';
+import { projectWith } from '../../dev/build/folders.ts';
 import { sourcesOf } from './vitest-replayed.ts';
 
 test.each(['scenario', 'raftScenario', 'lockScenario'])(

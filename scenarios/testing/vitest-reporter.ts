@@ -28,6 +28,8 @@ import { handedHistories } from './vitest-histories.ts';
 import { replayedPages } from './vitest-replayed.ts';
 import { checkWritable, writeWhole } from '../engine/input/whole-file.ts';
 import { markFinished, markUnfinished } from '../engine/output/unfinished.ts';
+import { loadReports } from '../layer.ts';
+import '../layers.ts';
 
 /** Most failures printed in full; the others are only counted. */
 const failuresMax = 20;
@@ -101,6 +103,7 @@ export default class StormglassReporter {
     _errors: readonly unknown[],
     reason: 'passed' | 'interrupted' | 'failed',
   ): Promise<void> {
+    await loadReports();
     const { handOvers, histories } = this.#taken();
     this.#writeHistories(histories);
     if (handOvers.length === 0) return markFinished(this.#marked);

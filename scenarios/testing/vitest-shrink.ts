@@ -2,16 +2,15 @@
 import type { ExplainedViolation } from '../../reports/result/tally.ts';
 import type { Explained } from '../../reports/timeline/explanation.ts';
 import { planOf } from '../engine/author/plan-parts.ts';
-import { traitsOf } from '../engine/author/traits.ts';
+import { traitsOf } from '../engine/author/system-kind.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
-import { explainRun } from '../programs/explain/explain-run.ts';
 import type { ShrunkRun } from '../engine/replay/shrunk-repro.ts';
-import { guardingAllRuns } from '../programs/runtime/endless.ts';
 import { runSeed } from '../engine/run/run-seed.ts';
 import { standardEventsMax, thoroughEventsMax } from '../engine/shrink/limits.ts';
 import { shrinkRepro, type SmallerRun } from '../engine/shrink/shrink-repro.ts';
 import { watching } from '../engine/shrink/try-run.ts';
 import type { ShrinkTime } from './shrink-time.ts';
+import { testParts } from './parts.ts';
 
 /** Most events of all runs of a protocol together. */
 const protocolEventsMax = 2_000_000;
@@ -44,8 +43,7 @@ export function shrinkInTest(
   let problem: string | null = null;
   const work = (): void => search(scenario, violation, time, known);
   try {
-    if (traitsOf(scenario.system).isAsynchronous) guardingAllRuns(work);
-    else work();
+    testParts.guard(scenario, work);
   } catch (error) {
     if (!(error instanceof TimeIsUp)) problem = error instanceof Error ? error.message : String(error);
   }
@@ -70,7 +68,7 @@ function search(
   const onProgress = (): void => {
     if (spentMs() > ms) throw new TimeIsUp();
   };
-  const { isSlow, tracesRequests } = traitsOf(scenario.system);
+  const { isSlow, tracesRequests = false } = traitsOf(scenario.system);
   const run = { plan: planOf(scenario, violation), decisions: [], resolutions: [] };
   const answer = shrinkRepro(scenario, run, finding, {
     eventsMax: isAsked ? thoroughEventsMax : isSlow ? standardEventsMax : protocolEventsMax,
@@ -83,7 +81,7 @@ function search(
   });
   if (answer.answer !== 'shrunk') return;
   known.shrunk = answer;
-  const explained = explainRun(scenario, answer.smallest.run, answer.result.findings[0]!, {
+  const explained = testParts.explain(scenario, answer.smallest.run, answer.result.findings[0]!, {
     runsMax: isAsked ? askedRunsMax : undefined,
     onProgress,
     onKnown: (soFar) => (known.explained = soFar),

@@ -4,11 +4,9 @@
  */
 import { badOption, isBlank, shown } from '../../core/text/bad-option.ts';
 import { formatError } from '../../core/text/errors.ts';
-import { cellsLeft } from '../../reports/programs/card/cells.ts';
 import { unquoted } from '../../sim/faults/nemesis/option-numbers.ts';
 import type { CampaignTally, ScenarioTally } from '../../reports/result/tally.ts';
 import { addSeed } from '../../reports/result/tally.ts';
-import { syncSentences, vanishedSentence } from '../../reports/programs/sync/counts.ts';
 import { hasNoWorkingCall } from '../../reports/result/idle-baseline.ts';
 import { inWords, missedIn, whyRunsWereIdle } from '../../reports/result/untested.ts';
 import { verdictOf } from '../../reports/result/verdict.ts';
@@ -20,26 +18,19 @@ import { formatPartlyChecked, formatUnchecked, notesToAdd } from '../../reports/
 import type { ScenarioTest } from '../../reports/words/commands.ts';
 import { counted, hanging, label } from '../../reports/words/figures.ts';
 import { style } from '../../reports/words/style.ts';
-import { CannotRun } from '../../sim/cannot-run.ts';
-import { traitsOf } from '../engine/author/traits.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { buildIdentity } from '../engine/project/build-identity.ts';
 import { testLine } from '../engine/project/definition-line.ts';
 import { describeScenario } from '../engine/project/load-scenario.ts';
 import { emptyTallyOf } from '../engine/project/scenario-tally.ts';
-import { tryingWithoutFaults } from '../programs/start/calm-run.ts';
-import { orSayWhere } from '../programs/runtime/endless.ts';
 import { ignoring } from '../engine/run/ignoring.ts';
 import { inMacrotask } from '../engine/run/macrotask.ts';
-import { runAloud } from '../engine/run/run-aloud.ts';
-import type { SeedResult } from '../engine/run/run-contract.ts';
-import { printAsText } from '../engine/run/print-as-text.ts';
-import { runPlan } from '../engine/run/run-seed.ts';
-import { following } from '../engine/run/second-runs/follow-up.ts';
 import { masked, maskedError, takeSecretWarnings } from '../engine/secrets/mask.ts';
 import { currentTest, testDeadline } from './current-test.ts';
 import { noteSecretsOfCaller } from './test-secrets.ts';
 import { HandingOver, handOverFolder } from './vitest-hand-over.ts';
+import { caveatsOf } from '../../reports/terminal/no-failure.ts';
+import { testParts } from './parts.ts';
 
 /** Which seeds `expectHolds` runs, and how long it examines a failure. */
 export interface ExpectHoldsOptions {
@@ -103,7 +94,7 @@ async function runSeeds(
   const campaign = (): CampaignTally => campaignOf(tally, first, seeds);
   handing?.report(campaign());
   for (let seed = first; seed < first + seeds && !hasNoWorkingCall(tally); seed += 1) {
-    const result = masked(await inMacrotask(() => runGuarded(scenario, seed)));
+    const result = masked(await inMacrotask(() => testParts.runSeed(scenario, seed)));
     const failed = result.findings.length + result.undecided.length > 0;
     const isTold = failed || result.warnings !== undefined;
     addSeed(tally, result, isTold ? scenario.plan(seed).world : { servers: 0 }, null);
@@ -126,44 +117,14 @@ async function runSeeds(
     ...formatUnchecked(tally, `${scenario.name}: `),
     ...formatPartlyChecked([tally]),
     ...(failure === null ? formatUntested(tally) : []),
-    ...[whyRunsWereIdle(tally), vanishedSentence([tally])].flatMap((text) =>
+    ...[whyRunsWereIdle(tally), ...caveatsOf([tally]).map(({ sentence }) => sentence)].flatMap((text) =>
       text === null || failure !== null ? [] : hanging(label('warning'), `${scenario.name}: ${text}`),
     ),
-    ...(await cardWarning(scenario, tally)),
+    ...(await testParts.warnings(scenario, tally)).flatMap((text) => hanging(label('warning'), text)),
   ];
   if (warnings.length > 0) process.stderr.write(`${logLines(warnings.join('\n'))}\n`);
   handing?.report(campaign(), { failure, hash: null, page: null, pageProblem: null });
   if (failure !== null) throw new Error(failure);
-}
-
-/** A test prints no card, so it must say if its seeds have left scripts or samples out. */
-async function cardWarning(scenario: Scenario, tally: ScenarioTally): Promise<readonly string[]> {
-  if (tally.seeds < 2 || cellsLeft(tally) === 0) return [];
-  const needed = await inMacrotask(() => scenario.lastSeed?.() ?? 0);
-  if (tally.seeds >= needed) return [];
-  const text = `${scenario.name}: ${tally.seeds} seeds do not fill the report card. To try all its scripts and samples, write seeds: ${needed}.`;
-  return hanging(label('warning'), text);
-}
-
-const runFollowed = following([tryingWithoutFaults], runPlan);
-
-/** Programs may loop for ever, and a test's own thread has nobody else who stops them. */
-function runGuarded(scenario: Scenario, seed: number): SeedResult {
-  if (!traitsOf(scenario.system).isAsynchronous) return runAloud(scenario, seed);
-  try {
-    return orSayWhere((eachSecond) => {
-      const options = { eachSecond, secondRuns: true, onPrint: printAsText };
-      return runFollowed({ scenario, seed, plan: scenario.plan(seed), options });
-    });
-  } catch (error) {
-    if (!(error instanceof CannotRun)) throw error;
-    // Test runners show only the message.
-    throw new CannotRun(
-      error.code,
-      `No verdict for seed ${seed}. ${error.message} ${error.next}`,
-      error.next,
-    );
-  }
 }
 
 function tallyOf(scenario: Scenario, first: number, seeds: number, test: ScenarioTest | null): ScenarioTally {
@@ -213,5 +174,5 @@ function wholeSeed(name: string, value: number): number {
 
 function formatCoverage(tally: ScenarioTally): string {
   const missed = `Coverage not met after ${counted(tally.seeds, 'seed')} of ${tally.about.name}: ${missedIn(tally).map(inWords).join(', ')}`;
-  return [missed, ...syncSentences(tally), ...notesToAdd(tally)].join('\n');
+  return [missed, ...testParts.whyUntested(tally), ...notesToAdd(tally)].join('\n');
 }

@@ -1,21 +1,13 @@
 /** Loads a scenario by its reference: from the catalogue, which has all built-in ones, or from a file. */
 import { columns, wrap } from '../../reports/words/figures.ts';
-import { isClientBug } from '../bugs/known-seeds.ts';
 import type { Scenario } from '../engine/author/scenario.ts';
 import { InputError } from '../engine/input/input-error.ts';
 import { ScenarioError } from '../engine/input/scenario-error.ts';
 import { shownPath } from '../engine/input/shown-path.ts';
 import { loadFile, type LoadedScenario } from '../engine/project/load-scenario.ts';
-import {
-  clientScenarioNames,
-  isClientScenario,
-  plantedId,
-  serveName,
-  sourceOf,
-  type ScenarioRef,
-  type Source,
-} from '../engine/project/scenario-ref.ts';
+import { plantedId, sourceOf, type ScenarioRef, type Source } from '../engine/project/scenario-ref.ts';
 import { splitName } from '../engine/project/variation.ts';
+import { bugsWith, scenarioOfLayer, scenariosOfLayers, type BuiltInScenario } from '../layer.ts';
 
 /**
  * Loads the scenarios of a source, in order.
@@ -43,11 +35,14 @@ export async function loadRef(ref: ScenarioRef): Promise<Scenario> {
   ]);
 }
 
-/** A bug of the replica cannot be planted in `group()`, and only programs use the public client. */
+/** A bug can be planted only in the scenarios of its own layer. */
 async function withBug(scenario: Scenario, id: string): Promise<Scenario> {
-  if (isClientScenario(scenario.name) !== isClientBug(id)) return scenario;
-  if (isClientBug(id))
-    return (await import('../bugs/programs/planted-scenario.ts')).plantInClients(scenario.name, id);
+  const ofLayer = bugsWith(id);
+  if (ofLayer !== undefined)
+    return scenarioOfLayer(scenario.name)?.isDefault
+      ? (await ofLayer.load()).scenario(scenario.name, id)
+      : scenario;
+  if (scenarioOfLayer(scenario.name) !== undefined) return scenario;
   const { plant } = await import('../bugs/bug.ts');
   const { bugNamed } = await import('../bugs/planted-scenario.ts');
   return plant(scenario, bugNamed(id));
@@ -85,53 +80,31 @@ async function loadBuiltIn(names: readonly string[]): Promise<LoadedScenario[]> 
     },
     scenario: entry.scenario,
   }));
-  // Bun runs no programs.
-  if ((names.length === 0 && process.versions['bun'] === undefined) || names.some(isClientScenario))
-    all.push(...(await (ofClients ??= loadClientScenarios())));
-  if (names.includes(serveName)) all.push(await (serve ??= loadServe()));
-  const ids = new Set(names.flatMap((name) => plantedId(name) ?? []));
-  return ids.size === 0 ? all : [...all, ...(await loadPlanted([...ids]))];
+  const isAsked = ({ name, isDefault }: BuiltInScenario): boolean =>
+    names.includes(name) ||
+    (isDefault && (names.length === 0 || names.some((one) => scenarioOfLayer(one)?.isDefault)));
+  for (const one of scenariosOfLayers().filter(isAsked))
+    all.push(builtIn(await made.getOrInsertComputed(one, () => one.load()), one.file));
+  for (const id of new Set(names.flatMap((name) => plantedId(name) ?? [])))
+    all.push(...(await loadPlanted(id)));
+  return all;
 }
 
-/** Leaves out unknown ids, because a scenario of the user may have such a name. */
-async function loadPlanted(ids: readonly string[]): Promise<LoadedScenario[]> {
-  const { findBug, ...ofCore } = await import('../bugs/planted-scenario.ts');
-  const { plantedScenario } = ids.some(isClientBug)
-    ? await import('../bugs/programs/planted-scenario.ts')
-    : ofCore;
+/** Like a scenario of a module, each is made once in a thread, and keeps what it has learnt. */
+const made = new Map<BuiltInScenario, Promise<Scenario>>();
+
+/** Leaves out an unknown id, because a scenario of the user may have such a name. */
+async function loadPlanted(id: string): Promise<LoadedScenario[]> {
   // Repros and results store this text. It only names the scenario, so it stays when the file moves.
   const file = 'scenarios/raft/bugs/planted-scenario.js';
-  return ids
-    .filter((id) => findBug(id) !== undefined || isClientBug(id))
-    .map(plantedScenario)
-    .map((scenario) => ({
-      ref: { from: 'catalogue', name: scenario.name, file, exportName: 'default' },
-      scenario,
-    }));
+  const ofLayer = await bugsWith(id)?.load();
+  if (ofLayer !== undefined) return [builtIn(ofLayer.planted(id), file)];
+  const { findBug, plantedScenario } = await import('../bugs/planted-scenario.ts');
+  return findBug(id) === undefined ? [] : [builtIn(plantedScenario(id), file)];
 }
 
-/** Like a scenario of a module, it is made once in each thread, and keeps its baseline run. */
-let serve: Promise<LoadedScenario> | undefined;
-
-async function loadServe(): Promise<LoadedScenario> {
-  const { serveScenario } = await import('../backends/serve/scenario.ts');
-  // Like that of a planted bug, this stored text is no path.
-  const file = 'scenarios/serve/scenario.js';
-  return {
-    ref: { from: 'catalogue', name: serveName, file, exportName: 'default' },
-    scenario: serveScenario(),
-  };
-}
-
-let ofClients: Promise<LoadedScenario[]> | undefined;
-
-async function loadClientScenarios(): Promise<LoadedScenario[]> {
-  const { clientScenario } = await import('../programs/public-client/scenarios.ts');
-  const file = 'scenarios/programs/public-client/scenarios.js';
-  return clientScenarioNames.map((name) => ({
-    ref: { from: 'catalogue', name, file, exportName: 'default' },
-    scenario: clientScenario(name),
-  }));
+function builtIn(scenario: Scenario, file: string): LoadedScenario {
+  return { ref: { from: 'catalogue', name: scenario.name, file, exportName: 'default' }, scenario };
 }
 
 /** The path of a module within the package, which is the same on every machine. */

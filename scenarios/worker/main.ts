@@ -2,5 +2,6 @@
 import { recordReads } from '../../sim/platform/real-reads.ts';
 
 const reads = recordReads({ stampsPackages: true });
+await import('../layers.ts');
 (await import('../engine/project/own-modules.ts')).prepareLoading();
 (await import('./port.ts')).answerRequests(reads);

@@ -5,7 +5,7 @@
  * Healing a quorum stops every episode through `limitTo`: only the healed hosts, and the links among them,
  * recover. The rest stays broken until everything is healed.
  */
-import type { ProcessHit } from '../../properties/programs/data/card-observations.ts';
+import type { ProcessHit } from '../../core/process-hit.ts';
 import type { CallToRepeat, Observation, Random } from '../../core/ports.ts';
 import type { Damage, DamageKind } from '../disk/damage.ts';
 import type { IoErrors } from '../disk/io-faults.ts';

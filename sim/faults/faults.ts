@@ -4,7 +4,7 @@
  * because the world runs any object of this type.
  */
 import type { FaultExcuse } from '../../core/fault-excuse.ts';
-import type { ProcessHit } from '../../properties/programs/data/card-observations.ts';
+import type { ProcessHit } from '../../core/process-hit.ts';
 import type { CallToRepeat, Random } from '../../core/ports.ts';
 import type { DamageKind } from '../disk/damage.ts';
 import type { IoErrors } from '../disk/io-faults.ts';

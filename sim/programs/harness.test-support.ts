@@ -1,16 +1,6 @@
 /** Runs programs in a simulated world, for the tests of `sim/programs` and `sim/programs/servers`. */
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
-import { onTestFinished } from 'vitest';
+import { existsSync, symlinkSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import type { Observation } from '../../core/ports.ts';
 import type { Fault } from '../faults/faults.ts';
 import type { Episode, WorldPlan } from '../plan.ts';
@@ -21,6 +11,8 @@ import { World } from '../world.ts';
 import { CannotRun } from '../cannot-run.ts';
 import { Kernel, machineCodec, takeRefusals, withPrograms } from './index.ts';
 import type { Program } from './index.ts';
+import { trustingProcesses } from '../world-spec.ts';
+import { projectWith as outsideWith } from '../../dev/build/folders.ts';
 
 /** The contents of files, by path. */
 export interface Files {
@@ -110,15 +102,7 @@ export function runHosts(
  * Writes files to a folder that lasts until the end of the test. Programs cannot stand beside their test,
  * because code under `sim/` counts as Stormglass's own.
  */
-export function folderWith(files: Files): string {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'programs-')));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
-  }
-  return folder;
-}
+export const folderWith = outsideWith;
 
 /** As `folderWith`, with the packages of this repository unless the files bring their own. */
 export function projectWith(files: Files): string {
@@ -156,7 +140,7 @@ function runWorld(programs: readonly Program[], options: RunOptions): Run {
   // An earlier run that was cut short may have left one.
   takeRefusals();
   const world = new World({
-    hasBuiltInProcesses: true,
+    ...trustingProcesses,
     plan: planOf(hosts, options),
     factory: (ports) => new Kernel(ports, programs[ports.node]!),
     codec: machineCodec(protocols),

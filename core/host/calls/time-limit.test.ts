@@ -77,7 +77,7 @@ test('a crash and an exceeded limit are logged, and a refusal is not', async () 
   await expect(calls.flood()).rejects.toMatchObject({ code: 'WRITES_TOO_LARGE' });
   expect(group.notices.filter((line) => /\(\)/.test(line))).toEqual([
     expect.stringMatching(
-      /recurse\(\) crashed at .*time-limit\.test\.ts:\d+:\d+, and changed nothing: RangeError/,
+      /recurse\(\) crashed at .*time-limit\.test\.ts\S*:\d+:\d+, and changed nothing: RangeError/,
     ),
     expect.stringContaining('WRITES_TOO_LARGE: flood() was refused'),
   ]);

@@ -1,6 +1,6 @@
 /** A backend of the usual size. Its packages take most of the time, also to load at each start. */
 import { cpSync } from 'node:fs';
-import { lostUpdates } from '../../../properties/index.ts';
+import { lostUpdates } from '../../../properties/programs/index.ts';
 import { crashes } from '../../../sim/faults/nemesis/crashes.ts';
 import { partitions } from '../../../sim/faults/nemesis/partitions.ts';
 import { scenario } from '../../../scenarios/programs/scenario.ts';

@@ -10,6 +10,7 @@ import { FUNCTIONS, market, timed } from './market.ts';
 import { hasRealServers, withPlainMarket, type PlainMarket } from './plain-market.ts';
 import type { Measured, Measuring } from '../section.ts';
 import { breathe, figure, repeated, sized } from '../section.ts';
+import type { Scenario } from '../../../scenarios/programs/types.ts';
 
 export const name = 'campaign';
 export const about =
@@ -57,7 +58,7 @@ export async function measure(measuring: Measuring): Promise<Measured> {
 
 async function runCampaign(measuring: Measuring): Promise<Campaign> {
   // A new scenario has learnt nothing yet.
-  const scenario = market([], { properties: [atomicCalls()], durationMs: 60_000 });
+  const scenario: Scenario = market([], { properties: [atomicCalls()], durationMs: 60_000 });
   const [lastSeed, learningUs] = await timed(() => scenario.lastSeed?.() ?? 0);
   const sum = { cpuUs: learningUs, trials: 0, findings: 0 };
   for (let seed = 1; seed <= sized(measuring, lastSeed); seed += 1) {

@@ -3,7 +3,7 @@ import { storeOf } from '../../../sim/server-data.ts';
 import type { World } from '../../../sim/world.ts';
 import { aroundPlan } from '../../../scenarios/programs/runtime/around-plan.ts';
 import { inMacrotask } from '../../../scenarios/engine/run/macrotask.ts';
-import { mongodb, postgres, redis, scenario, services } from '../../../scenarios/index.ts';
+import { mongodb, postgres, redis, scenario, services } from '../../../scenarios/backends/index.ts';
 import { makeProgramWorld } from '../../../scenarios/programs/runtime/program-world.ts';
 import { breathe, figure, sized } from '../section.ts';
 import type { Figure, Measured, Measuring } from '../section.ts';

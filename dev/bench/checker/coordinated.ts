@@ -6,7 +6,7 @@ import { HistoryRecorder } from '../../../properties/history/history.ts';
 import { checkLinearizable, modelNamed } from '../../../properties/index.ts';
 import type { Operation } from '../../../properties/index.ts';
 import type { Property } from '../../../properties/property.ts';
-import { scenario } from '../../../scenarios/programs/scenario.ts';
+import { scenario } from '../../../scenarios/engine/author/define.ts';
 import { LAST_CREATION, LAST_GENERATION } from '../../../scenarios/engine/author/last-read.ts';
 import { mix } from '../../../scenarios/engine/author/workload.ts';
 import { lockTurns } from '../../../scenarios/replica/lock-workload.ts';

@@ -4,7 +4,7 @@ import { ESLint } from 'eslint';
 import { expect, test } from 'vitest';
 import { layerOf } from '../layers.mjs';
 
-const root = join(import.meta.dirname, '../..');
+const root = join(import.meta.dirname, '../../..');
 const linter = new ESLint({ cwd: root, overrideConfig: { rules: { 'import-x/no-cycle': 'off' } } });
 
 async function refusalsOf(file: string, imported: string): Promise<string[]> {
@@ -16,8 +16,9 @@ test.each([
   ['sim/new.ts', './programs/index.ts', 'testbed'],
   ['properties/locks/new.ts', '../programs/patterns.ts', 'testbed'],
   ['scenarios/cli/new.ts', './backends/record.ts', 'testbed'],
+  ['scenarios/index.ts', './programs/scenario.ts', 'testbed'],
   ['scenarios/cli/programs/new.ts', '../backends/record.ts', 'programs'],
-  ['scenarios/cli/programs/new.ts', '../../index.ts', 'programs'],
+  ['scenarios/cli/programs/new.ts', '../../backends/index.ts', 'programs'],
 ])('%s must not import %s', async (file, imported, layer) => {
   expect(layerOf(file)).toBe(layer);
   expect(await refusalsOf(file, imported)).toEqual([expect.stringContaining(`the layer "${layer}"`)]);
@@ -25,7 +26,7 @@ test.each([
 
 test.each([
   ['sim/new.ts', '../dev/bench/table.ts', 'dev/ is not in the package'],
-  ['scenarios/engine/new.ts', '../../bench/table.ts', 'dev/ is not in the package'],
+  ['scenarios/engine/new.ts', '../../dev/bench/table.ts', 'dev/ is not in the package'],
   ['properties/locks/new.ts', '../run/locks.ts', 'must not hide a violation'],
 ])('%s must not import %s either', async (file, imported, reason) => {
   expect(await refusalsOf(file, imported)).toEqual([expect.stringContaining(reason)]);

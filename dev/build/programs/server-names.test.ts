@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 // @ts-expect-error -- the linter's files have no types
 import { serverNames } from '../server-names.mjs';
 
-const root = join(import.meta.dirname, '../..');
+const root = join(import.meta.dirname, '../../..');
 const config: Linter.Config = {
   files: ['**/*.ts'],
   plugins: { own: { rules: { names: serverNames } } },

@@ -4,7 +4,11 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { withRealServer } from '../../../sim/programs/servers/postgres/testing/real-server.test-support.ts';
 import { root } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
-import { chromiumPath, testBrowser, whySkipped } from '../../../scenarios/engine/page/chromium.test-support.ts';
+import {
+  chromiumPath,
+  testBrowser,
+  whySkipped,
+} from '../../../scenarios/engine/page/chromium.test-support.ts';
 import { scriptRunner } from '../../programs/real-servers.test-support.ts';
 import { expectCaptures } from '../captures.test-support.ts';
 import { ampleTime, markedBlocks, projectOf, readPage } from '../manual.test-support.ts';

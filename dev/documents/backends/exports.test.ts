@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import * as core from '../../../core/index.ts';
 import * as properties from '../../../properties/index.ts';
-import * as main from '../../../scenarios/index.ts';
+import * as main from '../../../scenarios/backends/index.ts';
 import * as sim from '../../../sim/index.ts';
 import { allPages, readPage } from '../manual.test-support.ts';
 

@@ -4,7 +4,13 @@ import { builtInFaults } from '../../../sim/faults/nemesis/built-in.ts';
 import { commands, commonOptions } from '../../../scenarios/cli/commands.ts';
 import type { Command } from '../../../scenarios/cli/option-kinds.ts';
 import { renderCheckers } from './checkers/page.test-support.ts';
-import { entryNames, exportNamed, exportsOf, fieldsOf, type Field } from '../reference/declarations.test-support.ts';
+import {
+  entryNames,
+  exportNamed,
+  exportsOf,
+  fieldsOf,
+  type Field,
+} from '../reference/declarations.test-support.ts';
 import { errorCodes } from '../reference/error-codes.test-support.ts';
 import { faultDefaults } from '../reference/fault-defaults.test-support.ts';
 import { modelTexts } from '../reference/model-texts.test-support.ts';

@@ -7,7 +7,7 @@ import { exitCodes } from '../../../reports/result/exit-codes.ts';
 import { builtInFaults } from '../../../sim/faults/nemesis/built-in.ts';
 import { root } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 import { configSchema } from '../../../scenarios/engine/project/config-schema.ts';
-import * as stormglass from '../../../scenarios/index.ts';
+import * as stormglass from '../../../scenarios/backends/index.ts';
 import { isRenewing } from '../captures.test-support.ts';
 import { readPage } from '../manual.test-support.ts';
 import { fieldsOf } from '../reference/declarations.test-support.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root, runNode } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
-import * as stormglass from '../../../scenarios/index.ts';
+import * as stormglass from '../../../scenarios/backends/index.ts';
 import { examples } from '../fixes.test-support.ts';
 import { allPages, markedBlocks, projectOf, readPage } from '../manual.test-support.ts';
 

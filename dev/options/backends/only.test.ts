@@ -1,7 +1,7 @@
 /** `only` also confines the faults that choose their host during the run. */
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import * as sg from '../../../scenarios/index.ts';
+import * as sg from '../../../scenarios/backends/index.ts';
 
 const from = fileURLToPath(new URL('.', import.meta.url));
 const run = './shop.mjs';

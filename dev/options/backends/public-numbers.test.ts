@@ -11,8 +11,9 @@ import { register } from '../../../properties/index.ts';
 import { crash } from '../../../sim/faults/nemesis/crashes.ts';
 import { startsAt } from '../../../sim/faults/nemesis/storm.ts';
 import { streamOf } from '../../../sim/random/random.ts';
-import * as sg from '../../../scenarios/index.ts';
+import * as sg from '../../../scenarios/backends/index.ts';
 import { idOf, publicNumbers, type PublicNumber } from './public-numbers.test-support.ts';
+import { sourceOfEntry } from '../../../scenarios/layer.ts';
 
 /** A real host would open files and sockets. It passes the options of `Replica` and `Client` on to them. */
 const otherEntries = ['./host', './package.json'];
@@ -142,7 +143,9 @@ const { exports } = JSON.parse(readFileSync(here('../../../package.json'), 'utf8
 };
 const files = Object.entries(exports)
   .filter(([entry]) => !otherEntries.includes(entry))
-  .map(([, built]) => here(built.default.replace(/^\.\/dist\/(.*)\.js$/, '../../$1.ts')));
+  .map(([, built]) =>
+    here(`../../../${sourceOfEntry(built.default.slice('./dist/'.length, -'.js'.length))}.ts`),
+  );
 const options = publicNumbers(files, madeTypes).filter(
   (one) => !noOptions.some((not) => not.test(idOf(one))),
 );

@@ -8,7 +8,7 @@ import {
   program,
   runNode,
 } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
-import * as sg from '../../../scenarios/index.ts';
+import * as sg from '../../../scenarios/backends/index.ts';
 
 type Fields = () => Partial<sg.ScenarioSpec>;
 

@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { describe, expect, test } from 'vitest';
 import { missing } from '../../../sim/programs/servers/redis/testing/both-servers.test-support.ts';
 import { Group } from '../../../sim/programs/servers/redis/testing/group.test-support.ts';
-import { inMacrotask, verifySeed } from '../../../scenarios/index.ts';
+import { inMacrotask, verifySeed } from '../../../scenarios/backends/index.ts';
 import { folder, recorded, SENTINELS, simulated, worldOf } from './failover.test-support.ts';
 
 /** Then the master may go. */

@@ -9,7 +9,7 @@ import {
   scenario,
   sentinel,
   services,
-} from '../../../scenarios/index.ts';
+} from '../../../scenarios/backends/index.ts';
 
 export const folder = resolve('dev/programs/failover');
 export const SENTINELS = [1, 2, 3];

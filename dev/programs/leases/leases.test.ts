@@ -1,7 +1,7 @@
 /** A typical replicated lease service, checked by a model. */
 import { expect, test } from 'vitest';
 import { leasedLockOf } from '../../../properties/index.ts';
-import { calls, linearizable, scenario, services } from '../../../scenarios/index.ts';
+import { calls, linearizable, scenario, services } from '../../../scenarios/backends/index.ts';
 import { inMacrotask } from '../../../scenarios/engine/run/macrotask.ts';
 import { runSeed } from '../../../scenarios/engine/run/run-seed.ts';
 

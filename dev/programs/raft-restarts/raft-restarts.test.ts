@@ -2,7 +2,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { installPackage, runCommand } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
-import { projectWith } from '../../../scenarios/programs/files.test-support.ts';
+import { projectWith } from '../../build/folders.ts';
 
 function newProject(): string {
   const folder = projectWith({ 'package.json': '{ "type": "module" }' });

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { installPackage, runCommand } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
-import { projectWith } from '../../../scenarios/programs/files.test-support.ts';
+import { projectWith } from '../../build/folders.ts';
 
 function projectOf(program: string, env: object = {}, message = 'undefined'): string {
   const folder = projectWith({

@@ -1,7 +1,7 @@
 /** A project with the Raft of this folder, as its author would start it. */
 import { cpSync } from 'node:fs';
 import { installPackage, runCommand } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
-import { projectWith } from '../../../scenarios/programs/files.test-support.ts';
+import { projectWith } from '../../build/folders.ts';
 
 const requests = ['--write', 'PUT /kv/$key {"value":"$value"}', '--read', 'GET /kv/$key'];
 

@@ -13,6 +13,7 @@ import type { RunOptions } from '../../../scenarios/engine/run/run-contract.ts';
 import { explainSeed, runSeed } from '../../../scenarios/engine/run/run-seed.ts';
 import { falseSteps } from './false-steps.test-support.ts';
 import { Trace } from './trace.test-support.ts';
+import { runsPrograms } from '../../../properties/programs/traits.ts';
 
 export type Comparison = ReturnType<typeof falseSteps>;
 
@@ -58,7 +59,7 @@ function backdated(finding: Finding, { events }: Trace, atUs: number | undefined
 
 /** A timeline shows few of the steps that it can choose from, so all of them are checked, in each form. */
 function possibleSteps(record: RunRecord): Timeline {
-  if (record.ofPrograms !== true) return [];
+  if (!runsPrograms(record.traits)) return [];
   const never = (): boolean => false;
   const lines = logOf(record, null);
   const joined = joinAnswers(lines, never, true);

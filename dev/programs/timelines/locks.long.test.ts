@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mongodb, postgres } from '../../../scenarios/index.ts';
+import { mongodb, postgres } from '../../../scenarios/backends/index.ts';
 import { timelineOfLock } from './locks.test-support.ts';
 
 const inOrder = (steps: readonly string[], ...patterns: readonly RegExp[]): readonly number[] =>

@@ -1,7 +1,13 @@
 /** Stages a broken lock: a third program releases it while the first holds it, and the second then gets it. */
 import { join } from 'node:path';
 import { timelineSentence } from '../../../reports/timeline/step.ts';
-import { inMacrotask, lockProperties, runSeed, scenario, services } from '../../../scenarios/index.ts';
+import {
+  inMacrotask,
+  lockProperties,
+  runSeed,
+  scenario,
+  services,
+} from '../../../scenarios/backends/index.ts';
 import { projectWith } from './project.test-support.ts';
 
 type Services = Parameters<typeof services>[0];

@@ -8,7 +8,7 @@ import {
   runSeed,
   scenario,
   services,
-} from '../../../scenarios/index.ts';
+} from '../../../scenarios/backends/index.ts';
 import { compareWithTrace } from './compare.test-support.ts';
 import { timelineOfLock } from './locks.test-support.ts';
 import { projectWith } from './project.test-support.ts';

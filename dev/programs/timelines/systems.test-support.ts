@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { Property } from '../../../properties/property.ts';
 import type { Scenario } from '../../../scenarios/engine/author/scenario.ts';
-import * as stormglass from '../../../scenarios/index.ts';
+import * as stormglass from '../../../scenarios/backends/index.ts';
 import { projectWith } from './project.test-support.ts';
 
 const { balancer, mongodb, postgres, redis, sentinel, smtp, stub } = stormglass;
@@ -141,7 +141,7 @@ const failsAtEnd: Property = {
   sentence: 'No run ends.',
   assumes: [],
   needs: 'nothing',
-  hearsNotes: true,
+  hears: ['requests'],
   watch: (context) => ({ on: {}, end: () => context.fail({ rule: 'ended', message: 'The run is over.' }) }),
 };
 

@@ -124,7 +124,7 @@ export function describeRace(
         own?.message ??
         `${messageOfRace(a, b, race, together, unknownReaders)}${hasLost ? ' A has lost a race against a third request before.' : ''}`,
       evidence: (steps ?? causedSteps(together).slice(-1)).map(evidenceOf),
-      trial,
+      detail: { kind: 'trial', trial },
       details: shortLinesOf(trial),
     },
   };
@@ -250,7 +250,7 @@ export function describeHalfDone(
       about: { function: request.call },
       message: `If ${fault}, ${request.route} ${what}.${excuse}`,
       evidence: [evidenceOf(done)],
-      trial,
+      detail: { kind: 'trial', trial },
       details: shortLinesOf(trial),
     },
   };
@@ -344,7 +344,7 @@ export function describeTwoSteps(facts: TwoSteps): Described {
       cause: facts.cause(at(deciding.first), at(deciding.second)),
       message,
       evidence: facts.steps.map(([, step]) => evidenceOf(step)).sort((a, b) => a.at - b.at),
-      trial,
+      detail: { kind: 'trial', trial },
       details: shortLinesOf(trial),
     },
   };

@@ -1,6 +1,7 @@
 /** What a finding of `atomicCalls()` shows, with nothing cut. Its text comes in a short and a whole form. */
 import { ellipsized } from '../../../core/text/cut-apart.ts';
 import { cutApart } from '../../../core/text/cut-apart.ts';
+import { wayLines } from '../../data/mistake.ts';
 
 export interface TrialReport {
   readonly requests: readonly {
@@ -82,10 +83,6 @@ export function wholeLinesOf({ requests, steps, way, runs, rows, notes }: TrialR
       ]),
     ...notes,
   ];
-}
-
-export function wayLines(way: readonly string[]): readonly string[] {
-  return way.length < 2 ? [] : [`From the handler: ${way.join(' → ')}`];
 }
 
 /** `orders.ts:11 → line 40` */

@@ -14,7 +14,7 @@ export const healthCheck = {
   assumes: [],
   needs: 'virtual-time',
   acrossGroups: true,
-  hearsNotes: true,
+  hears: ['requests'],
   goesOn: true,
 } as const satisfies Partial<Property>;
 

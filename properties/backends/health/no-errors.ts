@@ -11,6 +11,7 @@ import { Calls, type EndedCall, type Trouble } from '../../programs/services/cal
 import { exceptedBy, healthCheck, howToAllow, checkedBy, type Exceptions } from './check.ts';
 import { Symptoms } from './symptoms.ts';
 import { isStarting, FaultExcuses } from './fault-excuses.ts';
+import type { Symptom } from './symptoms.ts';
 
 const id = 'no-errors';
 /** One lost packet can exceed a shorter time limit. */
@@ -77,10 +78,9 @@ export function noErrors(options: Exceptions): Property {
             if (trouble === null || trouble.kind === 'other') return;
             if (answer !== null && isExcepted(answer.shape, String(answer.status))) return;
             if (!isMild || isByDelays(call, trouble)) return excuses.upset(call.toUs);
-            context.fail({
-              ...violationOf(context, call, trouble, excuses),
-              ...(answer !== null && symptoms.of(answer)),
-            });
+            context.fail(
+              violationOf(context, call, trouble, excuses, answer === null ? {} : symptoms.of(answer)),
+            );
           },
         },
         end: () => checked(0),
@@ -94,6 +94,7 @@ function violationOf(
   call: EndedCall,
   { kind, text }: Trouble,
   excuses: FaultExcuses,
+  { variant, hasNoStack }: Symptom,
 ): Violation {
   const { id: operation, name, client: node, toUs: at } = call;
   const faults = excuses.delayUsSince(call.fromUs, 1) > 0 ? 'only short delays were' : 'no fault was';
@@ -102,7 +103,8 @@ function violationOf(
     rule: kind,
     topic: name,
     message: `Although ${faults} in force, ${shortMessage}`,
-    shortMessage,
+    ...(variant !== undefined && { variant }),
+    detail: { kind: 'failed-call', shortMessage, ...(hasNoStack && { hasNoStack }) },
     about: { operation },
     expected: side('it is served', 'No host was down, and no fault had broken a connection.'),
     observed: side(kinds[kind], `The call began at ${seconds(call.fromUs)}.`),

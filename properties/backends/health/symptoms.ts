@@ -3,7 +3,7 @@
  * symptom has no values, because each new one costs a run with stack traces.
  */
 import type { ObservationOf } from '../../../core/observe.ts';
-import type { Violation } from '../../finding.ts';
+import type { Violation, Details } from '../../finding.ts';
 import type { IndexedRequest, RequestIndex } from '../../programs/services/request-index.ts';
 import type { Answer } from '../../programs/services/calls.ts';
 
@@ -33,7 +33,7 @@ export class Symptoms {
   }
 
   /** The last step for this request of a client, and the lines of the first stack that was printed for it. */
-  of({ request, status, shape }: Answer): Pick<Violation, 'variant' | 'hasNoStack'> {
+  of({ request, status, shape }: Answer): Symptom {
     const printedAt = this.#printedAt.get(request) ?? '';
     return {
       variant: `${status} ${shape} ${this.#lastSteps.get(request) ?? ''} ${printedAt}`,
@@ -45,3 +45,5 @@ export class Symptoms {
 function idOfFirst({ parent, taken }: IndexedRequest): string {
   return parent === null ? taken.request : idOfFirst(parent);
 }
+
+export type Symptom = Pick<Violation, 'variant'> & Pick<Details['failed-call'], 'hasNoStack'>;

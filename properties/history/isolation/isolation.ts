@@ -80,7 +80,7 @@ function violationOf(
       ...named.map(({ label, node, text }) => `${label}, by ${hostNamer(context)(node)}: ${text}`),
       ...dependencies.map(({ from, to, sentence }) => `${from} before ${to}: ${sentence}`),
     ],
-    needsDetails: true,
+    detail: { kind: 'history', needsDetails: true },
     evidence: named
       .map(({ label, text, ...where }) => ({ ...where, text: `${label}: ${text}` }))
       .sort((a, b) => a.at - b.at),

@@ -153,8 +153,9 @@ function violationOf(model: AnyModel, result: NotLinearizable): Violation {
     message,
     ...(headline !== undefined && { headline }),
     details,
-    ...(result.detailRoles && { detailRoles: result.detailRoles }),
-    ...(fields.length > 0 && { fields }),
+    ...(result.detailRoles && {
+      detail: { kind: 'history', detailRoles: result.detailRoles, ...(fields.length > 0 && { fields }) },
+    }),
     evidence: evidenceOf(model, result),
     about: {
       ...(key !== null && { key: String(key) }),

@@ -6,6 +6,7 @@ import { Watchers } from '../../watchers.ts';
 import { propertiesOfCard } from './properties.ts';
 import type { CardRow, CardRun } from './run-facts.ts';
 import type { FaultEffect, Terms } from './terms.ts';
+import { programTraits } from '../traits.ts';
 
 export const SERVER = 0;
 const effects: FaultEffect[] = [
@@ -123,7 +124,7 @@ export function play(
       rhoPpm: 0,
       maxStates: 0,
       searchAnyway: false,
-      system: 'programs',
+      traits: programTraits,
       programs,
       goesPast: (finding) => findings.push(finding) > 0,
     },
@@ -144,10 +145,10 @@ export function play(
 
 /** `exclusion: overlap` for a mistake, `exclusion: limit pause` for a limit. */
 export function verdicts(terms: Partial<Terms>, ...events: Event[][]): string[] {
-  return play(terms, events).findings.map(({ property, rule, limit }) =>
-    limit === undefined
+  return play(terms, events).findings.map(({ property, rule, detail }) =>
+    detail?.kind !== 'limit'
       ? `${property.slice('card-'.length)}: ${rule}`
-      : `${limit.column}: limit ${limit.cause}`,
+      : `${detail.limit.column}: limit ${detail.limit.cause}`,
   );
 }
 

@@ -20,6 +20,7 @@ import {
 } from './card.test-support.ts';
 import { signatureOf } from './causes.ts';
 import type { FaultEffect, Terms } from './terms.ts';
+import { detailOf } from '../../finding.ts';
 
 const OVERLAP = ['exclusion: overlap'];
 const limit = (cause: string) => [`exclusion: limit ${cause}`];
@@ -428,7 +429,7 @@ describe('a script', () => {
     );
     expect(finding).toMatchObject({
       place: 'lock.js:44',
-      card: { witness: 'pause', harm: 'releasing DEL orders' },
+      detail: { card: { witness: 'pause', harm: 'releasing DEL orders' } },
     });
   });
 
@@ -439,14 +440,14 @@ describe('a script', () => {
 
   test('blames no command if the holder has removed its own record', () => {
     const [finding] = run({}, [...paused(), ...overlap, uses(2.3, 2, 'DEL', 'two', null)]).findings;
-    expect(finding!.card).toEqual(expect.not.objectContaining({ harm: expect.anything() }));
+    expect(detailOf(finding, 'card')?.card).toEqual(expect.not.objectContaining({ harm: expect.anything() }));
     expect(finding!.place).toBe('lock.js:41');
   });
 
   test("only suspects a caller that clears a set, if an earlier command may have taken the holder's part", () => {
     const takesPart = [uses(2.27, 1, 'ZPOPMAX', 'two, old', 'old'), uses(2.45, 3, 'EVAL', 'old', null)];
     const [finding] = run({}, [...paused(), ...overlap, ...takesPart]).findings;
-    expect(finding!.card).toMatchObject({ suspect: 'releasing ZPOPMAX orders' });
+    expect(detailOf(finding, 'card')?.card).toMatchObject({ suspect: 'releasing ZPOPMAX orders' });
   });
 
   test('only suspects a release that has removed the record of a call before it entered', () => {
@@ -458,14 +459,14 @@ describe('a script', () => {
       holds(3, [2.4, 2.5]),
     ]).findings;
     expect(finding!.message).toMatch(/^At 2.500 s/);
-    expect(finding!.card).toMatchObject({ suspect: 'releasing DEL orders' });
+    expect(detailOf(finding, 'card')?.card).toMatchObject({ suspect: 'releasing DEL orders' });
   });
 
   test('does not blame its step for a mistake that its scene shows without a fault', () => {
     const calmMistakes = [signatureOf('overlap', undefined)];
     const [finding] = run({}, [...paused(), ...overlap], { ...aimed, calmMistakes }).findings;
     expect(finding!.message).toMatch(/^At 2.500 s/);
-    expect(finding!.card!.witness).toBe('sample');
+    expect(detailOf(finding, 'card')?.card!.witness).toBe('sample');
   });
 
   const stuck = (goal: string): Event[] => [[30, 4, { kind: 'cardStuck', goal, waitedUs: 27_000_000 }]];

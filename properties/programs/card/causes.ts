@@ -90,7 +90,7 @@ export function withCause(violation: Violation, circumstances: Circumstances): V
     place: violation.place ?? line ?? (step?.line || adapter),
     topic: culprit ?? step?.ends.join(', ') ?? '',
     variant: witness,
-    card,
+    detail: { kind: 'card', card },
   };
 }
 

@@ -109,7 +109,7 @@ export class Cells {
       rule: cause,
       topic: column,
       message: `${violation.message} This is a limit of this kind of lock, not a mistake. ${limitWords[cause]}`,
-      limit: { row, column, cause },
+      detail: { kind: 'limit', limit: { row, column, cause } },
     });
   }
 

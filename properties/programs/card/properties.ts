@@ -54,7 +54,7 @@ export function propertiesOfCard(terms: Terms, columns: readonly CardColumn[], r
     id: CARD_LIMITS,
     sentence:
       'This checker never fails a run. It only lists the problems that no lock of the stated kind could prevent.',
-    hearsNotes: true,
+    hears: ['requests'],
     settleMs: Math.ceil((SETTLE.leases * terms.unitUs + 4 * (terms.retryMaxUs ?? 0)) / 1_000) + SETTLE.ms,
     watch(context) {
       const card = join('limits', context);

@@ -18,6 +18,7 @@ import {
   type Event,
 } from './card.test-support.ts';
 import type { Terms } from './terms.ts';
+import { detailOf } from '../../finding.ts';
 
 const STALL = ['progress: stall'];
 
@@ -191,7 +192,7 @@ describe('the cause of a stall', () => {
         /^Caller 1 had returned, but still had the key "orders"\. Its SET \(lock.js:11\) had taken that at 0.050 s, and its PEXPIRE \(lock.js:15\) renewed that until 4.000 s\. Nobody/,
       ),
       place: 'lock.js:15',
-      card: { blocker: 'inside PEXPIRE orders' },
+      detail: { card: { blocker: 'inside PEXPIRE orders' } },
     });
     const killed = [
       holds(3, [0, 0.01, 0.02]),
@@ -213,8 +214,10 @@ describe('the cause of a stall', () => {
   test('is no record that may have expired, and none that a release has left behind', () => {
     const asleep = [asks(0.2, 2), uses(0.2, 2, 'SET', 'one', 'one'), step(40, 3)];
     const taken = [holds(1, [0, 0.1, 0.5]), uses(0.05, 1, 'SET', null, 'one')];
-    expect(findingOf(...taken, ...asleep).card).not.toHaveProperty('blocker');
-    expect(findingOf(...taken, uses(0.5, 1, 'INCR', '1', '2'), ...waiter).card).not.toHaveProperty('blocker');
+    expect(detailOf(findingOf(...taken, ...asleep), 'card')!.card).not.toHaveProperty('blocker');
+    expect(
+      detailOf(findingOf(...taken, uses(0.5, 1, 'INCR', '1', '2'), ...waiter), 'card')!.card,
+    ).not.toHaveProperty('blocker');
   });
 
   test('is the open transaction of a frozen caller', () => {

@@ -1,4 +1,4 @@
-/** When the time of a client counts. dev/documents/checkers/ has a violation of each checker. */
+/** When the time of a client counts. dev/documents/backends/checkers/ has a violation of each checker. */
 import { expect, test } from 'vitest';
 import { ObservedRun } from '../../observed-run.test-support.ts';
 import { after, began, connected, ended, granted, HOST, logged, noted } from './client-run.test-support.ts';

@@ -6,6 +6,7 @@
  * A *script* is a run that tries one fault at one moment of one caller, its *victim*. The other callers that
  * want the lock meanwhile are its *rivals*.
  */
+import type { ProcessHit } from '../../../core/process-hit.ts';
 
 /**
  * A worker makes a step when it sends something to a server, or begins an asynchronous call of `fs`. Faults
@@ -18,12 +19,6 @@ export type StepKind =
   /** It only held the lock, so the step is most likely a renewal. */
   | 'stepToKeep'
   | 'stepToRelease';
-
-/**
- * A fault pauses or kills one of the workers that share a host. `slow` delays the files of all of them.
- * `freeze` is a pause whose end is not known yet, so the fault repeats `prolong` for as long as it lasts.
- */
-export type ProcessHit = { how: 'pause' | 'kill' | 'slow' | 'freeze' | 'prolong'; us: number };
 
 /**
  * What the victim of a script is doing. It `takes` a free lock or arrives at a barrier, `waits` for others,
@@ -90,3 +85,9 @@ export type CardObservation =
   | { kind: 'cardHeard'; worker: number; from: number }
   | ({ kind: 'processHit'; worker: number; process: string } & ProcessHit)
   | { [Kind in StepKind]: { kind: Kind; worker: number } }[StepKind];
+
+declare module '../../../core/observe.ts' {
+  interface LayerObservations {
+    card: CardObservation;
+  }
+}

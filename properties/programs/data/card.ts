@@ -107,10 +107,6 @@ export interface CardLimit {
 }
 
 /** A limit as its lowest seed shows it. `repro` is the path of its file. */
-export interface SeenLimit extends CardLimit {
-  readonly seed: number;
-  readonly repro: string | null;
-}
 
 /**
  * The kinds of run that can show a mistake, beginning with the one that explains it best. A report prefers

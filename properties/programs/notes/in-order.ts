@@ -56,7 +56,7 @@ export function inOrder(options: InOrderOptions = {}): Property {
       return { waits: () => true };
     },
   });
-  return { ...property, followsCalls: n === undefined };
+  return { ...property, hears: n === undefined ? ['calls'] : [] };
 }
 
 function checkByNumber(run: NoteRun, { per, n: field = 'n' }: InOrderOptions): (note: Note) => void {

@@ -30,7 +30,7 @@ const common = {
   family: 'run',
   assumes: [],
   needs: 'virtual-time',
-  hearsMessages: true,
+  hears: ['raft-messages'],
   settleMs: SETTLE_MS,
 } as const;
 

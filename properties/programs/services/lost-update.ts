@@ -75,10 +75,13 @@ export function reported(lost: LostUpdate, factsOf: (request: string) => Request
   const data = lost.data.split(':', 1)[0]!.replaceAll(/[\da-f-]*\d[\da-f-]*/g, '*');
   return {
     rule: 'lost-update',
-    data,
+    detail: {
+      kind: 'lost-update',
+      data,
+      ...(facts !== null && { racing: { requests, data: dataOf(lost, facts) } }),
+    },
     ...(facts !== null && {
       variant: [dataOf(lost, facts), ...statements.map(({ shape }) => shape)].join(' '),
-      racing: { requests, data: dataOf(lost, facts) },
     }),
     ...(!lost.values.every((value = '') => /^(-?[\d.]+|\[.*\])?$/s.test(value)) && { isMinor: true }),
     topic: [data, write.task.functionName].filter(Boolean).join(' in '),

@@ -61,7 +61,7 @@ export function lostUpdates(options: LostUpdatesOptions = {}): Property {
     assumes: [],
     needs: 'virtual-time',
     acrossGroups: true,
-    hearsNotes: true,
+    hears: ['requests'],
     watch(context) {
       const checked = checkedCount(context, 'requests to databases');
       const tasks = new Tasks(context);

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Watchers } from '../../watchers.ts';
 import { converges, type ConvergesOptions } from './converges.ts';
+import { detailOf } from '../../finding.ts';
 
 const hostNames = ['a', 'b', 'c'];
 
@@ -98,7 +99,10 @@ describe('without additions', () => {
     const run = edited({}).edits('b', 'e12');
     run.shows('a', { map: { k: 'e1' } }).shows('b', { map: { k: 'e12' } });
     expect(run.end()).toMatch(/^different-states: .*, at map.k: a has "e1", but b has "e12"/);
-    expect(run.watchers.findings[0]!.stuck).toMatchObject({ replica: 0, edit: { id: 'e12', author: 1 } });
+    expect(detailOf(run.watchers.findings[0], 'sync')!.stuck).toMatchObject({
+      replica: 0,
+      edit: { id: 'e12', author: 1 },
+    });
     expect(run.watchers.findings[0]!.details![0]).toMatch(
       /^a made e1 at .* and b made e12 at .* merged them/,
     );
@@ -107,13 +111,16 @@ describe('without additions', () => {
   test('an edit in the path is followed to the replica that differs from the others', () => {
     const run = edited({}).opens('c').edits('a', 'e2');
     run.shows('ac', { e1: 'right', e2: 'right' }).shows('b', { e1: 'wrong', e2: 'right' }).end();
-    expect(run.watchers.findings[0]!.stuck).toMatchObject({ replica: 1, edit: { id: 'e1' } });
+    expect(detailOf(run.watchers.findings[0], 'sync')!.stuck).toMatchObject({
+      replica: 1,
+      edit: { id: 'e1' },
+    });
   });
 
   test('no edit is followed if the difference names none', () => {
     const run = edited({}).shows('a', { count: 1, last: 'e1' }).shows('b', { count: 2, last: 'e0' });
     run.end();
-    expect(run.watchers.findings[0]!.stuck).toEqual({ replica: 1, differing: [0, 1] });
+    expect(detailOf(run.watchers.findings[0], 'sync')!.stuck).toEqual({ replica: 1, differing: [0, 1] });
   });
 });
 

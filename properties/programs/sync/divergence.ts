@@ -7,6 +7,7 @@ import type { Violation } from '../../finding.ts';
 import { listed } from '../../listed.ts';
 import { seconds } from '../../words.ts';
 import { authorOf, fieldText, type Note } from '../notes/note.ts';
+import { detailOf } from '../../finding.ts';
 
 /** The newest process of a host, with its latest notes. */
 export interface Replica {
@@ -83,7 +84,7 @@ function neverOpened(replica: Replica): Violation {
     rule: 'never-opened',
     message: `The replica of ${authorOf(started)} never opened, although others did: ${whyClosed(replica)}`,
     evidence: [(refusal ?? started).evidence],
-    stuck: { replica: started.evidence.node },
+    detail: { kind: 'sync', stuck: { replica: started.evidence.node } },
   };
 }
 
@@ -152,7 +153,12 @@ function difference(
   const odd = alike(first) < alike(other) ? first : other;
   const named = editAt(path, values, edits);
   const wrong = named?.lackingSide === undefined ? odd : ([first, other][named.lackingSide] ?? odd);
-  const { stuck, ...followed } = named === undefined ? {} : following(named.edit, [wrong]);
+  const followed = named && following(named.edit, [wrong]);
+  const stuck = {
+    replica: hostOf(wrong),
+    ...detailOf(followed, 'sync')?.stuck,
+    differing: states.map(hostOf),
+  };
   return {
     rule: isOfOrder ? 'different-order' : 'different-states',
     message,
@@ -161,7 +167,7 @@ function difference(
       : conflictLines(rivals),
     evidence: [first.note.evidence, other.note.evidence].sort((x, y) => x.at - y.at),
     ...followed,
-    stuck: { replica: hostOf(wrong), ...stuck, differing: states.map(hostOf) },
+    detail: { kind: 'sync', stuck },
   };
 }
 
@@ -219,11 +225,15 @@ function sortedTexts(values: readonly unknown[]): string {
 function following(
   { id, note }: Edit,
   wrong: readonly State[],
-): Pick<Violation, 'evidence' | 'stuck' | 'about'> {
+): Pick<Violation, 'evidence' | 'detail' | 'about'> {
   const { node: author, at } = note.evidence;
   const hosts = wrong.map(hostOf);
   const replica = hosts.find((host) => host !== author) ?? author;
-  return { about: { edit: id }, evidence: [note.evidence], stuck: { replica, edit: { id, author, at } } };
+  return {
+    about: { edit: id },
+    evidence: [note.evidence],
+    detail: { kind: 'sync', stuck: { replica, edit: { id, author, at } } },
+  };
 }
 
 function editWords({ id, note }: Edit, states: readonly State[]): string {

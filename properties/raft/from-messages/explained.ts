@@ -4,7 +4,7 @@
  * the violation may come much later, so the mistake opens the finding.
  */
 import { occasionWords } from '../../../core/text/message-words.ts';
-import type { Evidence, Violation } from '../../finding.ts';
+import type { Evidence, Violation, Details } from '../../finding.ts';
 import { listed } from '../../listed.ts';
 import { firstOfEach } from '../../map-entries.ts';
 import { breachesBehind } from './broken-rule.ts';
@@ -20,7 +20,7 @@ interface Account {
 
 const BREACHES_MAX = 2;
 
-export function explained(violation: Violation, book: Messages, nameOf: NameOf): Violation {
+export function explained(violation: Violation, book: Messages, nameOf: NameOf): Explained {
   const { evidence = [], details = [] } = violation;
   const accounts = accountsOf(violation, book, nameOf).filter((one) => one !== null);
   const breaches = breachesOf(violation, book);
@@ -45,7 +45,7 @@ function openedWithMistake(
   book: Messages,
   cited: readonly Sent[],
   nameOf: NameOf,
-): Partial<Violation> {
+): Partial<Explained> {
   const [first] = breachesBehind(violation, book.sent);
   const sent = cited.find(({ breach }) => breach?.rule === first?.breach?.rule);
   if (sent?.breach == null) return {};
@@ -56,7 +56,7 @@ function openedWithMistake(
 }
 
 /** A second vote is its own mistake, so the violation says it already. */
-function withSecondVote(violation: Violation, { sent }: Messages): Violation {
+function withSecondVote(violation: Violation, { sent }: Messages): Explained {
   const last = sent.at(-1);
   const isCited = violation.evidence?.some(({ observation }) => observation?.['number'] === last?.number);
   return last?.breach?.rule === 'second-vote' && isCited === true
@@ -170,3 +170,6 @@ function breachesOf(violation: Violation, book: Messages): readonly Sent[] {
   const rules = [...new Set(related.map(({ breach }) => breach?.rule))].slice(0, BREACHES_MAX);
   return rules.flatMap((rule) => related.findLast(({ breach }) => breach?.rule === rule) ?? []);
 }
+
+/** With the message that broke a rule of Raft, if that is known. */
+type Explained = Violation & Pick<Details['raft'], 'breach'>;

@@ -56,7 +56,8 @@ export function followRaft(
   const fail = (violation: Violation): void => {
     const before = book.leadingTo(revealedBy);
     const raftRule = brokenRuleOf(violation, before, notedVoters.lastEntries);
-    context.fail({ ...explained(violation, before, hostNamer(context)), raftRule });
+    const { breach, ...whole } = explained(violation, before, hostNamer(context));
+    context.fail({ ...whole, detail: { kind: 'raft', raftRule, ...(breach && { breach }) } });
   };
   const comparisons = comparisonsIn(context);
   const ofNotes = new UnlessAlone(context, follow(fail, comparisons.inNotes));

@@ -23,7 +23,7 @@ class Run {
       rhoPpm: 0,
       maxStates: 1,
       searchAnyway: false,
-      system: ofPrograms ? 'programs' : 'core',
+      traits: { showsByNotes: ofPrograms },
       ...(ofPrograms && { programs: { services: [], episodes: [], network, working: [], rotations: [] } }),
     });
   }

@@ -28,7 +28,7 @@ export class NearMisses {
     mayNeverRun: true,
     needs: 'nothing',
     watch: (context) => ({
-      on: context.system === 'programs' ? this.#watchPrograms(context) : this.#watchCore(context),
+      on: context.traits?.showsByNotes ? this.#watchPrograms(context) : this.#watchCore(context),
     }),
   };
 
@@ -43,10 +43,10 @@ export class NearMisses {
 
   /** Call it after the run. The earliest one comes first. */
   list(): readonly NearMiss[] {
-    const ofPrograms = this.#isInDoubt || this.#isApart ? [] : [...this.#groups.values()];
+    const fromMessages = this.#isInDoubt || this.#isApart ? [] : [...this.#groups.values()];
     const finders = [
       ...this.#ofCore,
-      ...ofPrograms.flatMap(({ logs, votes, replies, commits, drops }) => [
+      ...fromMessages.flatMap(({ logs, votes, replies, commits, drops }) => [
         logs,
         votes,
         replies,

@@ -35,7 +35,7 @@ export const replicationAdvances: Property = {
   family: 'raft',
   assumes: ['damage<=f', 'drift<=rho'],
   needs: 'virtual-time',
-  hearsProtocol: true,
+  hears: ['core-messages'],
   watch: (context) =>
     reportedAtEnd(context, (fail) => {
       const checked = checkedCount(context, 'followers of a leader');

@@ -3,7 +3,7 @@ import { counted, exact, instant } from '../../words/figures.ts';
 import { shownOf } from '../lanes/causal-columns.ts';
 import { html, type Html } from '../html/html.ts';
 import { findsEvent, laneFilter } from '../lanes/lane-filter.ts';
-import { isOfPrograms, type RunPage } from '../run-page.ts';
+import { hasConnections, type RunPage } from '../run-page.ts';
 import { focusLanes } from './keys.ts';
 import './slice-head.css';
 import { hasSlice, type View, type ViewStore } from './view.ts';
@@ -56,7 +56,7 @@ function headHtml(page: RunPage): Html {
       ><span class="unseen">Find on the lanes</span
       ><input
         type="search"
-        placeholder="${isOfPrograms(page) ? 'host or text' : 'node, key or kind'}"
+        placeholder="${hasConnections(page) ? 'host or text' : 'node, key or kind'}"
         spellcheck="false"
         autocomplete="off"
         maxlength="120"

@@ -41,7 +41,9 @@ export function distributionsOf({ scenarios }: CampaignTally): readonly Distribu
   const sums = scenarios.reduce((sum, tally) => addMeasures(sum, tally.measures), emptyMeasures());
   const bounds = [...new Set(scenarios.flatMap(({ about: { progressBoundUs } }) => progressBoundUs ?? []))];
   // The other measures are about leaders, locks and barriers, which programs do not report.
-  const shown = scenarios.every((one) => one.about.ofPrograms === true) ? (['operation'] as const) : measures;
+  const shown = scenarios.every((one) => one.about.traits?.showsByNotes === true)
+    ? (['operation'] as const)
+    : measures;
   return shown.map((measure) => ({
     measure,
     ...about[measure],

@@ -6,7 +6,6 @@ import type { CampaignTally } from '../../result/tally.ts';
 import { cut } from '../../words/visible-text.ts';
 import { campaignFiguresHtml, distributionsHtml, faultsHtml } from './campaign-figures-html.ts';
 import { kindsHtml } from './campaign-kinds-html.ts';
-import { cardHtml, comparisonHtml } from '../../programs/card/html.ts';
 import { matrixHtml } from './campaign-matrix-html.ts';
 import { campaignPageOf, type CampaignPageOptions } from './campaign-page-of.ts';
 import type { CampaignCount, CampaignPage, CampaignVerdict, ShownTrouble } from './campaign-page.ts';
@@ -45,7 +44,7 @@ export function campaignHtml(
 
 function bodyHtml(page: CampaignPage): Html {
   const kinds = page.violations.length + page.undecided.length > 0;
-  const besideCards = kinds ? html`<div class="card-findings">${kindsHtml(page)}</div>` : null;
+  const besideSections = kinds ? html`<div class="card-findings">${kindsHtml(page)}</div>` : null;
   return html`${campaignBarHtml(page)}
     <main id="campaign">
       <section class="campaign-top" aria-label="Verdict">
@@ -53,8 +52,7 @@ function bodyHtml(page: CampaignPage): Html {
         ${countsHtml('Totals', page.totals)}
       </section>
       ${troublesHtml(page)} ${page.advice.map((text) => html`<pre class="advice">${cut(text, 2_000)}</pre>`)}
-      ${page.comparisons.map(comparisonHtml)} ${page.cards.map(cardHtml)}
-      ${page.hasOnlyCards ? besideCards : tablesHtml(page, kinds)}
+      ${page.sections} ${page.hasOwnTables ? besideSections : tablesHtml(page, kinds)}
     </main>
     <div id="tip" class="tip" role="tooltip" hidden></div>
     <span id="said" class="unseen" role="status"></span>`;

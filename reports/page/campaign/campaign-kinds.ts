@@ -12,6 +12,7 @@ import { smallestOf, subjectOf } from '../../result/tally.ts';
 import type { CampaignTally, ListedViolation, ScenarioTally } from '../../result/tally.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import type { ShownKind } from './campaign-page.ts';
+import { treatmentOf } from '../../layer.ts';
 
 export const maxKinds = 40;
 const sentenceMax = 600;
@@ -63,15 +64,15 @@ function grouped(all: readonly Seen[]): Seen[][] {
     JSON.stringify([one.property, one.rule, one.subject ?? one.id]),
   ).values();
   const lowest = [...groups].map((seen) =>
-    seen.sort((a, b) => Number(leadsCard(b)) - Number(leadsCard(a)) || a.seed - b.seed),
+    seen.sort((a, b) => Number(leadsCause(b)) - Number(leadsCause(a)) || a.seed - b.seed),
   );
   return lowest.sort((a, b) => a[0]!.seed - b[0]!.seed);
 }
 
-/** The finding of a report card is shown by the run that explains it best. */
-function leadsCard({ tally, seed, id }: Seen): boolean {
+/** The finding of a cause is shown by the run that explains it best. */
+function leadsCause({ tally, seed, id }: Seen): boolean {
   return tally.kinds.some(
-    ({ told }) => told.finding.card !== undefined && told.seed === seed && told.finding.id === id,
+    ({ told }) => treatmentOf(told.finding).row !== undefined && told.seed === seed && told.finding.id === id,
   );
 }
 

@@ -1,8 +1,6 @@
 /** Makes the page of a campaign from its tally. */
 import { sum } from 'd3-array';
 import { notesToAdd } from '../../terminal/unchecked-lines.ts';
-import { comparisonsOf } from '../../programs/card/comparison.ts';
-import { shownCard } from '../../programs/card/shown-card.ts';
 import { seedCommand, shellWord } from '../../words/commands.ts';
 import { counted, duration, exact, short } from '../../words/figures.ts';
 import { summaryOf } from '../../result/summary.ts';
@@ -23,7 +21,8 @@ import type {
   ShownTrouble,
   SlowRun,
 } from './campaign-page.ts';
-import { areCards, campaignVerdict } from './campaign-verdict.ts';
+import { haveOwnTables, campaignVerdict } from './campaign-verdict.ts';
+import { sections } from '../../layer.ts';
 
 const maxTroubles = 6;
 const messageMax = 600;
@@ -47,7 +46,7 @@ export function campaignPageOf(
   const kinds = kindsOf(tally, pages);
   const matrix = matrixOf(tally, kinds, links);
   const verdict = campaignVerdict(tally, matrix);
-  const [faults, goals] = [areCards(scenarios) ? [] : faultsOf(scenarios), goalTotalsOf(scenarios)];
+  const [faults, goals] = [haveOwnTables(scenarios) ? [] : faultsOf(scenarios), goalTotalsOf(scenarios)];
   const troubles = [
     ...tally.nondeterminism.map((one) => shownTrouble(one, 'is not deterministic', '--verify 1/1')),
     ...tally.failures.map((one) => shownTrouble(one, 'could not be run', '--debug')),
@@ -60,9 +59,8 @@ export function campaignPageOf(
     totals: totalsOf(scenarios),
     troubles: troubles.slice(0, maxTroubles),
     troublesLeft: Math.max(0, troubles.length - maxTroubles),
-    cards: scenarios.flatMap((one) => shownCard(one) ?? []),
-    comparisons: comparisonsOf(scenarios),
-    hasOnlyCards: areCards(scenarios),
+    sections: sections.flatMap((section) => section.campaignPage?.(scenarios) ?? []),
+    hasOwnTables: haveOwnTables(scenarios),
     matrix,
     checked: checkedTotals(
       scenarios,
@@ -101,9 +99,9 @@ function commandOf({ scenarios, first, seeds, shard }: CampaignTally): string {
   const tests = scenarios.flatMap(({ about }) => about.test?.file ?? []);
   if (tests.length > 0) return ['npx vitest run', ...[...new Set(tests)].map(shellWord)].join(' ');
   const files = [...new Set(scenarios.map(({ about }) => about.file))];
-  // Only without --seeds does each report card get as many as it needs.
+  // Only without --seeds does such a scenario get as many as it needs.
   const hasOwnCounts =
-    scenarios.some(({ about }) => about.card !== undefined) &&
+    scenarios.some(({ about }) => about.traits?.hasOwnSeedCount) &&
     new Set(scenarios.map((one) => one.planned)).size > 1;
   const names = scenarios.map(({ about }) => shellWord(about.name));
   return [
@@ -170,7 +168,7 @@ function totalsOf(scenarios: readonly ScenarioTally[]): readonly CampaignCount[]
     ...(operationsChecked === 0 ? [] : [total(operationsChecked, checked, checked)]),
   ];
   // For programs, the terminal lists the episodes of each fault instead, as the table of faults does.
-  if (scenarios.every(({ about }) => about.ofPrograms === true)) return ofOperations;
+  if (scenarios.every(({ about }) => about.traits?.showsByNotes === true)) return ofOperations;
   return [
     ...ofOperations,
     total(crashes, 'crash', 'crashes'),

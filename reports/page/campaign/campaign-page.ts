@@ -3,11 +3,10 @@
  * itself decides nothing: what is counted, grouped, sorted or left out is decided when this is made. Times
  * are virtual microseconds unless they say "wall".
  */
-import type { Comparison } from '../../programs/card/comparison.ts';
-import type { ShownCard } from '../../programs/card/shown-card.ts';
 import type { Measure } from '../../result/counts/measures.ts';
 import type { CampaignTally, SlowSeed, Trouble } from '../../result/tally.ts';
 import type { Verdict } from '../../result/verdict.ts';
+import type { Html } from '../html/html.ts';
 
 export interface CampaignPage {
   readonly about: Pick<CampaignTally, 'commit' | 'version' | 'node'> & { readonly hash: string };
@@ -20,10 +19,10 @@ export interface CampaignPage {
   readonly totals: readonly CampaignCount[];
   readonly troubles: readonly ShownTrouble[];
   readonly troublesLeft: number;
-  readonly cards: readonly ShownCard[];
-  readonly comparisons: readonly Comparison[];
-  /** The cards say what was checked and with which faults, so the page leaves out its other tables. */
-  readonly hasOnlyCards: boolean;
+  /** Those of the layers. */
+  readonly sections: readonly Html[];
+  /** They say what was checked and with which faults, so the page leaves out its other tables. */
+  readonly hasOwnTables: boolean;
   readonly matrix: CampaignMatrix;
   readonly checked: readonly CheckedTotal[];
   readonly violations: readonly ShownKind[];

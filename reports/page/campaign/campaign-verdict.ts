@@ -37,7 +37,7 @@ export function campaignVerdict(tally: CampaignTally, matrix: CampaignMatrix): C
   }
   const counts = properties(tally);
   const runs = { ...matrix, runs: state === 'held' ? sum(tally.scenarios, checkedRunsIn) : matrix.runs };
-  const sentence = areCards(tally.scenarios)
+  const sentence = haveOwnTables(tally.scenarios)
     ? mistakesSentence(tally, runs)
     : propertiesSentence({ ...counts, all: sum(Object.values(counts)) }, runs) + partlyChecked(tally);
   if (state !== 'held')
@@ -51,8 +51,8 @@ export function campaignVerdict(tally: CampaignTally, matrix: CampaignMatrix): C
   };
 }
 
-export function areCards(scenarios: readonly ScenarioTally[]): boolean {
-  return scenarios.length > 0 && scenarios.every(({ about }) => about.card !== undefined);
+export function haveOwnTables(scenarios: readonly ScenarioTally[]): boolean {
+  return scenarios.length > 0 && scenarios.every(({ about }) => about.traits?.hasOwnTable);
 }
 
 function mistakesSentence({ scenarios }: CampaignTally, { runs }: CampaignMatrix): string {

@@ -13,7 +13,9 @@ export function barrierLanes(
   isViolating: (group: number, name: string) => boolean,
 ): BarrierLane[] {
   const barriers =
-    record.ofPrograms === true ? notedBarriers(record) : barrierHistories(transitions, record.untilUs);
+    record.traits?.showsByNotes === true
+      ? notedBarriers(record)
+      : barrierHistories(transitions, record.untilUs);
   return barriers.map((barrier) => {
     const name = wholeName(barrier.name);
     return { ...barrier, name, violating: isViolating(barrier.group, name) };

@@ -48,7 +48,7 @@ function ofWrongAnswer(known: PairSources, finding: Finding): ConflictPair | nul
   return {
     subject: formatOperation(operation.op),
     who: whoAsked(known, operation, server),
-    ...(finding.fields !== undefined && { fields: finding.fields }),
+    ...(finding.detail?.kind === 'history' && finding.detail.fields && { fields: finding.detail.fields }),
     expected: sideOf(
       known,
       wrongAnswer.expected,

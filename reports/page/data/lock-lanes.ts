@@ -23,7 +23,8 @@ export function lockLanes(
   askers: EntryAskers,
   isViolating: (group: number, name: string) => boolean,
 ): LockLane[] {
-  if (record.ofPrograms === true) return notedLocks(record).map((lock) => notedLane(lock, isViolating));
+  if (record.traits?.showsByNotes === true)
+    return notedLocks(record).map((lock) => notedLane(lock, isViolating));
   const about = group(asked, (one) => `${one.group} ${lockOf(one)}`);
   const crashes = hostSpans(record).filter(({ what }) => what === 'crashed');
   const sessionEnds = asked.filter(endsSession);

@@ -73,7 +73,7 @@ export function operationTable(
         : words.of(formatAnswer(one.value)),
     ),
     words: words.names,
-    pointUs: column((one) => (run.ofPrograms === true ? -1 : pointUs(run, one, times))),
+    pointUs: column((one) => (run.traits?.showsByNotes === true ? -1 : pointUs(run, one, times))),
     token: column(tokenOf),
     object: column((one) => {
       const object = objectOf(one.op);

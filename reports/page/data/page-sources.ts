@@ -31,7 +31,8 @@ export function sourcesOf(record: RunRecord, finding: Finding | null, timeline: 
   const subject = finding === null ? null : subjectOf(record, conflict, finding);
   const roles = roleSpans(record);
   // In a user's protocol, a name says nothing: a message called `heartbeat` may be all that it sends.
-  const isOwnProtocol = record.ofPrograms !== true && (record.states !== undefined || roles.length === 0);
+  const hasOwnMessages =
+    record.traits?.showsByNotes !== true && (record.states !== undefined || roles.length === 0);
   return {
     record,
     finding,
@@ -42,7 +43,7 @@ export function sourcesOf(record: RunRecord, finding: Finding | null, timeline: 
     subject,
     timelineSteps: stepsOf(record, timeline),
     roles,
-    isRoutine: (message) => !isOwnProtocol && isRoutine(record.messages.label[message]!),
+    isRoutine: (message) => !hasOwnMessages && isRoutine(record.messages.label[message]!),
   };
 }
 

@@ -36,6 +36,8 @@ import { replicaTable } from './replica-table.ts';
 import { sourcesOf, type PageSources } from './page-sources.ts';
 import { alsoViolatedSentence } from '../../words/about-words.ts';
 import { verdictSentence } from './verdict-sentence.ts';
+import { treatmentOf } from '../../layer.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 export interface RunPageInput {
   /** The run, recorded beyond the violation or up to it. */
@@ -107,12 +109,13 @@ function verdictOf(
     const assertion = assertionOf(finding);
     const { sentence, rest } = verdictSentence({ ...finding, message: assertion ?? finding.message });
     // The page has a table of its own for the fields of a wrong response.
-    const lines = (finding.details ?? []).filter((_, i) => finding.detailRoles?.[i] !== 'field');
+    const lines = (finding.details ?? []).filter(
+      (_, i) => detailOf(finding, 'history')?.detailRoles?.[i] !== 'field',
+    );
     const details = [...rest, ...[alsoViolatedSentence(finding) ?? []].flat(), ...lines];
     const verdict = { state: 'violated', property, rule, sentence, atUs: at, seq, details } as const;
-    const toAccept = finding.acceptLine ?? null;
-    if (finding.trial !== undefined)
-      return { ...verdict, trial: { ...finding.trial, cause: finding.cause ?? '', code, toAccept } };
+    const { detail, cause = '' } = finding;
+    if (detail && treatmentOf(finding).wholeDetails) return { ...verdict, report: { detail, cause, code } };
     if (finding.subject !== undefined) return { ...verdict, showsDetails: true };
     return assertion === null ? verdict : { ...verdict, rule: null, isAssertion: true };
   }

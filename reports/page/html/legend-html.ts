@@ -24,7 +24,7 @@ function keyHtml({ keys, does }: (typeof keyMeanings)[number]): Html {
 }
 
 /** Keys, which only scripts answer, and marks of the lanes. */
-export function legendHtml(ofPrograms: boolean): Html {
+export function legendHtml(hasConnections: boolean): Html {
   const point = html`<span
     >${mark('point', html`<path d="M14 2l5 5-5 5-5-5z" class="mark-fill" />`)} linearization point</span
   >`;
@@ -46,7 +46,7 @@ export function legendHtml(ofPrograms: boolean): Html {
       >
       <span
         >${mark('wall', html`<path d="M1 3v8M27 3v8" class="mark-ink" /><path d="M3 11l4-8M8 11l4-8M13 11l4-8M18 11l4-8M22 11l4-8" class="mark-thick" />`)}
-        ${ofPrograms ? 'partition' : 'wall'}</span
+        ${hasConnections ? 'partition' : 'wall'}</span
       >
       <span
         >${mark('lost', html`<path d="M1 7h13" class="mark-ink mark-dashed" /><circle cx="20" cy="7" r="5" class="mark-ink" /><path d="M18 5l4 4M22 5l-4 4" class="mark-ink" />`)}
@@ -57,7 +57,7 @@ export function legendHtml(ofPrograms: boolean): Html {
         >${mark('waiting', html`<path d="M1 7h14M15 2h10v10H15zM18.500 4v6M21.500 4v6" class="mark-ink" />`)}
         waiting at a paused host</span
       >
-      ${ofPrograms ? null : point}
+      ${hasConnections ? null : point}
     </p>
   </div>`;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { StatesBuilder } from '../data/states-builder.test-support.ts';
-import { isOfOwnProtocol, type RunPage } from '../run-page.ts';
+import { hasOwnMessages, type RunPage } from '../run-page.ts';
 import { picturePage } from './picture-page.test-support.ts';
 import { replicasHtml } from './replicas-html.ts';
 import { runHtml } from './run-html.ts';
@@ -84,5 +84,5 @@ test('the page says what it has left out', () => {
 
 test('a page of the built-in Raft gets neither the table nor labels on its arrows', () => {
   expect(fileOf(picturePage())).not.toContain('id="replicas"');
-  expect([picturePage(), truncatingRun().page()].map(isOfOwnProtocol)).toEqual([false, true]);
+  expect([picturePage(), truncatingRun().page()].map(hasOwnMessages)).toEqual([false, true]);
 });

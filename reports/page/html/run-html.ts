@@ -12,13 +12,13 @@ import { objectHtml } from './object-html.ts';
 import { passedHtml } from './passed-html.ts';
 import { placedHtml } from './placed-html.ts';
 import { replicasHtml } from './replicas-html.ts';
-import { isOfPrograms, type RunPage } from '../run-page.ts';
+import { hasConnections, type RunPage } from '../run-page.ts';
 import { stateAt, stopBefore } from '../state/state-at.ts';
-import { serviceHtml } from '../../programs/page/service-html.ts';
 import { stateHtml } from './state-html.ts';
 import { timelineHtml } from './timeline-html.ts';
 import { runBarHtml, topHtml } from './top-html.ts';
 import { inevitableHtml, whatIfHtml } from './what-if-html.ts';
+import { sections } from '../../layer.ts';
 
 /** Data in the file that is not visible. */
 export interface RunFile {
@@ -58,7 +58,9 @@ function bodyHtml(page: RunPage, campaign: string | null, replayable: string | n
   const { event, step } = openingMoment(page);
   const state = stateAt(page, event, stopBefore(page, event, step));
   const timeline = page.steps.length > 0;
-  const services = html`<div id="services">${serviceHtml(page.services)}</div>`;
+  const services = html`<div id="services">
+    ${sections.map((section) => section.runPage?.(page) ?? null)}
+  </div>`;
   const stateRow = html`<div class="state-row">
     <section id="state">${stateHtml(page, state, step)}</section>
     <section id="object">${objectHtml(page, state, null)}</section>
@@ -68,17 +70,17 @@ function bodyHtml(page: RunPage, campaign: string | null, replayable: string | n
       ? null
       : html`<section id="replicas">${replicasHtml(page, event, step)}</section>`;
   // The logs of a Raft say more than its writes to files.
-  const hasLogs = isOfPrograms(page) && page.timeline.log.change.length > 0;
+  const hasLogs = hasConnections(page) && page.timeline.log.change.length > 0;
   return html`${runBarHtml(page, campaign)}
     <main>
       <section id="top" aria-label="Verdict">${topHtml(page, replayable)}</section>
       <div
-        class="below${timeline ? '' : ' no-timeline'}${timeline && isOfPrograms(page) ? ' of-programs' : ''}"
+        class="below${timeline ? '' : ' no-timeline'}${timeline && hasConnections(page) ? ' of-programs' : ''}"
       >
         ${
           timeline
             ? html`<section id="timeline" aria-labelledby="timeline-title">
-                ${timelineHtml(page, step)}${legendHtml(isOfPrograms(page))}
+                ${timelineHtml(page, step)}${legendHtml(hasConnections(page))}
               </section>`
             : null
         }

@@ -13,8 +13,8 @@ import { copyMark, heldMark, ring, undecidedMark, violationMark } from './marks-
 import { barHtml, pairsHtml } from './parts-html.ts';
 import { linkOf } from './timeline-html.ts';
 import { rich, tokenColours, type TokenColours } from './rich-text.ts';
-import { trialHtml } from '../../backends/trial-html.ts';
-import type { ConflictSide, RunPage } from '../run-page.ts';
+import type { ConflictSide, RunPage, PageVerdict } from '../run-page.ts';
+import { kindOfDetail } from '../../layer.ts';
 
 /** A first sentence that is longer is cut in the heading; the whole stands in the details. */
 const sentenceMax = 240;
@@ -60,8 +60,12 @@ function verdictHtml({ verdict, about }: RunPage, colours: TokenColours): Html {
     <p class="kind">${kindHtml(verdict)} ${seeds}</p>
     <h1 class="${heading.length > longSentence ? 'long' : ''}">${rich(heading, colours)}</h1>
     ${rule === null ? null : html`<p class="rule">The property: ${rule}</p>`} ${shrunkHtml(about)}
-    ${verdict.trial === undefined ? detailsHtml(verdict) : trialHtml(verdict.trial)}
+    ${reportHtml(verdict) ?? detailsHtml(verdict)}
   </div>`;
+}
+
+function reportHtml({ report }: PageVerdict): Html | undefined {
+  return report && kindOfDetail(report)?.html?.(report.detail, report.cause, report.code);
 }
 
 function shrunkHtml({ shrunk }: RunPage['about']): Html | null {

@@ -13,10 +13,11 @@ import { cardMarkdown, comparisonMarkdown } from './markdown.ts';
 import { cardHtml } from './html.ts';
 import { formatCard, formatComparisons } from './table.ts';
 import { style } from '../../words/style.ts';
-import { emptyTally, type ScenarioTally, type ViolationKind } from '../../result/tally.ts';
+import { emptyTally, type ScenarioTally, type ViolationKind, addTally } from '../../result/tally.ts';
 import { mergeCauses } from './causes.ts';
-import { addLimits, cellsLeft } from './cells.ts';
+import { cellsLeft } from './cells.ts';
 import { shownCard } from './shown-card.ts';
+import { cardTraits } from '../../../properties/programs/traits.ts';
 
 const card: CardLayout = {
   kind: 'lock',
@@ -48,7 +49,7 @@ function kindOf(
     rule: 'stall',
     id,
     message: 'It said <b>|`.',
-    card: { witness },
+    detail: { kind: 'card', card: { witness } },
   };
   return {
     property: 'card-progress',
@@ -101,7 +102,7 @@ const tally: ScenarioTally = {
 
 const passing: ScenarioTally = {
   ...empty,
-  about: { ...empty.about, name: 'other', card: { ...card, rows: card.rows.slice(0, 1) } },
+  about: { ...empty.about, name: 'other', layout: { ...card, rows: card.rows.slice(0, 1) } },
   seeds: 1,
   counters: {
     'card-scripts': scripts(
@@ -226,7 +227,13 @@ describe('a card with times', () => {
       },
       'card-overlaps': { [timeKey('calm', 0)]: 5, [timeKey('restarts', 700_000)]: 5 },
     };
-    return { ...empty, about: { ...empty.about, name, card: timed }, seeds: 10, counters, ...more };
+    return {
+      ...empty,
+      about: { ...empty.about, name, traits: cardTraits, layout: timed },
+      seeds: 10,
+      counters,
+      ...more,
+    };
   }
   const fenced = tallyOf('fenced', [
     'refused writes',
@@ -243,11 +250,13 @@ describe('a card with times', () => {
   test('keeps the lowest seed of each longest time, and names a wait of a lease without any fault', () => {
     const ofRun = (seed: number, waitUs: number) =>
       withSeedOfTimes({ 'card-waits': { [timeKey('no-faults', waitUs)]: 1 }, 'card-overlaps': {} }, seed);
-    const sum = [ofRun(9, 2_050_000), ofRun(3, 5_000), ofRun(7, 2_100_000)].reduce(addCounters);
+    const sum = [ofRun(9, 2_050_000), ofRun(3, 5_000), ofRun(7, 2_100_000)].reduce((a, b) =>
+      addCounters(a, b)!,
+    );
     const counters = { ...fenced.counters, ...withLongestTimes(sum) };
     const shownWith = (leaseMs: number) => {
       const layout = { ...timed, leaseMs, rows: [...timed.rows, { id: 'no-faults', title: 'calm' }] };
-      return shownCard({ ...fenced, about: { ...fenced.about, card: layout }, counters })!;
+      return shownCard({ ...fenced, about: { ...fenced.about, layout }, counters })!;
     };
     expect(counters['card-waits']).toEqual({ '["no-faults",2100,7]': 1 });
     expect(shownWith(2_000).opening).toMatch(/Without any fault, .* 2.1 s .* replay fenced.* --seed 7\)/);
@@ -306,7 +315,9 @@ test('two kinds that are one finding in the list are one mistake in the verdict 
 
 test('shards add up to the lowest seed of each limit', () => {
   const [high, low] = [8, 2].map((seed) => ({ ...forgot, seed, repro: null }));
-  expect(addLimits([high!], [low!])).toEqual([low]);
+  const sum = structuredClone({ ...empty, limits: [high!] });
+  addTally(sum, { ...empty, limits: [low!] });
+  expect(sum.limits).toEqual([low]);
 });
 
 describe('causes', () => {

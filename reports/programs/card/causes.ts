@@ -8,7 +8,9 @@
  * *sample*, which is a run with random faults, often does not.
  */
 import { namesItsCause, witnesses, type Witness } from '../../../properties/programs/data/card.ts';
-import type { Identity, ScenarioTally, ViolationKind } from '../../result/tally.ts';
+import type { ScenarioTally, ViolationKind } from '../../result/tally.ts';
+import { joinedIdentity } from '../../result/tally.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 /** Call it when the kinds have their identities. It may be called again, after shards were added up. */
 export function mergeCauses(tally: ScenarioTally): void {
@@ -20,7 +22,8 @@ type Cause = readonly [lead: ViolationKind, ...others: ViolationKind[]];
 
 /** Groups the kinds by cause. Each group begins with its *lead*, the kind whose run explains it best. */
 function byCause(kinds: readonly ViolationKind[]): readonly Cause[] {
-  if (kinds.every(({ told }) => told.finding.card === undefined)) return kinds.map((kind) => [kind]);
+  if (kinds.every(({ told }) => detailOf(told.finding, 'card')?.card === undefined))
+    return kinds.map((kind) => [kind]);
   const sorted = kinds.toSorted(bestFirst);
   let causes: Cause[] = [];
   for (const kind of sorted.filter(isClear)) {
@@ -40,16 +43,18 @@ function byCause(kinds: readonly ViolationKind[]): readonly Cause[] {
 }
 
 function isClear({ told: { finding } }: ViolationKind): boolean {
-  return finding.card === undefined || namesItsCause(finding.card);
+  return finding.detail?.kind !== 'card' || namesItsCause(finding.detail.card);
 }
 
 /** A sample without faults names no command or step, but it does rule out all faults. */
 function clarityOf(kind: ViolationKind): Witness | 'clear' | undefined {
-  return isClear(kind) ? 'clear' : kind.told.finding.card?.witness;
+  return isClear(kind) ? 'clear' : detailOf(kind.told.finding, 'card')?.card?.witness;
 }
 
 function needsNoFault(cause: Cause): boolean {
-  return cause.some(({ told: { finding } }) => finding.card?.witness.startsWith('calm-') === true);
+  return cause.some(
+    ({ told: { finding } }) => detailOf(finding, 'card')?.card?.witness.startsWith('calm-') === true,
+  );
 }
 
 function isMatch({ identity }: ViolationKind, other: ViolationKind): boolean {
@@ -58,7 +63,7 @@ function isMatch({ identity }: ViolationKind, other: ViolationKind): boolean {
 
 function bestFirst({ told: a }: ViolationKind, { told: b }: ViolationKind): number {
   const [rankA = 0, rankB = 0] = [a, b].map(({ finding }) =>
-    witnesses.indexOf(finding.card?.witness ?? 'sample'),
+    witnesses.indexOf(detailOf(finding, 'card')?.card?.witness ?? 'sample'),
   );
   return rankA - rankB || a.seed - b.seed;
 }
@@ -75,15 +80,4 @@ function merged(kinds: Cause, tally: ScenarioTally): ViolationKind {
   const naming = kinds.filter((one) => clarityOf(one) === clarityOf(lead));
   const seeds = [...new Set(kinds.flatMap((one) => one.seeds))].sort((a, b) => a - b);
   return { ...lead, seeds, identity: joinedIdentity(lead, naming) };
-}
-
-export function joinedIdentity(lead: ViolationKind, all: readonly ViolationKind[]): Identity {
-  const union = (field: 'fingerprints' | 'matches'): readonly string[] => [
-    ...new Set([lead, ...all].flatMap(({ identity }) => identity?.[field] ?? [])),
-  ];
-  return {
-    places: lead.identity?.places ?? [],
-    fingerprints: union('fingerprints'),
-    matches: union('matches'),
-  };
 }

@@ -21,17 +21,16 @@ import {
   TENTH_US,
   type CardColumn,
   type CardLayout,
-  type CardLimit,
   type LimitCause,
   type ScriptCount,
   type ScriptOutcome,
-  type SeenLimit,
 } from '../../../properties/programs/data/card.ts';
 import type { Counters } from '../../result/counts/counters.ts';
+import type { ScenarioAbout } from '../../result/tally.ts';
 
 /** The parts of a scenario's tally that its card needs. */
 export interface CardRuns {
-  readonly about: { readonly card?: CardLayout | undefined };
+  readonly about: Pick<ScenarioAbout, 'layout'>;
   readonly counters?: Counters | undefined;
 }
 
@@ -63,7 +62,8 @@ type Row = CardLayout['rows'][number];
 type Outcome = 'mistake' | 'limit' | 'checked';
 
 /** Row by row. Empty unless the scenario has a card. */
-export function cellsOfCard({ about: { card }, counters = {} }: CardRuns): readonly CardCell[] {
+export function cellsOfCard({ about, counters = {} }: CardRuns): readonly CardCell[] {
+  const card = cardOf(about);
   const counts = counters[CARD_SECTION] ?? {};
   const cellOf = (row: Row, { id: column, unchecked }: CardLayout['columns'][number]): CardCell => {
     const causes = limitCauses.filter((cause) => (counts[cellKey(row.id, column, cause)] ?? 0) > 0);
@@ -149,18 +149,13 @@ export function cellsLeft(runs: CardRuns): number {
 /** Whether each script has run, and each other row has had its samples. */
 export function hasTriedAll(runs: CardRuns): boolean {
   const isScripted = (row: string): boolean =>
-    runs.about.card?.rows.find(({ id }) => id === row)?.scripts !== undefined;
+    cardOf(runs.about)?.rows.find(({ id }) => id === row)?.scripts !== undefined;
   return cellsOfCard(runs).every(({ row, of, notTried }) =>
     isScripted(row) ? notTried === undefined : of >= CARD_RUNS_MIN,
   );
 }
 
-export function isSameLimit(a: CardLimit, b: CardLimit): boolean {
-  return a.row === b.row && a.column === b.column && a.cause === b.cause;
-}
-
-/** Keeps the lowest seed of each limit. */
-export function addLimits(a: readonly SeenLimit[] = [], b: readonly SeenLimit[]): readonly SeenLimit[] {
-  const all = [...a, ...b].sort((x, y) => x.seed - y.seed);
-  return all.filter((limit) => all.find((one) => isSameLimit(one, limit)) === limit);
+/** Undefined if the result of the scenario is no report card. */
+export function cardOf({ layout }: Pick<ScenarioAbout, 'layout'>): CardLayout | undefined {
+  return layout as CardLayout | undefined;
 }

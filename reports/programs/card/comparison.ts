@@ -8,7 +8,7 @@ import type { CardTime } from '../../../properties/programs/data/card.ts';
 import { findingsOf } from '../../result/findings.ts';
 import type { ScenarioTally } from '../../result/tally.ts';
 import { longestIn } from './time-counts.ts';
-import { cellsLeft, cellsOfCard, hasTokens, NO_SUCH_STEP, type CardCell } from './cells.ts';
+import { cellsLeft, cellsOfCard, hasTokens, NO_SUCH_STEP, type CardCell, cardOf } from './cells.ts';
 import { failuresOf, FENCED_LEGEND, tokensOf, type CardResults } from './failures.ts';
 import { groupsOf, type RowGroup } from './shown-card.ts';
 import { longestOfCard, timesLegend, timesOf, timeTitles, timeWords } from './times.ts';
@@ -43,7 +43,7 @@ const legend =
 /** One for locks and elections, and one for barriers, if the campaign has at least two of them. */
 export function comparisonsOf(scenarios: readonly ScenarioTally[]): readonly Comparison[] {
   const cards = scenarios.flatMap((tally): Compared[] => {
-    const { card } = tally.about;
+    const card = cardOf(tally.about);
     return card === undefined || tally.seeds === 0
       ? []
       : [{ tally, card, cells: cellsOfCard(tally), counters: tally.counters }];

@@ -9,14 +9,14 @@
 import { cardProperties, type CardCause } from '../../../properties/programs/data/card.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Identity } from '../../result/tally.ts';
-import { digestOf } from '../../../scenarios/engine/sources/fingerprints.ts';
+import type { Naming } from '../../migrations/fingerprints.ts';
 
 export function namesOfCardMistake(
-  scenario: string,
-  { property, rule = '' }: Finding,
+  finding: Finding,
   cause: CardCause,
-  id: string,
+  { scenario, digestOf, idOf }: Naming,
 ): Pick<Identity, 'fingerprints' | 'matches'> {
+  const { property, rule = '', id = idOf(finding) } = finding;
   const named = (...parts: readonly string[]): string =>
     digestOf([scenario, property, rule, 'card', ...parts]);
   const { witness, harm, suspect, blocker, steps, isLate } = cause;

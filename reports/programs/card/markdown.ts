@@ -5,6 +5,7 @@ import type { ScenarioTally } from '../../result/tally.ts';
 import { wrap } from '../../words/figures.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import { codeName, fenced } from '../../ci/markdown-text.ts';
+import { cardOf } from './cells.ts';
 
 const WIDTH = 100;
 const signs = { passed: '✓', mistake: '✗', limit: '△', 'not checked': '–' };
@@ -15,7 +16,7 @@ export function cardMarkdown(tally: ScenarioTally): string[] {
   if (card === null) return [];
   return [
     `### Report card of ${codeName(tally.about.name)}`,
-    `The scenario states ${tally.about.card?.promise}. ${card.opening}`,
+    `The scenario states ${cardOf(tally.about)?.promise}. ${card.opening}`,
     table(card.columns, card.groups, cellText),
     card.legend,
     ...(card.seedsOfTimes === '' ? [] : [fenced('text', wrap(card.seedsOfTimes, WIDTH))]),

@@ -4,8 +4,13 @@
  * a cell is not checked. A *script* is a run that injects one fault at one step of the library.
  */
 import { groups } from 'd3-array';
-import { calmRows, cardProperties, limitCauses, type CardLayout } from '../../../properties/programs/data/card.ts';
-import { kindOfViolation, type Finding } from '../../../properties/finding.ts';
+import {
+  calmRows,
+  cardProperties,
+  limitCauses,
+  type CardLayout,
+} from '../../../properties/programs/data/card.ts';
+import { kindOfViolation, type Finding, detailOf } from '../../../properties/finding.ts';
 import { reproCommand } from '../../words/commands.ts';
 import { exact } from '../../words/figures.ts';
 import { newFindingsOf } from '../../result/findings.ts';
@@ -63,7 +68,9 @@ function mistakes(all: readonly CardCell[], tally: ScenarioTally, card: CardLayo
     );
     const isCalm = cells.some(({ row }) => calmRows.includes(row));
     const also =
-      isCalm && told.finding.card?.steps !== undefined ? ' This mistake also shows without any fault.' : '';
+      isCalm && detailOf(told.finding, 'card')?.card?.steps !== undefined
+        ? ' This mistake also shows without any fault.'
+        : '';
     return cells.length === 0
       ? []
       : [{ answer: 'mistake', text: told.finding.message + also, finding: told.finding, replays, cells }];

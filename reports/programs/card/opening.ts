@@ -10,6 +10,7 @@ import type { CardCell } from './cells.ts';
 import { tooMany } from './failures.ts';
 import { conditions, type Library } from './limit-words.ts';
 import type { LongestTime } from './times.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 export interface Results {
   readonly cells: readonly CardCell[];
@@ -42,7 +43,7 @@ function onMistakes({ mistakes, library, isPartial }: Results): string {
   const found = mistakes.flatMap(({ cited, finding }) =>
     finding === undefined
       ? []
-      : `${[harmOf(finding, library), finding.card?.gist ?? []].flat().join(', ')} ${cited}.`,
+      : `${[harmOf(finding, library), detailOf(finding, 'card')?.card?.gist ?? []].flat().join(', ')} ${cited}.`,
   );
   const known = mistakes.find(({ finding }) => finding === undefined);
   const count = found.length === 1 ? 'One mistake was found' : `${exact(found.length)} mistakes were found`;

@@ -12,7 +12,15 @@ import {
 import { counted, exact } from '../../words/figures.ts';
 import { longestIn } from './time-counts.ts';
 import type { ScenarioTally } from '../../result/tally.ts';
-import { cellsLeft, cellsOfCard, hasTokens, longestUsIn, SCRIPTS_LEFT, type CardCell } from './cells.ts';
+import {
+  cellsLeft,
+  cellsOfCard,
+  hasTokens,
+  longestUsIn,
+  SCRIPTS_LEFT,
+  type CardCell,
+  cardOf,
+} from './cells.ts';
 import { detailsOf, FENCED_LEGEND } from './failures.ts';
 import type { Library } from './limit-words.ts';
 import { notesOf, type NoteDraft } from './notes.ts';
@@ -95,7 +103,8 @@ export function inBrackets(marks: readonly string[]): string {
 
 /** Null unless the scenario has a card. @param cite writes the marks of notes in a sentence */
 export function shownCard(tally: ScenarioTally, cite = inBrackets): ShownCard | null {
-  const { card, name } = tally.about;
+  const { name } = tally.about;
+  const card = cardOf(tally.about);
   if (card === undefined) return null;
   const cells = cellsOfCard(tally);
   const library = libraryOf(tally, card);

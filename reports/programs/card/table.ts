@@ -3,13 +3,7 @@
  * for each kind of fault, and a column for each promise of the user's lock.
  */
 import { comparisonsOf, linesOf, type ComparedCell, type Comparison } from './comparison.ts';
-import {
-  inBrackets,
-  shownCard,
-  type CardNote,
-  type RowGroup,
-  type ShownCell,
-} from './shown-card.ts';
+import { inBrackets, shownCard, type CardNote, type RowGroup, type ShownCell } from './shown-card.ts';
 import type { ScenarioTally } from '../../result/tally.ts';
 import { wrap } from '../../words/figures.ts';
 import type { Style } from '../../words/style.ts';

@@ -9,12 +9,12 @@ import type { Counters } from '../../result/counts/counters.ts';
 /** A run does not know its seed in the campaign, and older releases stored none. */
 type TimeCount = readonly [row: string, ms: number, seed?: number];
 
-export function withSeedOfTimes(counters: Counters | undefined, seed: number): Counters | undefined {
+export function withSeedOfTimes(counters: Counters, seed: number): Counters {
   return withTimes(counters, (all) => all.map(([row, ms]) => [row, ms, seed]));
 }
 
 /** Keeps only the longest time of each row, so that a result does not grow with its seeds. */
-export function withLongestTimes(counters: Counters | undefined): Counters | undefined {
+export function withLongestTimes(counters: Counters): Counters {
   return withTimes(counters, (all) => groups(all, ([row]) => row).map(([, own]) => longestOf(own)!));
 }
 
@@ -50,10 +50,9 @@ function timesIn(counters: Counters | undefined, section: string): readonly Time
 }
 
 function withTimes(
-  counters: Counters | undefined,
+  counters: Counters,
   change: (all: readonly TimeCount[]) => readonly TimeCount[],
-): Counters | undefined {
-  if (counters?.[timeSections.wait] === undefined) return counters;
+): Counters {
   const sections = Object.values(timeSections).map((section) => [
     section,
     Object.fromEntries(change(timesIn(counters, section)).map((one) => [JSON.stringify(one), 1])),

@@ -17,6 +17,7 @@ import { keysWrittenBy } from '../lock-keys.ts';
 import type { Line } from '../log/line.ts';
 import { notedIn, whenAndWho } from '../log/noted.ts';
 import type { Row } from '../rows.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 /** How many commands are shown before a caller enters the lock. A library may read, write and commit. */
 const LEADING_MAX = 3;
@@ -24,11 +25,9 @@ const LEADING_MAX = 3;
 const ROWS_MAX = 40;
 
 /** Returns the rows of the timeline. The evidence and the commands that led to it are never folded. */
-export function cardRows(
-  record: RunRecord,
-  log: readonly Line[],
-  { evidence, card }: Finding,
-): readonly Row[] {
+export function cardRows(record: RunRecord, log: readonly Line[], finding: Finding): readonly Row[] {
+  const { evidence } = finding;
+  const card = detailOf(finding, 'card')?.card;
   const cited = log.filter(({ isEvidence }) => isEvidence === true);
   const entries = cited.filter(({ at, host }) =>
     evidence.some((one) => one.at === at && one.node === host && one.observation?.kind === 'cardEntered'),

@@ -111,17 +111,6 @@ export function uncheckedLines(counts: Counts): Lines {
   );
 }
 
-export function ignoredLines(counts: Counts): Lines {
-  return Object.entries(counts).map(([text, times]) =>
-    times === 0
-      ? [
-          'warning',
-          `findings with the text "${oneLine(text, nameMax)}" are ignored, but no finding had that text`,
-        ]
-      : ['ignored', `"${oneLine(text, nameMax)}" ${counted(times, 'time')}`],
-  );
-}
-
 function warnings(texts: readonly string[]): Lines {
   return some(texts).map((text) => ['warning', text]);
 }

@@ -5,6 +5,7 @@ import type { Finding } from '../../../properties/finding.ts';
 import { plumbingOf } from '../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { Draft } from './line.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 /** These find a missing timeout. It belongs into the helper that sends the request. */
 const TIMEOUT_RULES = ['no-time-limit', 'after-silence'];
@@ -45,7 +46,7 @@ function askerOf(stack: CallStack, within: string | undefined, plumbing: Plumbin
 /** The steps that decide a trial have the lines that its finding names. */
 function decidingLineOf(finding: Finding | null, request: string | undefined): string | undefined {
   const at = finding?.evidence.findIndex(({ observation }) => observation?.['request'] === request) ?? -1;
-  return finding?.trial?.steps[at]?.place;
+  return detailOf(finding, 'trial')?.trial?.steps[at]?.place;
 }
 
 /** Follows the source map of a line, if it has one. */

@@ -24,6 +24,7 @@ import { requestEntries } from './requests.ts';
 import { strandsOf } from './strands.ts';
 import { trafficEntries } from './traffic.ts';
 import { withWrites } from './writes.ts';
+import { breachOf } from '../../../properties/finding.ts';
 
 /**
  * All lines, in the order of the run.
@@ -52,7 +53,7 @@ export function logOf(record: RunRecord, finding: Finding | null): readonly Line
     ...lossEntries(record),
     ...detailEntries(record),
     ...recordedEntries(record),
-    ...raftEntries(record, finding?.breach?.number),
+    ...raftEntries(record, breachOf(finding)?.number),
     ...responderEntries(record, finding),
   ];
   const polls = pollsIn(requests);

@@ -14,6 +14,7 @@ import type { Timeline } from '../../timeline/step.ts';
 import { formatOperation } from '../../words/observation-words.ts';
 import type { ServiceCall, ServiceRequest, ServiceWork } from '../../page/run-page.ts';
 import { changesOf } from './data-changes.ts';
+import { runsPrograms } from '../../../properties/programs/traits.ts';
 
 const callsMax = 6;
 const requestsMax = 40;
@@ -22,7 +23,7 @@ const textMax = 2_000;
 
 /** Null if the run has no programs, or the timeline none of their requests. */
 export function serviceWork(record: RunRecord, timeline: Timeline): ServiceWork | null {
-  if (record.ofPrograms !== true) return null;
+  if (!runsPrograms(record.traits)) return null;
   const all = tasksOf(record);
   const reported = toldRequests(record, all, timeline);
   const tasks = all.filter(({ requests }) => requests.some(({ id }) => reported.has(id)));

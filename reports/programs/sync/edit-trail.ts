@@ -2,7 +2,7 @@
  * Finds how far an edit of a sync engine has got, from the messages that show its id, and from all others.
  */
 import { hasId, syncNotes } from '../../../properties/programs/data/sync-notes.ts';
-import type { StuckEdit } from '../../../properties/finding.ts';
+import type { StuckEdit } from '../../../properties/programs/details.ts';
 import {
   connectionsOf,
   firstAt,

@@ -9,6 +9,7 @@ import { endLine } from '../aftermath.ts';
 import type { Line } from '../log/line.ts';
 import { notedIn, whenAndWho } from '../log/noted.ts';
 import { fieldOf } from './edit-trail.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 /** A run with more edits than this is long. */
 const EDITS_MAX = 12;
@@ -39,7 +40,7 @@ export function editRows(record: RunRecord, followed: string | undefined): reado
 
 /** One step for each of the last states of these hosts. A long run has them only if it follows no edit. */
 export function stateRows(record: RunRecord, finding: Finding, hosts: readonly number[]): readonly Line[] {
-  if (editsIn(record).length > EDITS_MAX && finding.stuck?.edit !== undefined) return [];
+  if (editsIn(record).length > EDITS_MAX && detailOf(finding, 'sync')?.stuck?.edit !== undefined) return [];
   const notes = notedIn(record, 'recorded').filter(({ name }) => name === syncNotes.state);
   const stateOf = (host: number): string => {
     const { fields = {} } = notes.findLast(({ step }) => record.steps.host[step] === host) ?? {};

@@ -15,6 +15,7 @@ import type { Row } from '../rows.ts';
 import { editRows, stateRows } from './edits-and-states.ts';
 import { trailOf, type Message } from './edit-trail.ts';
 import { trailWords } from './trail-words.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 /** Of each kind of step, so many are shown: those that are nearest to the edit, or to its loss. */
 const MOST = { faults: 5, crashes: 4, connections: 6, errors: 3, carriers: 5 };
@@ -26,7 +27,7 @@ export function stuckEditRows(
   finding: Finding,
   decides?: string | null,
 ): readonly Row[] {
-  const { replica = 0, edit, differing } = finding.stuck ?? {};
+  const { replica = 0, edit, differing } = detailOf(finding, 'sync')?.stuck ?? {};
   const cited = log.filter(({ isEvidence }) => isEvidence === true);
   const atUs = edit?.at ?? cited[0]?.at ?? 0;
   const edits = editRows(record, edit?.id);

@@ -1,5 +1,5 @@
-/** Runs keep counters, by section and key. `reports/terminal/counter-lines.ts` puts them into words. */
-import { withFewErrors } from './call-errors.ts';
+/** Runs keep counters, by section and key. A `Counter` of `reports/layer.ts` puts a section into words. */
+import { counterKinds, type Counter } from '../../layer.ts';
 
 /** The counts of one section, by key. */
 export interface Counts {
@@ -32,10 +32,21 @@ export function ignoredIn(counters: Counters | undefined): { readonly ignore?: r
 /** The sum. Keys with 0 stay. Names are sorted, so the order of seeds and shards does not show. */
 export function addCounters(a: Counters | undefined, b: Counters | undefined): Counters | undefined {
   if (b === undefined) return a;
-  const sum = merged(a ?? {}, b, (x = {}, y = {}) => merged(x, y, (m = 0, n = 0) => m + n));
-  const [sample] = Object.keys(sum['raft-undecoded-sample'] ?? {});
-  if (sample !== undefined) sum['raft-undecoded-sample'] = { [sample]: 0 };
-  return sum['errors'] === undefined ? sum : { ...sum, errors: withFewErrors(sum['errors']) };
+  return merged(a ?? {}, b, (x = {}, y = {}) => merged(x, y, (m = 0, n = 0) => m + n));
+}
+
+/** The counters of a run as they go into the sum. */
+export function ofSeed(counters: Counters | undefined, seed: number): Counters | undefined {
+  return counters && kindsIn(counters).reduce((all, kind) => kind.ofSeed?.(all, seed) ?? all, counters);
+}
+
+/** A sum without what its sections need not keep. */
+export function trimmed(sum: Counters | undefined): Counters | undefined {
+  return sum && kindsIn(sum).reduce((all, kind) => kind.trim?.(all) ?? all, sum);
+}
+
+export function kindsIn(counters: Counters = {}): readonly Counter[] {
+  return counterKinds.filter(({ section }) => Object.hasOwn(counters, section));
 }
 
 function merged<T>(

@@ -15,7 +15,7 @@ function oneSeed(writes: readonly string[], more: Counters = {}, seed = outcome(
   const whole = campaign([{ ...seed, counters: { ...zeroCounts({ writes }), ...more } }]);
   const scenarios = whole.scenarios.map((one) => ({
     ...one,
-    about: { ...one.about, ofPrograms: true as const },
+    about: { ...one.about, traits: { showsByNotes: true, hasConnections: true } },
   }));
   return { ...whole, scenarios };
 }

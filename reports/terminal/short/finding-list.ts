@@ -10,6 +10,8 @@ import { routeShortener } from '../../words/short-routes.ts';
 import type { Style } from '../../words/style.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import { wholeParagraph } from './width.ts';
+import { treatmentOf } from '../../layer.ts';
+import { breachOf } from '../../../properties/finding.ts';
 
 type Placed = Pick<ListedFinding, 'finding' | 'places'> & Partial<RunWithTimeline>;
 
@@ -49,7 +51,9 @@ export function formatFindingList(campaign: CampaignTally, style: Style): string
   const all = findingsOf(campaign);
   if (all.length === 0) return [];
   const places = all.map((one) => placeOf({ ...one, ...(one.status !== 'warning' && one.kind.told) }));
-  const messages = all.map(({ finding }) => oneLine(finding.shortMessage ?? finding.message, 10 * lineMax));
+  const messages = all.map(({ finding }) =>
+    oneLine(treatmentOf(finding).shortMessage ?? finding.message, 10 * lineMax),
+  );
   const shortened = routeShortener(messages);
   const widths = [String(all.length).length, Math.max(...places.map(({ length }) => length))] as const;
   const lines = all.flatMap((one, i) => {
@@ -75,7 +79,7 @@ export function formatFindingList(campaign: CampaignTally, style: Style): string
 export function formatNewFinding(found: Placed, style: Style): string {
   const { finding } = found;
   // The report follows with the same headline, only with the smaller numbers of the shrunk run.
-  if (finding.breach !== undefined)
+  if (breachOf(finding) !== undefined)
     return `${style.bad('✗')} Found ${harmWords[harmOf(finding)]}: a replica broke a rule of Raft, and ${finding.property} failed.`;
   const head = `Found ${harmWords[harmOf(finding)]} (${placeOf(found)}): `;
   // Routes with long paths differ only at their ends, so the message keeps its length.

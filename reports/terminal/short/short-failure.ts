@@ -1,7 +1,5 @@
 /** A failure in 30 lines: what went wrong, its cause, the user's lines, a few steps, and one command. */
-import { isOfCard } from '../../../properties/programs/data/card.ts';
-import { wayLines } from '../../../properties/backends/data/trial-report.ts';
-import { citesRaftMessages } from '../../../properties/finding.ts';
+import { citesRaftMessages, detailOf } from '../../../properties/finding.ts';
 import { keptFaultsSentence } from '../../result/finding-faults.ts';
 import { isOfService, mistakeOf, placesOf, type CodePlace } from '../../result/places.ts';
 import type { ExplainedViolation } from '../../result/tally.ts';
@@ -23,14 +21,13 @@ import type { Style } from '../../words/style.ts';
 import { oneLine } from '../../words/visible-text.ts';
 import { formatCodeFrame, type Sources } from './code-frame.ts';
 import { paragraph, wholeParagraph, width } from './width.ts';
+import { treatmentOf } from '../../layer.ts';
+import type { Room } from '../../layer.ts';
+import { wayLines } from '../../../properties/data/mistake.ts';
 
 const usualLimits = { lines: 30, messageLines: 3, steps: keyStepsMax, stepLines: 3 };
 /** The steps of a Raft are messages of two lines, and one that breaks a rule comes with the reason. */
 const raftLimits = { lines: 50, messageLines: 7, steps: raftKeyStepsMax, stepLines: 5 };
-/** A mistake of a lock is told by all commands that touched it. */
-const cardLimits = { lines: 100, messageLines: 6, steps: 50, stepLines: 3 };
-/** The last step tells how far an edit has got. */
-const syncLimits = { lines: 70, messageLines: 5, steps: 25, stepLines: 6 };
 /** With the heading, the cause ends within the first ten lines. */
 const causeLinesMax = 6;
 const frameLinesMax = 4;
@@ -46,12 +43,7 @@ export function formatShortFailure(run: ExplainedViolation, sources: Sources, st
     `${style.bad('✗')} ${style.strong(headingOf(finding))} — ${scenario}, seed ${(shrunkFrom ?? run).seed}`,
     ...paragraph('  ', finding.message, limitsOf(run).messageLines),
     // These details say who voted and who acknowledged, or what two entries or two leases were.
-    ...(finding.needsDetails === true ||
-    citesRaftMessages(finding) ||
-    finding.consequence !== undefined ||
-    finding.rule === 'different-logs' ||
-    isOfCard(finding) ||
-    finding.stuck !== undefined
+    ...(limitsOf(run) !== usualLimits || finding.rule === 'different-logs'
       ? (finding.details ?? [])
       : []
     ).flatMap((line) => paragraph('  ', line, 3)),
@@ -78,18 +70,16 @@ function originLines({ shrunkFrom: from, whyNotShrunk }: ExplainedViolation): re
   return from?.otherSeed === undefined ? [] : paragraph('  ', otherSeedSentence(from), 4);
 }
 
-function limitsOf({ finding }: ExplainedViolation): typeof usualLimits {
-  if (isOfCard(finding)) return cardLimits;
-  if (finding.stuck !== undefined) return syncLimits;
-  const hasDetails =
-    finding.needsDetails ?? (citesRaftMessages(finding) || finding.consequence !== undefined);
-  return hasDetails ? raftLimits : usualLimits;
+function limitsOf({ finding }: ExplainedViolation): Room {
+  const needsDetails = detailOf(finding, 'history')?.needsDetails ?? finding.detail?.kind === 'lost-folder';
+  return treatmentOf(finding).room ?? (needsDetails || citesRaftMessages(finding) ? raftLimits : usualLimits);
 }
 
 /** The lines to change, and the way to them if the details do not have it. */
 export function formatCode(run: ExplainedViolation, sources: Sources, most: number, style: Style): string[] {
-  const markedMax = run.finding.trial !== undefined && most > frameLinesMax ? 3 : 2;
-  const way = run.finding.trial === undefined ? wayLines(mistakeOf(run)?.way ?? []) : [];
+  const hasWay = treatmentOf(run.finding).wholeDetails !== undefined;
+  const markedMax = hasWay && most > frameLinesMax ? 3 : 2;
+  const way = hasWay ? [] : wayLines(mistakeOf(run)?.way ?? []);
   return [
     ...formatCodeFrame(markedPlaces(run, sources).slice(0, markedMax), sources, most, style),
     ...way.flatMap((line) => paragraph('  ', line, 2)),

@@ -8,7 +8,6 @@ import { leftToTry } from '../../result/left-to-try.ts';
 import { idleIn } from '../../result/idle-runs.ts';
 import { campaignHash, type CampaignTally } from '../../result/tally.ts';
 import { missedIn } from '../../result/untested.ts';
-import { syncSentences } from '../../programs/sync/counts.ts';
 import { verdictOf } from '../../result/verdict.ts';
 import { countedTests } from '../../words/experiment-words.ts';
 import { counted, duration, exact } from '../../words/figures.ts';
@@ -16,9 +15,8 @@ import type { Style } from '../../words/style.ts';
 import { checkedProperties, linearizableOperations, verifiedRuns } from '../checked-properties.ts';
 import { busiestSentences } from '../computed-lines.ts';
 import { workingWrites } from '../../result/counts/writes.ts';
-import { indentOf, warningLinesOf, writeLinesOf } from '../counter-lines.ts';
+import { indentOf, warningLinesOf, leadingLinesOf } from '../counter-lines.ts';
 import { injectedFaults } from '../injected-faults.ts';
-import { raftRuleLines } from '../../programs/counters/raft-lines.ts';
 import { formatSelections } from '../selection-lines.ts';
 import {
   formatLostRepros,
@@ -29,9 +27,9 @@ import {
   verdictMentionsWarnings,
   verdictSentence,
 } from '../terminal.ts';
-import { leftOutSentence } from '../../backends/trial-lines.ts';
 import { formatAllUnchecked } from '../unchecked-lines.ts';
 import { paragraph, width } from './width.ts';
+import { sections } from '../../layer.ts';
 
 /** @param listsUntried also list each pair that could not be tried */
 export function formatShortEnd(
@@ -77,7 +75,7 @@ const REQUESTS_MAX = 4;
 /** The progress has told the same, but a long run has scrolled that away. */
 function formatWrites({ scenarios }: CampaignTally): string[] {
   return scenarios.flatMap((tally) =>
-    writeLinesOf(tally, REQUESTS_MAX).flatMap(([name, text]) => {
+    leadingLinesOf(tally, REQUESTS_MAX).flatMap(([name, text]) => {
       const whose = scenarios.length === 1 || name === '' ? '' : `${tally.about.name}: `;
       return paragraph(`  ${name.padEnd(9)}${indentOf(text)}`, whose + text, WRITE_LINES_MAX);
     }),
@@ -104,7 +102,7 @@ function formatNotes(campaign: CampaignTally): string[] {
 function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
   const [first = '', ...rest] = paragraph('', shortVerdict(campaign), VERDICT_LINES_MAX);
   const line = (name: string, text: string | null): string[] =>
-    text === null ? [] : paragraph(`  ${name.padEnd(8)}`, text, WARNING_LINES_MAX);
+    text === null ? [] : paragraph(`  ${name.padEnd(7)} `, text, WARNING_LINES_MAX);
   return [
     paint(first, campaign, style),
     ...rest,
@@ -112,12 +110,9 @@ function formatShortSummary(campaign: CampaignTally, style: Style): string[] {
     `  faults  ${injectedFaults(campaign, width - 10)}`,
     ...line('tried', testsSentence(campaign)),
     ...line('calls', callsSentence(campaign)),
-    ...(verdictOf(campaign) === 'violated' ? [] : formatRaftRules(campaign)),
-    ...campaign.scenarios.flatMap((tally) => {
-      const whose = campaign.scenarios.length === 1 ? '' : `${tally.about.name}: `;
-      return syncSentences(tally).flatMap((text) => line('sync', whose + text));
-    }),
-    ...line('skipped', leftOutSentence(campaign.scenarios)),
+    ...sections
+      .flatMap((section) => section.summary?.(campaign.scenarios, verdictOf(campaign) === 'violated') ?? [])
+      .flatMap(([name, text]) => line(name, text)),
     // Scripts look for "hash", one space and the digits.
     `  events  hash ${campaignHash(campaign)} (the same seeds reproduce it)`,
   ];
@@ -175,15 +170,6 @@ function nounOfCalls({ scenarios }: CampaignTally): string {
     return 'working route';
   const functions = scenarios.flatMap(({ counters }) => callsByFunction(counters));
   return functions.every(({ name }) => isRoute(name)) ? 'route' : 'function';
-}
-
-function formatRaftRules({ scenarios }: CampaignTally): string[] {
-  return scenarios.flatMap((tally) =>
-    raftRuleLines(tally).flatMap(([name, text]) => {
-      const whose = scenarios.length === 1 ? '' : `${tally.about.name}: `;
-      return paragraph(`  ${name} `, whose + text, WARNING_LINES_MAX);
-    }),
-  );
 }
 
 function shortVerdict(campaign: CampaignTally): string {

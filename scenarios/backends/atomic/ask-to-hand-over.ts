@@ -3,7 +3,7 @@ import { unexpected } from '../../engine/campaign/replies.ts';
 import type { ScenarioRef } from '../../engine/project/scenario-ref.ts';
 import type { Status } from '../../engine/run/phases.ts';
 import type { AcquireWorker } from '../../engine/campaign/worker-thread.ts';
-import type { HandedOver, HandOver } from '../../programs/extensions.ts';
+import type { HandedOver, HandOver } from '../../programs/types.ts';
 
 export async function askToHandOver(
   ref: ScenarioRef,

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { projectWith } from '../../../sim/programs/harness.test-support.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import type { AtomicCallsOptions, Scenario, ScenarioSpec } from '../../index.ts';
-import { atomicCalls, calls, pauses, redis, scenario, services, stub } from '../../index.ts';
+import type { AtomicCallsOptions, Scenario, ScenarioSpec } from '../index.ts';
+import { atomicCalls, calls, pauses, redis, scenario, services, stub } from '../index.ts';
 import { programsIn } from '../production/programs.test-support.ts';
 
 const from = programsIn({

@@ -2,7 +2,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { addCounters } from '../../../reports/result/counts/counters.ts';
 import type { Experiment, PlanContext } from '../../programs/schedule/experiments.ts';
-import type { Scenario, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { Turn } from '../../programs/schedule/deal.ts';
 import { handOver } from './hand-over.ts';
@@ -13,7 +12,9 @@ import type { PlannedCall } from './plan/trial.ts';
 import { batchAt, laterSeedsOf, type LaterSeeds } from './list/later-seeds.ts';
 import { BATCHES_MAX, TrialList } from './list/trial-list.ts';
 import { usageIn } from './list/usage.ts';
-import { runsPrograms } from '../../engine/author/traits.ts';
+import { traitsOf } from '../../engine/author/system-kind.ts';
+import { runsPrograms } from '../../../properties/programs/traits.ts';
+import type { Scenario, ScenarioPlan, Workload } from '../../programs/types.ts';
 
 export function trialExperiment(
   options: SurveyOptions,
@@ -114,7 +115,7 @@ class Lists {
 /** @throws ScenarioError */
 function workloadOf({ scenario, drawn }: PlanContext): Workload {
   const { name, system, workload } = scenario;
-  if (!runsPrograms(system))
+  if (!runsPrograms(traitsOf(system)))
     throw new ScenarioError(
       `scenario "${name}": atomicCalls() checks the requests of programs, and this system runs none.`,
       'Write process: services({ … }), or leave out this property.',

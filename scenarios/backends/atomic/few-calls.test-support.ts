@@ -1,4 +1,4 @@
-import type { Workload } from '../../index.ts';
+import type { Workload } from '../index.ts';
 
 /**
  * Every world of `atomicCalls()` begins with a walk of at least 40 calls. A workload of long journeys gets

@@ -1,10 +1,9 @@
 /** Turns a finding into what a colleague can run: a script for real servers, or the plan of a test. */
 import type { Finding } from '../../../properties/finding.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
-import type { HandedOver, HandOver } from '../../programs/extensions.ts';
+import type { HandedOver, HandOver, ScenarioPlan } from '../../programs/types.ts';
 import { runSteered } from '../../programs/runtime/run-once.ts';
 import type { PlanContext } from '../../programs/schedule/experiments.ts';
-import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { inPhase } from '../../engine/run/phases.ts';
 import { requestsIn } from './plan/trial.ts';

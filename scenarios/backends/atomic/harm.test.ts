@@ -1,7 +1,7 @@
 /** Which crashes and which lost writes of a trial are violations. */
 import { expect, test } from 'vitest';
-import type { Scenario } from '../../index.ts';
-import { atomicCalls, calls, healthy, inMacrotask, redis, runSeed, scenario, services } from '../../index.ts';
+import type { Scenario } from '../index.ts';
+import { atomicCalls, calls, healthy, inMacrotask, redis, runSeed, scenario, services } from '../index.ts';
 import { programsIn } from '../production/programs.test-support.ts';
 import { withFewCalls } from './few-calls.test-support.ts';
 

@@ -1,8 +1,8 @@
 /** What no trial has tried or counted is named. */
 import { describe, expect, test } from 'vitest';
 import { projectWith } from '../../../sim/programs/harness.test-support.ts';
-import type { Service } from '../../index.ts';
-import { atomicCalls, calls, inMacrotask, redis, runSeed, scenario, services, stub } from '../../index.ts';
+import type { Service } from '../index.ts';
+import { atomicCalls, calls, inMacrotask, redis, runSeed, scenario, services, stub } from '../index.ts';
 import { LeftOutLog } from './plan/caps.ts';
 import { RecordedSteps } from './recorded-steps.test-support.ts';
 import { withFewCalls } from './few-calls.test-support.ts';

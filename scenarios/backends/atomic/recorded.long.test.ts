@@ -1,7 +1,7 @@
 /** `atomicCalls()` with the journeys of a recording. */
 import { expect, test } from 'vitest';
 import { projectWith } from '../../../sim/programs/harness.test-support.ts';
-import { atomicCalls, inMacrotask, recorded, redis, runSeed, scenario, services } from '../../index.ts';
+import { atomicCalls, inMacrotask, recorded, redis, runSeed, scenario, services } from '../index.ts';
 import { entry } from '../recorded/entry.test-support.ts';
 import type { Survey } from './requests/operations.ts';
 

@@ -12,7 +12,7 @@ import {
   runSeed,
   scenario,
   services,
-} from '../../index.ts';
+} from '../index.ts';
 import { entry } from '../recorded/entry.test-support.ts';
 
 const hmac = (secret: string, text: string): string =>

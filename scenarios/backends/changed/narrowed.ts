@@ -1,7 +1,7 @@
 /** For `run --changed`: wraps a scenario, so that its seeds skip the tests that no change can affect. */
 import { deserialize } from 'node:v8';
-import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Only } from '../../programs/schedule/selection.ts';
+import type { Scenario, ScenarioPlan } from '../../programs/types.ts';
 
 /** @param packed as in `ScenarioRef.only` */
 export function narrowed(scenario: Scenario, packed: Uint8Array | undefined): Scenario {

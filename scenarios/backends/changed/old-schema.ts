@@ -1,10 +1,10 @@
 /** For `run --changed`: gets the old commit's database schema, by running its set-up in its own worker. */
 import { realFolder, moveRealFolder, realPath, isIn } from '../../../sim/platform/real-paths.ts';
 import type { SchemaLine } from '../../../sim/store.ts';
-import type { Scenario } from '../../engine/author/scenario.ts';
 import { filesRead } from '../../programs/schedule/learning.ts';
 import { storeNothing } from '../../programs/schedule/cache.ts';
 import { CODE, SQL, type Changes } from './git.ts';
+import type { Scenario } from '../../programs/types.ts';
 
 export interface OldSchema {
   readonly lines: readonly SchemaLine[];

@@ -4,7 +4,6 @@ import { realPath } from '../../../sim/platform/real-paths.ts';
 import type { Reason, Selection } from '../../../reports/result/selection.ts';
 import { unrecorded } from '../../../sim/platform/real-reads.ts';
 import { readSourceText } from '../../../sim/platform/source-map.ts';
-import type { Scenario } from '../../engine/author/scenario.ts';
 import type { Only, Usage } from '../../programs/schedule/selection.ts';
 import { importedFiles } from '../../engine/project/build-identity.ts';
 import type { ScenarioRef } from '../../engine/project/scenario-ref.ts';
@@ -16,6 +15,7 @@ import { namedBy } from './imports.ts';
 import { Marker } from './marker.ts';
 import type { OldSchema } from './old-schema.ts';
 import { compareSchemas, type SchemaChange } from './tables.ts';
+import type { Scenario } from '../../programs/types.ts';
 
 export interface Selected {
   readonly selection: Omit<Selection, 'since' | 'skippedSeeds'>;

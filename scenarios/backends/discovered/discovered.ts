@@ -1,9 +1,8 @@
 /** A workload that asks the running application for its routes, fields, logins and roles. */
 import { zeroCounts } from '../../../reports/result/counts/counters.ts';
 import { CannotRun } from '../../../sim/cannot-run.ts';
-import type { Workload } from '../../engine/author/scenario.ts';
 import { showOperations } from '../../engine/run/phases.ts';
-import type { Learner } from '../../programs/extensions.ts';
+import type { Learner, Workload } from '../../programs/types.ts';
 import { calls } from '../../programs/services/clients/calls.ts';
 import { lazyWorkload } from '../../programs/services/clients/lazy-workload.ts';
 import { noteSecretsOf } from './given-secrets.ts';

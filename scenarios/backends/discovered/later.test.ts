@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { addCounters } from '../../../reports/result/counts/counters.ts';
 import { workingWrites } from '../../../reports/result/counts/writes.ts';
-import { writeLinesOf } from '../../../reports/terminal/counter-lines.ts';
+import { leadingLinesOf } from '../../../reports/terminal/counter-lines.ts';
 import { refusalLines } from '../../../reports/backends/refusal-lines.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import { atomicCalls, discovered, inMacrotask, scenario } from '../../index.ts';
+import { atomicCalls, discovered, inMacrotask, scenario } from '../index.ts';
 import { processOf } from './learn.test-support.ts';
 import { serverWith, storing } from './programs.test-support.ts';
 
@@ -37,7 +37,7 @@ test('trials begin with the first writes, and a later seed finds the race of ano
   const both = addCounters(first.counters, await inMacrotask(() => world.plan(2).counters));
   expect(Object.keys(both!['discovered']!)).toEqual([expect.stringMatching(/^1 of 2 writes works/)]);
   expect(refusalLines(first.counters)).not.toEqual([]);
-  expect(writeLinesOf({ about: {}, counters: both } as never, Infinity)).toEqual([
+  expect(leadingLinesOf({ about: {}, counters: both } as never, Infinity)).toEqual([
     [
       'writes',
       '2 of 2 writes work. Express has 2 routes. A longer search in later seeds found 1 of the working writes.',

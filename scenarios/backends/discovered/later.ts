@@ -1,8 +1,7 @@
 /** Gives later seeds a longer search for working requests. The first is short, so that tests begin soon. */
 import { zeroCounts, type Counters } from '../../../reports/result/counts/counters.ts';
 import { exact } from '../../../reports/words/figures.ts';
-import type { Workload } from '../../engine/author/scenario.ts';
-import type { Learner } from '../../programs/extensions.ts';
+import type { Learner, Workload } from '../../programs/types.ts';
 import { learnRoutes } from './learn.ts';
 import type { Choices } from './options.ts';
 import type { Learnt } from './outcomes.ts';

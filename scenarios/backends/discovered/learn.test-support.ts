@@ -1,7 +1,7 @@
 /** Lets `discovered()` learn a small program, and runs no seed. */
 import assert from 'node:assert';
 import { projectWith } from '../../../sim/programs/harness.test-support.ts';
-import { discovered, inMacrotask, mongodb, scenario, services, smtp } from '../../index.ts';
+import { discovered, inMacrotask, mongodb, scenario, services, smtp } from '../index.ts';
 import { installationOf } from '../../programs/runtime/around-plan.ts';
 import { editsIn } from '../../programs/services/clients/linked-calls.ts';
 import { learnRoutes } from './learn.ts';

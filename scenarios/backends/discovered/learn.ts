@@ -1,7 +1,7 @@
 /** The start of `discovered()`'s learning: lists a program's routes, and finds a working request for each. */
 import { CannotRun } from '../../../sim/cannot-run.ts';
 import type { System } from '../../engine/author/scenario.ts';
-import type { Learner } from '../../programs/extensions.ts';
+import type { Learner } from '../../programs/types.ts';
 import { learn } from '../../programs/schedule/learning.ts';
 import type { TrialHarness, Script } from '../atomic/world/harness.ts';
 import { baseOf, programOf, spareReplicas, withHost } from './entrance.ts';

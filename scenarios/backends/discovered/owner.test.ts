@@ -1,6 +1,6 @@
 /** What the owner can state with the options `values` and `prepare`. */
 import { describe, expect, test } from 'vitest';
-import { discovered, fromResponse } from '../../index.ts';
+import { discovered, fromResponse } from '../index.ts';
 import { learningOf, shared } from './learn.test-support.ts';
 import { serverWith, signUp, tokenLogin } from './programs.test-support.ts';
 

@@ -2,8 +2,8 @@
 import { firstOfEach } from '../../../properties/map-entries.ts';
 import { literalAt, noteEnvFile } from '../../../sim/platform/env-files.ts';
 import { readSourceText } from '../../../sim/platform/source-map.ts';
-import type { System } from '../../engine/author/scenario.ts';
 import type { Book } from './play/recipe.ts';
+import type { System } from '../../programs/types.ts';
 
 interface Literal {
   readonly text: string;

@@ -4,7 +4,7 @@ import { NOT_READY } from '../../../reports/result/idle-runs.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { scenario } from '../../programs/scenario.ts';
 import type { PlannedOperation, Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
-import type { Learner } from '../../programs/extensions.ts';
+import type { Learner } from '../../programs/types.ts';
 import { learn } from '../../programs/schedule/learning.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { RESTART_MS } from '../../programs/start/deaths.ts';

@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
-import { healthy, openApi, scenario, services } from '../../index.ts';
-import type { ServicesOptions, Workload } from '../../index.ts';
+import { healthy, openApi, scenario, services } from '../index.ts';
+import type { ServicesOptions, Workload } from '../index.ts';
 import type { Ran } from '../../programs/services/tests/application.test-support.ts';
 import { reliableNetwork, ranOf } from '../../programs/services/tests/application.test-support.ts';
 

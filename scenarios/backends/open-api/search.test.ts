@@ -3,7 +3,7 @@ import { functionOf } from '../../../properties/programs/services/calls.ts';
 import { projectWith } from '../../../sim/programs/harness.test-support.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import { atomicCalls, openApi, redis, scenario, services } from '../../index.ts';
+import { atomicCalls, openApi, redis, scenario, services } from '../index.ts';
 import { taskOf } from '../atomic/plan/task.ts';
 
 const takes = (properties: object) => ({

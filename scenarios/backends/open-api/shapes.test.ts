@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { functionOf } from '../../../properties/programs/services/calls.ts';
 import { projectWith } from '../../../sim/programs/harness.test-support.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
-import { atomicCalls, openApi, scenario, services } from '../../index.ts';
+import { atomicCalls, openApi, scenario, services } from '../index.ts';
 import { taskOf } from '../atomic/plan/task.ts';
 
 const text = { type: 'string' };

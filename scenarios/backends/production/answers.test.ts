@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { faultEntries } from '../../../reports/programs/log/faults.ts';
 import type { Handlers } from '../../../properties/index.ts';
-import type { Nemesis, Service } from '../../index.ts';
+import type { Nemesis, Service } from '../index.ts';
 import {
   atEnd,
   calls,
@@ -15,7 +15,7 @@ import {
   runSeed,
   scenario,
   services,
-} from '../../index.ts';
+} from '../index.ts';
 import { recorderOf } from '../../engine/run/what-led-to.ts';
 import { programsIn } from './programs.test-support.ts';
 

@@ -16,9 +16,9 @@ import {
   runSeed,
   scenario,
   services,
-  type Scenario,
-} from '../../index.ts';
+} from '../index.ts';
 import { entry } from '../recorded/entry.test-support.ts';
+import type { Scenario } from '../../programs/types.ts';
 
 const document = JSON.stringify({ openapi: '3.0.0', paths: { '/a': { get: {} } } });
 const files = {

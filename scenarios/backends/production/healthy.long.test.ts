@@ -11,8 +11,8 @@ import {
   services,
   silentConnections,
   stub,
-} from '../../index.ts';
-import { folderWith } from '../../programs/files.test-support.ts';
+} from '../index.ts';
+import { folderWith } from '../../../dev/build/folders.ts';
 import { ignoring } from '../../engine/run/ignoring.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { verifySeed } from '../../engine/run/verify-run.ts';

@@ -1,7 +1,7 @@
 /** A shop that behaves in the way that its test names. */
-import { calls, crashes, healthy, scenario, services } from '../../index.ts';
-import type { HealthyOptions, Scenario, ScenarioSpec, stub } from '../../index.ts';
-import { folderWith } from '../../programs/files.test-support.ts';
+import { calls, crashes, healthy, scenario, services } from '../index.ts';
+import type { HealthyOptions, Scenario, ScenarioSpec, stub } from '../index.ts';
+import { folderWith } from '../../../dev/build/folders.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';

@@ -1,6 +1,6 @@
 /** Each check of `healthy()` with a program that it catches, and its mended twin. The long test has more. */
 import { describe, expect, test } from 'vitest';
-import { deployments, healthy, lostUpdates, type HealthyOptions } from '../../index.ts';
+import { deployments, healthy, lostUpdates, type HealthyOptions } from '../index.ts';
 import { found, outage, run, shop, short, type Shop } from './healthy.test-support.ts';
 import { sharingBaseline } from './baseline/shared-baseline.test-support.ts';
 

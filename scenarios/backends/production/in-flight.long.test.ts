@@ -1,6 +1,6 @@
 /** These tests take too long for `in-flight.test.ts`. */
 import { expect, test } from 'vitest';
-import { production } from '../../index.ts';
+import { production } from '../index.ts';
 import { run } from './in-flight.test-support.ts';
 
 test('the sweep lets callers hang up, and finds a slot that only a finished answer frees', async () => {

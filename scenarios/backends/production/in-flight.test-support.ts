@@ -1,5 +1,5 @@
-import type { ScenarioSpec } from '../../index.ts';
-import { balancer, calls, healthy, inMacrotask, runSeed, scenario, services } from '../../index.ts';
+import type { ScenarioSpec } from '../index.ts';
+import { balancer, calls, healthy, inMacrotask, runSeed, scenario, services } from '../index.ts';
 import { programsIn } from './programs.test-support.ts';
 
 const from = programsIn({

@@ -1,6 +1,6 @@
 /** Tests a request whose handler still waits: the caller hangs up, or SIGTERM comes. */
 import { expect, test } from 'vitest';
-import { deployments } from '../../index.ts';
+import { deployments } from '../index.ts';
 import { run } from './in-flight.test-support.ts';
 
 test.each([

@@ -7,11 +7,12 @@ import { ROUNDS } from '../../../properties/programs/services/growth.ts';
 import { TRIES_MAX } from '../../../properties/programs/services/streaks.ts';
 import type { Experiment, PlanContext, Planner } from '../../programs/schedule/experiments.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
-import type { Afterwards, PlannedOperation, ScenarioPlan, Workload } from '../../engine/author/scenario.ts';
+import type { Afterwards, PlannedOperation } from '../../engine/author/scenario.ts';
 import { SEED_EVENTS } from '../../programs/schedule/deal.ts';
 import { baselineOf } from './baseline/baseline-run.ts';
 import { markedIfIdle } from './baseline/idle-baseline.ts';
 import { furtherCalls, longerLoad } from './longer-load.ts';
+import type { ScenarioPlan, Workload } from '../../programs/types.ts';
 
 /** The first two rounds are always made. */
 const ROUND_CALLS_LEAST = sum(ROUNDS.slice(0, 2));

@@ -11,8 +11,8 @@ import {
   runSeed,
   scenario,
   services,
-} from '../../index.ts';
-import type { Scenario } from '../../index.ts';
+} from '../index.ts';
+import type { Scenario } from '../index.ts';
 
 interface Mistake {
   /** The service runs one of these two for each `name`. */

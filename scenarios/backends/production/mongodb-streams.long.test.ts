@@ -1,8 +1,8 @@
 /** A worker follows a change stream under the faults of `production()`. */
 import { expect, test } from 'vitest';
 import { projectWith } from '../../../sim/programs/harness.test-support.ts';
-import { atEnd, calls, healthy, mongodb, production, scenario, services } from '../../index.ts';
-import type { Scenario } from '../../index.ts';
+import { atEnd, calls, healthy, mongodb, production, scenario, services } from '../index.ts';
+import type { Scenario } from '../index.ts';
 import { firstViolation } from './mongodb-races.test-support.ts';
 
 const connect = `import { setTimeout as sleep } from 'node:timers/promises';

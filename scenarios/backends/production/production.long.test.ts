@@ -1,15 +1,6 @@
 /** These tests take too long for `production.test.ts`. */
 import { expect, test } from 'vitest';
-import {
-  balancer,
-  calls,
-  healthy,
-  inMacrotask,
-  production,
-  runSeed,
-  scenario,
-  services,
-} from '../../index.ts';
+import { balancer, calls, healthy, inMacrotask, production, runSeed, scenario, services } from '../index.ts';
 import { from } from './production.test-support.ts';
 
 test('a run with short delays meets the moment in which a server closes an idle connection', async () => {

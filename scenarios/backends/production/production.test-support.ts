@@ -1,4 +1,4 @@
-import { services } from '../../index.ts';
+import { services } from '../index.ts';
 import { programsIn } from './programs.test-support.ts';
 
 export const from = programsIn({

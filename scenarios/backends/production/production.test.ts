@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { addCounters } from '../../../reports/result/counts/counters.ts';
 import { pairLines } from '../../../reports/backends/sweep-lines.ts';
 import { streamOf } from '../../../sim/random/random.ts';
-import type { ProductionOptions, ScenarioSpec } from '../../index.ts';
+import type { ProductionOptions, ScenarioSpec } from '../index.ts';
 import {
   atEnd,
   atomicCalls,
@@ -21,7 +21,7 @@ import {
   scenario,
   services,
   silentConnections,
-} from '../../index.ts';
+} from '../index.ts';
 import { isEpisodeOf, pairsOf } from './pairs.ts';
 import { timedSweep } from './sweep.ts';
 import { dealt } from './timed-runs.ts';

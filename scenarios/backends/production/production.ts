@@ -20,7 +20,7 @@ import { addCounters, zeroCounts } from '../../../reports/result/counts/counters
 import { withWorld } from '../../engine/author/plan-parts.ts';
 import type { Experiment, PlanContext } from '../../programs/schedule/experiments.ts';
 import type { Mix } from '../../programs/schedule/fault-mix.ts';
-import type { Mixed, ScenarioPlan } from '../../engine/author/scenario.ts';
+import type { Mixed } from '../../engine/author/scenario.ts';
 import { BASELINE_SEED, baselineOf } from './baseline/baseline-run.ts';
 import { markedIfIdle, planOfCrashLoop } from './baseline/idle-baseline.ts';
 import { withBursts } from './idle-gaps.ts';
@@ -30,7 +30,9 @@ import { stagedPlan } from './staged/staged-plan.ts';
 import { storms, type StormName, type Theme } from './storms.ts';
 import { sweepOf, type Sweep } from './sweep.ts';
 import { selectableSweep } from './baseline/usage.ts';
-import { runsPrograms } from '../../engine/author/traits.ts';
+import { traitsOf } from '../../engine/author/system-kind.ts';
+import { runsPrograms } from '../../../properties/programs/traits.ts';
+import type { ScenarioPlan } from '../../programs/types.ts';
 
 /** Options of `production()`. */
 export interface ProductionOptions {
@@ -86,7 +88,7 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
     return sweep;
   };
   const onlyPlan = (planning: PlanContext): ScenarioPlan | null => {
-    const plan = runsPrograms(planning.scenario.system) ? planOfCrashLoop(planning) : null;
+    const plan = runsPrograms(traitsOf(planning.scenario.system)) ? planOfCrashLoop(planning) : null;
     return plan && { ...plan, configuration: { restartMs } };
   };
   const delays: Experiment = {

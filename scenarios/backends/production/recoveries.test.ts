@@ -1,6 +1,6 @@
 /** The sweep also hits the steps by which a program recovers. */
 import { expect, test } from 'vitest';
-import { calls, healthy, inMacrotask, production, runSeed, scenario, services } from '../../index.ts';
+import { calls, healthy, inMacrotask, production, runSeed, scenario, services } from '../index.ts';
 import { programsIn } from './programs.test-support.ts';
 
 const from = programsIn({

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { calls, crashes, healthy, scenario, services } from '../../index.ts';
-import type { HealthyOptions } from '../../index.ts';
-import { folderWith } from '../../programs/files.test-support.ts';
+import { calls, crashes, healthy, scenario, services } from '../index.ts';
+import type { HealthyOptions } from '../index.ts';
+import { folderWith } from '../../../dev/build/folders.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 

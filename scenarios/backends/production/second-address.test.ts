@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { calls, healthy, inMacrotask, runSeed, scenario, services } from '../../index.ts';
+import { calls, healthy, inMacrotask, runSeed, scenario, services } from '../index.ts';
 import { programsIn } from './programs.test-support.ts';
 
 const from = programsIn({

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { exactly, inMacrotask, postgres, runSeed, scenario, services, slowStatements } from '../../index.ts';
+import { exactly, inMacrotask, postgres, runSeed, scenario, services, slowStatements } from '../index.ts';
 import type { Handlers } from '../../../properties/index.ts';
 import { programsIn } from './programs.test-support.ts';
 import { failingSeeds, raceNames, racing } from './statement-races.test-support.ts';

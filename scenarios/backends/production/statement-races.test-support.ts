@@ -1,7 +1,7 @@
 /** Services with a race inside one SQL statement, and their mended forms. No two calls share data. */
 import { join } from 'node:path';
-import { atEnd, calls, inMacrotask, postgres, production, runSeed, scenario, services } from '../../index.ts';
-import type { Nemesis, Scenario } from '../../index.ts';
+import { atEnd, calls, inMacrotask, postgres, production, runSeed, scenario, services } from '../index.ts';
+import type { Nemesis, Scenario } from '../index.ts';
 import { programsIn } from './programs.test-support.ts';
 
 interface Race {

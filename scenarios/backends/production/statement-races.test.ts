@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { inMacrotask, runSeed, slowStatements } from '../../index.ts';
+import { inMacrotask, runSeed, slowStatements } from '../index.ts';
 import { racing } from './statement-races.test-support.ts';
 
 test('the first run of the sweep finds a race inside one statement, and its timeline says why', async () => {

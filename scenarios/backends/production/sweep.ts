@@ -5,7 +5,6 @@
 import assert from 'node:assert';
 import type { DrawContext, ServiceFacts } from '../../../sim/faults/faults.ts';
 import type { PlanContext } from '../../programs/schedule/experiments.ts';
-import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Turn } from '../../programs/schedule/deal.ts';
 import type { BaselineCalls } from './baseline/baseline-calls.ts';
 import type { BaselineFacts } from './baseline/baseline-facts.ts';
@@ -17,6 +16,7 @@ import type { Staged } from './staged/staged-plan.ts';
 import { stagesOf } from './staged/stages.ts';
 import { isDatabase } from './storms.ts';
 import { combined, dealt, inTurn, recoveryRuns } from './timed-runs.ts';
+import type { ScenarioPlan } from '../../programs/types.ts';
 
 /** The usual load overlaps more calls. So it stays where it meets all pairs within so many runs. */
 const TIMED_RUNS_MAX = 4;

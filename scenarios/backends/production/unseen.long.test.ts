@@ -1,6 +1,6 @@
 /** More of `unseen.test.ts`. */
 import { expect, test } from 'vitest';
-import { crashes, inMacrotask, runSeed, type Nemesis } from '../../index.ts';
+import { crashes, inMacrotask, runSeed, type Nemesis } from '../index.ts';
 import { crash } from '../../../sim/faults/nemesis/crashes.ts';
 import { hosts } from '../../../sim/faults/targets.ts';
 import { outage, shop, verdictOf } from './unseen.test-support.ts';

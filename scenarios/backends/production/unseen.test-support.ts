@@ -1,6 +1,6 @@
 /** A shop whose mistakes no client sees, each with its mended twin. */
-import { calls, crashes, healthy, inMacrotask, runSeed, scenario, services } from '../../index.ts';
-import type { HealthyOptions, Scenario, ScenarioSpec } from '../../index.ts';
+import { calls, crashes, healthy, inMacrotask, runSeed, scenario, services } from '../index.ts';
+import type { HealthyOptions, Scenario, ScenarioSpec } from '../index.ts';
 import { programsIn } from './programs.test-support.ts';
 
 export const from = programsIn({

@@ -1,6 +1,6 @@
 /** The checks that look at services, and not at what their clients see. The long test has more. */
 import { expect, test } from 'vitest';
-import { inMacrotask, runSeed } from '../../index.ts';
+import { inMacrotask, runSeed } from '../index.ts';
 import { sharingBaseline } from './baseline/shared-baseline.test-support.ts';
 import { outage, shop, verdictOf } from './unseen.test-support.ts';
 

@@ -129,7 +129,7 @@ function propertyOf(
     assumes: [],
     needs: 'virtual-time',
     acrossGroups: true,
-    hearsNotes: true,
+    hears: ['requests'],
     watch: () => ({ on: {} }),
   };
   const watchWith =

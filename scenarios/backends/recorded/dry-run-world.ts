@@ -5,8 +5,7 @@ import { CannotRun } from '../../../sim/cannot-run.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { streamOf } from '../../../sim/random/random.ts';
 import { scenario } from '../../programs/scenario.ts';
-import type { Scenario, System } from '../../engine/author/scenario.ts';
-import type { Learner } from '../../programs/extensions.ts';
+import type { Learner, Scenario, System, SeedResult } from '../../programs/types.ts';
 import { learn } from '../../programs/schedule/learning.ts';
 import { listening } from '../../programs/runtime/listening.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
@@ -97,7 +96,7 @@ function answered<T>(asking: Asking<T>, system: System, to: string, isWhole: boo
   );
   let unreached: string | undefined;
   let isOver = false;
-  const { unserved = 'the run has ended before', refusals = [] } = runSeed(world, SEED, {
+  const { unserved = 'the run has ended before', refusals = [] }: SeedResult = runSeed(world, SEED, {
     // A program that fails is started again. The seeds check that.
     plan: { ...world.plan(SEED), configuration: { restartMs: RESTART_MS }, ignore: [EVERY_FINDING] },
     withTimeline: false,

@@ -3,11 +3,10 @@ import { inspect } from 'node:util';
 import { sum } from 'd3-array';
 import { zeroCounts, type Counters } from '../../../reports/result/counts/counters.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
-import type { System, Workload } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
 import { showOperations } from '../../engine/run/phases.ts';
-import type { Learner } from '../../programs/extensions.ts';
+import type { Learner, System, Workload } from '../../programs/types.ts';
 import { fileOfCaller } from '../../engine/input/caller-folder.ts';
 import {
   calls,

@@ -9,7 +9,6 @@ import { services } from '../../programs/services/services.ts';
 import { atEnd } from '../../engine/author/at-end.ts';
 import { scenario } from '../../programs/scenario.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
-import { serveName } from '../../engine/project/scenario-ref.ts';
 import { clientCount, founders, spare } from './hosts.ts';
 import { faults } from './faults.ts';
 import {
@@ -66,7 +65,7 @@ const workload = (): ReturnType<typeof calls> =>
 /** The scenario `serve` of the catalogue. It runs programs, so `catalogue` does not hold it. */
 export function serveScenario(): Scenario {
   return scenario({
-    name: serveName,
+    name: 'serve',
     summary:
       'The real command "stormglass serve" and its clients run through power cuts, full disks, deployments and a membership change. This scenario runs only if you ask for it by name.',
     process: system(),

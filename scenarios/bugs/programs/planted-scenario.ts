@@ -3,10 +3,12 @@ import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { plantedPrefix } from '../../engine/project/scenario-ref.ts';
-import { scenarioWithClients } from '../../programs/public-client/scenarios.ts';
-import { knownSeedOf } from '../known-seeds.ts';
+import { scenarioWithClients, clientScenario } from '../../programs/public-client/scenarios.ts';
 import { plantedScenario as plantedInCore } from '../planted-scenario.ts';
-import { findClientBug } from './all.ts';
+import { findClientBug, clientBugs } from './all.ts';
+import { ofClient } from './known-seeds.ts';
+import { clientProperties } from '../../../properties/programs/client/index.ts';
+import type { LayerBugs } from '../../layer.ts';
 
 /** The scenario of the public client with this name, whose clients have the bug with this id. */
 export function plantInClients(name: string, id: string): Scenario {
@@ -22,5 +24,13 @@ export function plantInClients(name: string, id: string): Scenario {
 export function plantedScenario(id: string): Scenario {
   const bug = findClientBug(id);
   if (bug === undefined) return plantedInCore(id);
-  return { ...plantInClients(knownSeedOf(id).scenario, id), name: plantedPrefix + id, summary: bug.mistake };
+  const [, , name] = ofClient.find(([, known]) => known === id)!;
+  return { ...plantInClients(name, id), name: plantedPrefix + id, summary: bug.mistake };
 }
+
+export const bugsOfClient: LayerBugs = {
+  all: clientBugs,
+  properties: clientProperties,
+  scenario: (name, bug) => (bug === undefined ? clientScenario(name) : plantInClients(name, bug)),
+  planted: plantedScenario,
+};

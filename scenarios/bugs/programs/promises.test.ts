@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { clientProperties } from '../../../properties/programs/client/index.ts';
 import { bugs } from '../all.ts';
-import { ofClient, others, proofs, wrongAnswers } from '../known-seeds.ts';
+import { others, proofs, wrongAnswers } from '../known-seeds.ts';
+import { ofClient } from './known-seeds.ts';
 import { clientBugs } from './all.ts';
 
 const table = readFileSync(new URL('../../../properties/programs/client/README.md', import.meta.url), 'utf8');

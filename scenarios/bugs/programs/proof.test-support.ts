@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { clientScenario } from '../../programs/public-client/scenarios.ts';
 import { catchIn, violationsIn } from '../catch.ts';
-import { ofClient } from '../known-seeds.ts';
+import { ofClient } from './known-seeds.ts';
 import { plantInClients } from './planted-scenario.ts';
 
 /** A change of the core may move a violation to a later seed. */

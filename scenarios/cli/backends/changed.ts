@@ -16,12 +16,7 @@ import { knownFile, knownFolder } from '../../engine/project/known-names.ts';
 import { standardOut, type Outlet } from '../../engine/output/outlet.ts';
 import type { ScenarioDescription, ScenarioRef } from '../../engine/project/scenario-ref.ts';
 import { Progress } from '../progress.ts';
-
-export type Select = (
-  options: CampaignOptions,
-  outlet: Outlet,
-  stop: AbortSignal,
-) => Promise<CampaignOptions>;
+import type { Select } from '../parts.ts';
 
 interface Changed {
   readonly since: string;

@@ -1,4 +1,4 @@
-/** `show --emit`: finds the trial behind a finding of the last run. */
+/** `show --emit` and `shrink --emit`: find the trial behind a finding of the last run, or behind a repro. */
 import { join } from 'node:path';
 import type { ListedFinding } from '../../../reports/result/findings.ts';
 import { shellWord } from '../../../reports/words/commands.ts';
@@ -13,6 +13,9 @@ import { emitTarget } from '../emit-target.ts';
 import { emitTrial, type EmittedTrial } from './emit-trial.ts';
 import { eventLimitOf } from '../event-limit.ts';
 import { selectScenarios } from '../select.ts';
+import type { EmitTarget } from '../emit-target.ts';
+import type { Repro } from '../../../reports/result/repro.ts';
+import type { ScenarioRef } from '../../engine/project/scenario-ref.ts';
 
 /** Returns the exit code. @throws InputError */
 export async function emitFinding(
@@ -23,6 +26,17 @@ export async function emitFinding(
 ): Promise<number> {
   const targets = emit.map((given) => emitTarget(given, join(out, `finding-${listed.number}`)));
   return emitTrial(targets, await trialOf(listed, config), outlet);
+}
+
+export function emitRepro(
+  target: EmitTarget,
+  repro: Repro,
+  ref: ScenarioRef,
+  watchdogMs: number,
+  outlet: Outlet,
+): Promise<number> {
+  const { seed, violation: finding } = repro;
+  return emitTrial([target], { ref, watchdogMs, seed, finding, plan: pinnedOf(repro).plan }, outlet);
 }
 
 async function trialOf(listed: ListedFinding, config: LoadedConfig): Promise<EmittedTrial> {

@@ -10,7 +10,7 @@ import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ScenarioRef } from '../../engine/project/scenario-ref.ts';
 import { trialTestText } from '../../backends/atomic/trial-test-text.ts';
 import type { Status } from '../../engine/run/phases.ts';
-import type { HandOver } from '../../programs/extensions.ts';
+import type { HandOver } from '../../programs/types.ts';
 import type { EmitTarget } from '../emit-target.ts';
 
 export interface EmittedTrial extends Omit<HandOver, 'format'> {

@@ -91,7 +91,7 @@ test('finishes once the missing package is there, keeps a changed file, and cach
   expect(readFileSync(join(folder, 'stormglass/nightly.yml'), 'utf8')).toBe('# mine');
   // The set-up needs a process of its own, which cannot start with this preload.
   const prepare = `process.env.NODE_OPTIONS = '--require ./none';
-    (await import('./stormglass/app.scenario.mjs')).default.system.runtime.prepare();`;
+    (await import('./stormglass/app.scenario.mjs')).default.system.kind.runtime.prepare();`;
   expect(runNode(folder, ['--input-type=module', '--eval', prepare])).toMatchObject({ code: 0, err: '' });
 });
 

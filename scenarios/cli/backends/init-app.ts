@@ -34,13 +34,13 @@ interface Options extends Choices {
   /** The packages whose addons may load, besides those that are known to work. */
   readonly addons?: readonly string[] | undefined;
   /** The package of the workspace. */
-  readonly member?: string | undefined;
+  readonly package?: string | undefined;
 }
 
 /** @throws InputError those of `checkedFolder`, `choosePackage`, `writeScenario` and `addAgentsSection` */
 export async function initApp(
   given: string,
-  { member, ...options }: Options,
+  { package: member, ...options }: Options,
   outlet: Outlet,
 ): Promise<number> {
   const folder = checkedFolder(given);

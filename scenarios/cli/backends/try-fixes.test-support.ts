@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { RunDocument } from '../../../reports/result/result.ts';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { programOfCheckout, runNode, withCache } from '../tests/installed-package.test-support.ts';
+import type { Fixes } from '../../../properties/programs/data/fixes.ts';
 
 const scenario = join(import.meta.dirname, '../../../dev/programs/fixes/scenarios.mjs');
 
@@ -11,5 +12,9 @@ export function runProgram(program: string, flag = '--shrink-time=10m') {
   const command = (...words: string[]): string =>
     runNode(folder, [programOfCheckout, ...words], { ...process.env, PROGRAM: program }).out;
   const out = command('run', '--scenario', scenario, '--seeds=1', '--workers=1', '--json', flag);
-  return { fixes: (JSON.parse(out) as RunDocument).findings?.[0]?.fixes, command, folder };
+  return {
+    fixes: (JSON.parse(out) as RunDocument).findings?.[0]?.['fixes'] as Fixes | undefined,
+    command,
+    folder,
+  };
 }

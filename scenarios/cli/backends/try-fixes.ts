@@ -15,6 +15,8 @@ import type { ScenarioRef } from '../../engine/project/scenario-ref.ts';
 import { pinnedOf } from '../../engine/replay/repro-file.ts';
 import { checkedRef } from '../replay/checked-ref.ts';
 import { eventLimitOf } from '../event-limit.ts';
+import { withTrialDetail } from '../../../properties/backends/details.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 interface Attempt {
   readonly fixes: Fixes;
@@ -33,7 +35,7 @@ export async function showTriedFixes(
   outlet: Outlet,
 ): Promise<number> {
   const { number, finding } = listed;
-  let { fixes } = finding;
+  let fixes = detailOf(finding, 'trial')?.fixes;
   if (fixes === undefined) {
     const why =
       finding.rule === 'race' ? 'was stored without its possible fixes' : 'is no race of two requests';
@@ -67,7 +69,7 @@ export async function tryFixesOfWorst(
   end: AbortSignal,
 ): Promise<void> {
   const [worst] = newFindingsOf(campaign);
-  const fixes = worst?.finding.fixes;
+  const fixes = detailOf(worst?.finding, 'trial')?.fixes;
   if (worst?.kind.told.repro == null || fixes === undefined || !hasUntried(fixes)) return;
   const { ref } = scenarios.find(({ name }) => name === worst.scenario.about.name)!;
   // Before any wait, this is a worker of the campaign. A new one must first start all servers again.
@@ -115,5 +117,5 @@ function withoutVerdicts({ facts, candidates }: Fixes): Fixes {
 }
 
 function keep({ kind }: ListedFailure, fixes: Fixes): void {
-  kind.told = { ...kind.told, finding: { ...kind.told.finding, fixes } };
+  kind.told = { ...kind.told, finding: withTrialDetail(kind.told.finding, { fixes }) };
 }

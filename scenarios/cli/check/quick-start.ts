@@ -1,7 +1,7 @@
 /**
- * Starts `check` from one file with V8's code cache (`dev/build/check-bundle.mjs` makes that file). Node's own
- * compile cache lacks the functions that are compiled at their first call, so with it a short history takes a
- * fifth longer.
+ * Starts `check` from one file with V8's code cache (`dev/build/check-bundle.mjs` makes that file). Node's
+ * own compile cache lacks the functions that are compiled at their first call, so with it a short history
+ * takes a fifth longer.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -1,7 +1,6 @@
 /** `stormglass accept`: adds findings of the last run to the known ones, and removes those that are gone. */
 import { existsSync, readFileSync } from 'node:fs';
 import { canBeAccepted } from '../../../reports/migrations/known-entries.ts';
-import { hasTriedAll } from '../../../reports/programs/card/cells.ts';
 import {
   fingerprintsOf,
   isAmong,
@@ -25,6 +24,7 @@ import type { ArgumentsOf } from '../commands.ts';
 import { eventLimitOf } from '../event-limit.ts';
 import { coversOfKnown, warningAbout } from './known.ts';
 import { findingNumbered } from './numbers.ts';
+import { treatmentOf, sections } from '../../../reports/layer.ts';
 
 const messageMax = 300;
 
@@ -82,21 +82,19 @@ export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
     ...withoutRepro.map(
       ({ number }) => `The repro of finding ${number} is missing, so no run can detect that it is fixed.`,
     ),
-    ...findings
-      .filter(({ kinds }) => kinds.some(({ told }) => told.finding.hasNoStack === true))
-      .map(
-        ({ number }) =>
-          `Finding ${number} may hide other errors of its route, because the log has no stack of it. Log such errors with their stack.`,
-      ),
+    ...findings.flatMap(({ number, kinds }) => {
+      const [hides] = kinds.flatMap(({ told }) => treatmentOf(told.finding).hides ?? []);
+      return hides === undefined ? [] : [`Finding ${number} may hide ${hides}`];
+    }),
     `Commit that file and the repros in ${knownFolder}/. From now on, run fails only for new findings.`,
   ]);
   return 0;
 }
 
-/** After a run of only a part of its card, an entry would lose the causes that the run has not shown. */
+/** After a run of only some of its seeds, an entry would lose the causes that the run has not shown. */
 function toSplit({ findings }: KnownFile, campaign: CampaignTally): ReturnType<typeof wideEntriesAmong> {
-  return wideEntriesAmong(findings, knownFindingsOf(campaign)).filter(({ causes }) =>
-    hasTriedAll(causes[0].scenario),
+  return wideEntriesAmong(findings, knownFindingsOf(campaign)).filter(
+    ({ causes }) => !sections.some((section) => section.lacksSeeds?.(causes[0].scenario)),
   );
 }
 

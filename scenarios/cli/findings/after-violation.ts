@@ -16,7 +16,10 @@ import type { RunPages } from '../../engine/page/run-pages.ts';
 import { writeShrunkRepro, type FoundIn, type ShrunkRun } from '../../engine/replay/shrunk-repro.ts';
 import { withEventLimit } from '../event-limit.ts';
 import type { Printer, ShrinkBudget } from './printer.ts';
-import { tryFixesOfWorst } from '../backends/try-fixes.ts';
+import { partOf, partIfAny } from '../parts.ts';
+import type { ExplainTask } from '../../engine/campaign/shrink-kinds.ts';
+import { kindOfDetail } from '../../../reports/layer.ts';
+import { newFindingsOf } from '../../../reports/result/findings.ts';
 
 /** What the user has asked for. Undefined: the default. */
 export interface Asked {
@@ -24,26 +27,25 @@ export interface Asked {
   readonly experiments: number | undefined;
 }
 
-/** The defaults of `--shrink-time`. */
-const STANDARD_MS = { protocols: 20_000, programs: 30_000, cards: 5_000 };
+/** The default of `--shrink-time`, unless the traits of a system have one. */
+const STANDARD_MS = 20_000;
 /** A run of programs takes seconds, and their experiments need more time than the search. */
 const TOTAL_PER_SEARCH = 4;
 /** The search gets this share of the time for protocols. The rest is for their pages. */
 const SEARCH_SHARE = 0.9;
 
 function limitsOf({ scenarios }: CampaignTally, { shrinkMs, experiments }: Asked): ShrinkBudget {
-  const failed = scenarios.filter(({ kinds }) => kinds.length > 0).map(({ about }) => about);
-  if (!failed.some(({ ofPrograms }) => ofPrograms === true)) {
-    const totalCpuMs = shrinkMs ?? STANDARD_MS.protocols;
+  const failed = scenarios.filter(({ kinds }) => kinds.length > 0).map(({ about }) => about.traits ?? {});
+  const ownMs = failed.flatMap((traits) => traits.shrinkMs ?? []);
+  if (ownMs.length === 0) {
+    const totalCpuMs = shrinkMs ?? STANDARD_MS;
     return { cpuMs: SEARCH_SHARE * totalCpuMs, totalCpuMs, experiments: 0 };
   }
-  // The commands of a lock explain its mistake, so a report card needs no experiments to find a cause.
-  const areCards = failed.every(({ card }) => card !== undefined);
-  const cpuMs = shrinkMs ?? (areCards ? STANDARD_MS.cards : STANDARD_MS.programs);
+  const cpuMs = shrinkMs ?? Math.max(...ownMs);
   return {
     cpuMs,
     totalCpuMs: TOTAL_PER_SEARCH * cpuMs,
-    experiments: experiments ?? (areCards ? 0 : undefined),
+    experiments: experiments ?? (failed.some(({ looksForCause }) => looksForCause) ? undefined : 0),
   };
 }
 
@@ -95,21 +97,23 @@ export class AfterViolation {
       };
       printer.shrunk(await shrinkKinds(tally, asked, acquireWorker, stop).finally(() => outlet.redraw('')));
     }
-    await tryFixesOfWorst(tally, options, outlet, AbortSignal.any([stop, this.#budget.signal]));
+    // Only a layer's findings have fixes, so others need not load it.
+    const hasAdvice = newFindingsOf(tally).some(({ finding }) => kindOfDetail(finding)?.advice);
+    const tryFixes = hasAdvice ? await partIfAny('try fixes') : undefined;
+    await tryFixes?.(tally, options, outlet, AbortSignal.any([stop, this.#budget.signal]));
     if (stop.aborted) outlet.say([...wrap(interruptedSearch(String(stop.reason)), columns), '']);
   }
 
   async #explain(shrunk: ShrunkRun, { kind, ref, end }: Shrinking.Explaining): Promise<ShrunkRun> {
     // Only the timelines of programs know their calls. A run of Raft must not load their layer.
     if (shrunk.result.calls === undefined) return shrunk;
-    const { explainShrunk } = await import('../../programs/explain/explain-violation.ts');
-    const task: Parameters<typeof explainShrunk>[1] = {
+    const task: ExplainTask = {
       ref,
       runsMax: this.#limits.experiments,
       watchdogMs: this.#campaign.options.watchdogMs,
       onKnown: ({ explanation }) => this.#show(kind.told, `experiment ${explanation.runs + 1}`),
     };
-    return explainShrunk(shrunk, task, acquireWorker, end);
+    return (await partOf('explain'))(shrunk, task, acquireWorker, end);
   }
 
   /** Makes the pages of runs; none after an interruption, because the command should end then. */

@@ -105,7 +105,11 @@ export class KnownInReplay {
     const scenario = (await this.#described).find(({ name }) => name === ref.name);
     const { identityIn } = await import('../../engine/findings/known.ts');
     const all = replayed.result.findings.map((finding) => {
-      const { matches, fingerprints } = identityIn(replayed, finding, scenario ?? ref);
+      const { matches, fingerprints } = identityIn(
+        replayed,
+        finding,
+        scenario ?? { name: ref.name, traits: {} },
+      );
       const isKnown = matches.some((one) => this.#accepted.has(one));
       return { finding, fingerprints: [...fingerprints, ...matches], isKnown };
     });

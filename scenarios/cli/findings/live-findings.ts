@@ -6,6 +6,7 @@ import type { ScenarioDescription } from '../../engine/project/scenario-ref.ts';
 import { identityOf } from '../../engine/sources/identity.ts';
 import { SourceFiles } from '../../engine/sources/source-files.ts';
 import { formatFoundIn, formatNewFinding } from '../../../reports/terminal/short/finding-list.ts';
+import { treatmentOf } from '../../../reports/layer.ts';
 
 export class LiveFindings {
   /** How many findings of programs it has printed. */
@@ -32,9 +33,9 @@ export class LiveFindings {
   /** @param hasTimeline false: only its timeline may show that it is known or printed already */
   add(scenario: number, run: FoundViolation, hasTimeline: boolean): void {
     const description = this.#scenarios[scenario];
-    if (description?.ofPrograms !== true) return this.#addOfProtocol(run, hasTimeline);
+    if (description?.traits?.hasFindingIds !== true) return this.#addOfProtocol(run, hasTimeline);
     const needsTimeline =
-      this.#hasKnown || run.finding.racing !== undefined || run.finding.rule === 'server-error';
+      this.#hasKnown || treatmentOf(run.finding).needsTimeline || run.finding.rule === 'server-error';
     if (needsTimeline && !hasTimeline) return;
     const { places, fingerprints, matches } = identityOf(run, new SourceFiles(description.folders));
     const isSeen = matches.some((one) => this.#seen.has(one));

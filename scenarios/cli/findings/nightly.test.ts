@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { folderWith } from '../../backends/init-app/project.test-support.ts';
+import { packageWith } from '../../../dev/build/folders.ts';
 import { installPackage, program, root, runWarm } from '../tests/installed-package.test-support.ts';
 import { onlyRaces, teamsApi } from './teams.test-support.ts';
 
@@ -31,7 +31,7 @@ interface Workflow {
 }
 
 test('the workflow fails for a kept repro until its finding is accepted, and then forgets it', async () => {
-  const folder = folderWith(files);
+  const folder = packageWith(files);
   installPackage(folder);
   mkdirSync(join(folder, 'node_modules/.bin'));
   const command = `#!/bin/sh\nexec "${process.execPath}" "${program}" "$@"`;

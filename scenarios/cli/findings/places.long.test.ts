@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
 import type { RunDocument } from '../../../reports/result/result.ts';
-import { folderWith } from '../../../sim/programs/harness.test-support.ts';
+import { projectWith } from '../../../dev/build/folders.ts';
 import { installPackage, program, runNode, withCache } from '../tests/installed-package.test-support.ts';
 import { listed, shop, stormglass } from './places.test-support.ts';
 
 test('a 500 is placed at its throw or its failed statement, and each caller of a helper has an entry', () => {
-  const folder = withCache(folderWith({}));
+  const folder = withCache(projectWith({}));
   const places = listed(folder, 'errors --seeds 1').sort();
   expect(places).toEqual(['new price', 'new rename', 'new required', 'new required']);
   expect(new Set(stormglass(folder, 'show').out.match(/called at \S+/g)).size).toBe(2);
@@ -19,7 +19,7 @@ test('a 500 is placed at its throw or its failed statement, and each caller of a
 });
 
 test('two mistakes in one route are two entries, and the accepted one does not hide the other', () => {
-  const folder = withCache(folderWith({}));
+  const folder = withCache(projectWith({}));
   const [first, second] = listed(folder, 'labels --seeds 1');
   expect([first, second].sort()).toEqual(['new title', 'new unit']);
   expect(stormglass(folder, 'accept 1').out).not.toContain('may hide');
@@ -27,7 +27,7 @@ test('two mistakes in one route are two entries, and the accepted one does not h
 });
 
 test('without stacks in the log, 500s have their lines, and accept says that they may hide others', () => {
-  const folder = withCache(folderWith({}));
+  const folder = withCache(projectWith({}));
   expect(listed(folder, 'silent --seeds 1').sort()).toEqual(['new price', 'new stock', 'new tax']);
   expect(stormglass(folder, 'accept').out.match(/may hide other errors of its route/g)).toHaveLength(3);
   expect(stormglass(folder, 'replay stormglass-out/silent-1.json').out).toMatch(
@@ -36,19 +36,19 @@ test('without stacks in the log, 500s have their lines, and accept says that the
 });
 
 test('a repeated charge is placed at the line that sent it', () =>
-  expect(listed(withCache(folderWith({})), 'charges --seeds 4')).toEqual([
+  expect(listed(withCache(projectWith({})), 'charges --seeds 4')).toEqual([
     expect.stringMatching(/^warning .*(fetch|charge)/),
   ]));
 
 test('a lost update is the race that was accepted, also through another route', () => {
-  const folder = withCache(folderWith({}));
+  const folder = withCache(projectWith({}));
   listed(folder, 'races --until-covered');
   stormglass(folder, 'accept 1');
   expect(listed(folder, 'updates --seeds 2')).toEqual(['known count']);
 });
 
 test('the page of a race has its requests, its code and its fields, and nothing internal', () => {
-  const folder = withCache(folderWith({}));
+  const folder = withCache(projectWith({}));
   listed(folder, 'races --seeds 1');
   const { findings = [] } = JSON.parse(
     readFileSync(join(folder, 'stormglass-out/.last-run.json'), 'utf8'),
@@ -60,7 +60,7 @@ test('the page of a race has its requests, its code and its fields, and nothing 
 });
 
 test('compiled files lead to their sources, also if the compiler has replaced await', () => {
-  const folder = folderWith({});
+  const folder = projectWith({});
   cpSync(shop, folder, { recursive: true });
   installPackage(folder, 'express', 'ioredis');
   const source = readFileSync(join(folder, 'services.mjs'), 'utf8');

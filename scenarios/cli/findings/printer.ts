@@ -7,10 +7,8 @@ import {
   type ViolationKind,
 } from '../../../reports/result/tally.ts';
 import { verdictOf } from '../../../reports/result/verdict.ts';
-import { formatCard, formatComparisons } from '../../../reports/programs/card/table.ts';
 import { formatProtocolEnd } from '../../../reports/terminal/protocol-end.ts';
 import { formatFindingList, formatUnseen } from '../../../reports/terminal/short/finding-list.ts';
-import { formatFixes } from '../../../reports/backends/fix-lines.ts';
 import { formatShortFailure } from '../../../reports/terminal/short/short-failure.ts';
 import { formatShortEnd, formatUntried } from '../../../reports/terminal/short/short-summary.ts';
 import { formatEnd, formatScenario, formatViolations } from '../../../reports/terminal/terminal.ts';
@@ -18,9 +16,10 @@ import { formatSearch, type Search } from '../../../reports/terminal/smaller-run
 import { formatViolation } from '../../../reports/terminal/why.ts';
 import { counted, duration } from '../../../reports/words/figures.ts';
 import { isWhole, SHRUNK_NOTE } from '../../../reports/words/shrunk-words.ts';
-import { runsOwnPrograms } from '../../engine/project/scenario-ref.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import { SourceFiles } from '../../engine/sources/source-files.ts';
+import type { Traits } from '../../../properties/data/traits.ts';
+import { adviceOn, sections } from '../../../reports/layer.ts';
 
 interface Asked {
   readonly verbose?: boolean | undefined;
@@ -48,17 +47,20 @@ export function formatShrinkBudget({ cpuMs, totalCpuMs, experiments }: ShrinkBud
 
 interface Described {
   readonly name: string;
-  readonly ofPrograms?: true | undefined;
+  readonly traits?: Traits | undefined;
   readonly folders?: readonly string[];
 }
 
-/** Programs and protocols each have a short form, which prints a violation once, after shrinking. */
-type Form = 'programs' | 'protocols' | 'long';
+/**
+ * Both short forms print a violation once, after shrinking. One lists the bugs and shows the worst, which
+ * needs findings with ids. The other shows each broken rule.
+ */
+type Form = 'by-bug' | 'by-rule' | 'long';
 
 function formOf({ verbose }: Asked, scenarios: readonly Described[]): Form {
   if (verbose === true) return 'long';
-  if (scenarios.every(({ ofPrograms }) => ofPrograms === true)) return 'programs';
-  return scenarios.some(runsOwnPrograms) ? 'long' : 'protocols';
+  if (scenarios.every(({ traits }) => traits?.hasFindingIds === true)) return 'by-bug';
+  return scenarios.some(({ traits }) => traits?.isLarge) ? 'long' : 'by-rule';
 }
 
 export class Printer {
@@ -76,7 +78,7 @@ export class Printer {
     this.outlet = outlet;
     this.#asked = asked;
     this.#scenarios = scenarios;
-    this.#isLive = mayPrintAtOnce && this.#form !== 'programs';
+    this.#isLive = mayPrintAtOnce && this.#form !== 'by-bug';
   }
 
   scenarioEnded(tally: ScenarioTally): void {
@@ -84,7 +86,7 @@ export class Printer {
   }
 
   firstViolation(kind: ViolationKind): void {
-    if (!this.#isLive || this.#form === 'protocols') return;
+    if (!this.#isLive || this.#form === 'by-rule') return;
     this.#printedFirst = kind;
     this.outlet.say([...formatViolation(kind.told, this.outlet.style), '']);
   }
@@ -92,7 +94,7 @@ export class Printer {
   /** A line for each scenario. In the short form, the summary says all of a single one. */
   #scenarioLines({ scenarios }: CampaignTally): void {
     const lines = scenarios.map((tally) => formatScenario(tally, this.outlet.style));
-    if (this.#form !== 'programs') this.outlet.say(lines.flat());
+    if (this.#form !== 'by-bug') this.outlet.say(lines.flat());
     else if (lines.length > 1) this.outlet.say([...lines.map(([head]) => head!), '']);
   }
 
@@ -100,30 +102,29 @@ export class Printer {
   found(campaign: CampaignTally): void {
     if (!this.#isLive) this.#scenarioLines(campaign);
     const { style } = this.outlet;
-    for (const tally of campaign.scenarios) this.outlet.say(formatCard(tally, style));
-    this.outlet.say(formatComparisons(campaign.scenarios, style));
+    this.outlet.say(sections.flatMap((section) => section.terminal?.(campaign.scenarios, style) ?? []));
     const all = findingsOf(campaign);
     const isAlone = all.length === 1 && all[0]!.status === 'new';
     const needsList =
       !isAlone &&
-      all.some(({ status, scenario }) => status === 'known' || scenario.about.ofPrograms === true);
+      all.some(({ status, scenario }) => status === 'known' || scenario.about.traits?.hasFindingIds === true);
     const list = needsList ? formatFindingList(campaign, style) : [];
-    if (this.#form === 'programs') this.outlet.say(list);
-    else if (this.#form === 'protocols') this.outlet.say(['', ...list]);
+    if (this.#form === 'by-bug') this.outlet.say(list);
+    else if (this.#form === 'by-rule') this.outlet.say(['', ...list]);
     else this.outlet.say(['', ...list, ...formatViolations(campaign, style, this.#printedFirst)]);
   }
 
   shrinks(budget: ShrinkBudget): void {
     const line = formatShrinkBudget(budget);
     if (this.#form !== 'long' && this.outlet.live) this.outlet.redraw(line);
-    else this.outlet.say(this.#form === 'protocols' ? [line] : [line, '']);
+    else this.outlet.say(this.#form === 'by-rule' ? [line] : [line, '']);
   }
 
   shrunk(searches: ReadonlyMap<ViolationKind, Search>): void {
-    if (this.#form === 'programs') return;
+    if (this.#form === 'by-bug') return;
     for (const [kind, search] of searches) {
       // A violation that does not occur again is worth a sentence in the short form, too.
-      if (this.#form === 'protocols' && search.ended !== 'not-shown') continue;
+      if (this.#form === 'by-rule' && search.ended !== 'not-shown') continue;
       this.outlet.say([...formatSearch(kind, search, this.outlet.style), '']);
     }
   }
@@ -133,17 +134,17 @@ export class Printer {
     const { style } = this.outlet;
     const { debug: traces, 'until-covered': listsUntried = false } = this.#asked;
     const unseen = formatUnseen(campaign, style);
-    if (this.#form === 'protocols' && verdictOf(campaign) === 'violated') {
+    if (this.#form === 'by-rule' && verdictOf(campaign) === 'violated') {
       this.outlet.say([...unseen, ...formatProtocolEnd(campaign, style, traces, results)]);
       return;
     }
     // An interrupted campaign may have violations, too.
-    if (this.#form === 'protocols') this.outlet.say(formatViolations(campaign, style));
+    if (this.#form === 'by-rule') this.outlet.say(formatViolations(campaign, style));
     this.outlet.say(
-      this.#form === 'programs'
+      this.#form === 'by-bug'
         ? [...this.#worst(campaign), ...unseen, ...formatShortEnd(campaign, style, { traces, listsUntried })]
         : [
-            ...this.#fixes(campaign),
+            ...this.#advice(campaign),
             ...unseen,
             ...(listsUntried ? formatUntried(campaign) : []),
             ...formatEnd(campaign, style, traces),
@@ -159,15 +160,15 @@ export class Printer {
     const failure = formatShortFailure(run, new SourceFiles(folders), this.outlet.style);
     // The lines that were printed before shrinking quote the original run.
     const note = run.shrunkFrom === undefined || isWhole(run.shrunkFrom) ? [] : [SHRUNK_NOTE];
-    return [...note, ...failure, '', ...this.#fixes(campaign)];
+    return [...note, ...failure, '', ...this.#advice(campaign)];
   }
 
-  /** Those of the worst finding, if there is anything to say. */
-  #fixes(campaign: CampaignTally): readonly string[] {
+  /** That on the worst finding, if there is anything to say. */
+  #advice(campaign: CampaignTally): readonly string[] {
     const [worst] = newFindingsOf(campaign);
-    const fixes = worst?.finding.fixes;
-    if (fixes === undefined || fixes.facts.length + fixes.candidates.length === 0) return [];
-    const heading = this.#form === 'programs' ? [] : ['Finding 1:'];
-    return [...heading, ...formatFixes(fixes, 1, this.outlet.style), ''];
+    const advice = worst === undefined ? [] : adviceOn(worst.finding, 1, this.outlet.style);
+    if (advice.length === 0) return [];
+    const heading = this.#form === 'by-bug' ? [] : ['Finding 1:'];
+    return [...heading, ...advice, ''];
   }
 }

@@ -1,13 +1,12 @@
 /** `stormglass show`: prints a finding of the last run in full, or opens its page. */
 import { spawn } from 'node:child_process';
 import { join, resolve } from 'node:path';
-import { wayLines } from '../../../properties/backends/data/trial-report.ts';
+import { wayLines } from '../../../properties/data/mistake.ts';
 import { causeOf, type ListedFailure, type ListedFinding } from '../../../reports/result/findings.ts';
 import { mistakeOf, placesOf } from '../../../reports/result/places.ts';
 import { shownRun } from '../../../reports/result/tally.ts';
 import { formatCodeFrame } from '../../../reports/terminal/short/code-frame.ts';
 import { formatFindingList, formatUnseen } from '../../../reports/terminal/short/finding-list.ts';
-import { formatFixes } from '../../../reports/backends/fix-lines.ts';
 import { formatCode } from '../../../reports/terminal/short/short-failure.ts';
 import { formatWarningKind } from '../../../reports/terminal/warnings.ts';
 import { formatKind } from '../../../reports/terminal/why.ts';
@@ -21,9 +20,9 @@ import { Outlet, standardOut } from '../../engine/output/outlet.ts';
 import { loadConfig } from '../../engine/project/config.ts';
 import { SourceFiles } from '../../engine/sources/source-files.ts';
 import type { ArgumentsOf } from '../commands.ts';
-import { emitFinding } from '../backends/emit-finding.ts';
 import { findingNumbered } from './numbers.ts';
-import { showTriedFixes } from '../backends/try-fixes.ts';
+import { adviceOn } from '../../../reports/layer.ts';
+import { partOf } from '../parts.ts';
 
 const codeLinesMax = 16;
 const openers: { readonly [P in NodeJS.Platform]?: string } = { darwin: 'open', win32: 'explorer.exe' };
@@ -39,12 +38,13 @@ export async function show(args: ArgumentsOf<'show'>): Promise<number> {
     return 0;
   }
   const listed = findingNumbered(campaign, args.number ?? '1');
-  if (args.emit !== undefined) return emitFinding(listed, args.emit, { out, config: loaded }, outlet);
+  if (args.emit !== undefined)
+    return (await partOf('show --emit'))(listed, args.emit, { out, config: loaded }, outlet);
   if (args.open) return openPage(listed, join(out, `finding-${listed.number}.html`), args);
   const { style } = outlet;
   for (const file of listed.scenario.envFiles ?? []) noteSecretFile(file);
   const sources = new SourceFiles(listed.scenario.folders?.map((folder) => resolve(folder)));
-  if (args['try-fixes']) return showTriedFixes(campaign, listed, out, config, outlet);
+  if (args['try-fixes']) return (await partOf('show --try-fixes'))(campaign, listed, out, config, outlet);
   if (listed.status !== 'warning') outlet.say(formatInFull(listed, sources, style));
   else {
     const code = formatCodeFrame(placesOf(listed.warning), sources, codeLinesMax, style);
@@ -75,7 +75,7 @@ function formatInFull(listed: ListedFailure, sources: SourceFiles, style: Style)
           `${label('')}(writes a script that reproduces the race on real servers)`,
         ]
       : []),
-    ...(finding.fixes === undefined ? [] : ['', ...formatFixes(finding.fixes, listed.number, style)]),
+    ...adviceOn(finding, listed.number, style).flatMap((line, i) => (i === 0 ? ['', line] : line)),
     ...kinds
       .slice(1)
       .flatMap(({ property, told }) => [

@@ -10,6 +10,8 @@ export interface Example {
   /** Packages that its programs import. */
   readonly packages: readonly string[];
   readonly scenario: string;
+  /** Lines that come before the commands. */
+  readonly remarks?: readonly string[];
   readonly next: readonly string[];
 }
 

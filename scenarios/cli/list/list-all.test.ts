@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { catalogue } from '../../catalogue/index.ts';
 import { nameTables, formatTables } from './list-all.ts';
 
-const tables = nameTables();
+const tables = await nameTables();
 
 test('every fault, property and coverage goal of the catalogue is listed with a sentence', () => {
   const scenarios = catalogue.map(({ scenario }) => scenario);

@@ -3,17 +3,16 @@
  * definition.
  */
 import { barrierProperties, lockProperties, raftSafety } from '../../../properties/index.ts';
-import { clientProperties } from '../../../properties/programs/client/index.ts';
 import { columns, hanging, wrap } from '../../../reports/words/figures.ts';
 import { builtInFaults } from '../../../sim/faults/nemesis/built-in.ts';
 import { connectionsCut } from '../../../sim/faults/nemesis/connections.ts';
 import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import { bugs } from '../../bugs/all.ts';
-import { clientBugs } from '../../bugs/programs/all.ts';
 import { catalogue } from '../../catalogue/index.ts';
 import { builtInGoals } from '../../coverage-goals/built-in.ts';
 import { coordinationSelectors } from '../../replica/coordination-selectors.ts';
 import { raftSelectors } from '../../replica/raft-selectors.ts';
+import { loadBugs } from '../../layer.ts';
 
 interface Named {
   readonly name: string;
@@ -29,12 +28,17 @@ export interface NameTables {
   readonly bugs: readonly (Named & { readonly breaks: readonly string[]; readonly source: string })[];
 }
 
-export function nameTables(): NameTables {
+export async function nameTables(): Promise<NameTables> {
+  const ofLayers = await loadBugs();
   const ofCatalogue = catalogue.flatMap(({ scenario }) => scenario.properties);
   const properties = new Map(
-    [...raftSafety, ...lockProperties, ...barrierProperties, ...ofCatalogue, ...clientProperties].map(
-      (one) => [one.id, one],
-    ),
+    [
+      ...raftSafety,
+      ...lockProperties,
+      ...barrierProperties,
+      ...ofCatalogue,
+      ...ofLayers.flatMap((one) => one.properties),
+    ].map((one) => [one.id, one]),
   );
   const drawn = Object.entries(builtInFaults).flatMap(([constructor, faults]) =>
     faults.map(({ id, sentence = '' }) => ({ name: id, sentence, constructor })),
@@ -52,7 +56,7 @@ export function nameTables(): NameTables {
       name,
       sentence,
     })),
-    bugs: [...bugs, ...clientBugs].map(({ id, mistake, breaks, source }) => ({
+    bugs: [...bugs, ...ofLayers.flatMap((one) => one.all)].map(({ id, mistake, breaks, source }) => ({
       name: id,
       sentence: mistake,
       breaks,

@@ -32,7 +32,7 @@ function howToChange(): string {
   ].join('\n');
 }
 
-export function formatOne({ ref, name, summary, goals, ofPrograms, details }: ScenarioDescription): string[] {
+export function formatOne({ ref, name, summary, goals, traits, details }: ScenarioDescription): string[] {
   const { nodes, clients, durationMs, properties, faults, addedFaults = [] } = details!;
   const file = ref.from === 'file' ? shownPath(ref.file) : null;
   const bug = file === null && splitName(name).base === name ? plantedId(name) : undefined;
@@ -53,7 +53,7 @@ export function formatOne({ ref, name, summary, goals, ofPrograms, details }: Sc
     ...table('Properties', properties),
     ...table('Coverage goals', goals, goalsIntroduction),
     '',
-    ...(file === null && ofPrograms !== true ? hanging('Change it:  ', howToChange()) : []),
+    ...(file === null && !traits.isAsynchronous ? hanging('Change it:  ', howToChange()) : []),
     `Run it:     ${seedCommand('run', name, file)} ${seeds}`,
   ];
 }

@@ -8,10 +8,10 @@ import { loadConfig } from '../../engine/project/config.ts';
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { pick, selectScenarios, userSources } from '../select.ts';
-import { clientScenarioNames, serveName } from '../../engine/project/scenario-ref.ts';
 import type { ScenarioDescription } from '../../engine/project/scenario-ref.ts';
 import { Outlet } from '../../engine/output/outlet.ts';
 import { masked } from '../../engine/secrets/mask.ts';
+import { scenariosOfLayers } from '../../layer.ts';
 
 export async function list(args: ArgumentsOf<'list'>): Promise<number> {
   const outlet = new Outlet(args.color, args.json);
@@ -26,16 +26,16 @@ export async function list(args: ArgumentsOf<'list'>): Promise<number> {
     return 0;
   }
   const sources = userSources(args.scenario, config);
-  // The user's scenarios come first; those of the catalogue can always be run by name. Bun runs no programs.
+  // The user's scenarios come first; those of the catalogue can always be run by name.
   if (args.scenario === undefined)
     sources.push({
       from: 'catalogue',
-      names: process.versions['bun'] === undefined ? [...clientScenarioNames, serveName] : [],
+      names: scenariosOfLayers().map(({ name }) => name),
     });
   const scenarios = pick([], await describeSources(sources, acquireWorker, watchdogMs));
   // Loaded only on demand, because loading every planted bug takes a while.
   const names = args.all ? await import('./list-details.ts') : null;
-  const tables = names?.nameTables();
+  const tables = await names?.nameTables();
   if (args.json) outlet.document({ schema: 1, scenarios: scenarios.map(toDocument), ...tables });
   else {
     // A pipe has no columns, and some terminals report 0.

@@ -41,15 +41,15 @@ import { TryThread } from '../../programs/try-start/try-thread.ts';
 import { checkedFolder, configuration, filesExist, isTaken, writeNew } from '../init/init-files.ts';
 
 export interface RaftChoices {
-  readonly node: readonly string[] | undefined;
-  readonly compose: readonly string[] | undefined;
-  readonly write: string | undefined;
-  readonly read: string | undefined;
-  readonly join: readonly string[] | undefined;
-  readonly client: string | undefined;
-  readonly addons: readonly string[] | undefined;
+  readonly node?: readonly string[] | undefined;
+  readonly compose?: readonly string[] | undefined;
+  readonly write?: string | undefined;
+  readonly read?: string | undefined;
+  readonly join?: readonly string[] | undefined;
+  readonly client?: string | undefined;
+  readonly addons?: readonly string[] | undefined;
   /** Each as `leveldown=memdown`. */
-  readonly modules: readonly string[] | undefined;
+  readonly modules?: readonly string[] | undefined;
 }
 
 const FILE = 'raft.scenario.mjs';

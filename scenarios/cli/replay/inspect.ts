@@ -23,6 +23,7 @@ import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { traceFile } from './trace-file.ts';
 import { chooseLines, formatHidden, isInFocus, type ChosenLine, type TraceFilter } from './trace-view.ts';
+import { partOf } from '../parts.ts';
 
 /** Events shown before the stop without `--trace`. */
 const eventsShown = 20;
@@ -85,10 +86,7 @@ export async function inspectRun(
       `try: ${command} --changes`,
     ]);
   }
-  const print =
-    args.print === undefined
-      ? undefined
-      : args.print.map((await import('../../programs/print/print-point.ts')).printPointOf);
+  const print = args.print === undefined ? undefined : args.print.map(await partOf('replay --print'));
   let filter = filterOf(args, until);
   const isTrace = showsTrace(args);
   const showsLast = !isTrace && print === undefined && until !== undefined;

@@ -1,6 +1,5 @@
 /** The verdict of a replay without a violation. It follows the same rule as that of a campaign. */
 import { hostsOf } from '../../../properties/run/hosts.ts';
-import { timeLinesOfRun } from '../../../reports/programs/card/times.ts';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
 import { unstruckFaultsIn } from '../../../reports/result/counts/written-faults.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
@@ -8,8 +7,7 @@ import { addSeed, type ScenarioTally } from '../../../reports/result/tally.ts';
 import { inWords, missedIn, uncalledChecksIn, type Untested } from '../../../reports/result/untested.ts';
 import { neverRan } from '../../../reports/result/unchecked.ts';
 import { decide } from '../../../reports/result/verdict.ts';
-import { vanishedSentence } from '../../../reports/programs/sync/counts.ts';
-import { isPartlyChecked } from '../../../reports/terminal/no-failure.ts';
+import { isPartlyChecked, caveatsOf } from '../../../reports/terminal/no-failure.ts';
 import { formatUntested } from '../../../reports/terminal/terminal.ts';
 import { formatPartlyChecked, formatUnchecked } from '../../../reports/terminal/unchecked-lines.ts';
 import { columns, counted, duration, wrap } from '../../../reports/words/figures.ts';
@@ -19,6 +17,7 @@ import { replayRun, type Replayed, type ReplayOptions } from '../../engine/campa
 import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import { emptyTallyOf } from '../../engine/project/scenario-tally.ts';
+import { sections } from '../../../reports/layer.ts';
 
 /** Prints the verdict of a seed. Returns the exit code. */
 export function concludeSeed(replayed: Replayed, outlet: Outlet): number {
@@ -36,14 +35,13 @@ export function concludeSeed(replayed: Replayed, outlet: Outlet): number {
   }
   const uncalled = uncalledChecksIn(tally);
   const notCalled = uncalled.length === 0 ? '' : ` ${formatUncalled(uncalled)}`;
-  const vanished = vanishedSentence([tally]);
   outlet.say([
     uncalled.length > 0 || isPartlyChecked(tally)
       ? `${style.warn('Not all was checked:')} nothing was violated in ${summary}${notCalled}`
       : `${style.good('Passed:')} ${summary}`,
-    ...(vanished === null ? [] : [vanished]),
+    ...caveatsOf([tally]).map(({ sentence }) => sentence),
     ...(result.switchedOff.includes('progress') ? ['This seed does not check progress.'] : []),
-    ...timeLinesOfRun(result.counters),
+    ...sections.flatMap((section) => section.replay?.(result.counters) ?? []),
     ...formatUntested(tally),
     ...formatUncheckedOfRun(replayed),
   ]);

@@ -21,6 +21,7 @@ import { endWithReader, Outlet, sayProblem, standardOut } from '../../engine/out
 import type { ScenarioRef } from '../../engine/project/scenario-ref.ts';
 import { openRepro } from '../../engine/replay/open-repro.ts';
 import { writeRepro } from '../../engine/replay/repro-file.ts';
+import '../../layers.ts';
 import { endWithNpm } from '../npm-above.ts';
 import { writePage } from '../replay/page-file.ts';
 import { checkMachine, exitCodeOf, problemOf } from '../problems.ts';

@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { folderWith } from '../../backends/init-app/project.test-support.ts';
+import { packageWith } from '../../../dev/build/folders.ts';
 import { root } from './installed-package.test-support.ts';
 import { step, text } from './action.test-support.ts';
 
@@ -57,7 +57,7 @@ test.each([
 /** Runs the action and both jobs of the component, with a Stormglass that prints its arguments. */
 function outputsWith(given: string): string[] {
   const printing = '#!/bin/sh\necho "$@"';
-  const cwd = folderWith({ 'node_modules/.bin/stormglass': printing, 'node_modules/.bin/npx': printing });
+  const cwd = packageWith({ 'node_modules/.bin/stormglass': printing, 'node_modules/.bin/npx': printing });
   const bin = join(cwd, 'node_modules/.bin');
   for (const name of ['stormglass', 'npx']) chmodSync(join(bin, name), 0o755);
   const run = (shell: string, script: string, variables: object): string => {

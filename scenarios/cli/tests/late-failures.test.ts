@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { projectWith } from '../../programs/files.test-support.ts';
+import { projectWith } from '../../../dev/build/folders.ts';
 import { installPackage, runCommand } from './installed-package.test-support.ts';
 
 const files = {

@@ -1,6 +1,6 @@
 import { expect, expectTypeOf, test } from 'vitest';
 import { protocol } from '../../engine/author/protocol.ts';
-import { folderWith } from '../../programs/files.test-support.ts';
+import { folderWith } from '../../../dev/build/folders.ts';
 import { installPackage, runCommand } from './installed-package.test-support.ts';
 
 /** n0 tells n1 "commit", and half a second later it tells n2 "abort". */

@@ -1,6 +1,6 @@
 /** What a user's code prints appears once for each seed, and stays text. */
 import { expect, test } from 'vitest';
-import { folderWith } from '../../backends/init-app/project.test-support.ts';
+import { packageWith } from '../../../dev/build/folders.ts';
 import { installPackage, runCommand, runNode } from './installed-package.test-support.ts';
 
 const files = {
@@ -28,7 +28,7 @@ const files = {
 };
 
 function newProject(): string {
-  const project = folderWith(files);
+  const project = packageWith(files);
   installPackage(project);
   return project;
 }

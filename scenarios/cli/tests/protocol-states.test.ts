@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { folderWith } from '../../programs/files.test-support.ts';
+import { folderWith } from '../../../dev/build/folders.ts';
 import { installPackage, runCommand } from './installed-package.test-support.ts';
 
 const folder = folderWith({

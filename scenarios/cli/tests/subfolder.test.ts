@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderWith } from '../../backends/init-app/project.test-support.ts';
+import { packageWith } from '../../../dev/build/folders.ts';
 import { installPackage, runCommand } from './installed-package.test-support.ts';
 
 const files = {
@@ -18,7 +18,7 @@ const files = {
 };
 
 function newProject(): string {
-  const project = folderWith(files);
+  const project = packageWith(files);
   installPackage(project);
   return project;
 }

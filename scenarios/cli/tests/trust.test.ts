@@ -3,7 +3,7 @@ import { readdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { RunDocument } from '../../../reports/result/result.ts';
-import { folderWith } from '../../../sim/programs/harness.test-support.ts';
+import { projectWith as folderWith } from '../../../dev/build/folders.ts';
 import { installPackage, program, runCommand, runNode } from './installed-package.test-support.ts';
 
 const oneSeed = 'run --scenario scenario.mjs --seeds 1 --workers 1 --no-shrink'.split(' ');

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderWith } from '../../backends/init-app/project.test-support.ts';
+import { packageWith } from '../../../dev/build/folders.ts';
 import { installPackage, program, runNode } from './installed-package.test-support.ts';
 
 const files = {
@@ -45,7 +45,7 @@ function newProject(): {
   project: string;
   run: (line: string) => { code: number | null; text: string };
 } {
-  const project = folderWith(files);
+  const project = packageWith(files);
   installPackage(project);
   const run = (line: string) => {
     const { code, out, err } = runNode(project, [program, ...line.split(' ')]);

@@ -3,7 +3,7 @@ import { driftOf } from '../../../sim/faults/nemesis/clocks.ts';
 import type { ClockPlan, DelaySpec, Episode, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
 import type { Stream } from '../../../sim/random/random.ts';
 import { startOf } from './plan-parts.ts';
-import type { Conditions } from './traits.ts';
+import type { Conditions } from './system-kind.ts';
 
 /** Default delay of a message: 0.3–1 ms, one in 50 up to 20 ms more. */
 const usualDelay: DelaySpec = { minUs: 300, maxUs: 1_000, tailPpm: 20_000, tailMaxUs: 20_000 };

@@ -18,10 +18,11 @@ import { flattenFaults } from './faults.ts';
 import { harmlessFaultsOn } from './harmless-faults.ts';
 import { goalNamed } from './goal-named.ts';
 import type { CoverageGoal } from './coverage-goal.ts';
-import { isOwnProtocol, traitsOf } from './traits.ts';
+import { traitsOf, kindOf } from './system-kind.ts';
 import type { Range, Scenario, ScenarioSpec, System } from './scenario.ts';
 import { settlingPlan, withPauses } from './settle-plan.ts';
 import { withVariation } from './vary.ts';
+import { hears } from '../../../properties/property.ts';
 
 const SERVERS_MAX = 64;
 /** Longest virtual time of a run: one day. */
@@ -115,23 +116,23 @@ function checkParts({ name, workload, properties, process }: ScenarioSpec): void
       `Write properties: [${some}].`,
     );
   }
-  const ofStates = properties.find((one) => one.readsStates === true);
-  if (ofStates !== undefined && typeof process === 'object' && !isOwnProtocol(process)) {
+  const ofStates = properties.find((one) => hears(one, 'states'));
+  if (ofStates !== undefined && typeof process === 'object' && !traitsOf(process).showsStates) {
     bad(
       name,
       `the invariant ${ofStates.id} reads the states of a protocol's processes, and the system "${process.name}" is no protocol of your own.`,
       'Use property(), which reads observations.',
     );
   }
-  const ofMessages = properties.find((one) => one.readsMessages === true);
-  if (ofMessages !== undefined && typeof process === 'object' && !isOwnProtocol(process)) {
+  const ofMessages = properties.find((one) => hears(one, 'messages'));
+  if (ofMessages !== undefined && typeof process === 'object' && !traitsOf(process).showsStates) {
     bad(
       name,
       `the property ${ofMessages.id} has a handler sent or received, which hears the messages of a protocol, and the system "${process.name}" is no protocol of your own.`,
       'Use the handlers in on, which read observations.',
     );
   }
-  const ofRequests = properties.find((one) => one.hearsNotes === true);
+  const ofRequests = properties.find((one) => hears(one, 'requests'));
   if (ofRequests !== undefined && !tracesRequests) {
     bad(
       name,
@@ -186,7 +187,7 @@ function ownGoal(name: string, item: CoverageGoal): CoverageGoal {
 
 /** An invariant that must hold once the system has settled gets as long as `progress` would. */
 function withSettleTime(property: Property, progressBoundMs: number): Property {
-  const isSettled = property.readsStates === true && property.settleMs !== undefined;
+  const isSettled = hears(property, 'states') && property.settleMs !== undefined;
   return isSettled ? { ...property, settleMs: progressBoundMs } : property;
 }
 
@@ -307,7 +308,7 @@ export function scenario(spec: ScenarioSpec): Scenario {
     fsync: spec.fsync,
     disk: spec.disk,
     rhoPpm,
-    driftPpm: spec.rhoPpm ?? traitsOf(system).conditions.driftPpm,
+    driftPpm: spec.rhoPpm ?? kindOf(system).conditions.driftPpm,
   };
   const plain: Scenario = {
     name,

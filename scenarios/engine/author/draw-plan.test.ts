@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { lostUpdates, raftSafety } from '../../../properties/index.ts';
+import { raftSafety } from '../../../properties/index.ts';
 import type { Fault } from '../../../sim/faults/faults.ts';
 import { partitions } from '../../../sim/faults/nemesis/partitions.ts';
-import { programRuntime } from '../../programs/runtime/runtime.ts';
-import { scenario } from '../../programs/scenario.ts';
+import { scenario } from './define.ts';
 import type { ScenarioSpec } from './scenario.ts';
 import { replica } from '../../replica/replica-system.ts';
 import { mix } from './workload.ts';
+import { processAlive } from '../../../properties/process-alive.ts';
 
 const base: ScenarioSpec = {
   name: 'test/base',
@@ -57,23 +57,6 @@ describe('a plan', () => {
     expect(cutOff?.target).toEqual({ hosts: rest });
   });
 
-  test('gives ordinary programs right clocks and a good network, unless the author or a fault changes them', () => {
-    const programs = {
-      name: 'programs',
-      runtime: programRuntime(),
-      servers: 4,
-      process: () => ({ receive() {}, wake() {} }),
-    };
-    const spec = { name: 'test/programs', durationMs: 5_000, process: programs, properties: [] };
-    const { clocks, network } = scenario(spec).plan(1).world;
-    const offsets = clocks.map(({ wallOffsetUs }) => wallOffsetUs);
-    expect(Math.max(...offsets) - Math.min(...offsets)).toBeLessThan(5_000);
-    expect(clocks.every(({ driftPpm }) => Math.abs(driftPpm) <= 1)).toBe(true);
-    expect(Math.max(network.lossPpm, network.duplicationPpm, network.reorderPpm)).toBeLessThanOrEqual(100);
-    const drifting = scenario({ ...spec, rhoPpm: 10_000 }).plan(1).world;
-    expect(drifting.clocks.some(({ driftPpm }) => Math.abs(driftPpm) > 100)).toBe(true);
-  });
-
   test('keeps every clock within the drift bound when its rate changes', () => {
     const { world } = scenario({ ...base, rhoPpm: 500 }).plan(2);
     expect(world.clocks.every((clock) => Math.abs(clock.driftPpm) <= 500)).toBe(true);
@@ -87,7 +70,10 @@ describe('an invalid scenario is refused, with the correction', () => {
     [{ nodes: [5, 3] as const }, /got \[5, 3\]/],
     [{ durationMs: -1 }, /durationMs takes a whole number of milliseconds/],
     [{ coverageGoals: ['leader-electd'] }, /there is no coverage goal "leader-electd"/],
-    [{ properties: [lostUpdates()] }, /lost-updates checks the requests of programs/],
+    [
+      { properties: [{ ...processAlive, hears: ['requests'] }] },
+      /process-alive checks the requests of programs/,
+    ],
     [
       { process: () => ({ receive() {}, wake() {} }) },
       /has a workload, but its system "process" has no client/,

@@ -29,7 +29,7 @@ import { damagePlanOf } from './disk-plan.ts';
 import { drawFrom } from './faults.ts';
 import { hostNamesOf } from './host-names.ts';
 import { missingSelector } from './missing-selector.ts';
-import { traitsOf } from './traits.ts';
+import { kindOf } from './system-kind.ts';
 import type { ClientPlan, Range, ScenarioPlan, System, Workload } from './scenario.ts';
 import { drawRange } from './workload.ts';
 
@@ -90,7 +90,7 @@ export function drawPlan(source: PlanSource, seed: number, streams = 'plan'): Sc
     episodes.push(cutOffRest(episodes.length + 1, source, servers + clients, quorum, phases));
   }
 
-  const { conditions } = traitsOf(system);
+  const { conditions } = kindOf(system);
   const wanted = source.nemeses.find((one): one is Nemesis => 'conditions' in one)?.conditions?.(seed) ?? {};
   const drift = driftBound(source.driftPpm, source.rhoPpm, episodes);
   const loads = drawLoads(source, stream, {

@@ -5,9 +5,8 @@ import type { Pattern } from '../../../sim/plan.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { checkNames } from './check-names.ts';
 import type { ExactFault } from './exactly.ts';
-import { kindsOfPrograms } from '../../programs/runtime/observations.ts';
 import type { System } from './scenario.ts';
-import { runsPrograms } from './traits.ts';
+import { kindOf } from './system-kind.ts';
 
 type On = NonNullable<ExactFault['on']>;
 /** The fields that choose among the events of one kind. */
@@ -47,8 +46,8 @@ export function patternOf(entry: string, on: On, system: System): Pattern {
     return refuse('it names no event', "on: { event: 'fsync' }, or on: { event: 'note', name: 'saved' }");
   checkNames(`exactly(): ${entry}`, on, fields);
   const { event, host: _host, nth: _nth, afterMs: _afterMs, ...chosen } = on;
-  const isOfPrograms = runsPrograms(system);
-  const isNote = isOfPrograms && (event === 'note' || event === 'recorded');
+  const { observations: known } = kindOf(system);
+  const isNote = known?.includes('recorded') === true && (event === 'note' || event === 'recorded');
   const choices = choicesOf.get(event) ?? (isNote ? ['name'] : []);
   const [unused] = Object.entries(chosen).flatMap(([name, value]) =>
     value === undefined || choices.includes(name as Choice) ? [] : name,
@@ -59,9 +58,9 @@ export function patternOf(entry: string, on: On, system: System): Pattern {
   }
   if (choicesOf.has(event)) return { on: event as Pattern['on'], ...chosen };
   if (isNote) return { on: 'observation', kind: 'recorded', ...(on.name !== undefined && { type: on.name }) };
-  if (!isOfPrograms || kindsOfPrograms.includes(event)) return { on: 'observation', kind: event };
+  if (known === undefined || known.includes(event)) return { on: 'observation', kind: event };
   const events = [...choicesOf.keys(), 'note'];
-  const [near] = nearest(event, [...events, ...kindsOfPrograms], 1);
+  const [near] = nearest(event, [...events, ...known], 1);
   // Test runners show only the message, so it has the advice.
   const meant = near === undefined ? '' : ` Did you mean "${near}"?`;
   return refuse(

@@ -23,7 +23,7 @@ import { checkDisk, damagePlanOf, diskOf } from './disk-plan.ts';
 import { cutOffRest } from './draw-plan.ts';
 import { patternOf, triggerWords } from './exact-trigger.ts';
 import { hostNamesOf } from './host-names.ts';
-import { traitsOf } from './traits.ts';
+import { kindOf } from './system-kind.ts';
 import type { ClientPlan, PlannedOperation, Scenario, ScenarioPlan } from './scenario.ts';
 import { settlingPlan, withAfterwardsOf } from './settle-plan.ts';
 import { usualPlanOf } from './plan-parts.ts';
@@ -279,7 +279,7 @@ class Exactly {
           cutOffRest(episodes.length + 1, { faultPhaseUs, quorumUs }, hosts, phases.quorum, random),
         );
       }
-      const clocks = drawClocks(hosts, 0, traitsOf(system).conditions, streamOf(seed, 'plan/clocks')).map(
+      const clocks = drawClocks(hosts, 0, kindOf(system).conditions, streamOf(seed, 'plan/clocks')).map(
         (clock, host): ClockPlan => ({
           ...clock,
           driftPpm: drifts.find(([drifting]) => drifting === host)?.[1] ?? 0,
@@ -297,7 +297,7 @@ class Exactly {
           network: { ...calmNetwork(usual.network), delay, ...network },
           disk: {
             fsync: this.#run.fsync ?? fsync,
-            ...traitsOf(system).conditions.disk,
+            ...kindOf(system).conditions.disk,
             ...(disk === 'reordering' && { reordersNames: true }),
             ...(atlas.length > 0 && damagePlanOf(system)),
           },

@@ -1,4 +1,7 @@
-/** The limits of a user's own faults. `../../programs/shrink/allowed-runs.test.ts` has those of the built-in ones. */
+/**
+ * The limits of a user's own faults. `../../programs/shrink/allowed-runs.test.ts` has those of the built-in
+ * ones.
+ */
 import { expect, test } from 'vitest';
 import type { EpisodeDraft, Fault } from '../../../sim/faults/faults.ts';
 import { crash, crashes } from '../../../sim/faults/nemesis/crashes.ts';

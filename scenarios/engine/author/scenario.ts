@@ -7,7 +7,6 @@ import type { Group } from '../../../core/groups/host.ts';
 import type { Envelope, Observation, Outcome } from '../../../core/observe.ts';
 import type { Codec, Ports, Process, Random } from '../../../core/ports.ts';
 import type { Baseline } from '../../../properties/baseline.ts';
-import type { CardLayout } from '../../../properties/programs/data/card.ts';
 import type { Finding } from '../../../properties/finding.ts';
 import type { Property, ReplicaTimings, Rotation } from '../../../properties/property.ts';
 import type { DrawnOption } from '../../../reports/words/shrunk-words.ts';
@@ -18,7 +17,7 @@ import type { Observer } from '../../../sim/observer.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
 import type { CoverageGoal } from './coverage-goal.ts';
-import type { RuntimeHolder } from './traits.ts';
+import type { OfKind } from './system-kind.ts';
 
 /** A fixed number, or a range [min, max] from which each seed draws. */
 export type Range = number | readonly [min: number, max: number];
@@ -97,7 +96,7 @@ export interface ExtraFault {
 }
 
 /** The processes on the hosts. `C` is the configuration that is drawn for each seed: plain data. */
-export interface System<C = unknown> extends RuntimeHolder {
+export interface System<C = unknown> extends OfKind {
   readonly name: string;
   /** The packages whose native addons its programs may load. With any, a seed may have several hashes. */
   readonly addons?: readonly string[];
@@ -129,9 +128,9 @@ export interface System<C = unknown> extends RuntimeHolder {
   timings?(configuration: C): ReplicaTimings;
   /** Makes observations of its messages, for the checkers of liveness. @internal */
   tap?(show: (observation: Observation, envelope: Envelope) => void, configuration: C): MessageTap;
-  /** The same for the messages between servers, if a property has `hearsProtocol`. @internal */
+  /** The same for the messages between servers, if a property hears `core-messages`. @internal */
   protocolTap?(show: (observation: Observation, envelope: Envelope) => void, configuration: C): MessageTap;
-  /** Lets its processes check themselves, if a property has `inspectsCore`. @internal */
+  /** Lets its processes check themselves, if a property hears `self-checks`. @internal */
   inspector?(inspection: Inspection): Observer;
   /** A write and a read that disturb no workload, and that succeed whenever a quorum works. @internal */
   readonly probes?: readonly unknown[];
@@ -370,8 +369,8 @@ export interface Scenario {
   readonly mixed?: Mixed | undefined;
   /** Whether a run ends so soon that only a property that can wait may check its end. @internal */
   readonly endsEarly?: (plan: ScenarioPlan) => boolean;
-  /** Set if its result is a report card. @internal */
-  readonly card?: CardLayout;
+  /** What the reports of its layer must know, such as the rows of a table. @internal */
+  readonly layout?: object;
   /**
    * Set by `exactly()`: how reports name the faults that it lists. The keys are the ids of episodes, and the
    * links and numbers of messages, as in `0>1 3`. @internal

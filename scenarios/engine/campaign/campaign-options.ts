@@ -18,9 +18,9 @@ export interface CampaignOptions {
   readonly paces?: readonly Pace[] | undefined;
   /**
    * The campaign goes on after `seeds`, until each kind of experiment and each pair has had its seed. With
-   * `onlyCards`, each report card gets the seeds that it needs, and any other scenario `seedsWithoutPairs`.
+   * `onlyOwnCounts`, that is so only for scenarios with `hasOwnSeedCount`. Others get `seedsWithoutPairs`.
    */
-  readonly untilCovered?: { readonly seedsWithoutPairs: number; readonly onlyCards?: true } | undefined;
+  readonly untilCovered?: { readonly seedsWithoutPairs: number; readonly onlyOwnCounts?: true } | undefined;
   /** For each scenario, what `--changed` has selected. */
   readonly selections?: readonly Selection[];
   /** This shard takes the seeds with (seed − first) mod of = index − 1. */

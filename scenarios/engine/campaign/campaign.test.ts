@@ -19,6 +19,7 @@ function described(name: string): ScenarioDescription {
     ref,
     name,
     summary: '',
+    traits: {},
     minSeeds: 50,
     properties: [],
     assumptions: [],

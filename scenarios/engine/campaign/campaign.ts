@@ -173,8 +173,8 @@ class Campaign {
     const lastSeeds: number[] = [];
     const trials: number[] = [];
     const usual = untilCovered?.seedsWithoutPairs ?? 0;
-    for (const [scenario, { ref, card }] of scenarios.entries()) {
-      if (untilCovered?.onlyCards === true && card === undefined) {
+    for (const [scenario, { ref, traits }] of scenarios.entries()) {
+      if (untilCovered?.onlyOwnCounts === true && !traits.hasOwnSeedCount) {
         lastSeeds.push(usual);
         continue;
       }
@@ -196,7 +196,7 @@ class Campaign {
     const { tally } = this.#totals;
     tally.seeds = Math.max(seeds, Math.max(...lastSeeds) || usual);
     const own = lastSeeds.map((last) => Math.max(seeds, last));
-    this.#tasks.endAt(tally.seeds, untilCovered?.onlyCards === true ? own : []);
+    this.#tasks.endAt(tally.seeds, untilCovered?.onlyOwnCounts === true ? own : []);
     this.#queue.setTrials(trials);
     for (const [i, one] of tally.scenarios.entries())
       one.planned = this.#tasks.seedsOf(i) - skippedSeedsOf(one);

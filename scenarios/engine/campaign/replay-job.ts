@@ -9,7 +9,7 @@ import { withWholeMessages } from '../../../sim/digest.ts';
 import { planLengthUs } from '../../../sim/plan.ts';
 import { describeScenario } from '../project/load-scenario.ts';
 import { seedEpoch } from '../author/draw-plan.ts';
-import { isOwnProtocol } from '../author/traits.ts';
+import { traitsOf } from '../author/system-kind.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { changeLines, standsAmongChanges } from '../replay/change-lines.ts';
 import { exportRun } from '../replay/export-run.ts';
@@ -58,7 +58,10 @@ export function replayJob(
     recordAgain({ scenario, seed, plan, options: same }, result, ofTimeline);
   // Only the result says where a page needs the states of a user's protocol. `--changes` needs all of them.
   const recordsLater =
-    isOwnProtocol(scenario.system) && page !== undefined && !request.trace && request.until === undefined;
+    traitsOf(scenario.system).showsStates === true &&
+    page !== undefined &&
+    !request.trace &&
+    request.until === undefined;
   const recordAfter = how.recordAfter ?? (recordsLater ? recordOwn : undefined);
   let batch: TraceLine[] = [];
   const flush = (): void => {
@@ -98,7 +101,7 @@ export function replayJob(
       },
     }),
   };
-  const isOwnTrace = request.trace && isOwnProtocol(scenario.system);
+  const isOwnTrace = request.trace && traitsOf(scenario.system).showsStates === true;
   const toTrace = (text: string): void => text.split('\n').forEach((line) => lines.printed(line));
   const onPrint = isOwnTrace ? toTrace : request.isAloud === true ? printAsText : undefined;
   const runOnce = (): SeedResult =>

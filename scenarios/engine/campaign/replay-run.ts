@@ -3,7 +3,6 @@
  * campaign.
  */
 import { LOST_FOLDER } from '../../../properties/data/lost-folder.ts';
-import type { Finding } from '../../../properties/finding.ts';
 import { hostsOf, type RunHosts } from '../../../properties/run/hosts.ts';
 import { hadStrictDisk } from '../../../reports/migrations/default-disk.ts';
 import { hadAddons } from '../../../reports/result/counts/counters.ts';
@@ -22,6 +21,7 @@ import { lifelessResult, resultUpTo } from './lost-run.ts';
 import { orLost, unexpected } from './replies.ts';
 import type { NearMissOutcome, Reply, Request } from './worker-messages.ts';
 import { WorkerLost, type AcquireWorker, type RunWorker } from './worker-thread.ts';
+import { findingIn } from '../../../reports/result/stored-finding.ts';
 
 /** Factor for the time limit of a run that ended when each of its events was reported. */
 const patience = 10;
@@ -70,7 +70,7 @@ export async function replayRun(options: ReplayOptions, acquire: AcquireWorker):
   let drawn: Replayed['drawn'] =
     repro === null || pinned === null ? null : { plan: pinned.plan, seedEpoch: repro.seedEpoch };
   if (options.isEndless === true && repro !== null) {
-    const result = resultUpTo(repro.violation as Finding, ref, seed, watchdogMs);
+    const result = resultUpTo(findingIn(repro.violation), ref, seed, watchdogMs);
     return recordBefore(result, options, pinned, drawn, acquire);
   }
   // The verdict of a seed may come from a second run. Then that run is shown.

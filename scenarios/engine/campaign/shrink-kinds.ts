@@ -18,6 +18,8 @@ import { loadingFactor, orLost, unexpected } from './replies.ts';
 import { shrinkViolation } from './shrink-violation.ts';
 import { WorkerLost, type AcquireWorker } from './worker-thread.ts';
 import { newFindingsOf } from '../../../reports/result/findings.ts';
+import { treatmentOf } from '../../../reports/layer.ts';
+import type { Explained } from '../../../reports/timeline/explanation.ts';
 
 export interface ShrinkKindsOptions {
   /** The scenarios of the campaign by name. */
@@ -61,9 +63,8 @@ interface Task {
  * a subject is a trial of one or two requests already.
  */
 function canShrink({ told }: ViolationKind): boolean {
-  const { rule, subject, card } = told.finding;
-  // A script has only what its scene needs, and without its timing the fault would meet another step.
-  return rule !== undefined && subject === undefined && card?.isScripted !== true;
+  const { rule, subject } = told.finding;
+  return rule !== undefined && subject === undefined && !treatmentOf(told.finding).isSmallest;
 }
 
 /** One for each finding that can be shrunk, the worst first. */
@@ -129,7 +130,7 @@ export async function shrinkKinds(
 function noteNondeterminism({ nondeterminism }: CampaignTally, { scenario: { about }, kind }: Task): void {
   const { scenario, seed, finding } = kind.told;
   if (
-    about.ofPrograms === true ||
+    about.traits?.mayLoadNativeCode === true ||
     nondeterminism.some((one) => one.scenario === scenario && one.seed === seed)
   )
     return;
@@ -219,4 +220,13 @@ function keptAt(keep: () => string): string | null {
     if (error instanceof InputError) return null;
     throw error;
   }
+}
+
+/** A search for the cause of a shrunk run. */
+export interface ExplainTask {
+  readonly ref: ScenarioRef;
+  /** Undefined: a number that suits the size of the run. */
+  readonly runsMax: number | undefined;
+  readonly watchdogMs: number;
+  readonly onKnown?: ((known: Explained) => void) | undefined;
 }

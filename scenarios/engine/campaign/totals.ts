@@ -1,7 +1,7 @@
 /** Adds the results of a campaign's tasks to its tally, and keeps the repros of their violations. */
 import assert from 'node:assert';
 import { kindOfViolation, type Finding } from '../../../properties/finding.ts';
-import { isSameLimit } from '../../../reports/programs/card/cells.ts';
+import { isSameLimit } from '../../../reports/result/tally.ts';
 import { thrownAt } from '../../../reports/result/places.ts';
 import type { Repro } from '../../../reports/result/repro.ts';
 import {
@@ -24,6 +24,7 @@ import type { CampaignOptions, CampaignWatch } from './campaign-options.ts';
 import { defaultWatchdogMs, type Failure } from './replies.ts';
 import type { Arrival } from './task-runner.ts';
 import { shardSeeds, type Task } from './tasks.ts';
+import { treatmentOf } from '../../../reports/layer.ts';
 
 /** Repro files kept a scenario; later violations are counted only. */
 const maxReprosPerScenario = 100;
@@ -95,7 +96,8 @@ export class Totals {
     const path = result.runs?.map(keep) ?? (hasRepro ? keep({ plan, result }, 0) : null);
     addSeed(tally, arrival.ended ? result : { ...result, hash: null }, plan?.world ?? { servers: 0 }, path);
     for (const run of result.limits ?? []) {
-      const limit = run.result.findings[0]?.limit;
+      const [finding] = run.result.findings;
+      const limit = finding && treatmentOf(finding).limit;
       if (limit === undefined || tally.limits?.some((one) => isSameLimit(one, limit)) === true) continue;
       const repro = (): Repro => makeRepro(ref, run.result, run.plan, seedEpoch, arrival.ended);
       const path = this.#keep(repro, `limit ${limit.column} ${limit.cause}`);

@@ -19,10 +19,7 @@ function thisMachine(): Machine {
 }
 
 /** One for each core. Programs need much memory, so they may get fewer. */
-export function usualWorkers(
-  runsPrograms: boolean,
-  { cores, bytes, limit }: Machine = thisMachine(),
-): number {
-  const fitting = runsPrograms ? Math.floor(Math.min(bytes, limit || Infinity) / workerBytes) : Infinity;
+export function usualWorkers(isLarge: boolean, { cores, bytes, limit }: Machine = thisMachine()): number {
+  const fitting = isLarge ? Math.floor(Math.min(bytes, limit || Infinity) / workerBytes) : Infinity;
   return Math.max(1, Math.min(maxWorkers, cores, fitting));
 }

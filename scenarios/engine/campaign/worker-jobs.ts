@@ -6,9 +6,8 @@ import { boundsFor, type Bounds } from '../explore/bounds.ts';
 import type { Explorer } from '../explore/explorer.ts';
 import { inPhase } from '../run/phases.ts';
 import { printAsText } from '../run/print-as-text.ts';
-import { explainSeed, runSeed } from '../run/run-seed.ts';
-import { mayBlameClock } from '../../programs/runtime/blamed-clocks.ts';
-import { hasSecondRuns, NEAR_MISS } from '../run/second-runs/near-misses.ts';
+import { explainSeed, runSeed, followUpsOf } from '../run/run-seed.ts';
+import { NEAR_MISS } from '../run/second-runs/near-misses.ts';
 import { processMs, usedMs } from '../run/thread-time.ts';
 import { verifySeed } from '../run/verify-run.ts';
 import type { OtherSeeds } from '../shrink/other-seeds.ts';
@@ -28,10 +27,8 @@ export async function testbedJob(
       return () => ({ type: 'planned', plan: planOf(scenario, request), seedEpoch });
     case 'second-run':
       return () => {
-        const mayHaveOne =
-          hasSecondRuns(scenario) ||
-          scenario.system.probes !== undefined ||
-          mayBlameClock(scenario, () => scenario.plan(request.seed));
+        const plan = (): ScenarioPlan => scenario.plan(request.seed);
+        const mayHaveOne = followUpsOf(scenario).some((one) => one.mayViolate?.(scenario, plan));
         if (!mayHaveOne) return { type: 'second-run', nearMisses: {} };
         const options = {
           secondRuns: true,

@@ -1,6 +1,6 @@
 import { shown } from '../../../core/text/bad-option.ts';
 import { checkNames } from '../author/check-names.ts';
-import { traitsOf } from '../author/traits.ts';
+import { traitsOf } from '../author/system-kind.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 

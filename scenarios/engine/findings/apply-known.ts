@@ -18,6 +18,7 @@ import { defined } from '../../../core/assert.ts';
 import type { KnownFinding } from './known-file.ts';
 import { knownReproPath } from '../project/known-names.ts';
 import { remove, writeWhole } from '../input/whole-file.ts';
+import { treatmentOf } from '../../../reports/layer.ts';
 
 /** @returns the known findings that no run has shown */
 export function setKnownAside<
@@ -48,13 +49,13 @@ export function setKnownAside<
   return known.filter(({ covers }) => !seen.some((finding) => isAmong(finding, covers)));
 }
 
-/** The entries that stand for several of these findings of report cards. */
+/** The entries that stand for several of these findings of causes. */
 export function wideEntriesAmong(
   entries: readonly KnownFinding[],
   findings: readonly ListedFailure[],
 ): readonly WideEntry<KnownFinding, ListedFailure>[] {
   const named = findings
-    .filter(({ finding }) => finding.card !== undefined)
+    .filter(({ finding }) => treatmentOf(finding).row !== undefined)
     .map((cause) => ({
       cause,
       scenario: cause.scenario.about.name,

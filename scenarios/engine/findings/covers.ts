@@ -22,6 +22,7 @@ import { isAlike } from '../run/same-violation.ts';
 import { identityOf, idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import type { KnownFinding } from './known-file.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 export interface Known {
   readonly entry: KnownFinding;
@@ -103,17 +104,19 @@ async function byRepro(
 function isRecordedIn({ violation, plan }: Repro, finding: Finding): boolean {
   const { property, rule } = violation;
   const recorded = plan.trials === undefined ? violation : { property, rule };
-  return [finding, finding.consequence].some((one) => one !== undefined && isAlike(one, recorded));
+  return [finding, detailOf(finding, 'lost-folder')?.consequence].some(
+    (one) => one !== undefined && isAlike(one, recorded),
+  );
 }
 
 /** The identity that a campaign gives a finding of a replay. */
 export function identityIn(
   replayed: Replayed,
   found: Finding,
-  { name, folders, ofPrograms }: Pick<ScenarioDescription, 'name' | 'folders' | 'ofPrograms'>,
+  { name, folders, traits }: Pick<ScenarioDescription, 'name' | 'folders' | 'traits'>,
 ): Identity {
   const sources = new SourceFiles(folders);
   // In a campaign, each finding of programs has an id. Only then is it also known by its line.
-  const finding = ofPrograms ? { ...found, id: found.id ?? idOf(name, found, sources) } : found;
+  const finding = traits.hasFindingIds ? { ...found, id: found.id ?? idOf(name, found, sources) } : found;
   return identityOf({ ...violationOf(replayed.result, replayed, found), finding }, sources);
 }

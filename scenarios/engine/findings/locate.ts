@@ -1,5 +1,4 @@
 /** Gives the violations and warnings of a campaign their places in the user's code. */
-import { mergeCauses } from '../../../reports/programs/card/causes.ts';
 import { dropRepeatedWarnings } from '../../../reports/result/findings.ts';
 import { placesOf } from '../../../reports/result/places.ts';
 import type { CampaignTally } from '../../../reports/result/tally.ts';
@@ -9,6 +8,7 @@ import type { ScenarioDescription } from '../project/scenario-ref.ts';
 import { secretFiles } from '../secrets/sources.ts';
 import { identityOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
+import { sections } from '../../../reports/layer.ts';
 
 /** @param scenarios in the order of the campaign */
 export function locate(campaign: CampaignTally, scenarios: readonly ScenarioDescription[]): void {
@@ -21,7 +21,7 @@ export function locate(campaign: CampaignTally, scenarios: readonly ScenarioDesc
       tally.folders = folders?.map((folder) => shownPath(folder) || '.');
     if (envFiles.length > 0) tally.envFiles = envFiles;
     for (const kind of tally.kinds) kind.identity = identityOf(kind.told, sources);
-    mergeCauses(tally);
+    for (const section of sections) section.joinFindings?.(tally);
     tally.warnings = tally.warnings?.map((one) => ({
       ...one,
       places: placesOf(one).flatMap((place) => sources.find(place) ?? []),

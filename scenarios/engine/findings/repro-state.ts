@@ -19,6 +19,7 @@ import { pinnedOf } from '../replay/repro-file.ts';
 import type { SeedResult } from '../run/run-contract.ts';
 import { isSameViolation, soughtOf } from '../run/same-violation.ts';
 import type { KnownFinding } from './known-file.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 type State = UnseenFinding['state'];
 
@@ -59,7 +60,10 @@ async function stateAfter(result: SeedResult, repro: Repro, replayer: Replayer):
 function stateInReplay(result: SeedResult, { violation }: Repro): State {
   const { property, rule, raftRule } = violation;
   const sought = { property, rule, raftRule, frame: undefined };
-  const shown = result.findings.flatMap((finding) => [finding, finding.consequence ?? finding]);
+  const shown = result.findings.flatMap((finding) => [
+    finding,
+    detailOf(finding, 'lost-folder')?.consequence ?? finding,
+  ]);
   if (shown.some((one) => isSameViolation(soughtOf(one), sought))) return 'still-fails';
   const wasChecked = result.undecided.length === 0 && !result.switchedOff.includes(property);
   const wasReached = result.wentPast === undefined || hasSucceeded(result, violation);

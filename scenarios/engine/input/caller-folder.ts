@@ -31,7 +31,7 @@ export function callerFile(called: (...args: never[]) => unknown): string | null
     const path = file.startsWith('file:') ? fileURLToPath(file) : file;
     return isAbsolute(path) ? path : null;
   } finally {
-    Error.prepareStackTrace = prepareStackTrace!;
+    Object.assign(Error, { prepareStackTrace });
     Error.stackTraceLimit = stackTraceLimit;
   }
 }

@@ -34,6 +34,7 @@ import { inRepository, openCheckout } from './checkout.ts';
 import { Outlet, sayProblem } from './outlet.ts';
 import { formatSarif } from '../../../reports/ci/sarif.ts';
 import { markFinished } from './unfinished.ts';
+import type { AcquireWorker } from '../campaign/worker-thread.ts';
 
 /** All reporters, by the names for `--reporter`. */
 export const reporterNames = ['terminal', 'junit', 'markdown', 'html', 'github', 'sarif'] as const;
@@ -173,4 +174,14 @@ function write({ out, color }: ReportPlan, name: string, text: string): string |
     sayProblem(reported, color);
     return null;
   }
+}
+
+/** Counts which lines of code a campaign runs. */
+export interface Coverage {
+  /** Gives the workers for the campaign. Only their seeds count. */
+  readonly acquire: AcquireWorker;
+  /** Call it right after the campaign. It then releases the workers, as the campaign would have. */
+  collect(stop: AbortSignal): Promise<void>;
+  /** Writes the files and prints the summary. Resolves to false if they could not be written. */
+  report(plan: ReportPlan): Promise<boolean>;
 }

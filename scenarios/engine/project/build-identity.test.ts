@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderWith } from '../../../sim/programs/harness.test-support.ts';
+import { projectWith } from '../../../dev/build/folders.ts';
 import { digestOfBuild, digestsOfParts } from './build-identity.ts';
 
 test('the identity changes with a service, its imports and its packages', () => {
@@ -46,7 +46,7 @@ test('a checkout with CRLF has the identity of one with LF', () => {
       'a.bin': '\0\r\n',
       'b.cjs': `module.exports = () => {${end}};`,
     };
-    return digestOfBuild(join(folderWith(files), 'main.mjs'));
+    return digestOfBuild(join(projectWith(files), 'main.mjs'));
   });
   expect(crlf).toBe(lf);
 });

@@ -16,7 +16,7 @@ import { refuseOtherVersion } from './other-version.ts';
 import { notePublic } from '../secrets/parts.ts';
 import { noteOwnFiles } from './own-secrets.ts';
 import type { ScenarioDescription, ScenarioDetails, ScenarioRef } from './scenario-ref.ts';
-import { runsPrograms } from '../author/traits.ts';
+import { traitsOf } from '../author/system-kind.ts';
 
 /** Reports name this as a reason why a property such as `progress` was skipped. */
 const NO_EXTREME_OPTIONS = 'no-extreme-options';
@@ -52,11 +52,11 @@ export function describeScenario(scenario: Scenario): Omit<ScenarioDescription, 
     ),
     faults: [...new Set(faults.map(({ id }) => id))],
     ...(optional.length > 0 && { optionalFaults: optional }),
-    ...(scenario.card !== undefined && { card: scenario.card }),
+    ...(scenario.layout !== undefined && { layout: scenario.layout }),
     goals: goals.map(({ name, sentence }) => ({ name, sentence })),
     progressBoundUs: properties.some(({ id }) => id === 'progress') ? progressBoundUs : null,
     details: detailsOf(scenario),
-    ...(runsPrograms(scenario.system) && { ofPrograms: true }),
+    traits: traitsOf(scenario.system),
     ...(scenario.system.folders !== undefined && { folders: scenario.system.folders }),
   };
 }

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
-import * as whole from '../../index.ts';
-import * as part from '../../protocol-exports.ts';
 import { importsOnly } from './main-entry.ts';
+import { fileOfEntry } from './own-modules.ts';
+
+const whole = await import(fileOfEntry('scenarios/index').href);
+const part = await import(fileOfEntry('scenarios/protocol-exports').href);
 
 test('each export for protocols is the one of the main entry', () => {
   for (const [name, value] of Object.entries(part)) expect(Reflect.get(whole, name), name).toBe(value);

@@ -6,11 +6,11 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { ownFile } from '../input/own-files.ts';
+import { fileOfEntry } from './own-modules.ts';
 
 const require = createRequire(import.meta.url);
 /** Loads an entry as the user's file would. */
-const entry = (name: string): object => require(fileURLToPath(ownFile(`scenarios/${name}`))) as object;
+const entry = (name: string): object => require(fileURLToPath(fileOfEntry(`scenarios/${name}`))) as object;
 const whole = (): object => entry('index');
 let part: object | undefined;
 

@@ -4,6 +4,7 @@ import nodeModule from 'node:module';
 import { join } from 'node:path';
 import { codeCacheFolder } from '../../../sim/platform/cache-folder.ts';
 import { isBuilt, ownFile, packageUrl } from '../input/own-files.ts';
+import { sourceOfEntry } from '../../layer.ts';
 
 /** The names that users import, such as `stormglass/host`, with their files. */
 export function publicEntries(): ReadonlyMap<string, URL> {
@@ -15,9 +16,14 @@ export function publicEntries(): ReadonlyMap<string, URL> {
       `stormglass${entry.slice(1)}`,
       typeof target === 'string'
         ? new URL(target, packageUrl)
-        : ownFile(target.default.slice('./dist/'.length, -'.js'.length)),
+        : fileOfEntry(target.default.slice('./dist/'.length, -'.js'.length)),
     ]),
   );
+}
+
+/** @param entry such as `scenarios/index`. A build has the source of the last layer under that name */
+export function fileOfEntry(entry: string): URL {
+  return ownFile(isBuilt ? entry : sourceOfEntry(entry));
 }
 
 /** The entry of each thread calls this before it loads the rest. */

@@ -1,6 +1,6 @@
 /** References to scenarios, for workers and files: functions can be neither sent nor stored. */
-import type { CardLayout } from '../../../properties/programs/data/card.ts';
 import type { Range } from '../author/scenario.ts';
+import type { Traits } from '../../../properties/data/traits.ts';
 
 /** `file`: an absolute path, or a path within the package for the catalogue. */
 export interface ScenarioRef {
@@ -14,36 +14,6 @@ export interface ScenarioRef {
   readonly only?: Uint8Array | undefined;
   /** The id of a bug to plant in it, for `stormglass bugs`. @internal */
   readonly bug?: string;
-}
-
-/**
- * This scenario of the catalogue is loaded and run only if it is named. It runs programs, so a seed takes
- * seconds, and it needs Node.
- */
-export const serveName = 'serve';
-
-/** These scenarios of the catalogue run programs, too, but a seed is cheap. So they run with all others. */
-export const clientScenarioNames = ['public-client', 'public-client-failovers'] as const;
-
-export function isClientScenario(name: string): boolean {
-  return (clientScenarioNames as readonly string[]).includes(name);
-}
-
-/**
- * Whether a scenario runs programs that may be large and slow. Those of the client's scenarios are neither,
- * so a campaign over the catalogue is scheduled and printed as one without programs.
- */
-export function runsOwnPrograms({
-  name,
-  ref,
-  ofPrograms,
-}: {
-  readonly name: string;
-  readonly ref?: ScenarioRef;
-  readonly ofPrograms?: true | undefined;
-}): boolean {
-  // A stored result has no `ref`.
-  return ofPrograms === true && (ref?.from === 'file' || !isClientScenario(name));
 }
 
 /** The catalogue has a scenario `planted/ID` for each planted bug. They run only if they are named. */
@@ -74,10 +44,9 @@ export interface ScenarioDescription {
   readonly assumptions: readonly { readonly property: string; readonly assumes: readonly string[] }[];
   /** Headings under which reports group properties, for properties that have one. */
   readonly families?: readonly { readonly property: string; readonly family: string }[];
-  /** Set if its hosts run programs. */
-  readonly ofPrograms?: true;
-  /** Set if its result is a report card. */
-  readonly card?: CardLayout;
+  readonly traits: Traits;
+  /** What the reports of its layer must know, such as the rows of a table. */
+  readonly layout?: object;
   /** The real folders from which the places of its programs are named. */
   readonly folders?: readonly string[];
   /** The files of its state machines, which a real replica must be able to load. */

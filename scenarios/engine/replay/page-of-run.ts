@@ -8,7 +8,7 @@ import type { PlacedHistory, RunAbout, RunPage } from '../../../reports/page/run
 import { placesOf } from '../../../reports/result/places.ts';
 import type { Timeline } from '../../../reports/timeline/step.ts';
 import { buildTimeline } from '../../../reports/timeline/timeline.ts';
-import { runsPrograms, traitsOf } from '../author/traits.ts';
+import { traitsOf } from '../author/system-kind.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { buildIdentity } from '../project/build-identity.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
@@ -19,6 +19,8 @@ import { placedHistory } from './placed-history.ts';
 import type { Pinned } from './repro-fit.ts';
 import { vitestText } from './vitest-text.ts';
 import { askWhatIf, graceUs, type WhatIfQuestion } from './what-if.ts';
+import { treatmentOf } from '../../../reports/layer.ts';
+import { hasKnownCause } from '../../../properties/finding.ts';
 
 /** Data for the page that the run itself does not have. */
 export interface PageRequest {
@@ -75,7 +77,7 @@ export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildTi
     finding,
     timeline,
     code:
-      finding?.trial === undefined
+      finding === null || treatmentOf(finding).wholeDetails === undefined
         ? []
         : codeExcerpts(placesOf({ finding, servers: 0 }), new SourceFiles(scenario.system.folders)),
     ...(finding === result.findings[0] && { isolation: result.isolation, explanation: result.explanation }),
@@ -93,12 +95,11 @@ export function pageOfRun(run: RecordedRun, request: PageRequest, tell = buildTi
   });
   if (!request.whatIf || finding === null || request.finding !== null || plan.trials !== undefined)
     return { page };
-  // A message that broke a rule of Raft is the cause, and so is a lost folder. No run needs to look for one.
-  if (finding.breach !== undefined || finding.consequence !== undefined) return { page };
+  if (hasKnownCause(finding)) return { page };
   const { decisions = [] } = pinned ?? {};
   const reported = { ...result, findings: [finding, ...result.findings.filter((one) => one !== finding)] };
   const { progressBoundUs } = scenario;
-  const triesCalm = runsPrograms(scenario.system);
+  const triesCalm = traitsOf(scenario.system).isSlow === true;
   const facts = {
     plan,
     result: reported,
@@ -154,6 +155,7 @@ function aboutRun(run: RecordedRun, request: PageRequest): RunAbout {
     seed,
     // If a run stopped before an event that never ends, its hash covers only the beginning.
     hash: request.finding === null ? result.hash : null,
+    traits: record.traits,
     ...buildIdentity(),
     ...hostsOf(plan.world),
     hosts: servers + clients,

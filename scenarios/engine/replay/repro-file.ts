@@ -15,6 +15,7 @@ import { maskForStoring, restored } from '../secrets/stored.ts';
 import { digestsOfSecrets, warnOfChangedSecrets, warnOfMissingSecret } from './repro-secrets.ts';
 import type { Pinned } from './repro-fit.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
+import { storedFinding } from '../../../reports/result/stored-finding.ts';
 
 type Digests = Pick<Repro, 'digest' | 'parts' | 'environment'>;
 
@@ -70,7 +71,7 @@ export function makeRepro(
     event: violation.seq,
     ...digestsOf(ref),
     files: result.files,
-    violation,
+    violation: storedFinding(violation),
   };
   // Through JSON, so that the object in memory equals the one read from the file.
   const plain = JSON.parse(JSON.stringify(repro)) as Repro;

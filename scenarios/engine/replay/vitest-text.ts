@@ -1,9 +1,10 @@
 /** Generates a Vitest file that runs one seed with `expectHolds`. */
 import { isAbsolute, relative, resolve } from 'node:path';
 import { defined } from '../../../core/assert.ts';
-import { isClientScenario, plantedId, serveName } from '../project/scenario-ref.ts';
+import { plantedId } from '../project/scenario-ref.ts';
 import { splitName } from '../project/variation.ts';
 import type { ScenarioRef } from '../project/scenario-ref.ts';
+import { scenarioOfLayer } from '../../layer.ts';
 
 /** Time limit of the test in ms, as source text. A run takes seconds, on a busy machine up to a minute. */
 const testTimeout = '120_000';
@@ -51,11 +52,10 @@ export function scenarioImport(ref: ScenarioRef, folder: string, ...more: readon
   const fromPackage = (...names: readonly string[]): string =>
     `import { ${[...more, ...names].sort(byName).join(', ')} } from 'stormglass';`;
   const vitest = "import { test } from 'vitest';";
-  if (ref.from === 'catalogue' && ref.name === serveName)
-    return { imports: [fromPackage('expectHolds', 'serveScenario'), vitest], expression: 'serveScenario()' };
-  if (ref.from === 'catalogue' && isClientScenario(ref.name)) {
-    const expression = `clientScenario(${literal(ref.name)})`;
-    return { imports: [fromPackage('clientScenario', 'expectHolds'), vitest], expression };
+  const maker = ref.from === 'catalogue' ? scenarioOfLayer(ref.name)?.maker : undefined;
+  if (maker !== undefined) {
+    const expression = `${maker.name}(${maker.takesName ? literal(ref.name) : ''})`;
+    return { imports: [fromPackage(maker.name, 'expectHolds'), vitest], expression };
   }
   const bug = ref.from === 'catalogue' ? plantedId(ref.name) : undefined;
   if (bug !== undefined) {

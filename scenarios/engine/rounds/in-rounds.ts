@@ -11,7 +11,7 @@ import { checkNames } from '../author/check-names.ts';
 import { checkNumbers } from '../author/check-numbers.ts';
 import { seen } from '../author/coverage-goal.ts';
 import { scenario } from '../author/define.ts';
-import { isOwnProtocol } from '../author/traits.ts';
+import { traitsOf } from '../author/system-kind.ts';
 import { isHandWritten } from '../author/plan-parts.ts';
 import type { Scenario, ScenarioPlan, ScenarioSpec } from '../author/scenario.ts';
 import { settlesFromUs, settlingPlan } from '../author/settle-plan.ts';
@@ -121,7 +121,7 @@ function specOf(usual: Scenario): ScenarioSpec {
   const example = 'Write inRounds(scenario({ … })).';
   if (spec === undefined || system === undefined || isHandWritten(usual))
     throw new ScenarioError(`inRounds() takes a result of scenario(); got ${outlineOf(usual)}.`, example);
-  if (!isOwnProtocol(system)) {
+  if (!traitsOf(system).showsStates) {
     throw new ScenarioError(
       `inRounds() needs a protocol that is written against the ports, and scenario "${usual.name}" runs the system "${system.name}".`,
       'For a Raft, use the fault raftFaults().',

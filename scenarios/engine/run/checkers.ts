@@ -29,7 +29,7 @@ import type { Run } from './system-runtime.ts';
 import { describeThrown } from './thrown.ts';
 import { happenedAtUs } from './what-led-to.ts';
 import { countWrittenFaults } from './written-faults.ts';
-import { runsPrograms, traitsOf } from '../author/traits.ts';
+import { traitsOf } from '../author/system-kind.ts';
 
 /** Most states that a linearizability search visits: about two seconds. */
 export const STATES_MAX = 8_000_000;
@@ -95,7 +95,7 @@ export class Checkers {
     const from = performance.now();
     const envelope = { at, node: 0, group: 0, boot: 0, seq };
     if (this.watchers.findings.length === 0) this.watchers.end(envelope);
-    else if (!runsPrograms(this.#run.scenario.system)) this.#checkResponsesSoFar(envelope);
+    else if (!traitsOf(this.#run.scenario.system).showsByNotes) this.#checkResponsesSoFar(envelope);
     this.#checkMs = performance.now() - from;
   }
 
@@ -186,7 +186,7 @@ export class Checkers {
       ...(plan.groups !== undefined && { groups: plan.groups }),
       progressBoundUs: scenario.progressBoundUs,
       rhoPpm: scenario.rhoPpm,
-      system: traitsOf(scenario.system).kind,
+      traits: traitsOf(scenario.system),
       timings: scenario.system.timings?.(plan.configuration),
       maxStates: STATES_MAX,
       searchAnyway: streamOf(seed, SEARCH_STREAM).below(SEARCH_EVERY) === 0,

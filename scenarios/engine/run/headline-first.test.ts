@@ -15,7 +15,7 @@ function found(property: string, more: Partial<Finding> = {}): Finding {
 const rule = found('rule');
 const whole = found('whole', { headline: 'c1 was refused' });
 const field = found('field', {
-  fields: [{ name: 'count', expected: '2', observed: '1', differs: true }],
+  detail: { kind: 'history', fields: [{ name: 'count', expected: '2', observed: '1', differs: true }] },
 });
 const beside = (finding: Finding): Finding => ({ ...finding, isBesideAnother: true });
 const ids = (all: readonly Finding[]) => all.map(({ property }) => property);

@@ -10,6 +10,7 @@
  */
 import type { Finding } from '../../../properties/finding.ts';
 import { wrongValuesOf } from '../../../properties/history/linearizability/explain/compare-response.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 /**
  * The headline names the other findings. A wrong response that was found beside another violation gets no
@@ -25,9 +26,9 @@ export function headlineFirst(findings: readonly Finding[]): readonly Finding[] 
   return [{ ...headline, alsoViolated }, ...others.filter(({ isBesideAnother }) => isBesideAnother !== true)];
 }
 
-function exactnessOf({ fields = [], isBesideAnother }: Finding): number {
-  if (wrongValuesOf(fields).length > 0) return 2;
-  return isBesideAnother === true ? 0 : 1;
+function exactnessOf(finding: Finding): number {
+  if (wrongValuesOf(detailOf(finding, 'history')?.fields ?? []).length > 0) return 2;
+  return finding.isBesideAnother === true ? 0 : 1;
 }
 
 /**

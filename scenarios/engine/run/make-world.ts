@@ -10,7 +10,7 @@ import { hostName } from '../../../sim/plan.ts';
 import { World } from '../../../sim/world.ts';
 import type { WorldSpec } from '../../../sim/world-spec.ts';
 import { awayLimits, knownFaults } from '../author/faults.ts';
-import { isOwnProtocol } from '../author/traits.ts';
+import { traitsOf } from '../author/system-kind.ts';
 import { isHandWritten } from '../author/plan-parts.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { Clients } from './clients.ts';
@@ -18,6 +18,8 @@ import { Revival } from './ignoring.ts';
 import { leakDetector } from './leak-detector.ts';
 import { ShownMessages } from './shown-messages.ts';
 import type { Run } from './system-runtime.ts';
+import { hears } from '../../../properties/property.ts';
+import { trustingProcesses } from '../../../sim/world-spec.ts';
 
 export type Observe = (observation: Observation, envelope: Envelope, kind: string) => void;
 
@@ -41,7 +43,7 @@ export function makeWorld(run: Run, observe: Observe): Simulation {
 
 function inspectorOf({ scenario, plan, options }: Run, observe: Observe, world: () => World): Observer {
   const { system, properties } = scenario;
-  if (system.inspector === undefined || !properties.some((one) => one.inspectsCore === true)) return {};
+  if (system.inspector === undefined || !properties.some((one) => hears(one, 'self-checks'))) return {};
   return system.inspector({
     world,
     groups: plan.groups ?? [],
@@ -69,7 +71,7 @@ export function worldSpecOf(
     plan.world.episodes.some(({ target }) => selectorOf(target) !== null) ||
     scenario.faults.some(({ restartSelectors = [] }) => restartSelectors.length > 0);
   const selectors = isAimed ? system.selectors?.(groups) : undefined;
-  const readsMessages = scenario.properties.some((property) => property.readsMessages === true);
+  const readsMessages = scenario.properties.some((property) => hears(property, 'messages'));
   const messages = readsMessages ? new ShownMessages(show) : null;
   return {
     plan: plan.world,
@@ -80,7 +82,7 @@ export function worldSpecOf(
       return isServer ? system.process(ports, plan.configuration, groups) : clients.boot(ports);
     },
     codec: system.codec ?? plainCodec,
-    hasBuiltInProcesses: !isOwnProtocol(system),
+    ...(!traitsOf(system).showsStates && trustingProcesses),
     faults: knownFaults(scenario),
     // The author of a written run means each of its faults.
     awayMax: isHandWritten(scenario)
@@ -112,7 +114,7 @@ export function worldSpecOf(
 /** A recorder keeps the run for its timeline. A scout watches it for `stormglass explore`. */
 function listenersOf({ scenario, options }: Run): Observer[] {
   const { recorder, scout, onObservation, onEntering, onSend, onStep, onEvent } = options;
-  const hasStates = isOwnProtocol(scenario.system);
+  const hasStates = traitsOf(scenario.system).showsStates === true;
   const keeper = recorder ?? scout;
   return [
     {
@@ -137,7 +139,7 @@ function listenersOf({ scenario, options }: Run): Observer[] {
 function tapsOf({ scenario: { system, properties }, plan }: Run, show: Show): Observer {
   const { servers, phases } = plan.world;
   const ofRequests = system.tap?.(show, plan.configuration);
-  const hearsProtocol = properties.some((property) => property.hearsProtocol === true);
+  const hearsProtocol = properties.some((property) => hears(property, 'core-messages'));
   const ofProtocol = hearsProtocol ? system.protocolTap?.(show, plan.configuration) : undefined;
   const hearsRequests = hearsProtocol || phases.quorumUs + phases.allUs > 0;
   return tapped(ofProtocol, hearsRequests ? ofRequests : undefined, ofRequests, servers);
@@ -145,8 +147,8 @@ function tapsOf({ scenario: { system, properties }, plan }: Run, show: Show): Ob
 
 /** After each step of a server of a user's protocol, the invariants get the state of its process. */
 function statesShown({ scenario, plan: { world } }: Run, show: Show): Observer['stepped'] {
-  const readsStates = scenario.properties.some((property) => property.readsStates === true);
-  if (!readsStates || !isOwnProtocol(scenario.system)) return undefined;
+  const readsStates = scenario.properties.some((property) => hears(property, 'states'));
+  if (!readsStates || !traitsOf(scenario.system).showsStates) return undefined;
   return (process, envelope) => {
     if (envelope.node < world.servers)
       show({ kind: 'stateShown', state: stateOf(process, hostName(envelope.node, world)) }, envelope);

@@ -20,6 +20,7 @@ import type { DeliveredMessage, MissedMessage, RecordedEvent, SentMessage } from
 import { labelOf } from './message-label.ts';
 import { allStates, type AffordsStates } from './state-focus.ts';
 import { StateRecorder } from './state-recorder.ts';
+import type { Traits } from '../../../properties/data/traits.ts';
 
 /** Kinds that occur several times for every entry or fsync. */
 const frequent = new Set([
@@ -81,7 +82,7 @@ export class RunRecorder {
   /** Another recorder that hears all that this one hears. @internal */
   copyTo: RunRecorder | undefined;
   readonly #hosts: number;
-  readonly #ofPrograms: boolean;
+  readonly #traits: Traits | undefined;
   readonly #steps = {
     seq: [] as number[],
     at: [] as number[],
@@ -131,11 +132,11 @@ export class RunRecorder {
     hosts: number,
     words: Pick<Codec, 'describe' | 'label' | 'identity'> | ((message: unknown) => string) | undefined,
     linksCut: (episode: number, targets: readonly number[]) => RecordedFault['cut'] = () => null,
-    ofPrograms = false,
+    traits?: Traits,
     argsOf: (episode: number) => RecordedFault['args'] = () => undefined,
   ) {
     const codec = typeof words === 'function' ? { describe: words } : (words ?? {});
-    this.#ofPrograms = ofPrograms;
+    this.#traits = traits;
     this.#hosts = hosts;
     this.#linksCut = linksCut;
     this.#argsOf = argsOf;
@@ -272,7 +273,7 @@ export class RunRecorder {
       scenario,
       seed,
       ...hostsOf(typeof run === 'number' ? { servers: run } : run),
-      ...(this.#ofPrograms && { ofPrograms: true }),
+      traits: this.#traits,
       hosts: this.#hosts,
       events: this.#events,
       untilUs: this.#untilUs,

@@ -15,13 +15,12 @@ import { propertiesFor } from './properties-for.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
 import { runToEnd } from './run-to-end.ts';
 import { askingAgain } from './second-runs/ask-again.ts';
-import { doubtingBlamedClocks } from '../../programs/runtime/blamed-clocks.ts';
 import { withFirstBreach } from './second-runs/first-breach.ts';
-import { following } from './second-runs/follow-up.ts';
-import { syncingLostFolders } from '../../programs/runtime/lost-folders.ts';
+import { following, type FollowUp } from './second-runs/follow-up.ts';
 import { finishingNearMisses } from './second-runs/near-misses.ts';
 import type { Run } from './system-runtime.ts';
 import type { LedTo } from './what-led-to.ts';
+import { kindOf } from '../author/system-kind.ts';
 
 /** Prints nothing, unless the options have `onPrint`. Users call `runAloud` under this name. */
 export function runSeed(scenario: Scenario, seed: number, options: RunOptions = {}): SeedResult {
@@ -37,7 +36,7 @@ export function runSeed(scenario: Scenario, seed: number, options: RunOptions = 
   const run = { scenario, seed, plan, options };
   const { secondRuns = asksOnlyForVerdict(options) } = options;
   // Most seeds take one `runOnce`.
-  return following(followUps, runOnce, secondRuns)(run);
+  return following(followUpsOf(scenario), runOnce, secondRuns)(run);
 }
 
 /** `runSeed` in the form that a caller with follow-ups of its own needs. */
@@ -55,7 +54,7 @@ function runOnce(run: Run): SeedResult {
 function runAndCheck(run: Run): SeedResult {
   const { scenario, options } = run;
   // Ordinary Node programs bring a runtime. Synchronous processes, such as the Raft core, need none.
-  const runtime = scenario.system.runtime;
+  const runtime = kindOf(scenario.system).runtime;
   if (runtime !== undefined) return runtime.run(run);
 
   // In `isolated`, the time zone is UTC, and a process that leaves a real timer or a promise behind fails.
@@ -77,7 +76,9 @@ function simulate(run: Run): SeedResult {
 }
 
 /** Each of these runs the seed again if the first run leaves its question open. */
-const followUps = [finishingNearMisses, askingAgain, syncingLostFolders, doubtingBlamedClocks];
+export function followUpsOf({ system }: Scenario): readonly FollowUp[] {
+  return [finishingNearMisses, askingAgain, ...(kindOf(system).followUps ?? [])];
+}
 
 /**
  * Any other option, such as a plan or a recorder, asks for one particular run. Its caller could make no sense

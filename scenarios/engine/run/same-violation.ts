@@ -1,8 +1,9 @@
 /** Decides whether two runs show the same violation. */
-import type { Finding } from '../../../properties/finding.ts';
+import type { Finding, Detail } from '../../../properties/finding.ts';
 import type { Scenario, System } from '../author/scenario.ts';
 import { idOf } from '../sources/identity.ts';
 import { SourceFiles } from '../sources/source-files.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 /** Two violations are the same if these data of their findings agree. The sentences may differ. */
 export interface Sought {
@@ -19,17 +20,19 @@ export interface Sought {
   readonly topic?: string | undefined;
 }
 
-/** A finding of a run, or of a repro file. */
+/** A finding of a run, or of a repro file. That has no `detail`, but its fields. */
 export interface FoundViolation {
   readonly property: string;
   readonly rule?: string | undefined;
   readonly details?: readonly string[] | undefined;
   readonly id?: string | undefined;
+  readonly detail?: Detail;
   readonly raftRule?: string | undefined;
   readonly topic?: string | undefined;
 }
 
-export function soughtOf({ property, rule, details, id, raftRule, topic }: FoundViolation): Sought {
+export function soughtOf(found: FoundViolation): Sought {
+  const { property, rule, details, id, topic, raftRule = detailOf(found, 'raft')?.raftRule } = found;
   return { property, rule, id, raftRule, topic, frame: details?.find((line) => line.startsWith('at ')) };
 }
 

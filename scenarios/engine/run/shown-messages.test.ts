@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { property, runSeed, scenario, services, withConnections } from '../../index.ts';
+import { property, runSeed, scenario, withConnections } from '../../index.ts';
 import type { Ports, Property } from '../../index.ts';
 
 function heardIn(process: Parameters<typeof scenario>[0]['process'], more: object = {}) {
@@ -61,10 +61,4 @@ test.each(['sent', 'received'])('over connections, an error of %s is no violatio
   expect(() => runSeed(scenario({ name: 'm', nodes: 2, durationMs: 5_000, process, properties }), 1)).toThrow(
     `property "broken": ${name} threw`,
   );
-});
-
-test('programs are refused, because their messages are bytes', () => {
-  const properties = [property('hears', { start: () => 0, sent: (state) => state })];
-  const process = services({ a: './shown-messages.ts' });
-  expect(() => scenario({ name: 'm', process, properties })).toThrow('is no protocol of your own');
 });

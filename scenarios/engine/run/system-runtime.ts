@@ -4,7 +4,6 @@
  * engine then hands over whole runs, and the runtime builds them from the parts in this folder.
  */
 import type { Finding } from '../../../properties/finding.ts';
-import type { Traits } from '../author/traits.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import type { RunOptions, SeedResult } from './run-contract.ts';
 import type { VerifyOptions, Verification } from './verify-run.ts';
@@ -19,7 +18,6 @@ export interface Run {
 }
 
 export interface SystemRuntime {
-  readonly traits: Traits;
   /** Makes the run and checks it, as `runSeed` does. */
   run(run: Run): SeedResult;
   /** Repeats the run, and returns what led to its finding, as `explainSeed` does. */

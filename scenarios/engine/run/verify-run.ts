@@ -10,6 +10,7 @@ import { isolated } from './leak-detector.ts';
 import { makeWorld } from './make-world.ts';
 import type { RunOptions } from './run-contract.ts';
 import type { Run } from './system-runtime.ts';
+import { kindOf } from '../author/system-kind.ts';
 
 /**
  * Whether two worlds of a seed did the same, event by event; else the first event that differs. `divergence`
@@ -41,7 +42,9 @@ export function verifyRun(
   const run = { scenario, seed: plan.world.seed, plan, options: choices };
   const options = { onProgress, checkedHash: checked, events, heartbeat };
   return silently(
-    () => scenario.system.runtime?.verify(run, options) ?? isolated(() => runTwice(run, options, makeWorld)),
+    () =>
+      kindOf(scenario.system).runtime?.verify(run, options) ??
+      isolated(() => runTwice(run, options, makeWorld)),
   );
 }
 

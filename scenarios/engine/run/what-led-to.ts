@@ -8,7 +8,7 @@ import { buildTimeline } from '../../../reports/timeline/timeline.ts';
 import { plainCodec } from '../../../sim/digest.ts';
 import { linksCut } from '../../../sim/faults/nemesis/partitions.ts';
 import { knownFaults } from '../author/faults.ts';
-import { isOwnProtocol, traitsOf } from '../author/traits.ts';
+import { traitsOf } from '../author/system-kind.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { SourceFiles } from '../sources/source-files.ts';
 import { makeWorld } from './make-world.ts';
@@ -78,7 +78,7 @@ export function recorderOf(
   const hosts = world.servers + world.clients;
   const episodes = new Map(world.episodes.map((episode) => [episode.id, episode]));
   const faults = new Map(knownFaults(scenario).map((fault) => [fault.id, fault]));
-  const { tracesRequests } = traitsOf(scenario.system);
+  const traits = traitsOf(scenario.system);
   const recorder = new RunRecorder(
     hosts,
     codec,
@@ -87,14 +87,14 @@ export function recorderOf(
       const fault = faults.get(episode?.fault ?? '');
       return episode === undefined || fault === undefined ? null : linksCut(fault, targets, episode, hosts);
     },
-    tracesRequests,
+    traits,
     (id) => episodes.get(id)?.args,
   );
   recorder.affordsStates = affordsStates;
   recorder.plannedFaults = episodes.size;
-  recorder.keepsMessages = isOwnProtocol(scenario.system) && codec === plainCodec;
+  recorder.keepsMessages = traits.showsStates === true && codec === plainCodec;
   const sources = new SourceFiles(scenario.system.folders);
-  if (tracesRequests) recorder.inSource = (place) => sources.inSource(place);
+  if (traits.tracesRequests) recorder.inSource = (place) => sources.inSource(place);
   return recorder;
 }
 

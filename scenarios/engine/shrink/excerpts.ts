@@ -9,7 +9,7 @@ import { sum } from 'd3-array';
 import type { Episode } from '../../../sim/plan.ts';
 import type { FaultModel } from '../author/fault-model.ts';
 import { faultsOf, startOf, withWorld } from '../author/plan-parts.ts';
-import { traitsOf } from '../author/traits.ts';
+import { traitsOf } from '../author/system-kind.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { plannedId } from '../run/load-driver.ts';
 import { endingAfter, violationUs } from './cut.ts';

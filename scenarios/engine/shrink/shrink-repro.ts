@@ -1,6 +1,6 @@
 /** Shrinks the run of a repro, after checking that it still shows its violation. */
 import type { TimelineCalls } from '../../../reports/timeline/step.ts';
-import { traitsOf } from '../author/traits.ts';
+import { traitsOf } from '../author/system-kind.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import type { ShrunkRun } from '../replay/shrunk-repro.ts';

@@ -17,6 +17,7 @@ import { beginningsOfOtherSeeds, excerpts, lastFaults } from './steps/short-runs
 import { cutAfterViolation, endSooner, shorterIdleTimes } from './steps/time.ts';
 import type { Shown } from './try-run.ts';
 import { takeTurns } from './turns.ts';
+import { kindOf } from '../author/system-kind.ts';
 
 const steps: readonly Step[] = [
   cutAfterViolation,
@@ -44,7 +45,7 @@ export function shrinkRun(
   options: ShrinkOptions = {},
 ): Shrunk {
   const search = new Search(scenario, sought, shown, options);
-  takeTurns(search, [...(scenario.system.runtime?.shrinkSteps ?? []), ...steps]);
+  takeTurns(search, [...(kindOf(scenario.system).shrinkSteps ?? []), ...steps]);
   // It comes last, because it names messages by their numbers, which most other steps would change.
   search.giveTurn(singleOutMessages, { number: 0, effort: 0, work: Infinity });
   return search.result;

@@ -12,10 +12,3 @@ export interface Step {
    */
   propose(search: Search): void;
 }
-
-declare module '../run/system-runtime.ts' {
-  interface SystemRuntime {
-    /** The steps that only this kind of system has. They come before the general ones. */
-    readonly shrinkSteps?: readonly Step[];
-  }
-}

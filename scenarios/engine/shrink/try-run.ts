@@ -4,7 +4,7 @@ import type { Handlers } from '../../../properties/property.ts';
 import { LOST_FOLDER } from '../../../properties/data/lost-folder.ts';
 import { isLinearizability } from '../../../properties/history/linearizability/linearizable.ts';
 import type { SentMessage } from '../../../sim/observer.ts';
-import { traitsOf } from '../author/traits.ts';
+import { traitsOf } from '../author/system-kind.ts';
 import type { Scenario } from '../author/scenario.ts';
 import type { Pinned } from '../replay/repro-fit.ts';
 import { rerun, throwIfUsersMistake } from '../replay/rerun.ts';

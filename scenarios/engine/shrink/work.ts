@@ -3,14 +3,15 @@
  * at the same run on every machine.
  */
 import type { RunSize } from '../../../reports/words/shrunk-words.ts';
-import { runsPrograms, traitsOf } from '../author/traits.ts';
+import { traitsOf, kindOf } from '../author/system-kind.ts';
 import type { Scenario, ScenarioPlan } from '../author/scenario.ts';
 import { IDLE_DISCOUNT, standardEventsMax } from './limits.ts';
 import { isSmall } from './run-size.ts';
 import type { Shown } from './try-run.ts';
+import { hears } from '../../../properties/property.ts';
 
 export function workOf({ system }: Scenario, { world }: ScenarioPlan, events: number): number {
-  return traitsOf(system).workOf(world.servers + world.clients, events);
+  return kindOf(system).workOf(world.servers + world.clients, events);
 }
 
 /** The standard limit of work is never less than that of so many runs like the original. */
@@ -20,11 +21,14 @@ const FACTOR_OF_RAFT = 7;
 
 /** The work after which a search ends in any case. */
 export function workLimitFor(scenario: Scenario, original: Shown, eventsMax: number): number {
-  const isOfRaft = scenario.properties.some(({ hearsMessages }) => hearsMessages === true);
+  const isOfRaft = scenario.properties.some((one) => hears(one, 'raft-messages'));
   const ofKind = original.finding.lastsToEnd === true ? IDLE_DISCOUNT : 1;
   const ofLength =
     (RUNS_MIN * workOf(scenario, original.run.plan, original.result.events)) / standardEventsMax;
-  return eventsMax * Math.max(isOfRaft && runsPrograms(scenario.system) ? FACTOR_OF_RAFT : ofKind, ofLength);
+  return (
+    eventsMax *
+    Math.max(isOfRaft && traitsOf(scenario.system).showsByNotes ? FACTOR_OF_RAFT : ofKind, ofLength)
+  );
 }
 
 /** Even if runs are very short, each fault, operation or server that is left is worth this much work. */

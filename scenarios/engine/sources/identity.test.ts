@@ -135,17 +135,41 @@ test('two rules of one property are two findings, also at one line', () => {
 });
 
 test.each([
-  [{ raftRule: 'early-commit' }, { raftRule: 'early-commit', place: 'shop.js:2' }, true],
-  [{ raftRule: 'early-commit' }, { raftRule: 'early-commit', property: 'log-matching' }, true],
-  [{ raftRule: 'early-commit' }, { raftRule: 'old-term-commit' }, false],
-  [{ raftRule: 'early-commit' }, { raftRule: 'unknown' }, false],
-  [{ raftRule: 'unknown' }, { raftRule: 'unknown', place: 'shop.js:2' }, true],
-  [{ raftRule: 'unknown' }, { raftRule: 'unknown', property: 'log-matching' }, false],
+  [
+    { detail: { kind: 'raft', raftRule: 'early-commit' } },
+    { detail: { kind: 'raft', raftRule: 'early-commit' }, place: 'shop.js:2' },
+    true,
+  ],
+  [
+    { detail: { kind: 'raft', raftRule: 'early-commit' } },
+    { detail: { kind: 'raft', raftRule: 'early-commit' }, property: 'log-matching' },
+    true,
+  ],
+  [
+    { detail: { kind: 'raft', raftRule: 'early-commit' } },
+    { detail: { kind: 'raft', raftRule: 'old-term-commit' } },
+    false,
+  ],
+  [
+    { detail: { kind: 'raft', raftRule: 'early-commit' } },
+    { detail: { kind: 'raft', raftRule: 'unknown' } },
+    false,
+  ],
+  [
+    { detail: { kind: 'raft', raftRule: 'unknown' } },
+    { detail: { kind: 'raft', raftRule: 'unknown' }, place: 'shop.js:2' },
+    true,
+  ],
+  [
+    { detail: { kind: 'raft', raftRule: 'unknown' } },
+    { detail: { kind: 'raft', raftRule: 'unknown' }, property: 'log-matching' },
+    false,
+  ],
 ] as const)('findings of a Raft with %j and %j are the same: %s', (one, other, same) => {
   expect(isSame(atLine(1, one), atLine(1, other))).toBe(same);
   expect(isSame(atLine(1, other), atLine(1, one))).toBe(same);
 });
 
 test('an entry without a rule of Raft, as up to 0.8.0, covers each rule at any line', () => {
-  expect(isSame(atLine(2, { raftRule: 'older-log' }), atLine(1, {}))).toBe(true);
+  expect(isSame(atLine(2, { detail: { kind: 'raft', raftRule: 'older-log' } }), atLine(1, {}))).toBe(true);
 });

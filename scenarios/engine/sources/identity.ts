@@ -4,10 +4,11 @@ import type { Finding } from '../../../properties/finding.ts';
 import { earlierFingerprintsOf, type Naming } from '../../../reports/migrations/fingerprints.ts';
 import { mistakeOf, placesOf, placesWithoutMistake, thrownAt } from '../../../reports/result/places.ts';
 import type { ExplainedViolation, Identity } from '../../../reports/result/tally.ts';
-import { namesOfCardMistake } from '../../../reports/programs/card/identity.ts';
 import { digestOf, relatedChecksOf } from './fingerprints.ts';
 import type { SourceFiles } from './source-files.ts';
 import { stableName, withStableNames } from './stable-name.ts';
+import { kindOfDetail, treatmentOf } from '../../../reports/layer.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 type Run = Pick<ExplainedViolation, 'scenario' | 'finding' | 'servers' | 'timeline'>;
 type Names = Pick<Identity, 'fingerprints' | 'matches'>;
@@ -18,7 +19,8 @@ const GO_RUNTIME_ERROR = /runtime error|nil map|closed channel/;
 
 /** Needs only the finding, so a run can tell its findings apart while it goes on. */
 export function idOf(scenario: string, finding: Finding, sources: SourceFiles): string {
-  const { property, rule = '', subject, topic = '', variant = '', raftRule } = finding;
+  const { property, rule = '', subject, topic = '', variant = '' } = finding;
+  const raftRule = detailOf(finding, 'raft')?.raftRule;
   const thrown = thrownLinesOf(finding, sources);
   return digestOf([
     scenario,
@@ -60,12 +62,14 @@ function namingIn(scenario: string, sources: SourceFiles): Naming {
 
 function namesOf(run: Run, sources: SourceFiles): Names {
   const { scenario, finding } = run;
-  const { property, rule = '', data = '', id = idOf(scenario, finding, sources) } = finding;
+  const { property, rule = '', detail, id = idOf(scenario, finding, sources) } = finding;
+  const { data = '' } = treatmentOf(finding);
   const onlyId = { fingerprints: [id], matches: [id] };
   // All lost folders of a scenario are one finding, whichever host and property they hit.
-  if (finding.consequence !== undefined) return onlyId;
-  if (finding.raftRule !== undefined) return namesInRaft(scenario, finding.raftRule, id);
-  if (finding.card !== undefined) return namesOfCardMistake(scenario, finding, finding.card, id);
+  if (detail?.kind === 'lost-folder') return onlyId;
+  if (detail?.kind === 'raft') return namesInRaft(scenario, detail.raftRule, id);
+  const ofLayer = detail && kindOfDetail(finding)?.names?.(detail, finding, namingIn(scenario, sources));
+  if (ofLayer !== undefined) return ofLayer;
   // Without an id, one kind has all violations of a rule. The line of one must not excuse the others.
   if (finding.id === undefined && finding.mistake === undefined) return onlyId;
   const mistake = mistakeOf(run);

@@ -10,7 +10,6 @@ import assert from 'node:assert';
 import { CARD_RUNS_MIN, scriptKey, SCRIPTS_SECTION } from '../../../properties/programs/data/card.ts';
 import type { Nemesis } from '../../../sim/faults/faults.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
-import type { Scenario, ScenarioPlan, ScenarioSpec } from '../../engine/author/scenario.ts';
 import { loadOf, workerOf, type CardCall } from './load.ts';
 import type { Stated } from './options.ts';
 import type { SampleRow } from './rows.ts';
@@ -20,6 +19,7 @@ import { learnScenes, type LearntScene } from './scripts/learn-scenes.ts';
 import { renamed, scriptsOf, type ListedScript } from './scripts/list.ts';
 import type { CardConfiguration, Scene } from './scripts/script.ts';
 import type { Setting } from './setting.ts';
+import type { Scenario, ScenarioPlan, ScenarioSpec } from '../types.ts';
 
 /** The parts in which the scenarios of two seeds differ. */
 export type Varied = Required<Pick<ScenarioSpec, 'clients' | 'durationMs' | 'workload'>> &

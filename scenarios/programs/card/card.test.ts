@@ -2,7 +2,8 @@ import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { projectOf } from '../../../dev/documents/manual.test-support.ts';
-import { barrierScenario, electionScenario, lockScenario, redis, sentinel } from '../../index.ts';
+import { barrierScenario, electionScenario, lockScenario, redis, sentinel } from '../../backends/index.ts';
+import { cardOf } from '../../../reports/programs/card/cells.ts';
 
 const adapter = './options.ts';
 
@@ -21,7 +22,7 @@ describe('the options', () => {
 
   test('decide the rows and the columns', () => {
     const rowsOf = (servers: object) =>
-      electionScenario({ adapter, ttlMs: 2_000, servers: servers as never }).card!.rows.map(
+      cardOf(electionScenario({ adapter, ttlMs: 2_000, servers: servers as never }))!.rows.map(
         ({ title }) => title,
       );
     const failover = { a: redis(), b: redis({ replicaOf: 'a' }), s: sentinel({ master: 'a' }) };
@@ -31,7 +32,7 @@ describe('the options', () => {
     expect(rowsOf({ a: { ...redis(), replicas: 3 } })).toContain('minority of servers away');
     expect(rowsOf({ a: { ...redis(), replicas: 3 } })).toContain('some servers cut off');
     expect(rowsOf(failover)).toContain('failover');
-    const columns = barrierScenario({ adapter }).card!.columns;
+    const columns = cardOf(barrierScenario({ adapter }))!.columns;
     expect(columns.map(({ id }) => id)).toEqual(['early', 'generations', 'progress', 'errors']);
   });
 });

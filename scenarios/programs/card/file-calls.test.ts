@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { fileCallEntries } from '../../../reports/programs/log/file-calls.ts';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
-import { inMacrotask, lockScenario, runSeed } from '../../index.ts';
+import { inMacrotask, lockScenario, runSeed } from '../../backends/index.ts';
 
 test('a timeline has the flags of open, and the failures for which Node throws nothing', async () => {
   const from = folderWith({

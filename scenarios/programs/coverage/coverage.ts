@@ -1,27 +1,20 @@
 /** `run --coverage`, as the command line uses it. */
 import { join } from 'node:path';
 import type { CampaignOptions } from '../../engine/campaign/campaign-options.ts';
-import { acquireWorker, type AcquireWorker } from '../../engine/campaign/worker-thread.ts';
+import { acquireWorker } from '../../engine/campaign/worker-thread.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { sayProblem } from '../../engine/output/outlet.ts';
-import { wordsOutlet, type ReportPlan } from '../../engine/output/reporters.ts';
+import { wordsOutlet } from '../../engine/output/reporters.ts';
 import { Collector } from './collector.ts';
 import { formatCoverage } from './format.ts';
 import { measure } from './measure.ts';
 import { writeReports } from './write-reports.ts';
-
-export interface Coverage {
-  /** Gives the workers for the campaign. Only their seeds count. */
-  readonly acquire: AcquireWorker;
-  /** Call it right after the campaign. It then releases the workers, as the campaign would have. */
-  collect(stop: AbortSignal): Promise<void>;
-  /** Writes the files and prints the summary. Resolves to false if they could not be written. */
-  report(plan: ReportPlan): Promise<boolean>;
-}
+import { runsPrograms } from '../../../properties/programs/traits.ts';
+import type { Coverage } from '../../engine/output/reporters.ts';
 
 /** @throws InputError NO_PROGRAMS if no scenario runs programs */
 export function coverageOf({ scenarios, watchdogMs }: CampaignOptions): Coverage {
-  const counted = scenarios.filter(({ ofPrograms }) => ofPrograms === true);
+  const counted = scenarios.filter(({ traits }) => runsPrograms(traits));
   const without = scenarios.filter((one) => !counted.includes(one)).map(({ name }) => name);
   if (counted.length === 0) {
     const which =

@@ -1,18 +1,18 @@
 /** Makes a run without faults, and lists the moments at which a fault can hit one of the user's programs. */
 import type { Envelope, KnownObservation } from '../../../core/observe.ts';
 import { serviceAt } from '../../../properties/programs/services/service-at.ts';
-import type { Handlers } from '../../../properties/property.ts';
+import type { Handlers, Property } from '../../../properties/property.ts';
 import { matchesRequest, type AnsweredRequest } from '../../../sim/faults/request-match.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import type { Pattern } from '../../../sim/plan.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
-import type { ScenarioPlan, System } from '../../engine/author/scenario.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { listening } from '../runtime/listening.ts';
 import { leavingRefusals } from '../runtime/refusals.ts';
 import { stepsOf } from '../runtime/request-triggers.ts';
 import type { PlanContext } from '../schedule/experiments.ts';
 import { learn } from '../schedule/learning.ts';
+import type { ScenarioPlan, System, Scenario } from '../types.ts';
 
 /** A program has just made a note, or a server has just answered its request. */
 export interface Moment {
@@ -40,10 +40,11 @@ export function learnSteps({ scenario, drawn }: PlanContext, pass: number): Lear
     inputs: () => plan,
     run() {
       const steps = new StepListener(scenario.system);
-      const properties = [{ ...listening(steps.on), hearsNotes: true }];
+      const properties: Property[] = [{ ...listening(steps.on), hears: ['requests'] }];
       const options = { plan, withTimeline: false, onProgress: heartbeat };
       // The campaign's own seeds report what Stormglass does not simulate.
-      leavingRefusals(() => runSeed({ ...scenario, properties, learnt: new Map() }, pass + 1, options));
+      const watched: Scenario = { ...scenario, properties, learnt: new Map() };
+      leavingRefusals(() => runSeed(watched, pass + 1, options));
       const moments = steps.all.filter(({ atUs }) => atUs < plan.world.phases.faultPhaseUs);
       return { moments: distinct(moments), leaseUs: steps.leaseUs };
     },

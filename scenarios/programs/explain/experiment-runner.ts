@@ -1,5 +1,5 @@
 /** Runs the changed setups of experiments within a budget, and decides whether each failed or held. */
-import { citesRaftMessages, type Finding } from '../../../properties/finding.ts';
+import { citesRaftMessages, type Finding, detailOf } from '../../../properties/finding.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { focusOf, type Focus } from '../../../reports/programs/focus.ts';
 import type { Line } from '../../../reports/programs/log/line.ts';
@@ -7,7 +7,7 @@ import { logOf } from '../../../reports/programs/log/log.ts';
 import { momentsOf, type Moment } from '../../../reports/programs/moments.ts';
 import { withOverrides } from '../../../sim/programs/servers/index.ts';
 import type { Stacks } from '../../../sim/faults/steering.ts';
-import { traitsOf } from '../../engine/author/traits.ts';
+import { kindOf } from '../../engine/author/system-kind.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import type { Pinned } from '../../engine/replay/repro-fit.ts';
 import { rerun, type Rerun, type RunInputs } from '../../engine/replay/rerun.ts';
@@ -84,7 +84,7 @@ export class ExperimentRunner {
     this.#stacks = stacks;
     this.#scenario = scenario;
     this.#options = options;
-    const work = traitsOf(scenario.system).workOf(record.hosts, record.events);
+    const work = kindOf(scenario.system).workOf(record.hosts, record.events);
     this.#runsMax =
       options.runsMax ?? standardRuns(finding.lastsToEnd === true ? work / IDLE_DISCOUNT : work);
     this.finding = finding;
@@ -160,7 +160,7 @@ export class ExperimentRunner {
 function stacksFor(record: RunRecord, finding: Finding): Stacks {
   const hasRequests = record.observations.some(({ observation }) => observation.kind === 'requestTaken');
   // A livelock breaks no rule of Raft. Its finding needs the lines of all messages of its loop.
-  const citesLoop = citesRaftMessages(finding) && finding.raftRule === undefined;
+  const citesLoop = citesRaftMessages(finding) && detailOf(finding, 'raft')?.raftRule === undefined;
   return needsFewStacks(finding) && !hasRequests && !citesLoop ? 'effects' : 'all';
 }
 

@@ -1,11 +1,11 @@
 /** Explains the violation of a run of programs by repeating the run with one thing changed. */
-import type { Explained, Explanation, Wait } from '../../../reports/timeline/explanation.ts';
+import type { Explained, Explanation, Wait, ExplainOptions } from '../../../reports/timeline/explanation.ts';
 import { besideOf } from '../../../reports/programs/beside.ts';
 import type { Line } from '../../../reports/programs/log/line.ts';
 import { programTimeline } from '../../../reports/programs/program-timeline.ts';
 import { counted, exact } from '../../../reports/words/figures.ts';
 import { faultsOf } from '../../engine/author/plan-parts.ts';
-import { traitsOf } from '../../engine/author/traits.ts';
+import { traitsOf } from '../../engine/author/system-kind.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import type { Pinned } from '../../engine/replay/repro-fit.ts';
 import { recordedSought, type FoundViolation } from '../../engine/run/same-violation.ts';
@@ -14,15 +14,7 @@ import { ExperimentRunner, OutOfRuns } from './experiment-runner.ts';
 import { search } from './search.ts';
 import { alsoNeeded, faultSwitches, onlyDelays, onlyFault, stubSwitches, type Switch } from './switches.ts';
 import { findWaits } from './waits/find-waits.ts';
-
-export interface ExplainOptions {
-  /** The most runs. Undefined: a number that suits the size of the run. */
-  readonly runsMax?: number | undefined;
-  /** Called now and then, so that a worker can show that it is alive. */
-  readonly onProgress: () => void;
-  /** Called before each run with what is known so far, because that run may be the last. */
-  readonly onKnown?: (known: Explained) => void;
-}
+import { detailOf } from '../../../properties/finding.ts';
 
 /** The share of the budget that the search for what waits may take. */
 const waitsShare = 0.2;
@@ -57,11 +49,12 @@ export function explainRun(
   try {
     onRun();
     // Edits that merge badly are always concurrent. That one message overtook another explains nothing.
-    if (runner.finding.stuck?.differing !== undefined && faultsOf(run.plan).length === 0) return null;
+    if (detailOf(runner.finding, 'sync')?.stuck?.differing !== undefined && faultsOf(run.plan).length === 0)
+      return null;
     const forWaits = Math.ceil(runner.runsLeft * waitsShare);
     // The replicas of a sync engine always wait for a timer or a message.
     const waiting =
-      runner.finding.stuck === undefined || runner.finding.rule === 'never-opened'
+      detailOf(runner.finding, 'sync')?.stuck === undefined || runner.finding.rule === 'never-opened'
         ? findWaits(scenario, run, runner.finding, { runsMax: forWaits, onProgress })
         : { runs: 0, waits: [], steps: [], isComplete: true };
     runner.spend(waiting.runs);

@@ -5,16 +5,11 @@ import { orLost, unexpected } from '../../engine/campaign/replies.ts';
 import type { ShrunkRun } from '../../engine/replay/shrunk-repro.ts';
 import type { FoundRun } from '../../engine/campaign/worker-messages.ts';
 import { WorkerLost, type AcquireWorker } from '../../engine/campaign/worker-thread.ts';
+import { hasKnownCause } from '../../../properties/finding.ts';
+import type { ExplainTask } from '../../engine/campaign/shrink-kinds.ts';
 
 /** Experiments on a Raft are worth their time if its run has at most so many faults. */
 const FEW_FAULTS = 4;
-
-export interface ExplainTask extends Pick<FoundRun, 'ref'> {
-  /** Undefined: a number that suits the size of the run. */
-  readonly runsMax: number | undefined;
-  readonly watchdogMs: number;
-  readonly onKnown?: ((known: Explained) => void) | undefined;
-}
 
 /** Returns the run itself if the system runs no programs, or nothing is known. */
 export async function explainShrunk<Run extends ShrunkRun>(
@@ -44,8 +39,7 @@ function isPointless({ result, smallest }: ShrunkRun): boolean {
   const isOfRaft = isRaftOfProgram(result.counters);
   const [finding] = result.findings;
   return (
-    (finding?.breach ?? finding?.consequence) !== undefined ||
-    (isOfRaft && smallest.after.faults > FEW_FAULTS)
+    (finding !== undefined && hasKnownCause(finding)) || (isOfRaft && smallest.after.faults > FEW_FAULTS)
   );
 }
 

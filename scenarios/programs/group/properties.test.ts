@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { Observation } from '../../../core/observe.ts';
 import { Watchers } from '../../../properties/watchers.ts';
 import { propertiesOfGroup } from './properties.ts';
+import { programTraits } from '../../../properties/programs/traits.ts';
 
 /** @param events each has the host of a replica, and its observation */
 function findingsOf(...events: (readonly [number, object])[]) {
@@ -14,7 +15,7 @@ function findingsOf(...events: (readonly [number, object])[]) {
     ...bounds,
     servers: [0, 1, 2, 3],
     hosts: 4,
-    system: 'programs',
+    traits: programTraits,
   });
   for (const [seq, [node, observation]] of events.entries()) {
     const wrapped = { kind: 'inGroup', group: node < 2 ? 'a' : 'b', observation } as Observation;

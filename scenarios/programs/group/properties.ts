@@ -13,6 +13,7 @@ import { processAlive } from '../../../properties/process-alive.ts';
 import type { Handlers, Property, WatchContext } from '../../../properties/property.ts';
 import { Watchers } from '../../../properties/watchers.ts';
 import { propertiesOfMachine } from '../../machine/properties.ts';
+import { hears } from '../../../properties/property.ts';
 
 /** The observations of the world about one host that those checkers need. */
 const ofHosts = [
@@ -38,7 +39,7 @@ export function propertiesOfGroup(group: WatchedGroup): readonly Property[] {
   const ofCore = {
     raft: raftSafety.filter((one) => one !== processAlive),
     // No tap shows them the messages of clients.
-    locks: lockProperties.filter((one) => one.hearsProtocol !== true),
+    locks: lockProperties.filter((one) => !hears(one, 'core-messages')),
     barriers: barrierProperties,
   };
   const inGroup = (id: string, sentence: string, checkers: readonly Property[]): Property => ({

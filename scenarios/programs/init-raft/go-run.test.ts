@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { folderWith } from '../files.test-support.ts';
+import { folderWith } from '../../../dev/build/folders.ts';
 import { Project } from '../project/project.ts';
 import { services, type Service } from '../services/services.ts';
 import { clusterOfLines } from './start-lines.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { projectWith } from '../files.test-support.ts';
+import { projectWith } from '../../../dev/build/folders.ts';
 import { Project } from '../project/project.ts';
 import { clusterOfLines } from './start-lines.ts';
 

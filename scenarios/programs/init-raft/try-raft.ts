@@ -11,7 +11,6 @@ import { tapNetwork, type Guest, type Kernel } from '../../../sim/programs/index
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import { exactly, type ExactRun } from '../../engine/author/exactly.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { masked } from '../../engine/secrets/mask.ts';
 import { RaftClient } from '../own-raft/client.ts';
@@ -33,6 +32,7 @@ import {
 import { DOWN_MS, Prober, SERVED } from './prober.ts';
 import { RaftWatch } from './raft-watch.ts';
 import { RequestWatch } from './request-watch.ts';
+import type { SeedResult } from '../types.ts';
 
 /** Some Rafts that were written for a demonstration wait 20 seconds for an election. */
 const ELECTIONS_MS = 90_000;
@@ -96,7 +96,7 @@ function run(order: RaftTry, machines: Machines): SeenRaft {
     sentence: 'The trial run hears what the replicas send.',
     assumes: [],
     needs: 'nothing',
-    hearsMessages: requests === null,
+    hears: requests === null ? ['raft-messages'] : [],
     watch: () => ({ on: requests === null ? watch.on : { paused: () => (requests.count = 0) } }),
   };
   const plan = { ...planOf(order, prober !== null), ...(hasClient && { operations: probing(order) }) };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { calls, healthy, scenario, services } from '../../index.ts';
+import { calls, healthy, scenario, services } from '../../backends/index.ts';
 import { folderWith } from '../../backends/init-app/project.test-support.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runOfCampaign } from './run-of-campaign.ts';

@@ -4,10 +4,9 @@
  */
 import type { Finding } from '../../../properties/finding.ts';
 import { inPhase } from '../../engine/run/phases.ts';
-import type { OwnRun } from '../../engine/run/run-contract.ts';
-import type { FollowUp, Runs } from '../../engine/run/second-runs/follow-up.ts';
-import type { Run } from '../../engine/run/system-runtime.ts';
+import type { Runs } from '../../engine/run/second-runs/follow-up.ts';
 import { withSeeks } from '../runtime/seeking-plan.ts';
+import type { Run, FollowUp, RunOptions, OwnRun } from '../types.ts';
 
 /** Gives each such finding of a seed the run with the fewest functions that shows it. */
 export const tryingFewerCalls: FollowUp = {
@@ -37,7 +36,7 @@ function smallerRun({ plan, result }: OwnRun, { scenario, options }: Run, runs: 
   for (const functions of choices.filter(({ length }) => 2 * length <= all.length)) {
     const smaller = withSeeks(plan, { ...seeks, functions });
     const own = inPhase('confirm', `the error of ${finding.topic}`, () =>
-      runs.again(smaller, { options: { ...options, goesOn: false } }),
+      runs.again(smaller, { options: { ...options, goesOn: false } as RunOptions }),
     );
     const [again] = own.findings;
     if (again !== undefined && errorOf(again) === errorOf(finding)) return { plan: smaller, result: own };

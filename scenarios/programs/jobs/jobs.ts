@@ -2,18 +2,18 @@
 import type { Explained } from '../../../reports/timeline/explanation.ts';
 import { seedEpoch } from '../../engine/author/draw-plan.ts';
 import { planOf } from '../../engine/author/plan-parts.ts';
-import type { Scenario } from '../../engine/author/scenario.ts';
 import { runJob, testbedJob } from '../../engine/campaign/worker-jobs.ts';
 import type { FoundRun, Reply, Request } from '../../engine/campaign/worker-messages.ts';
 import type { Work, WorkerTools } from '../../engine/campaign/worker-service.ts';
 import { inPhase, onStatus } from '../../engine/run/phases.ts';
-import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { shownPlan } from '../runtime/run-programs.ts';
 import { withSeeks } from '../runtime/seeking-plan.ts';
 import type { Sampler } from './busiest.ts';
 import { placeWarnings } from './place-warnings.ts';
 import { runOfCampaign } from './run-of-campaign.ts';
-import { runsPrograms } from '../../engine/author/traits.ts';
+import { traitsOf } from '../../engine/author/system-kind.ts';
+import { runsPrograms } from '../../../properties/programs/traits.ts';
+import type { Scenario, SeedResult } from '../types.ts';
 
 declare module '../../engine/campaign/worker-messages.ts' {
   interface Messages {
@@ -94,7 +94,7 @@ async function campaignSeed(
         );
   if (request.coverage === true) return (await import('../coverage/count-code.ts')).counting(run);
   // The first seed also learns, so users wait longest for it.
-  if (request.seed !== 1 || !runsPrograms(scenario.system)) return run;
+  if (request.seed !== 1 || !runsPrograms(traitsOf(scenario.system))) return run;
   const { Sampler } = await import('./busiest.ts');
   return () => sampled(new Sampler(), worker, run);
 }

@@ -9,9 +9,10 @@ import {
   type PageRequest,
   type RecordedRun,
 } from '../../engine/replay/page-of-run.ts';
+import { runsPrograms } from '../../../properties/programs/traits.ts';
 
 export function pageOfAnyRun(run: RecordedRun, request: PageRequest): MadePage {
-  if (run.record.ofPrograms !== true) return pageOfRun(run, request);
+  if (!runsPrograms(run.record.traits)) return pageOfRun(run, request);
   const made = pageOfRun(run, request, (record, finding) =>
     conflictOf(record, finding).length === 0
       ? []

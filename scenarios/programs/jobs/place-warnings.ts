@@ -9,6 +9,7 @@ import type { Scenario } from '../../engine/author/scenario.ts';
 import type { ProgramRuntime } from '../runtime/around-plan.ts';
 import { goesOn } from '../runtime/going-on.ts';
 import { recorderOf } from '../../engine/run/what-led-to.ts';
+import { kindOf } from '../../engine/author/system-kind.ts';
 
 /** Stack traces are slow. They begin so long before a step, which also shows what is plumbing. */
 const BEFORE_US = 3_000_000;
@@ -24,7 +25,7 @@ export function placeWarnings(
   const recorder = recorderOf(scenario, plan);
   const run = { scenario, seed, plan, options: { goesOn: goesOn(scenario), recorder } };
   // Only programs make requests, so only their warnings come here.
-  (scenario.system.runtime as ProgramRuntime).withWorld(run, (world) => {
+  (kindOf(scenario.system).runtime as ProgramRuntime).withWorld(run, (world) => {
     const untilUs = Math.max(...times) + BEFORE_US;
     do {
       heartbeat();

@@ -1,7 +1,7 @@
 /** Adds to a replay what programs have: their trace, the values of `--print`, and their parts of the page. */
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { watchingTimers } from '../../../sim/programs/index.ts';
-import { isOwnProtocol, traitsOf } from '../../engine/author/traits.ts';
+import { traitsOf } from '../../engine/author/system-kind.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { replayJob } from '../../engine/campaign/replay-job.ts';
 import type { Request } from '../../engine/campaign/worker-messages.ts';
@@ -26,7 +26,7 @@ export async function replayOfPrograms(
     const trace = tracesRequests && system.codec ? new ProgramTrace(system.codec) : undefined;
     const lines = trace ?? new ProtocolTrace(system.codec);
     const printing = Printer && new Printer(request.print ?? [], (text) => lines.value(text));
-    if (isOwnProtocol(system)) printing?.includeLoadedFiles();
+    if (traitsOf(system).showsStates === true) printing?.includeLoadedFiles();
     const plan = request.pinned?.plan ?? scenario.plan(request.seed);
     // Only the verdict says where programs need stacks.
     const recordsLater =

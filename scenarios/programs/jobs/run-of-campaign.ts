@@ -1,16 +1,16 @@
 /** Runs one seed of a campaign. For programs, that does more than `runSeed`. */
 import { addCounters, zeroCounts } from '../../../reports/result/counts/counters.ts';
 import { experimentWords } from '../../../reports/words/experiment-words.ts';
-import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { withId } from '../../engine/run/same-violation.ts';
 import { goesOn } from '../runtime/going-on.ts';
-import type { RunOptions, SeedResult } from '../../engine/run/run-contract.ts';
 import { runPlan, runSeed } from '../../engine/run/run-seed.ts';
 import { inPhase } from '../../engine/run/phases.ts';
 import { following } from '../../engine/run/second-runs/follow-up.ts';
 import { tryingFewerCalls } from './fewer-calls.ts';
 import { tryingWithoutFaults } from '../start/calm-run.ts';
-import { runsPrograms } from '../../engine/author/traits.ts';
+import { traitsOf } from '../../engine/author/system-kind.ts';
+import { runsPrograms } from '../../../properties/programs/traits.ts';
+import type { Scenario, ScenarioPlan, RunOptions, SeedResult } from '../types.ts';
 
 /** Each finding gets its id, and the counters say what there is to try. */
 export function runOfCampaign(
@@ -19,7 +19,7 @@ export function runOfCampaign(
   options: RunOptions,
   mayGoOn: boolean,
 ): SeedResult {
-  if (!runsPrograms(scenario.system)) return runSeed(scenario, seed, options);
+  if (!runsPrograms(traitsOf(scenario.system))) return runSeed(scenario, seed, options);
   const { plan = scenario.plan(seed) } = options;
   // Each trial of `atomicCalls()` has a world of its own.
   const isGoingOn = mayGoOn && goesOn(scenario) && plan.trials === undefined;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { projectOf } from '../../../dev/documents/manual.test-support.ts';
-import { converges, exactly, scenario, services } from '../../index.ts';
+import { converges, exactly, scenario, services } from '../../backends/index.ts';
 
 test('about half of the seeds pause, and a written run never does', () => {
   const process = services({ server: './pauses.ts' }, { client: './pauses.ts' });

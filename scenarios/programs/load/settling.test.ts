@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Property } from '../../../properties/property.ts';
-import { atEnd, calls, scenario, services } from '../../index.ts';
-import type { Scenario } from '../../index.ts';
+import { atEnd, calls, scenario, services } from '../../backends/index.ts';
+import type { Scenario } from '../../backends/index.ts';
 import { withPhases } from '../../engine/replay/reduce.ts';
-import { folderWith } from '../files.test-support.ts';
+import { folderWith } from '../../../dev/build/folders.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { verifySeed } from '../../engine/run/verify-run.ts';

@@ -1,6 +1,7 @@
 /** Which rule of Raft a finding names (`properties/raft/from-messages/broken-rule.ts`). */
 import { describe, expect, test } from 'vitest';
 import { HeardRun } from './heard-run.test-support.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 /** `a` leads term 1, and has committed entry 1 with `b`. */
 const committed = () =>
@@ -21,7 +22,7 @@ describe('a vote for a log that lacks an acknowledged entry', () => {
     const run = before()
       .elects('b', 'c', 2)
       .appends('c', 'b', 2, { entries: [[2, 'y']] });
-    expect(run.finding.raftRule).toBe(rule);
+    expect(detailOf(run.finding, 'raft')?.raftRule).toBe(rule);
   });
 });
 
@@ -41,7 +42,7 @@ describe('an entry that is applied, although no message announces its commit', (
     const run = before()
       .note(host, 'raft.applied', { index: 2, term: 1, command: 'y' })
       .note('c', 'raft.applied', { index: 2, term: 3, command: 'z' });
-    expect(run.finding.raftRule).toBe(rule);
+    expect(detailOf(run.finding, 'raft')?.raftRule).toBe(rule);
   });
 });
 
@@ -56,5 +57,5 @@ test('the message that broke a rule opens the finding', () => {
 
 test('two votes in one term', () => {
   const run = committed().votes('c', 'a', 2, [1, 1]).votes('c', 'b', 2, [1, 1]);
-  expect(run.finding.raftRule).toBe('second-vote');
+  expect(detailOf(run.finding, 'raft')?.raftRule).toBe('second-vote');
 });

@@ -4,8 +4,8 @@ import { heldConnections, lateFileOperations } from '../../../sim/faults/nemesis
 import { raft } from '../../cli/programs/templates/raft-template.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import { exactly, raftScenario, scenario, services } from '../../index.ts';
-import { folderWith } from '../files.test-support.ts';
+import { exactly, raftScenario, scenario, services } from '../../backends/index.ts';
+import { folderWith } from '../../../dev/build/folders.ts';
 
 /** Where the example applies a write. */
 const SET = /(\w+)\.set\(([\w.]*key),/;

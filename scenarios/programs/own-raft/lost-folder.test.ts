@@ -4,8 +4,8 @@ import { raft } from '../../cli/programs/templates/raft-template.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import { raftScenario } from '../../index.ts';
-import { folderWith } from '../files.test-support.ts';
+import { raftScenario } from '../../backends/index.ts';
+import { folderWith } from '../../../dev/build/folders.ts';
 
 const SYNCS = `for (const folder of ['.', 'data']) fsyncSync(openSync(folder, 'r'));`;
 
@@ -45,7 +45,7 @@ const SEED = 1;
 test('a replica that never syncs its folders gets the finding, which names both', async () => {
   const { findings } = await run(SEED, {});
   expect(findings).toMatchObject([
-    { property: 'lost-folder', consequence: { property: 'leader-completeness' } },
+    { property: 'lost-folder', detail: { consequence: { property: 'leader-completeness' } } },
   ]);
   expect(findings[0]?.headline).toMatch(
     /synced its new file \S+data\/raft.log, but not the folders (\S+) and \1\/data,/,

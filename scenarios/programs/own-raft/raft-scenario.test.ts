@@ -2,8 +2,15 @@ import { expect, test } from 'vitest';
 import type { Handlers } from '../../../properties/property.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import { partitions, raftSafety, raftScenario, scenario, services, type RaftOptions } from '../../index.ts';
-import { folderWith } from '../files.test-support.ts';
+import {
+  partitions,
+  raftSafety,
+  raftScenario,
+  scenario,
+  services,
+  type RaftOptions,
+} from '../../backends/index.ts';
+import { folderWith } from '../../../dev/build/folders.ts';
 
 const from = folderWith({
   'tcp.mjs': `

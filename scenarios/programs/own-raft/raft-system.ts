@@ -1,6 +1,5 @@
 /** The replicas and the clients of `raftScenario()`, as a system of services. */
 import { exportedNames } from '../../../sim/programs/index.ts';
-import type { System } from '../../engine/author/scenario.ts';
 import type { OwnFunctions } from '../services/clients/callee.ts';
 import { fileAt } from '../services/service.ts';
 import { services } from '../services/services.ts';
@@ -8,6 +7,7 @@ import type { ClientOptions } from './client.ts';
 import { refuse, type RaftOptions } from './options.ts';
 import { examples, parseTemplate, type RequestKind, type RequestTemplate } from './request-template.ts';
 import { withVariables } from './variables.ts';
+import type { System } from '../types.ts';
 
 /**
  * @param from the folder for relative paths

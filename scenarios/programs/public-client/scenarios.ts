@@ -4,12 +4,13 @@ import { usualSizes } from '../../../core/sizes.ts';
 import { clientProperties } from '../../../properties/programs/client/index.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import { clientScenarioNames } from '../../engine/project/scenario-ref.ts';
 import { scenario } from '../scenario.ts';
 import { group } from '../servers/group.ts';
 import { services, type Client } from '../services/services.ts';
 import { faultsOfClients, faultsOfReplicas } from './faults.ts';
 import { workload } from './workload.ts';
+import { withTraits } from '../runtime/runtime.ts';
+import { publicClientTraits, publicClientScenarios } from '../../../properties/programs/traits.ts';
 
 /** Without faults, everything is quick, so that the checkers can demand a call to be quick, too. */
 const quick = { minUs: 200, maxUs: 2_000, tailPpm: 10_000, tailMaxUs: 20_000 };
@@ -42,14 +43,14 @@ const written = {
     perSecond: 10,
     faults: [faultsOfReplicas],
   },
-} satisfies Record<(typeof clientScenarioNames)[number], object>;
+} satisfies Record<(typeof publicClientScenarios)[number], object>;
 
 /** @param program what the clients run. A planted bug has a program of its own */
 export function scenarioWithClients(name: string, program: Pick<Client, 'run'> & { env?: object }): Scenario {
   if (!Object.hasOwn(written, name))
     throw new ScenarioError(
       `there is no scenario "${name}" of the client.`,
-      `Write '${clientScenarioNames[0]}'.`,
+      `Write '${publicClientScenarios[0]}'.`,
     );
   const { replicas, perSecond, ...spec } = written[name as keyof typeof written];
   const hosts = replicas === 1 ? ['core'] : Array.from({ length: replicas }, (_, at) => `core-${at + 1}`);
@@ -61,7 +62,7 @@ export function scenarioWithClients(name: string, program: Pick<Client, 'run'> &
   return scenario({
     name,
     // To list the program's functions takes a CPU second, which each campaign of the catalogue would pay.
-    process: { ...system, functions: () => null },
+    process: { ...withTraits(system, publicClientTraits), functions: () => null },
     durationMs: 28_000,
     workload: workload(perSecond),
     network: { delay: quick, lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 },

@@ -5,6 +5,7 @@ import type { System } from '../../engine/author/scenario.ts';
 import type { Run, SystemRuntime } from '../../engine/run/system-runtime.ts';
 import { hasRounds } from '../load/afterwards.ts';
 import { thisInstallation, type Installation } from './installation.ts';
+import { kindOf } from '../../engine/author/system-kind.ts';
 
 export interface ProgramRuntime extends SystemRuntime, Installation {
   /** Makes a world without checkers. A job calls this, because the system may be of another installation. */
@@ -12,7 +13,7 @@ export interface ProgramRuntime extends SystemRuntime, Installation {
 }
 
 export function installationOf(system: System): Installation {
-  return (system.runtime as ProgramRuntime | undefined) ?? thisInstallation;
+  return (kindOf(system).runtime as ProgramRuntime | undefined) ?? thisInstallation;
 }
 
 /** Every world with programs must be made and run inside `work`. */

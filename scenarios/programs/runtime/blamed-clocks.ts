@@ -11,17 +11,19 @@ import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import type { Run } from '../../engine/run/system-runtime.ts';
 import type { FollowUp, Runs } from '../../engine/run/second-runs/follow-up.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 const reason = 'no-clock-jump';
 
 export const doubtingBlamedClocks: FollowUp = {
   reason,
+  mayViolate: mayBlameClock,
   appliesTo: ({ scenario, plan }, isOfSeed) => isOfSeed && mayBlameClock(scenario, () => plan),
   decide,
 };
 
-export function mayBlameClock({ card }: Scenario, plan: () => ScenarioPlan): boolean {
-  return card !== undefined && plan().world.episodes.some(isJump);
+function mayBlameClock({ layout }: Scenario, plan: () => ScenarioPlan): boolean {
+  return layout !== undefined && plan().world.episodes.some(isJump);
 }
 
 function decide({ plan }: Run, runs: Runs): SeedResult {
@@ -46,6 +48,7 @@ function isJump({ fault }: Episode): boolean {
   return fault === wallJump.id;
 }
 
-function blamesClock({ limit }: Finding): boolean {
+function blamesClock(finding: Finding): boolean {
+  const limit = detailOf(finding, 'limit')?.limit;
   return limit?.cause === 'worker-clock' || limit?.cause === 'server-clock';
 }

@@ -13,10 +13,8 @@ import type { World } from '../../../sim/world.ts';
 import { knownFaults } from '../../engine/author/faults.ts';
 import { Checkers } from '../../engine/run/checkers.ts';
 import { propertiesFor, type ChosenProperties } from '../../engine/run/properties-for.ts';
-import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { runToEnd } from '../../engine/run/run-to-end.ts';
 import { withId } from '../../engine/run/same-violation.ts';
-import type { Run } from '../../engine/run/system-runtime.ts';
 import type { LedTo } from '../../engine/run/what-led-to.ts';
 import type { Mix } from '../schedule/fault-mix.ts';
 import { installationOf } from './around-plan.ts';
@@ -29,6 +27,8 @@ import { checkListener, listenerOf, raftCounter } from './raft-messages.ts';
 import type { Reviewed } from './review.ts';
 import { serviceCounters } from './service-counters.ts';
 import { steererOf } from './steerer.ts';
+import { detailOf } from '../../../properties/finding.ts';
+import type { SeedResult, Run } from '../types.ts';
 
 /** Call it inside `aroundPlan`. @param explain returns what led to the first finding */
 export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): SeedResult {
@@ -43,7 +43,7 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
   const programs = programsPlanOf(scenario.system, plan, knownFaults(scenario));
   // The harness of a report card makes all notes itself, before their events.
   const canNote =
-    scenario.card === undefined && options.expectsEarlyNotes !== true ? installation.canNote : undefined;
+    scenario.layout === undefined && options.expectsEarlyNotes !== true ? installation.canNote : undefined;
   const usesEncoding = (encoding: 'gRPC' | 'unknown'): boolean =>
     listenerOf(world.lan)?.encodings.has(encoding) === true;
   const checkers = new Checkers(
@@ -52,7 +52,7 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
     {
       programs: programs && { ...programs, canNote, usesEncoding },
       goesPast: (finding) =>
-        finding.limit !== undefined && plan.seeks?.property !== finding.property
+        detailOf(finding, 'limit')?.limit !== undefined && plan.seeks?.property !== finding.property
           ? limits.add(finding)
           : goesPast?.(finding) === true,
     },
@@ -69,7 +69,7 @@ export function checkedRun(run: Run, explain?: (finding: Finding) => LedTo): See
     all?.look();
     limits.look();
   };
-  world.betweenEvents = all === null && scenario.card === undefined ? null : look;
+  world.betweenEvents = all === null && scenario.layout === undefined ? null : look;
   const stopTiming = countLongComputations(plan.world, count);
   runToEnd(run, simulation, checkers);
   stopTiming();
@@ -143,7 +143,7 @@ function countersOf({ scenario, plan }: Run, count: Count): readonly Counter[] {
   return [
     ...mixes.map((mix) => mix.counter(scenario, plan, count)),
     // A report card has a column of its own for crashes and calls that fail.
-    ...(scenario.card === undefined ? serviceCounters(system.services, count, hasTrials) : []),
+    ...(scenario.layout === undefined ? serviceCounters(system.services, count, hasTrials) : []),
     raftCounter(system, count),
   ];
 }

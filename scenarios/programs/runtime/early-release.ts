@@ -8,11 +8,10 @@ import type { Finding } from '../../../properties/finding.ts';
 import { barrierNotEarly } from '../../../properties/barriers/barrier-not-early.ts';
 import { planLengthUs } from '../../../sim/plan.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
-import type { SeedResult } from '../../engine/run/run-contract.ts';
 import type { FollowUp, Runs } from '../../engine/run/second-runs/follow-up.ts';
 import { repeating } from '../../engine/run/second-runs/further-options.ts';
-import type { Run } from '../../engine/run/system-runtime.ts';
 import { installationOf } from './around-plan.ts';
+import type { SeedResult, Run } from '../types.ts';
 
 /** A shrunk plan ends right after the release. This much more time lets the missing notes come. */
 const FOR_NOTES_US = 10_000_000;

@@ -6,9 +6,9 @@ import { harmOf } from '../../../reports/result/harm.ts';
 import type { World } from '../../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { idOf } from '../../engine/sources/identity.ts';
-import type { OwnRun, SeedResult } from '../../engine/run/run-contract.ts';
 import { isAlike, sourcesOf, withId } from '../../engine/run/same-violation.ts';
 import type { Seeks } from './seeking-plan.ts';
+import type { OwnRun, SeedResult } from '../types.ts';
 
 /** The result of a run that ends at a finding differs from that of the whole run in these fields. */
 export type Ending = Pick<

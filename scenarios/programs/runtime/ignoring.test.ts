@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { explainRun } from '../explain/explain-run.ts';
-import { calls, scenario, services } from '../../index.ts';
+import { calls, scenario, services } from '../../backends/index.ts';
 import { makeRepro, pinnedOf } from '../../engine/replay/repro-file.ts';
 import { shrinkRepro } from '../../engine/shrink/shrink-repro.ts';
 import { expectHolds } from '../../testing/vitest.ts';
-import { folderWith } from '../files.test-support.ts';
+import { folderWith } from '../../../dev/build/folders.ts';
 import { ignoring } from '../../engine/run/ignoring.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Finding } from '../../../properties/finding.ts';
+import type { Finding, Details } from '../../../properties/finding.ts';
 import { electionSafety } from '../../../properties/raft/election-safety.ts';
 import type { FolderLoss } from '../../../properties/raft/lost-folder.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
@@ -10,13 +10,23 @@ import { following } from '../../engine/run/second-runs/follow-up.ts';
 import { syncingLostFolders } from './lost-folders.ts';
 import type { Run } from '../../engine/run/system-runtime.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 const scenario = { name: 'raft', properties: [electionSafety] } as unknown as Scenario;
 const plan = { world: { servers: 3, hostNames: ['a', 'b', 'c'], disk: {} } } as unknown as ScenarioPlan;
 const loss: FolderLoss = { host: 1, atUs: 100, file: '/data/log', name: '/data', folders: ['/', '/data'] };
 
-function finding(property: string, raftRule: NonNullable<Finding['raftRule']>): Finding {
-  return { property, rule: 'rule', raftRule, message: 'Broken.', at: 200, seq: 9, nodes: [1], evidence: [] };
+function finding(property: string, raftRule: Details['raft']['raftRule']): Finding {
+  return {
+    property,
+    rule: 'rule',
+    detail: { kind: 'raft', raftRule },
+    message: 'Broken.',
+    at: 200,
+    seq: 9,
+    nodes: [1],
+    evidence: [],
+  };
 }
 const twoVotes = finding('vote-once', 'second-vote');
 const lostEntry = finding('leader-completeness', 'lost-entries');
@@ -74,7 +84,7 @@ test('a replay or a smaller run keeps its violation only if that one stays', () 
 });
 
 test('a rule that was broken before the loss keeps its finding', () => {
-  const own = { ...twoVotes, breach: { number: 1, at: 50 } };
+  const own = { ...twoVotes, detail: { ...detailOf(twoVotes, 'raft')!, breach: { number: 1, at: 50 } } };
   expect(verdict({ own, synced: null }).findings).toEqual([own]);
 });
 

@@ -21,6 +21,7 @@ import { repeating } from '../../engine/run/second-runs/further-options.ts';
 import { checksRaft } from '../../engine/run/second-runs/near-misses.ts';
 import type { Run } from '../../engine/run/system-runtime.ts';
 import { happenedAtUs } from '../../engine/run/what-led-to.ts';
+import { breachOf } from '../../../properties/finding.ts';
 
 const reason = 'lost-folder';
 
@@ -71,7 +72,7 @@ function asSecondRun(plan: ScenarioPlan, second: SeedResult): SeedResult {
 
 /** The latest loss before the mistake. A rule that was broken before any loss cannot follow from one. */
 function lossBefore(finding: Finding, { folderLosses = [] }: SeedResult): FolderLoss | undefined {
-  const mistakeUs = finding.breach?.at ?? happenedAtUs(finding);
+  const mistakeUs = breachOf(finding)?.at ?? happenedAtUs(finding);
   const before = folderLosses.filter(({ atUs }) => atUs <= mistakeUs).sort((a, b) => a.atUs - b.atUs);
   return before.findLast(({ host }) => finding.nodes.includes(host)) ?? before.at(-1);
 }

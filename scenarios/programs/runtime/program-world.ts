@@ -11,7 +11,6 @@ import { Clients, type Caller } from '../../engine/run/clients.ts';
 import { BOOT_US } from '../../engine/run/final-calls.ts';
 import { Revival } from '../../engine/run/ignoring.ts';
 import { worldSpecOf, type Observe, type Simulation } from '../../engine/run/make-world.ts';
-import type { Run } from '../../engine/run/system-runtime.ts';
 import { AfterwardsDriver } from '../load/afterwards.ts';
 import { LoadStages } from '../load/load-stages.ts';
 import { Pauses } from '../load/pauses.ts';
@@ -20,6 +19,8 @@ import { propertyFor } from './plan-reader.ts';
 import { listenToRaft } from './raft-messages.ts';
 import { requestTriggers } from './request-triggers.ts';
 import { steererOf, type SteeredWorld } from './steerer.ts';
+import { hears } from '../../../properties/property.ts';
+import type { Run } from '../types.ts';
 
 export function makeProgramWorld(run: Run, observe: Observe): Simulation {
   const { scenario, plan, options } = run;
@@ -53,8 +54,7 @@ export function makeProgramWorld(run: Run, observe: Observe): Simulation {
     mayGoOn ? new Revival(world) : null,
   );
   const hearsNotes = scenario.properties.some(
-    (one) =>
-      one.hearsNotes === true || one.followsCalls === true || propertyFor(plan, one).hearsNotes === true,
+    (one) => hears(one, 'requests') || hears(one, 'calls') || hears(propertyFor(plan, one), 'requests'),
   );
   const triggers = requestTriggers(scenario.system, plan, world);
   const onNote = (observation: Observation, envelope: Envelope): void => {
@@ -92,7 +92,7 @@ class ProgramClients extends Clients {
     super(run, world, (client) => stages?.gateOf(client));
     const closedAtUs = settlesFromUs(run.plan);
     this.#steered = steered;
-    this.#isCard = run.scenario.card !== undefined;
+    this.#isCard = run.scenario.layout !== undefined;
     this.afterwards =
       closedAtUs === null
         ? null

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { System } from '../../engine/author/scenario.ts';
 import { raftCounter } from './raft-messages.ts';
+import type { System } from '../types.ts';
 
 test.each([
   ['ok', 2],

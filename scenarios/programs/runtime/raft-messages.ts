@@ -5,10 +5,11 @@ import type { ServiceFacts } from '../../../sim/faults/faults.ts';
 import { tapNetwork } from '../../../sim/programs/index.ts';
 import { definitionOf } from '../../../sim/programs/servers/index.ts';
 import type { World } from '../../../sim/world.ts';
-import type { Scenario, System } from '../../engine/author/scenario.ts';
 import { GoDecoder } from '../messages/go-decoder.ts';
 import { RaftListener } from '../messages/listener.ts';
 import { grpcDecoderOf, type DecodeGrpc } from '../messages/protobuf.ts';
+import { hears } from '../../../properties/property.ts';
+import type { Scenario, System } from '../types.ts';
 
 /** By the folder of a project. */
 const grpcDecoders = new Map<string, DecodeGrpc>();
@@ -17,7 +18,7 @@ const listeners = new WeakMap<object, RaftListener>();
 
 /** Call it before the first event. */
 export function listenToRaft(world: World, { system, properties }: Scenario): void {
-  if (!properties.some(({ hearsMessages }) => hearsMessages === true)) return;
+  if (!properties.some((one) => hears(one, 'raft-messages'))) return;
   const { services = [], hostNames = [], folders = [], goFolders, ownRaft } = system;
   const isReplica = ({ kind, name }: ServiceFacts): boolean =>
     ownRaft?.replicas?.includes(name) ?? kind === 'program';

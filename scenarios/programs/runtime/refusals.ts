@@ -16,14 +16,12 @@ import type { Refusal } from '../../../sim/programs/index.ts';
 import type { Episode } from '../../../sim/plan.ts';
 import { withOverrides } from '../../../sim/programs/servers/index.ts';
 import { strikeOf, usualPlanOf, withWorld, withoutFaults } from '../../engine/author/plan-parts.ts';
-import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
-import type { RunOptions, SeedResult } from '../../engine/run/run-contract.ts';
-import type { FollowUp, Runs } from '../../engine/run/second-runs/follow-up.ts';
+import type { Runs } from '../../engine/run/second-runs/follow-up.ts';
 import { signsOfLife } from '../../engine/run/second-runs/further-options.ts';
-import type { Run } from '../../engine/run/system-runtime.ts';
 import { learn } from '../schedule/learning.ts';
 import { installationOf } from './around-plan.ts';
 import { runOnce } from './run-once.ts';
+import type { Scenario, ScenarioPlan, RunOptions, SeedResult, Run, FollowUp } from '../types.ts';
 
 let isChecking = true;
 
@@ -47,7 +45,7 @@ export const checkingRefusals: FollowUp = {
       checkRefusals(run, soFar, runs);
       run.options.onFinding?.(soFar);
     };
-    const result = runs.first({ options: { ...run.options, onFinding } });
+    const result = runs.first({ options: { ...run.options, onFinding } as RunOptions });
     checkRefusals(run, result, runs);
     return result;
   },

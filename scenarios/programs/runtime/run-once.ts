@@ -1,14 +1,12 @@
 /** Runs one world of programs, and checks it. */
 import assert from 'node:assert';
 import type { Finding } from '../../../properties/finding.ts';
-import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
-import type { RunOptions, SeedResult } from '../../engine/run/run-contract.ts';
-import type { Run } from '../../engine/run/system-runtime.ts';
 import type { LedTo } from '../../engine/run/what-led-to.ts';
 import { aroundPlan } from './around-plan.ts';
 import { checkedRun } from './checked-run.ts';
 import type { SteeredRun, SteeredWorld } from './steerer.ts';
 import { explainPrograms } from './timeline.ts';
+import type { Scenario, ScenarioPlan, RunOptions, SeedResult, Run } from '../types.ts';
 
 export function runOnce(run: Run): SeedResult {
   const explain = (finding: Finding): LedTo => explainPrograms(run, finding);

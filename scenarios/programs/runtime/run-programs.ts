@@ -1,13 +1,11 @@
 /** Runs one seed of programs. */
-import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
-import type { RunOptions, SeedResult } from '../../engine/run/run-contract.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { following } from '../../engine/run/second-runs/follow-up.ts';
-import type { Run } from '../../engine/run/system-runtime.ts';
 import { endingAtEarlyRelease } from './early-release.ts';
 import { checkingRefusals } from './refusals.ts';
 import { runOnce } from './run-once.ts';
 import { decidingTrials } from './trials.ts';
+import type { Scenario, ScenarioPlan, RunOptions, SeedResult, Run } from '../types.ts';
 
 export function runPrograms(run: Run): SeedResult {
   const result = following([endingAtEarlyRelease, decidingTrials, checkingRefusals], runOnce)(run);

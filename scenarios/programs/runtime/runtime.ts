@@ -1,7 +1,7 @@
-/** The runtime of ordinary programs, which `services()` gives its system. */
+/** The kind of system that runs ordinary programs, which `services()` makes. */
 import { lockstep, type Divergence } from '../../../sim/lockstep.ts';
 import type { World } from '../../../sim/world.ts';
-import type { Traits } from '../../engine/author/traits.ts';
+import { kindOf, type Conditions, type OfKind, type SystemKind } from '../../engine/author/system-kind.ts';
 import { runTwice } from '../../engine/run/verify-run.ts';
 import { shrinkSteps } from '../shrink/steps.ts';
 import { aroundPlan, type ProgramRuntime } from './around-plan.ts';
@@ -9,33 +9,45 @@ import { thisInstallation, type Installation } from './installation.ts';
 import { makeProgramWorld } from './program-world.ts';
 import { runPrograms } from './run-programs.ts';
 import { explainPrograms } from './timeline.ts';
+import type { Traits } from '../../../properties/data/traits.ts';
+import { programTraits } from '../../../properties/programs/traits.ts';
+import { syncingLostFolders } from './lost-folders.ts';
+import { doubtingBlamedClocks } from './blamed-clocks.ts';
+import { kindsOfPrograms } from './observations.ts';
 
 /** Programs load their packages on each host, and handle an event in about a quarter of a millisecond. */
 const WORK_PER_HOST = 15_000;
 const WORK_PER_EVENT = 300;
 
-const traits: Traits = {
-  kind: 'programs',
-  // The timeouts of programs are right in a data centre whose clocks follow NTP. Only faults may break what
-  // they rely on.
-  conditions: {
-    ratePpm: 100,
-    offsetUs: 2_000,
-    driftPpm: 1,
-    disk: { tears: 'ends', writeBackUs: 30_000_000, freesSpace: true },
-  },
-  isAsynchronous: true,
-  tracesRequests: true,
-  isSlow: true,
-  workOf: (hosts, events) => WORK_PER_HOST * hosts + WORK_PER_EVENT * events,
+// The timeouts of programs are right in a data centre whose clocks follow NTP. Only faults may break what
+// they rely on.
+const conditions: Conditions = {
+  ratePpm: 100,
+  offsetUs: 2_000,
+  driftPpm: 1,
+  disk: { tears: 'ends', writeBackUs: 30_000_000, freesSpace: true },
 };
 
-export function programRuntime(own: Partial<Installation> = {}): ProgramRuntime {
-  const installation = { ...thisInstallation, ...own };
+export function programKind(own: Partial<Installation> = {}): SystemKind {
+  return {
+    traits: programTraits,
+    conditions,
+    workOf: (hosts, events) => WORK_PER_HOST * hosts + WORK_PER_EVENT * events,
+    runtime: programRuntime({ ...thisInstallation, ...own }),
+    followUps: [syncingLostFolders, doubtingBlamedClocks],
+    shrinkSteps,
+    observations: kindsOfPrograms,
+  };
+}
+
+/** A system of programs with other traits, such as those of a report card. */
+export function withTraits<S extends OfKind>(system: S, traits: Traits): S {
+  return { ...system, kind: { ...kindOf(system), traits } };
+}
+
+function programRuntime(installation: Installation): ProgramRuntime {
   return {
     ...installation,
-    traits,
-    shrinkSteps,
     aroundRun(work) {
       installation.prepare?.();
       return installation.aroundRun(work);

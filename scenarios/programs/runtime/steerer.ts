@@ -11,7 +11,7 @@ import type { World } from '../../../sim/world.ts';
 import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import { misfit, type Pinned } from '../../engine/replay/repro-fit.ts';
 import type { Caller } from '../../engine/run/clients.ts';
-import type { SeedResult } from '../../engine/run/run-contract.ts';
+import type { SeedResult } from '../types.ts';
 
 export interface Steerer {
   steer(scenario: Scenario, plan: ScenarioPlan, world: () => World): SteeredWorld;

@@ -1,6 +1,6 @@
 /** Finds what led to a violation of programs, as `whatLedTo` does for synchronous processes. */
 import type { Envelope, Observation } from '../../../core/observe.ts';
-import { requestsIn, type Finding } from '../../../properties/finding.ts';
+import { requestsIn, type Finding, detailOf } from '../../../properties/finding.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { callsOfTimeline } from '../../../reports/programs/calls-of-timeline.ts';
 import { logOf } from '../../../reports/programs/log/log.ts';
@@ -77,7 +77,8 @@ function recordUpTo(run: Run, finding: Finding, last: LastEvents): RunRecord {
 /** The request with which the timeline of a race or a half-done request ends. */
 function lastWriteOf(finding: Finding): string | undefined {
   const last = requestsIn(finding).at(-1)?.observation?.['request'];
-  const endsAtWrite = finding.racing !== undefined || finding.trial !== undefined;
+  const endsAtWrite =
+    detailOf(finding, 'lost-update')?.racing !== undefined || detailOf(finding, 'trial')?.trial !== undefined;
   return endsAtWrite && typeof last === 'string' ? last : undefined;
 }
 

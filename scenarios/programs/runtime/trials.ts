@@ -6,13 +6,12 @@ import type { Finding } from '../../../properties/finding.ts';
 import { textsIn } from '../../../properties/ignored-texts.ts';
 import { addCounters } from '../../../reports/result/counts/counters.ts';
 import { defined } from '../../../core/assert.ts';
-import type { SeedResult } from '../../engine/run/run-contract.ts';
 import { explainSeed } from '../../engine/run/run-seed.ts';
 import type { FollowUp, Runs } from '../../engine/run/second-runs/follow-up.ts';
 import { signsOfLife } from '../../engine/run/second-runs/further-options.ts';
-import type { Run } from '../../engine/run/system-runtime.ts';
 import { withSteeredWorld } from './run-once.ts';
 import { steererOf } from './steerer.ts';
+import type { SeedResult, Run } from '../types.ts';
 
 export const decidingTrials: FollowUp = {
   reason: 'trial',

@@ -3,7 +3,7 @@ import assert from 'node:assert';
 import type { Property } from '../../../properties/property.ts';
 import { addCounters, type Counters } from '../../../reports/result/counts/counters.ts';
 import type { SchemaLine } from '../../../sim/store.ts';
-import type { HandedOver, HandOver } from '../extensions.ts';
+import type { HandedOver, HandOver, Scenario, ScenarioPlan } from '../types.ts';
 import {
   deal,
   lastSeedOf,
@@ -13,7 +13,6 @@ import {
   type SeedKind,
   type Turn,
 } from '../schedule/deal.ts';
-import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Only, Selectable, Selecting, Usage, Watch } from './selection.ts';
 
 export interface PlanContext {

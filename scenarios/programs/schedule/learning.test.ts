@@ -5,7 +5,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { envFilesRead } from '../../../sim/platform/env-files.ts';
 import { program, runCommand } from '../../cli/tests/installed-package.test-support.ts';
-import { scenario, services, type Service, type System } from '../../index.ts';
+import { scenario, services, type Service, type System } from '../../backends/index.ts';
 import { sharedEntries } from '../../../sim/platform/shared-entries.ts';
 import { learn, startCaching } from './learning.ts';
 

@@ -1,7 +1,7 @@
 /** Runs that a scenario needs before it can plan its experiments. Each is made once, when it is needed. */
 import { slashed } from '../../../sim/platform/real-paths.ts';
 import type { Read } from '../../../sim/platform/real-reads.ts';
-import type { Learner } from '../extensions.ts';
+import type { Learner } from '../types.ts';
 import { cached } from '../schedule/cache.ts';
 import { inPhase } from '../../engine/run/phases.ts';
 import { inputsOf } from './run-inputs.ts';

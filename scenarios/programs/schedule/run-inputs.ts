@@ -1,6 +1,5 @@
 /** Describes all that decides a run, apart from files. That is the key of `learning.ts`. */
-import type { System } from '../../engine/author/scenario.ts';
-import type { Learner } from '../extensions.ts';
+import type { Learner, System } from '../types.ts';
 
 interface Described {
   readonly system: System;

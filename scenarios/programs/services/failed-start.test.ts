@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { InputError } from '../../engine/input/input-error.ts';
-import { inMacrotask, recorded, scenario, services } from '../../index.ts';
+import { inMacrotask, recorded, scenario, services } from '../../backends/index.ts';
 import { failedStart, neverReady } from './failed-start.ts';
 
 const exit = 'api failed: exit code 1';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { processAlive } from '../../../properties/process-alive.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
-import { projectWith } from '../files.test-support.ts';
+import { projectWith } from '../../../dev/build/folders.ts';
 import { scenario } from '../scenario.ts';
 import { services } from './services.ts';
 

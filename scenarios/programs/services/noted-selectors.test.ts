@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Nemesis } from '../../index.ts';
-import { clientFaults, crashes, exactly, pauses } from '../../index.ts';
+import type { Nemesis } from '../../backends/index.ts';
+import { clientFaults, crashes, exactly, pauses } from '../../backends/index.ts';
 import { noting, resultOf } from './tests/noting.test-support.ts';
 
 const times = { everyMs: 700, lastMs: 50 };

@@ -10,10 +10,9 @@ import { Kernel, machineCodec, projectOf } from '../../../sim/programs/index.ts'
 import { ownWork } from '../../../sim/heartbeat.ts';
 import { definitionOf, hasFixedAddress, kindOf, protocols } from '../../../sim/programs/servers/index.ts';
 import { checkNames } from '../../engine/author/check-names.ts';
-import type { System } from '../../engine/author/scenario.ts';
 import { buildOf, type GoBuild } from '../go/build.ts';
 import { withSettings } from '../schedule/run-inputs.ts';
-import { programRuntime } from '../runtime/runtime.ts';
+import { programKind } from '../runtime/runtime.ts';
 import { inPhase } from '../../engine/run/phases.ts';
 import { noteGivenSecrets } from './given-secrets.ts';
 import { notePublic } from '../../engine/secrets/parts.ts';
@@ -29,6 +28,7 @@ import { slashed } from '../../../sim/platform/real-paths.ts';
 export type { Client } from './clients/client-hosts.ts';
 export type { Environment, Service, SetupJob } from './service.ts';
 import { notedSelectorNames, NotedSelectors } from './noted-selectors.ts';
+import type { System } from '../types.ts';
 
 /** Options of `services()`. */
 export interface ServicesOptions {
@@ -119,7 +119,7 @@ export function services(
   const { addons: clientAddons = [] } = typeof options.client === 'object' ? options.client : {};
   const system: System = {
     name: 'services',
-    runtime: programRuntime({
+    kind: programKind({
       prepare,
       refusalsBefore: () => setUp?.refusals ?? [],
       warningsBefore: () => setUp?.warnings ?? [],

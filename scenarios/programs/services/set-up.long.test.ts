@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { projectWith, folderWith } from '../../../sim/programs/harness.test-support.ts';
 import { cacheFolder } from '../../../sim/programs/index.ts';
-import { calls, postgres, scenario, services } from '../../index.ts';
+import { calls, postgres, scenario, services } from '../../backends/index.ts';
 import { reliableNetwork, ranOf } from './tests/application.test-support.ts';
 import { cafe } from './set-up.test-support.ts';
 

@@ -1,5 +1,5 @@
-import { calls, redis, scenario, services } from '../../index.ts';
-import type { RedisOptions, ScenarioSpec } from '../../index.ts';
+import { calls, redis, scenario, services } from '../../backends/index.ts';
+import type { RedisOptions, ScenarioSpec } from '../../backends/index.ts';
 import { reliableNetwork } from './tests/application.test-support.ts';
 
 const redisClient = `

@@ -2,8 +2,8 @@ import { statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { folderWith } from '../../../sim/programs/harness.test-support.ts';
-import { crashes, inMacrotask, runSeed } from '../../index.ts';
-import type { Scenario } from '../../index.ts';
+import { crashes, inMacrotask, runSeed } from '../../backends/index.ts';
+import type { Scenario } from '../../backends/index.ts';
 import { ranOf } from './tests/application.test-support.ts';
 import { files, cafe } from './set-up.test-support.ts';
 

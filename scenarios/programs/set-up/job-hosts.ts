@@ -5,7 +5,7 @@ import { Kernel, machineCodec, PRINTED_LAST, whyNotUp } from '../../../sim/progr
 import { attachServer, protocols, serverProgram } from '../../../sim/programs/servers/index.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { LOAD_TIMER } from '../../engine/run/load-timer.ts';
-import { programRuntime } from '../runtime/runtime.ts';
+import { programKind } from '../runtime/runtime.ts';
 import type { Job, SetUpOrder } from '../services/set-up.ts';
 
 /** A job looks this often whether it is its turn. Before the first look, the servers have started. */
@@ -41,7 +41,7 @@ export class JobHosts {
     ];
     this.system = {
       name: 'setup',
-      runtime: programRuntime(),
+      kind: programKind(),
       servers: programs.length,
       hostNames: programs.map(({ name }) => name),
       codec: machineCodec(protocols),

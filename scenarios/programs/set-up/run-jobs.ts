@@ -12,6 +12,7 @@ import { runSeed } from '../../engine/run/run-seed.ts';
 import { causeFirst } from '../services/failed-start.ts';
 import type { SetUpOrder, SetUpOutcome } from '../services/set-up.ts';
 import { JobHosts } from './job-hosts.ts';
+import type { SeedResult } from '../types.ts';
 
 /** No campaign reaches it. With a seed of the runs, a job and a service would draw the same UUIDs. */
 const SEED = 2_147_483_629;
@@ -67,7 +68,9 @@ function dataAfter(order: SetUpOrder, guard: (run: () => void) => void): Done {
     if (wasDone) data = hosts.save();
   };
   const plan = { ...drawn, world: { ...drawn.world, clocks } };
-  const result = leavingRefusals(() => runSeed(world, SEED, { plan, eachSecond, withTimeline: false }));
+  const result: SeedResult = leavingRefusals(() =>
+    runSeed(world, SEED, { plan, eachSecond, withTimeline: false }),
+  );
   const {
     findings: [finding],
     refusals = [],

@@ -8,10 +8,10 @@ import type { Nemesis } from '../../../sim/faults/faults.ts';
 import { builtInFaults } from '../../../sim/faults/nemesis/built-in.ts';
 import type { Episode } from '../../../sim/plan.ts';
 import { atElection, matched, selectorOf, waitsForRequest } from '../../../sim/faults/targets.ts';
-import * as stormglass from '../../index.ts';
+import * as stormglass from '../../backends/index.ts';
 import { scenario } from '../../engine/author/define.ts';
 import { faultsOf, startOf, withWorld } from '../../engine/author/plan-parts.ts';
-import { traitsOf } from '../../engine/author/traits.ts';
+import { traitsOf, kindOf } from '../../engine/author/system-kind.ts';
 import type { Scenario, ScenarioPlan, System } from '../../engine/author/scenario.ts';
 import { shrinkSteps } from './steps.ts';
 import { reduce } from '../../engine/replay/reduce.ts';
@@ -162,9 +162,12 @@ function scenarioOf(nemesis: Nemesis, one: Case, onRun: (made: Made) => void): S
     nodes: one.hasServices ? 5 : [3, 7],
     clients: [1, 3],
     durationMs: 15_000,
-    process: { ...plain, runtime: { traits, run, ...(traits.isSlow && { shrinkSteps }) } as never },
+    process: {
+      ...plain,
+      kind: { ...kindOf(plain), traits, runtime: { run } as never, ...(traits.isSlow && { shrinkSteps }) },
+    },
     faults: [nemesis],
-    properties: [{ ...enough, ...(one.kind === 'raft' && { hearsMessages: true }) }],
+    properties: [{ ...enough, ...(one.kind === 'raft' && { hears: ['raft-messages'] }) }],
   });
 }
 

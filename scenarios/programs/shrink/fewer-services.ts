@@ -4,6 +4,7 @@ import type { Search } from '../../engine/shrink/search.ts';
 import { lackingOne, withoutServers } from '../../engine/shrink/smaller-plans.ts';
 import type { Step } from '../../engine/shrink/step.ts';
 import { isShown, type Shown } from '../../engine/shrink/try-run.ts';
+import { hears } from '../../../properties/property.ts';
 
 /**
  * Leaves out whole services and replicas. The programs know a fixed set of hosts, so the others keep their
@@ -15,7 +16,7 @@ export const fewerServices: Step = {
   propose(search) {
     const { properties, system } = search.scenario;
     // The members of a Raft keep calling one that is left out, which would look like one more fault.
-    if (properties.some(({ hearsMessages }) => hearsMessages === true)) return;
+    if (properties.some((one) => hears(one, 'raft-messages'))) return;
     if (system.keepsAllHosts === true || search.turn.effort > 0) return;
     const { servers, absent = [] } = search.plan.world;
     const all = Array.from({ length: servers }, (_, host) => host);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { faultModelOf } from '../../engine/author/fault-model.ts';
 import { faultsOf, withWorld } from '../../engine/author/plan-parts.ts';
-import { raftScenario } from '../../index.ts';
-import { folderWith } from '../files.test-support.ts';
+import { raftScenario } from '../../backends/index.ts';
+import { folderWith } from '../../../dev/build/folders.ts';
 import { Course } from '../../engine/shrink/course.ts';
 import { withLastFaults } from '../../engine/shrink/last-faults.ts';
 

@@ -5,7 +5,15 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { notedIn } from '../../../reports/programs/log/noted.ts';
-import { calls, crashes, linearizable, nothingLost, partitions, scenario, services } from '../../index.ts';
+import {
+  calls,
+  crashes,
+  linearizable,
+  nothingLost,
+  partitions,
+  scenario,
+  services,
+} from '../../backends/index.ts';
 import { faultsOf, startOf } from '../../engine/author/plan-parts.ts';
 import type { Scenario } from '../../engine/author/scenario.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';

@@ -13,7 +13,7 @@ export const tryingWithoutFaults: FollowUp = {
   reason: 'no-success',
   // These have their own rules for a run in which nothing works.
   appliesTo: ({ scenario, plan }) =>
-    !isHandWritten(scenario) && scenario.card === undefined && plan.trials === undefined,
+    !isHandWritten(scenario) && scenario.layout === undefined && plan.trials === undefined,
   decide({ plan, options }, runs) {
     const first = runs.first();
     if (first.isBaselineIdle || !neverWorks(first)) return first;

@@ -6,13 +6,14 @@ import { NOT_READY } from '../../../reports/result/idle-runs.ts';
 import { scenario as define } from '../scenario.ts';
 import { experimentsBehind, type Experiments } from '../schedule/experiments.ts';
 import { usualPlanOf, withoutFaults } from '../../engine/author/plan-parts.ts';
-import type { Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Usage } from '../schedule/selection.ts';
 import { showDeath } from '../../engine/run/phases.ts';
 import { learn } from '../schedule/learning.ts';
 import { lasting, startPlanOf, tryStart } from './start-run.ts';
 import { NeverReached } from './unreached.ts';
-import { runsPrograms } from '../../engine/author/traits.ts';
+import { traitsOf } from '../../engine/author/system-kind.ts';
+import { runsPrograms } from '../../../properties/programs/traits.ts';
+import type { Scenario, ScenarioPlan } from '../types.ts';
 
 const SEED = 1;
 /** The trace of such a seed shows how the programs start. */
@@ -28,7 +29,7 @@ export function startingFirst(scenario: Scenario): Scenario {
 
 function withFirstStart(scenario: Scenario): Scenario {
   const experiments = experimentsBehind.get(scenario.plan);
-  if (!runsPrograms(scenario.system) || experiments?.learns !== true) return scenario;
+  if (!runsPrograms(traitsOf(scenario.system)) || experiments?.learns !== true) return scenario;
   let known: { readonly plan: ScenarioPlan | null } | undefined;
   const stopped = (): ScenarioPlan | null => {
     known ??= { plan: planAfterStart(scenario, experiments) };

@@ -3,13 +3,14 @@ import { processAlive } from '../../../properties/process-alive.ts';
 import { functionOf } from '../../../properties/programs/services/calls.ts';
 import { heartbeat } from '../../../sim/heartbeat.ts';
 import { withWorld, withoutFaults } from '../../engine/author/plan-parts.ts';
-import type { ClientPlan, Scenario, ScenarioPlan } from '../../engine/author/scenario.ts';
+import type { ClientPlan } from '../../engine/author/scenario.ts';
 import { listening } from '../runtime/listening.ts';
 import { leavingRefusals } from '../runtime/refusals.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import { loopsIn, RESTART_MS, type Death } from './deaths.ts';
 import { StartWatch } from './start-watch.ts';
 import { PATIENCE_US } from './unreached.ts';
+import type { Scenario, ScenarioPlan, SeedResult } from '../types.ts';
 
 export interface Start {
   readonly firstDeath: Death | undefined;
@@ -88,7 +89,7 @@ function runStart(scenario: Scenario, plan: ScenarioPlan): Start {
     properties: [processAlive, watch.property, counting],
     goals: [],
   };
-  const { unserved, refusals = [] } = leavingRefusals(() =>
+  const { unserved, refusals = [] }: SeedResult = leavingRefusals(() =>
     runSeed(watched, plan.world.seed, {
       plan: { ...plan, ignore: [EVERY_FINDING] },
       withTimeline: false,

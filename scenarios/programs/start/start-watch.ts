@@ -54,7 +54,7 @@ export class StartWatch {
         return process;
       },
     };
-    this.property = { ...listening(this.#on), id: 'start-watch', hearsNotes: true };
+    this.property = { ...listening(this.#on), id: 'start-watch', hears: ['requests'] };
   }
 
   readonly #on: Handlers = {

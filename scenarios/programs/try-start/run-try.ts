@@ -63,7 +63,7 @@ function crashIn(hosts: TriedHosts): Omit<Failure, 'program'> | null {
     sentence: 'The try hears what programs send to their servers.',
     assumes: [],
     needs: 'nothing',
-    hearsNotes: true,
+    hears: ['requests'],
     watch: () => ({ on: hosts.handlers() }),
   };
   const world = scenario({

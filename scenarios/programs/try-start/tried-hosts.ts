@@ -6,7 +6,7 @@ import { Kernel, machineCodec, whyNotUp } from '../../../sim/programs/index.ts';
 import { definitionOf, kindOf, protocols } from '../../../sim/programs/servers/index.ts';
 import type { System } from '../../engine/author/scenario.ts';
 import { LOAD_TIMER } from '../../engine/run/load-timer.ts';
-import { programRuntime } from '../runtime/runtime.ts';
+import { programKind } from '../runtime/runtime.ts';
 import type {
   Failure,
   RouterSummary,
@@ -50,7 +50,7 @@ export class TriedHosts {
     this.#turn = first;
     this.system = {
       name: 'try',
-      runtime: programRuntime(),
+      kind: programKind(),
       // With this field, its plan has the same network as that of `services()`.
       services: [],
       servers: hosts.length + 1,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { expectAtomic, scenario } from '../../index.ts';
+import { expectAtomic, scenario } from '../../backends/index.ts';
 
 test('a trial is refused if its scenario no longer has atomicCalls()', async () => {
   const idle = { receive() {}, wake() {} };

@@ -10,6 +10,7 @@ import { placeInWords } from '../../engine/secrets/sources.ts';
 import { restored } from '../../engine/secrets/stored.ts';
 import { misfitOfTrial } from '../../programs/runtime/steerer.ts';
 import { noteSecretsOfCaller } from '../test-secrets.ts';
+import { detailOf } from '../../../properties/finding.ts';
 
 interface Stored {
   readonly plan: ScenarioPlan;
@@ -47,7 +48,7 @@ async function runTrial(scenario: Scenario, stored: Stored): Promise<void> {
   const [finding] = findings;
   if (finding !== undefined) {
     const { message, cause, details = [] } = finding;
-    const shown = details.filter((line) => line !== finding.acceptLine);
+    const shown = details.filter((line) => line !== detailOf(finding, 'trial')?.acceptLine);
     throw new Error(
       logLines([message, ...(cause === undefined ? [] : [`Cause: ${cause}`]), ...shown].join('\n')),
     );

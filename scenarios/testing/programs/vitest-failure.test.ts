@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
+import './parts.ts';
 import { scenario } from '../../programs/scenario.ts';
 import { guardingAllRuns } from '../../programs/runtime/endless.ts';
 import { inMacrotask } from '../../engine/run/macrotask.ts';

@@ -15,12 +15,12 @@ import {
   lockScenario,
 } from '../../../../scenarios/programs/card/card-scenario.ts';
 import { propertiesOfMachine } from '../../../../scenarios/machine/properties.ts';
-import { folderWith } from '../../../../scenarios/programs/files.test-support.ts';
+import { folderWith } from '../../../build/folders.ts';
 import { raftScenario } from '../../../../scenarios/programs/own-raft/raft-scenario.ts';
 import { catalogue } from '../../../../scenarios/catalogue/index.ts';
-import { clientScenarioNames } from '../../../../scenarios/engine/project/scenario-ref.ts';
 import { clientScenario } from '../../../../scenarios/programs/public-client/scenarios.ts';
 import { serveScenario } from '../../../../scenarios/backends/serve/scenario.ts';
+import { publicClientScenarios } from '../../../../properties/programs/traits.ts';
 
 /** Something that a user writes in a scenario, such as `raftSafety`, and the checkers that it adds. */
 interface Source {
@@ -86,7 +86,7 @@ export const raftScenarios: readonly Source[] = catalogue.map(({ name, scenario 
   ofScenario(name, scenario),
 );
 
-export const clientScenarios: readonly Source[] = clientScenarioNames.map((name) =>
+export const clientScenarios: readonly Source[] = publicClientScenarios.map((name) =>
   // The entry of `group()` covers the checkers that it brings.
   ({ name, checkers: clientScenario(name).properties.filter(({ family }) => family !== 'group') }),
 );

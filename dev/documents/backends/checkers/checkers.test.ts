@@ -13,12 +13,12 @@ const ids = entries.map(({ id }) => id);
 const ofAnyModel = entries.find(({ id }) => id === 'linearizable-MODEL')!;
 const checkerOf = ({ id, checker }: Entry): Property => checker ?? checkers.get(id)!;
 
-test('every checker has an entry, and every entry a checker', () => {
+test('every checker has an entry, and every entry a checker', async () => {
   const isListedAsModel = (id: string): boolean =>
     id.startsWith('linearizable-') && ofAnyModel.promise.includes(`\`${id}\``);
   const known = [...checkers.keys()].filter((id) => !isListedAsModel(id));
   expect(ids.toSorted()).toEqual([...known, ofAnyModel.id].sort());
-  const listed = nameTables().properties.map(({ name }) => name);
+  const listed = (await nameTables()).properties.map(({ name }) => name);
   expect(ids).toEqual(expect.arrayContaining(listed.filter((id) => !isListedAsModel(id))));
 });
 

@@ -53,7 +53,7 @@ const relyOnClocks = [...checkers.values()]
 
 const introduction = [
   '# Checkers',
-  '<!-- Generated from dev/documents/checkers/. To renew it: npm run reference -->',
+  '<!-- Generated from dev/documents/backends/checkers/. To renew it: npm run reference -->',
   'This page lists every built-in checker: what it promises, a short history that violates it, and what it needs to see. Use it to look up an id from a failure, such as `✗ election-safety`, or to choose checkers for a scenario.',
   'A _checker_, which the API calls a _property_, monitors one invariant during a simulated run. It reads _observations_, which are events such as “n0 was elected leader of term 3” or “this fsync has completed”. The checker `election-safety`, for example, remembers the leader of each term, and reports a violation when it observes a second one.',
   "Many checkers were written for _the core_, which is Stormglass's own Raft with keys, locks and barriers. The entry of such a checker usually lists the main observations that it reads. [A protocol of your own](docs/protocols/write-a-protocol.md) can emit the same observations as the core. For an unchanged Node program, Stormglass itself observes the clients' calls and the network traffic. A program can also make _notes_: it calls a function of `stormglass/notes` to report what it has done.",

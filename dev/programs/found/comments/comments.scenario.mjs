@@ -6,7 +6,7 @@ import {
   redis,
   scenario,
   services,
-} from '../../../../scenarios/index.ts';
+} from '../../../../scenarios/backends/index.ts';
 
 export default scenario({
   name: 'comments',

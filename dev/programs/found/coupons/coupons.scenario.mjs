@@ -1,4 +1,4 @@
-import { atEnd, calls, postgres, scenario, services } from '../../../../scenarios/index.ts';
+import { atEnd, calls, postgres, scenario, services } from '../../../../scenarios/backends/index.ts';
 
 export default scenario({
   name: 'coupons',

@@ -1,4 +1,4 @@
-import { atEnd, calls, redis, scenario, services, slowLinks } from '../../../../scenarios/index.ts';
+import { atEnd, calls, redis, scenario, services, slowLinks } from '../../../../scenarios/backends/index.ts';
 
 const projects = ['web', 'ios', 'android', 'billing'];
 

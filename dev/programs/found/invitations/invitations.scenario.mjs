@@ -1,4 +1,12 @@
-import { atEnd, calls, crashes, redis, scenario, services, stub } from '../../../../scenarios/index.ts';
+import {
+  atEnd,
+  calls,
+  crashes,
+  redis,
+  scenario,
+  services,
+  stub,
+} from '../../../../scenarios/backends/index.ts';
 
 export default scenario({
   name: 'invitations',

@@ -1,3 +1,3 @@
-import type { Answers } from '../../../../scenarios/index.ts';
+import type { Answers } from '../../../../scenarios/backends/index.ts';
 
 export default { 'POST /send': () => ({ queued: true }) } satisfies Answers;

@@ -1,4 +1,4 @@
-import type { Answers } from '../../../../scenarios/index.ts';
+import type { Answers } from '../../../../scenarios/backends/index.ts';
 
 export default {
   'GET /customers/:id': ({ params }) => ({ id: params['id'], city: 'Bremen' }),

@@ -1,4 +1,4 @@
-import { atEnd, calls, redis, scenario, services, stub } from '../../../../scenarios/index.ts';
+import { atEnd, calls, redis, scenario, services, stub } from '../../../../scenarios/backends/index.ts';
 
 export default scenario({
   name: 'invoices',

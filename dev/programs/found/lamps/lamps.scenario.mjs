@@ -1,4 +1,4 @@
-import { calls, postgres, scenario, services } from '../../../../scenarios/index.ts';
+import { calls, postgres, scenario, services } from '../../../../scenarios/backends/index.ts';
 export default scenario({
   name: 'story-blames-bystander',
   clients: 3,

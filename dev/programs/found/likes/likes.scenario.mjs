@@ -1,4 +1,4 @@
-import { atEnd, calls, crashes, redis, scenario, services } from '../../../../scenarios/index.ts';
+import { atEnd, calls, crashes, redis, scenario, services } from '../../../../scenarios/backends/index.ts';
 
 export default scenario({
   name: 'likes',

@@ -1,4 +1,4 @@
-import { calls, redis, scenario, services } from '../../../../scenarios/index.ts';
+import { calls, redis, scenario, services } from '../../../../scenarios/backends/index.ts';
 
 const tenants = ['acme', 'globex', 'initech'];
 

@@ -1,4 +1,4 @@
-import { atEnd, calls, scenario, services, stub } from '../../../../scenarios/index.ts';
+import { atEnd, calls, scenario, services, stub } from '../../../../scenarios/backends/index.ts';
 
 export default scenario({
   name: 'orders',

@@ -1,4 +1,4 @@
-import type { Answers } from '../../../../scenarios/index.ts';
+import type { Answers } from '../../../../scenarios/backends/index.ts';
 
 export default {
   'POST /parcels': ({ requests }) => ({ parcel: requests.length + 1 }),

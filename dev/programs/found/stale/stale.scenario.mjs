@@ -1,4 +1,4 @@
-import { atEnd, calls, partitions, redis, scenario, services } from '../../../../scenarios/index.ts';
+import { atEnd, calls, partitions, redis, scenario, services } from '../../../../scenarios/backends/index.ts';
 
 const goods = ['tea', 'milk', 'rice', 'salt', 'soap'];
 

@@ -7,7 +7,7 @@ import {
   postgres,
   scenario,
   services,
-} from '../../../../scenarios/index.ts';
+} from '../../../../scenarios/backends/index.ts';
 
 export default scenario({
   name: 'tasks',

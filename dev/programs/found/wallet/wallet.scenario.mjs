@@ -1,4 +1,11 @@
-import { atEnd, calls, partitions, pauses, scenario, services } from '../../../../scenarios/index.ts';
+import {
+  atEnd,
+  calls,
+  partitions,
+  pauses,
+  scenario,
+  services,
+} from '../../../../scenarios/backends/index.ts';
 
 export default scenario({
   name: 'wallet',

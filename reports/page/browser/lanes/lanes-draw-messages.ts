@@ -5,7 +5,7 @@
 import { group } from 'd3-array';
 import { isMessageLabel } from '../../../../core/text/message-words.ts';
 import type { MessageFate } from '../../../../properties/run/message-fates.ts';
-import { isOfOwnProtocol, isOfPrograms, type RunPage } from '../../run-page.ts';
+import { hasOwnMessages, hasConnections, type RunPage } from '../../run-page.ts';
 import { laneOfHost, wallOf, type Lane } from '../../lanes/lane-layout.ts';
 import { parts } from '../../lanes/node-order.ts';
 import { bandHalf } from './lanes-draw-hosts.ts';
@@ -64,7 +64,7 @@ export function drawMessages(pen: Pen, scene: Scene, arrows: readonly Arrow[]): 
 
 /** Every message of a user's protocol has a label. Of programs, only the messages of Raft have one. */
 function isLabelled(page: RunPage, label: string): boolean {
-  return isOfPrograms(page) ? isMessageLabel(label) : isOfOwnProtocol(page);
+  return hasConnections(page) ? isMessageLabel(label) : hasOwnMessages(page);
 }
 
 /** Labels arrows where there is room, those of the current step first. */
@@ -87,7 +87,7 @@ function drawArrowLabels(
     const along = Math.min(0.5, labelDistancePx / Math.abs(y1 - y0));
     const y = y0 + (y1 - y0) * along;
     // Beside a flat arrow, a long type of a user's message would cover the head.
-    const isOnArrow = isOfOwnProtocol(scene.page) && (x1 - x0) * along > width / 2 + headPx;
+    const isOnArrow = hasOwnMessages(scene.page) && (x1 - x0) * along > width / 2 + headPx;
     const from = x0 + (x1 - x0) * along + (isOnArrow ? -width / 2 : 5);
     const to = from + width;
     if (from < 0 || to > scene.scale.width) continue;
@@ -107,7 +107,7 @@ function drawArrowLabels(
 function messagesOfColumns({ page, columns, index, view }: Scene): Set<number> {
   const { events, messages } = page.timeline;
   const shown = new Set(columns.events);
-  const senders = new Set([view.event, ...(isOfOwnProtocol(page) ? page.stepEvents : [])]);
+  const senders = new Set([view.event, ...(hasOwnMessages(page) ? page.stepEvents : [])]);
   const found = new Set<number>();
   for (const event of columns.events) {
     const received = events.message[event]!;

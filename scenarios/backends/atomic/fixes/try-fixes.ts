@@ -3,7 +3,6 @@ import type { Outcome } from '../../../../properties/backends/atomic/outcome.ts'
 import type { Fix, Fixes } from '../../../../properties/programs/data/fixes.ts';
 import { cut } from '../../../../properties/backends/data/trial-report.ts';
 import { withOverrides } from '../../../../sim/programs/servers/index.ts';
-import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { FixesToTry } from '../../../programs/runtime/steerer.ts';
 import type { Change } from '../kinds/race/fix-candidates.ts';
 import { LeftOutLog } from '../plan/caps.ts';
@@ -17,6 +16,7 @@ import type { TrialHarness } from '../world/harness.ts';
 import { firstDifference } from './effects.ts';
 import type { FixResult, Results, Work } from './fix-world.ts';
 import { checkFix, observeUnfixed, type FixVerdict, type Unfixed } from './verdict.ts';
+import type { Scenario, ScenarioPlan } from '../../../programs/types.ts';
 
 /** A world has no result. */
 class Ended extends Error {

@@ -7,8 +7,9 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { addCounters } from '../../../../reports/result/counts/counters.ts';
 import { projectWith } from '../../../../sim/programs/harness.test-support.ts';
 import { filesOf, newNamesOf, type Style } from '../../../../dev/programs/renaming/rename.test-support.ts';
-import { inMacrotask, runSeed, type Scenario } from '../../../index.ts';
+import { inMacrotask, runSeed } from '../../index.ts';
 import { withFewCalls } from '../few-calls.test-support.ts';
+import type { Scenario } from '../../../programs/types.ts';
 
 async function renamed(program: string, style: Style): Promise<{ mistaken: Scenario; mended: Scenario }> {
   const original = filesOf('parties');

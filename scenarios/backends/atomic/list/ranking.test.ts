@@ -3,7 +3,7 @@ import { roles } from '../../../../properties/backends/atomic/outcomes.test-supp
 import { projectWith } from '../../../../sim/programs/harness.test-support.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
-import { atomicCalls, calls, postgres, scenario, services } from '../../../index.ts';
+import { atomicCalls, calls, postgres, scenario, services } from '../../index.ts';
 import { LeftOutLog } from '../plan/caps.ts';
 import { settingsOf } from '../plan/options.ts';
 import { taskOf, type TaskOf } from '../plan/task.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { atomicCalls, calls, inMacrotask, redis, runSeed, scenario, services } from '../../../index.ts';
+import { atomicCalls, calls, inMacrotask, redis, runSeed, scenario, services } from '../../index.ts';
 import { programsIn } from '../../production/programs.test-support.ts';
 import { withFewCalls } from '../few-calls.test-support.ts';
 

@@ -1,7 +1,6 @@
 /** Holds the ranked race tests of `atomicCalls()`, and decides which batch of them each seed runs. */
 import { CHECKED_SECTION } from '../../../../properties/data/checked.ts';
 import { NEVER_SUCCEEDED, type Counters } from '../../../../reports/result/counts/counters.ts';
-import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
 import type { Only } from '../../../programs/schedule/selection.ts';
 import { SEED_EVENTS, type Turn } from '../../../programs/schedule/deal.ts';
 import { inPhase, showOperations } from '../../../engine/run/phases.ts';
@@ -15,6 +14,7 @@ import type { Surveyor } from '../survey/learn-survey.ts';
 import { batchesOf, eventsOf, rankedSubjects, type Entry, type Ranked } from './batches.ts';
 import { involves } from './usage.ts';
 import { countersOfWrites } from './writes.ts';
+import type { ScenarioPlan } from '../../../programs/types.ts';
 
 /** The first world of a long first batch has only these, and so needs only the start of the walk. */
 const HEAD_SUBJECTS = 5;

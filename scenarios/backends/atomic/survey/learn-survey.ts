@@ -9,7 +9,6 @@ import { heartbeat } from '../../../../sim/heartbeat.ts';
 import type { SchemaLine } from '../../../../sim/store.ts';
 import { runSteered } from '../../../programs/runtime/run-once.ts';
 import type { PlanContext } from '../../../programs/schedule/experiments.ts';
-import type { ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
 import type { Watch } from '../../../programs/schedule/selection.ts';
 import { learn, learnAgain, type Lesson } from '../../../programs/schedule/learning.ts';
 import { probesIn } from '../../../programs/runtime/refusals.ts';
@@ -24,6 +23,7 @@ import type { Explored, RouteSearch } from '../world/route-search.ts';
 import { planWalk } from '../world/walk.ts';
 import { sampleAtLimit, type Climb } from './ladders.ts';
 import { gaveUp, limitsToFind, type Limit, type LimitTask, type Wanted } from './limits.ts';
+import type { ScenarioPlan, Workload } from '../../../programs/types.ts';
 
 export class Surveyor {
   /** The plan of all worlds of this pass, without a task. */

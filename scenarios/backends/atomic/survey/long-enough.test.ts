@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { calls, scenario, services } from '../../../index.ts';
+import { calls, scenario, services } from '../../index.ts';
 import { folderWith } from '../../init-app/project.test-support.ts';
 import { planWalk } from '../world/walk.ts';
 import { isLongEnough } from './long-enough.ts';

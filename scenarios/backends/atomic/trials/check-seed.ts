@@ -6,7 +6,6 @@ import type { Finding, Warning } from '../../../../properties/finding.ts';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
 import { addCounters, type Counts } from '../../../../reports/result/counts/counters.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
-import type { OwnRun, SeedResult } from '../../../engine/run/run-contract.ts';
 import type { Checking, SteeredRun } from '../../../programs/runtime/steerer.ts';
 import { inPhase } from '../../../engine/run/phases.ts';
 import { counterOf, COUNTERS, kindOf } from '../kinds/index.ts';
@@ -20,6 +19,7 @@ import type { CrashChecker } from './crashes.ts';
 import { withFound } from './found.ts';
 import { FreshRuns, type Confirmation } from './fresh-runs.ts';
 import type { Searched } from './search-world.ts';
+import type { OwnRun, SeedResult } from '../../../programs/types.ts';
 
 /** A subject that restored data has not finished gets this share of the fresh runs of one in memory. */
 const COST_OF_RESCUE = 12.5;

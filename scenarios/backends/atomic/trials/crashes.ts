@@ -15,7 +15,6 @@ import { processAlive } from '../../../../properties/process-alive.ts';
 import { serviceAt } from '../../../../properties/programs/services/service-at.ts';
 import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts';
 import { inPhase } from '../../../engine/run/phases.ts';
-import type { OwnRun, SeedResult } from '../../../engine/run/run-contract.ts';
 import type { RunSteered, SteeredRun } from '../../../programs/runtime/steerer.ts';
 import { kindOf } from '../kinds/index.ts';
 import { ID, taskOf, withTask, type TaskOf } from '../plan/task.ts';
@@ -25,6 +24,7 @@ import type { Crash } from '../world/crash-log.ts';
 import type { TrialHarness } from '../world/harness.ts';
 import { optionLine } from './found.ts';
 import { withEditLines } from './needed-edits.ts';
+import type { OwnRun, SeedResult } from '../../../programs/types.ts';
 
 /** A program whose start has failed so often in a row, and that is still down, does not come up. */
 const FAILED_STARTS_MAX = 5;

@@ -10,6 +10,8 @@ import { requestsIn, type PlannedCall, type Request, type Trial } from '../plan/
 import type { Verdict } from '../search/kind.ts';
 import { editsNeeded } from './needed-edits.ts';
 import { withoutSecrets } from './secrets.ts';
+import { withTrialDetail } from '../../../../properties/backends/details.ts';
+import { detailOf } from '../../../../properties/finding.ts';
 
 /** Adds a finding to the result of its run: as a violation, or as a warning, unless it is accepted. */
 export function withFound(
@@ -25,11 +27,13 @@ export function withFound(
   const toAccept = optionLine('except', data.length === 0 ? name : `${name}: ${data.join(', ')}`);
   const requests = requestsIn(trial.case.parties);
   const callers = requests.flatMap(({ route, call }) => [route, call]);
-  const finding = withEditLine(findingOf(described, result, requests), editsNeeded(walk, trial.case));
+  const finding = withEditNote(
+    withEditLine(findingOf(described, result, requests), editsNeeded(walk, trial.case)),
+  );
   if (isHarmful || settings.isRule([name, ...callers])) {
     const acceptLine = `To accept it: ${toAccept}`;
     const details = [...(finding.details ?? []), acceptLine];
-    return { ...result, findings: [{ ...finding, details, acceptLine }] };
+    return { ...result, findings: [withTrialDetail({ ...finding, details }, { acceptLine })] };
   }
   const warning: Warning = {
     finding,
@@ -51,9 +55,9 @@ function findingOf(
 ): Finding {
   const evidence = firstOfEach(violation.evidence ?? [], (piece) => JSON.stringify(piece));
   const nodes = [...new Set(evidence.map(({ node }) => node))].sort((a, b) => a - b);
-  const { message, trial, details } = violation;
+  const { message, detail, details } = violation;
   const shown = withoutSecrets(
-    { message, evidence, ...(trial && { trial }), ...(details && { details }) },
+    { message, evidence, ...(detail && { detail }), ...(details && { details }) },
     requests,
   );
   return {
@@ -64,4 +68,11 @@ function findingOf(
     seq: events,
     nodes,
   };
+}
+
+/** The whole report of a trial takes the place of the details, so it needs that line, too. */
+function withEditNote(finding: Finding): Finding {
+  const trial = detailOf(finding, 'trial')?.trial;
+  if (trial === undefined || finding.editLine === undefined) return finding;
+  return withTrialDetail(finding, { trial: { ...trial, notes: [...trial.notes, finding.editLine] } });
 }

@@ -1,7 +1,6 @@
 /** Runs a trial of `atomicCalls()` in fresh simulations for a verdict, because restored data can mislead. */
 import type { Outcome } from '../../../../properties/backends/atomic/outcome.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
-import type { OwnRun } from '../../../engine/run/run-contract.ts';
 import type { RunSteered, SteeredRun } from '../../../programs/runtime/steerer.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Asking, TrialChecker, Verdict } from '../search/kind.ts';
@@ -10,6 +9,7 @@ import { keyOfTrial, type PlannedCall, type Trial } from '../plan/trial.ts';
 import type { TrialHarness } from '../world/harness.ts';
 import type { FreshResult } from './fresh-world.ts';
 import { withEditLines } from './needed-edits.ts';
+import type { OwnRun } from '../../../programs/types.ts';
 
 /** A run with stack traces. Its plan is the repro of what it finds. */
 export interface Confirmation extends OwnRun {

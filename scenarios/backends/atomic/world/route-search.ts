@@ -1,7 +1,7 @@
 /** The type of `Workload.searchRoutes`, by which `openApi()` finds working requests for `atomicCalls()`. */
 import type { Counters } from '../../../../reports/result/counts/counters.ts';
-import type { ScenarioPlan, System, Workload } from '../../../engine/author/scenario.ts';
 import type { PlannedCall } from '../plan/trial.ts';
+import type { ScenarioPlan, System, Workload } from '../../../programs/types.ts';
 
 export interface Explored {
   readonly walk: readonly PlannedCall[];

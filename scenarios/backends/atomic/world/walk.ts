@@ -8,12 +8,13 @@ import type { Step } from '../../../../properties/backends/atomic/steps.ts';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
 import { streamOf } from '../../../../sim/random/random.ts';
 import { showProgress } from '../../../engine/run/phases.ts';
-import type { PlannedOperation, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
+import type { PlannedOperation } from '../../../engine/author/scenario.ts';
 import { longerLoad } from '../../production/longer-load.ts';
 import type { HttpResponse } from '../../../programs/services/clients/http-calls.ts';
 import type { TrialHarness, Script } from './harness.ts';
 import { isBefore, type HttpRequest, type PlannedCall, type Position } from '../plan/trial.ts';
 import { withValues } from '../../../programs/services/clients/references.ts';
+import type { ScenarioPlan, Workload } from '../../../programs/types.ts';
 
 /** A request of the walk, or a call that has sent none. */
 export interface Walked {

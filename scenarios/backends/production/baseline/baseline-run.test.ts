@@ -1,8 +1,8 @@
 /** Tests what `production()` learns of systems whose baseline run is not a plain one. */
 import { expect, test } from 'vitest';
 import { unsweptLines } from '../../../../reports/backends/sweep-lines.ts';
-import type { Scenario, ScenarioSpec } from '../../../index.ts';
-import { calls, healthy, inMacrotask, production, runSeed, scenario, services } from '../../../index.ts';
+import type { Scenario, ScenarioSpec } from '../../index.ts';
+import { calls, healthy, inMacrotask, production, runSeed, scenario, services } from '../../index.ts';
 import { ignoring } from '../../../engine/run/ignoring.ts';
 import { programsIn } from '../programs.test-support.ts';
 

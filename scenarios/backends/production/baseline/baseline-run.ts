@@ -10,15 +10,8 @@ import { functionOf } from '../../../../properties/programs/services/calls.ts';
 import { heartbeat } from '../../../../sim/heartbeat.ts';
 import { earliestUs } from '../../../../sim/faults/targets.ts';
 import type { PlanContext } from '../../../programs/schedule/experiments.ts';
-import type {
-  ClientPlan,
-  PlannedOperation,
-  Scenario,
-  ScenarioPlan,
-  Workload,
-} from '../../../engine/author/scenario.ts';
+import type { ClientPlan, PlannedOperation } from '../../../engine/author/scenario.ts';
 import { learn, type Lesson } from '../../../programs/schedule/learning.ts';
-import type { RunOptions } from '../../../engine/run/run-contract.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 import { recorderOf } from '../../../engine/run/what-led-to.ts';
 import { longerLoad } from '../longer-load.ts';
@@ -26,6 +19,7 @@ import type { Draft } from '../pairs.ts';
 import { showOperations, showProgress } from '../../../engine/run/phases.ts';
 import { factsOf, type BaselineFacts } from './baseline-facts.ts';
 import { steererOf } from '../../../programs/runtime/steerer.ts';
+import type { Scenario, ScenarioPlan, Workload, RunOptions } from '../../../programs/types.ts';
 
 export const BASELINE_SEED = 1;
 /** Enough calls to see each function several times. */

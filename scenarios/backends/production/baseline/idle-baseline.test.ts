@@ -11,7 +11,7 @@ import {
   runSeed,
   scenario,
   services,
-} from '../../../index.ts';
+} from '../../index.ts';
 import { entry } from '../../recorded/entry.test-support.ts';
 
 const files = {

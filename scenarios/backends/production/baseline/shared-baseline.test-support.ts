@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../index.ts';
+import type { Scenario } from '../../../programs/types.ts';
 
 /**
  * Returns a function that lets scenarios share what the first of them learns, such as its baseline run. They

@@ -3,11 +3,12 @@ import assert from 'node:assert';
 import { group, mean, rollup, sum } from 'd3-array';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
 import { withWorld } from '../../../engine/author/plan-parts.ts';
-import type { LoadStage, PlannedOperation, ScenarioPlan, Workload } from '../../../engine/author/scenario.ts';
+import type { LoadStage, PlannedOperation } from '../../../engine/author/scenario.ts';
 import { LOOK_US } from '../../../programs/load/load-stages.ts';
 import { furtherCalls, longerLoad } from '../longer-load.ts';
 import { MEAN_PAUSE_US, type Wanted } from './needed-calls.ts';
 import type { StageDraft } from './stages.ts';
+import type { ScenarioPlan, Workload } from '../../../programs/types.ts';
 
 export interface Staged {
   readonly stages: readonly StageDraft[];

@@ -1,7 +1,7 @@
 /** The sweep of a system with many steps makes only the calls that each pair needs. */
 import { beforeAll, expect, test } from 'vitest';
 import { shrinkRepro } from '../../../engine/shrink/shrink-repro.ts';
-import { calls, healthy, inMacrotask, production, runSeed, scenario, services } from '../../../index.ts';
+import { calls, healthy, inMacrotask, production, runSeed, scenario, services } from '../../index.ts';
 import { programsIn } from '../programs.test-support.ts';
 
 const names = ['a', 'b', 'c', 'sell', 'restock', 'register'];

@@ -22,7 +22,8 @@ export const edit = syncReplica<{ id: string; kind: string; at: number }>({
     if (kind === 'set') engine.change({ id, key: \`key\${at}\`, value: id });
     if (kind === 'delete') engine.change({ id, key: \`key\${at}\`, value: null });
   },
-  // sync.scenario.ts looks for the id of each edit, so it sets ONLY_IDS. merges.scenario.ts compares all data.
+  // sync.scenario.ts looks for the id of each edit, so it sets ONLY_IDS. merges.scenario.ts compares all
+  // data.
   state: () => (process.env.ONLY_IDS ? new Set(engine.data().values()) : engine.data()),
 });
 `;

@@ -17,6 +17,7 @@ const isOfProgress = ({ property }: { readonly property: string }): boolean => p
 
 export const askingAgain: FollowUp = {
   reason: 'no-request',
+  mayViolate: ({ system }) => system.probes !== undefined,
   appliesTo: ({ scenario }, isOfSeed) => isOfSeed && scenario.system.probes !== undefined,
   decide,
 };

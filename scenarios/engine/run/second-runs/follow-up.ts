@@ -5,7 +5,7 @@
  */
 import type { Property } from '../../../../properties/property.ts';
 import type { SecondRun } from '../../../../reports/result/tally.ts';
-import type { ScenarioPlan } from '../../author/scenario.ts';
+import type { ScenarioPlan, Scenario } from '../../author/scenario.ts';
 import type { FollowUpRun, RunOptions, SeedResult } from '../run-contract.ts';
 import type { Run } from '../system-runtime.ts';
 import { forOtherPlan } from './further-options.ts';
@@ -14,6 +14,8 @@ export interface FollowUp {
   readonly reason: FollowUpRun['reason'];
   /** The follow-ups before it in the list also apply to its further runs. */
   readonly isOverOthers?: true;
+  /** Whether a seed of this scenario may get its violation from it. Drawing the plan may take runs. */
+  mayViolate?(scenario: Scenario, plan: () => ScenarioPlan): boolean;
   /** Whether its question can arise in this run. */
   appliesTo(run: Run, isOfSeed: boolean): boolean;
   /** Makes the first run and any further ones, and returns the result that stands for all. */

@@ -52,6 +52,7 @@ export function checksRaft({ properties }: Scenario): boolean {
 
 export const finishingNearMisses: FollowUp = {
   reason: 'near-miss',
+  mayViolate: hasSecondRuns,
   appliesTo: ({ scenario, plan }, isOfSeed) =>
     isOfSeed && plan.trials === undefined && plan.world.schedule === undefined && hasSecondRuns(scenario),
   decide,

@@ -15,6 +15,7 @@ import type { Search } from '../search.ts';
 import { endingAt, withFaults } from '../smaller-plans.ts';
 import type { Step } from '../step.ts';
 import { isShown, type Passed, type Shown } from '../try-run.ts';
+import { breachOf, detailOf } from '../../../../properties/finding.ts';
 
 /** A beginning is at least this long, because a system needs time to start. */
 const SHORTEST_US = 800_000;
@@ -118,7 +119,7 @@ export const lastFaults: Step = {
     const plan = withLastFaults(wayOf(search, round), count, round, model);
     const run = { plan, decisions: [], resolutions: [] };
     // Second runs cost several times as much as the first, and can only finish a run that broke the rule.
-    const hasBreach = best.finding.breach !== undefined;
+    const hasBreach = breachOf(best.finding) !== undefined;
     const first = search.run(run, !hasBreach);
     const breachUs = hasBreach && first !== null && !isShown(first) ? breachIn(first, best) : undefined;
     if (search.takeIfSmaller(breachUs === undefined ? first : search.run(run, true))) return;
@@ -134,13 +135,14 @@ function wayOf(search: Search, round: number): Way {
   const atUs = violationUs(best);
   const untilUs = atUs ?? plan.world.phases.faultPhaseUs;
   const toViolation = { plan, course: best.course, untilUs, needsHealing: atUs === null };
-  const toBreach = { ...toViolation, untilUs: best.finding.breach?.at ?? untilUs };
+  const toBreach = { ...toViolation, untilUs: breachOf(best.finding)?.at ?? untilUs };
   const way = [shortestBreaches.get(search) ?? toBreach, toBreach, toViolation][round % 3];
   return way !== undefined && strikesOf(way).length > 0 ? way : toViolation;
 }
 
 /** When a run broke the same rule as the best one. A replica that has lost entries shows it in its votes. */
-function breachIn({ course }: Passed, { finding: { raftRule } }: Shown): number | undefined {
+function breachIn({ course }: Passed, { finding }: Shown): number | undefined {
+  const raftRule = detailOf(finding, 'raft')?.raftRule;
   return course?.breaches.find(
     ({ rule }) => rule === raftRule || (rule === 'older-log' && raftRule === 'lost-entries'),
   )?.atUs;

@@ -7,7 +7,11 @@
  * work, the director emits a `cardMoment`. The plan's fault is triggered by the nth of these *moments*. The
  * *rivals* are the callers in other workers, which compete for the lock meanwhile.
  */
-import type { CardObservation, Moment, VictimPhase } from '../../../../properties/programs/data/card-observations.ts';
+import type {
+  CardObservation,
+  Moment,
+  VictimPhase,
+} from '../../../../properties/programs/data/card-observations.ts';
 import type { Outcome } from '../../../../core/observe.ts';
 import type { Ports } from '../../../../core/ports.ts';
 import { VICTIM } from '../../../../properties/programs/card/run-facts.ts';

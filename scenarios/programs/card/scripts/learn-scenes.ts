@@ -16,6 +16,8 @@ import { learn } from '../../schedule/learning.ts';
 import type { Stated } from '../options.ts';
 import type { Mode, Scene, SceneName } from './script.ts';
 import { stepsIn, type Steps } from './steps.ts';
+import { detailOf } from '../../../../properties/finding.ts';
+import { cardOf } from '../../../../reports/programs/card/cells.ts';
 
 export interface LearntScene extends Steps {
   readonly scene: Scene;
@@ -78,12 +80,12 @@ function play(scenario: Scenario, plan: ScenarioPlan): Omit<LearntScene, 'scene'
     caller,
     doomedUs: record.faults[0]?.fromUs,
     hasWorked: all.some((one) =>
-      scenario.card?.kind === 'barrier'
+      cardOf(scenario)?.kind === 'barrier'
         ? one.kind === 'cardSettled' && one.call === call && one.error === null
         : one.kind === 'cardEntered' && one.call === call,
     ),
     fills:
       all.some(({ kind }) => kind === 'cardScriptEnded') && all.every(({ kind }) => kind !== 'cardStuck'),
-    mistakes: findings.map(({ rule, card }) => signatureOf(rule, card?.harm)),
+    mistakes: findings.map((one) => signatureOf(one.rule, detailOf(one, 'card')?.card.harm)),
   };
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { WaitWatch } from '../../../../sim/programs/index.ts';
-import { atEnd, calls, crashes, redis, scenario, services } from '../../../index.ts';
+import { atEnd, calls, crashes, redis, scenario, services } from '../../../backends/index.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 import { findWaits } from './find-waits.ts';

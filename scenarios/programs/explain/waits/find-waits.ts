@@ -14,6 +14,7 @@ import { lookAt, repeaterOf, type Look } from './look.ts';
 import { hangingPromises } from './promises.ts';
 import { stepsOf } from './steps.ts';
 import { openTimers } from './timers.ts';
+import { breachOf } from '../../../../properties/finding.ts';
 
 const WAITS_MAX = 6;
 /** The limit for waits that healthy programs have, too. */
@@ -53,7 +54,7 @@ export function findWaits(
   const look = lookAt(scenario, run, finding, tryRepeat);
   if (look === null) return { waits: [], steps: [], runs, isComplete };
   // Finding the statement takes seconds in the debugger, and cannot explain what a program has sent.
-  const dropsMax = finding.wrongAnswer === undefined && finding.breach === undefined ? DROPS_MAX : 0;
+  const dropsMax = finding.wrongAnswer === undefined && breachOf(finding) === undefined ? DROPS_MAX : 0;
   const found = mostTelling(candidatesOf(look).filter((one) => !isNoise(look, one))).map(
     (candidate, index) => {
       const { lost } = candidate;

@@ -1,7 +1,7 @@
 /** Final checks that cannot run, and checks that fail although a request of theirs went wrong. */
 import { expect, test } from 'vitest';
 import { projectWith } from '../../../../sim/programs/harness.test-support.ts';
-import { atEnd, exactly, inMacrotask, runSeed, scenario, services } from '../../../index.ts';
+import { atEnd, exactly, inMacrotask, runSeed, scenario, services } from '../../../backends/index.ts';
 
 const files = {
   'shop.mjs': `

@@ -6,7 +6,6 @@ import { exportedNames } from '../../../../sim/programs/index.ts';
 import { slashed } from '../../../../sim/platform/real-paths.ts';
 import { checkNames } from '../../../engine/author/check-names.ts';
 import { clientName } from '../../../engine/author/host-names.ts';
-import type { System } from '../../../engine/author/scenario.ts';
 import type { OwnFunctions } from './callee.ts';
 import { clientOf } from './client.ts';
 import { EXPORTS_PORT } from './exports.ts';
@@ -18,6 +17,7 @@ import type { Awaited } from './readiness.ts';
 import { checkZone, fileAt, refuse, type Environment, type Service } from '../service.ts';
 import type { HeadersOption } from './signing.ts';
 import { asTab } from './tab.ts';
+import type { System } from '../../types.ts';
 
 /** The module of the clients, with its settings. */
 export interface Client extends Pick<Service, 'modules' | 'addons'> {

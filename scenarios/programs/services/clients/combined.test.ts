@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { streamOf } from '../../../../sim/random/random.ts';
-import type { Workload } from '../../../engine/author/scenario.ts';
 import { calls, type CallContext } from './calls.ts';
 import { combined } from './combined.ts';
 import { lazyWorkload } from './lazy-workload.ts';
+import type { Workload } from '../../types.ts';
 
 const withId = ({ unique }: CallContext) => ({ id: unique() });
 

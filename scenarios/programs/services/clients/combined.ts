@@ -3,10 +3,10 @@ import { sum } from 'd3-array';
 import { functionOf } from '../../../../properties/programs/services/calls.ts';
 import { addCounters, type Counters } from '../../../../reports/result/counts/counters.ts';
 import { streamOf } from '../../../../sim/random/random.ts';
-import type { PlannedOperation, Workload } from '../../../engine/author/scenario.ts';
+import type { PlannedOperation } from '../../../engine/author/scenario.ts';
 import { operationsMax } from '../../../engine/author/workload.ts';
 import { ScenarioError } from '../../../engine/input/scenario-error.ts';
-import type { Learner } from '../../extensions.ts';
+import type { Learner, Workload } from '../../types.ts';
 import { drawCallOf, withSingleCalls, type DrawCall } from './single-calls.ts';
 
 const SEEDS = 1_000_000_000;

@@ -1,7 +1,6 @@
 /** A generated workload may need a run of the system. So it is made only when a plan is drawn. */
 import assert from 'node:assert';
-import type { Workload } from '../../../engine/author/scenario.ts';
-import type { Learner } from '../../extensions.ts';
+import type { Learner, Workload } from '../../types.ts';
 import { editsFor } from './load-edits.ts';
 import { drawCallOf, withSingleCalls } from './single-calls.ts';
 

@@ -1,7 +1,7 @@
 /** Runs a seed for the tests of set-ups, readiness, logins and generated calls. */
 import type { SeedResult } from '../../../engine/run/run-contract.ts';
-import type { Scenario } from '../../../index.ts';
-import { inMacrotask, runSeed } from '../../../index.ts';
+import type { Scenario } from '../../../backends/index.ts';
+import { inMacrotask, runSeed } from '../../../backends/index.ts';
 
 export const reliableNetwork = { lossPpm: 0, duplicationPpm: 0, reorderPpm: 0 };
 

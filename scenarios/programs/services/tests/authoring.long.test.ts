@@ -1,6 +1,6 @@
 /** These tests take too long for `authoring.test.ts`. */
 import { expect, test } from 'vitest';
-import { calls, inMacrotask } from '../../../index.ts';
+import { calls, inMacrotask } from '../../../backends/index.ts';
 import { orSayWhere } from '../../runtime/endless.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 import { shop, run } from './authoring.test-support.ts';

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
-import type { ScenarioSpec } from '../../../index.ts';
-import { calls, inMacrotask, scenario, services } from '../../../index.ts';
+import type { ScenarioSpec } from '../../../backends/index.ts';
+import { calls, inMacrotask, scenario, services } from '../../../backends/index.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 
 export const from = mkdtempSync(join(tmpdir(), 'authoring-'));

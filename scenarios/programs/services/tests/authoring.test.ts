@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { atEnd, calls, inMacrotask, linearizable, pauses, services, stub } from '../../../index.ts';
+import { atEnd, calls, inMacrotask, linearizable, pauses, services, stub } from '../../../backends/index.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 import { verifySeed } from '../../../engine/run/verify-run.ts';
 import { holds, planArbitrary } from '../../../testing/fast-check.ts';

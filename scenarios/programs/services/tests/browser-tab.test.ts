@@ -13,7 +13,7 @@ import {
   services,
   type Client,
   type ExactFault,
-} from '../../../index.ts';
+} from '../../../backends/index.ts';
 import { isolated } from '../../../../sim/faults/nemesis/partitions.ts';
 import { startsAt, storm } from '../../../../sim/faults/nemesis/storm.ts';
 import { hosts } from '../../../../sim/faults/targets.ts';

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { folderWith } from '../../../../sim/programs/harness.test-support.ts';
 import { withWorld } from '../../../engine/author/plan-parts.ts';
 import type { ScenarioPlan } from '../../../engine/author/scenario.ts';
-import type { Scenario, Service } from '../../../index.ts';
-import { calls, crashes, deployments, healthy, redis, scenario, services } from '../../../index.ts';
+import type { Scenario, Service } from '../../../backends/index.ts';
+import { calls, crashes, deployments, healthy, redis, scenario, services } from '../../../backends/index.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import { observedRun } from './machines.test-support.ts';
 

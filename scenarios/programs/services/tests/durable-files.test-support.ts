@@ -9,8 +9,8 @@ import {
   runSeed,
   scenario,
   services,
-} from '../../../index.ts';
-import type { Nemesis } from '../../../index.ts';
+} from '../../../backends/index.ts';
+import type { Nemesis } from '../../../backends/index.ts';
 
 /** Usual ways to keep a small state in a file. */
 const ways = {

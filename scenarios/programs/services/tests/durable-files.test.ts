@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Nemesis } from '../../../index.ts';
+import type { Nemesis } from '../../../backends/index.ts';
 import { failingSyncs, kills, noRoom, powerCuts, safeWays, violating } from './durable-files.test-support.ts';
 import type { Way } from './durable-files.test-support.ts';
 

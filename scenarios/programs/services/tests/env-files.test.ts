@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { isEnvFile, readEnvText } from '../../../../sim/platform/env-files.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
-import { inMacrotask, scenario, services } from '../../../index.ts';
+import { inMacrotask, scenario, services } from '../../../backends/index.ts';
 
 function folderWith(files: Record<string, string>) {
   const from = mkdtempSync(join(tmpdir(), 'env-files-'));

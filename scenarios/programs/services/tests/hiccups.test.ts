@@ -2,8 +2,8 @@
 import { pbkdf2Sync } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../../sim/programs/harness.test-support.ts';
-import type { Scenario } from '../../../index.ts';
-import { calls, crashes, hiccups, scenario, services } from '../../../index.ts';
+import type { Scenario } from '../../../backends/index.ts';
+import { calls, crashes, hiccups, scenario, services } from '../../../backends/index.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 import { usedMs } from '../../../engine/run/thread-time.ts';

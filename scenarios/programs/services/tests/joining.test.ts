@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { exactly, inMacrotask, runSeed, scenario, services } from '../../../index.ts';
-import { folderWith } from '../../files.test-support.ts';
+import { exactly, inMacrotask, runSeed, scenario, services } from '../../../backends/index.ts';
+import { folderWith } from '../../../../dev/build/folders.ts';
 
 /**
  * The first host listens from 3 s on. @returns the times of the joiner's starts in seconds, and the findings

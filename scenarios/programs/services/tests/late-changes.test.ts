@@ -1,7 +1,7 @@
 /** A program that changes a class after its start disturbs the other hosts. `runSeed` must not blame them. */
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../../sim/programs/harness.test-support.ts';
-import { inMacrotask, runSeed, scenario, services, verifySeed } from '../../../index.ts';
+import { inMacrotask, runSeed, scenario, services, verifySeed } from '../../../backends/index.ts';
 
 /** A host for each of these programs in CommonJS. */
 function worldOf(...texts: string[]) {

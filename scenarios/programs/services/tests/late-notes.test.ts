@@ -1,6 +1,6 @@
 /** Programs whose code has both early and late notes. */
 import { expect, test } from 'vitest';
-import { barrierProperties, inMacrotask, lockProperties, runSeed } from '../../../index.ts';
+import { barrierProperties, inMacrotask, lockProperties, runSeed } from '../../../backends/index.ts';
 import { noting, resultOf } from './noting.test-support.ts';
 
 const program = (text: string): string =>

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { folderWith } from '../../../../sim/programs/harness.test-support.ts';
 import { withWorld } from '../../../engine/author/plan-parts.ts';
-import type { Scenario } from '../../../index.ts';
+import type { Scenario } from '../../../backends/index.ts';
 import {
   crashes,
   damage,
@@ -14,7 +14,7 @@ import {
   scenario,
   services,
   writeErrors,
-} from '../../../index.ts';
+} from '../../../backends/index.ts';
 import { observedRun } from './machines.test-support.ts';
 
 function worldOf(app: string, spec: Partial<Parameters<typeof scenario>[0]>): Scenario {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { projectWith } from '../../../../sim/programs/harness.test-support.ts';
-import { calls, postgres, scenario, services } from '../../../index.ts';
+import { calls, postgres, scenario, services } from '../../../backends/index.ts';
 import { reliableNetwork, ranOf } from './application.test-support.ts';
 
 const client = `

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { timelineSentence } from '../../../../reports/timeline/step.ts';
 import { folderWith } from '../../../../sim/programs/harness.test-support.ts';
-import * as s from '../../../index.ts';
+import * as s from '../../../backends/index.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 import { verifySeed } from '../../../engine/run/verify-run.ts';

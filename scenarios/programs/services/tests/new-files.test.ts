@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { unsyncedFolders } from '../../../../reports/result/counts/folder-syncs.ts';
 import { folderWith } from '../../../../sim/programs/harness.test-support.ts';
-import { crashes, scenario, services } from '../../../index.ts';
+import { crashes, scenario, services } from '../../../backends/index.ts';
 import { observedRun } from './machines.test-support.ts';
 
 /** Saves a text in a new folder, and reads it after a power cut. */

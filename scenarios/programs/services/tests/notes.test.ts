@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { expect, test } from 'vitest';
-import type { Note } from '../../../index.ts';
-import { atMostOnce, checkNotes, property } from '../../../index.ts';
+import type { Note } from '../../../backends/index.ts';
+import { atMostOnce, checkNotes, property } from '../../../backends/index.ts';
 import { folderWithNotes, head, noting, resultOf } from './noting.test-support.ts';
 
 async function notesOf(programs: { readonly [file: string]: string }): Promise<readonly Note[]> {

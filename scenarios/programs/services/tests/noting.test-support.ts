@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { transformSync } from 'esbuild';
 import { onTestFinished } from 'vitest';
-import type { Property, Scenario, SeedResult, WrittenSpec } from '../../../index.ts';
-import { calls, inMacrotask, runSeed, scenario, services } from '../../../index.ts';
+import type { Property, Scenario, SeedResult, WrittenSpec } from '../../../backends/index.ts';
+import { calls, inMacrotask, runSeed, scenario, services } from '../../../backends/index.ts';
 
 const notes = readFileSync(join(import.meta.dirname, '../../../../sim/notes.ts'), 'utf8');
 /** The simulator would compile `notes.ts` again in each folder, but it loads CommonJS as it is. */

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { folderWith } from '../../../../sim/programs/harness.test-support.ts';
 import { withOverrides } from '../../../../sim/programs/servers/index.ts';
 import type { ServerOverrides } from '../../../../sim/programs/servers/index.ts';
-import { inMacrotask, runSeed, scenario, services, stub } from '../../../index.ts';
-import type { Scenario } from '../../../index.ts';
+import { inMacrotask, runSeed, scenario, services, stub } from '../../../backends/index.ts';
+import type { Scenario } from '../../../backends/index.ts';
 import type { RunOptions } from '../../../engine/run/run-contract.ts';
 import { recorderOf } from '../../../engine/run/what-led-to.ts';
 

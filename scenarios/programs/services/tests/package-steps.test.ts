@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { CallStack } from '../../../../core/observe-requests.ts';
 import { logOf } from '../../../../reports/programs/log/log.ts';
-import { crashes, jumpingWallClocks, scenario, services } from '../../../index.ts';
+import { crashes, jumpingWallClocks, scenario, services } from '../../../backends/index.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 import { recorderOf } from '../../../engine/run/what-led-to.ts';

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../../sim/programs/harness.test-support.ts';
 import { sharingBaseline } from '../../../backends/production/baseline/shared-baseline.test-support.ts';
-import type { BalancerOptions, Service } from '../../../index.ts';
-import { balancer, calls, deployments, healthy, scenario, services } from '../../../index.ts';
+import type { BalancerOptions, Service } from '../../../backends/index.ts';
+import { balancer, calls, deployments, healthy, scenario, services } from '../../../backends/index.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import { observedRun } from './machines.test-support.ts';
 

@@ -5,8 +5,8 @@ import { withFewCalls } from '../../../backends/atomic/few-calls.test-support.ts
 import { makeRepro } from '../../../engine/replay/repro-file.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
-import type { ScenarioSpec } from '../../../index.ts';
-import { atomicCalls, calls, crashes, redis, scenario, services } from '../../../index.ts';
+import type { ScenarioSpec } from '../../../backends/index.ts';
+import { atomicCalls, calls, crashes, redis, scenario, services } from '../../../backends/index.ts';
 
 const ofNode = "try { require('vm').measureMemory(); } catch {}";
 const once = `if (!globalThis.hasAsked) { globalThis.hasAsked = true; ${ofNode} }`;

@@ -1,7 +1,7 @@
 import assert from 'node:assert';
 import { describe, expect, test } from 'vitest';
 import { uncheckedIn } from '../../../../reports/result/unchecked.ts';
-import type { ExactFault, Property } from '../../../index.ts';
+import type { ExactFault, Property } from '../../../backends/index.ts';
 import {
   allDone,
   atMostHolders,
@@ -11,7 +11,7 @@ import {
   inOrder,
   inSequence,
   nothingLost,
-} from '../../../index.ts';
+} from '../../../backends/index.ts';
 import { noting, resultOf } from './noting.test-support.ts';
 
 type Programs = string | { readonly [file: string]: string };

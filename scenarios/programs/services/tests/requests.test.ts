@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { hostName } from '../../../../properties/run/hosts.ts';
 import { requestsOf } from '../../../../properties/programs/requests/requests.ts';
-import { atEnd, calls, redis, scenario, services } from '../../../index.ts';
+import { atEnd, calls, redis, scenario, services } from '../../../backends/index.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 import { recorderOf } from '../../../engine/run/what-led-to.ts';

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { whyIdle } from '../../../../reports/result/idle-runs.ts';
 import type { Files } from '../../../../sim/programs/harness.test-support.ts';
 import { projectWith } from '../../../../sim/programs/harness.test-support.ts';
-import { atEnd, calls, deployments, healthy, scenario, services, smtp } from '../../../index.ts';
-import type { ScenarioSpec, Service, ServicesOptions } from '../../../index.ts';
+import { atEnd, calls, deployments, healthy, scenario, services, smtp } from '../../../backends/index.ts';
+import type { ScenarioSpec, Service, ServicesOptions } from '../../../backends/index.ts';
 import type { Ran } from './application.test-support.ts';
 import { reliableNetwork, ranOf } from './application.test-support.ts';
 

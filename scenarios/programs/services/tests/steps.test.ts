@@ -7,7 +7,7 @@ import { requestsOf } from '../../../../properties/programs/requests/requests.ts
 import { connectionEntries } from '../../../../reports/programs/log/connections.ts';
 import { errorEntries } from '../../../../reports/programs/log/errors.ts';
 import { trafficEntries } from '../../../../reports/programs/log/traffic.ts';
-import { postgres, redis, scenario, services } from '../../../index.ts';
+import { postgres, redis, scenario, services } from '../../../backends/index.ts';
 import { inMacrotask } from '../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
 import { recorderOf } from '../../../engine/run/what-led-to.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { calls, converges } from '../../../index.ts';
+import { calls, converges } from '../../../backends/index.ts';
 import { noting, resultOf } from './noting.test-support.ts';
 
 /** The verdict on two replicas that show these states. */

@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { onTestFinished } from 'vitest';
 import { chromiumPath } from '../../../engine/page/chromium.test-support.ts';
-import { calls, exactly, inMacrotask, runSeed, scenario, services } from '../../../index.ts';
+import { calls, exactly, inMacrotask, runSeed, scenario, services } from '../../../backends/index.ts';
 
 /** The name of an exported function, or something that happens to the tab. */
 export type Step = string | { readonly does: 'disconnect' | 'connect' | 'reload' | 'crash' };

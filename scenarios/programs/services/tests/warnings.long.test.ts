@@ -1,8 +1,22 @@
 import { describe, expect, test } from 'vitest';
-import type { Scenario, ScenarioPlan, Service, WarningOptions, WrittenSpec } from '../../../index.ts';
-import { calls, crashes, inMacrotask, postgres, redis, repeatedCalls, runSeed } from '../../../index.ts';
-import { scenario, services, stub, warnings } from '../../../index.ts';
-import { folderWith } from '../../files.test-support.ts';
+import type {
+  Scenario,
+  ScenarioPlan,
+  Service,
+  WarningOptions,
+  WrittenSpec,
+} from '../../../backends/index.ts';
+import {
+  calls,
+  crashes,
+  inMacrotask,
+  postgres,
+  redis,
+  repeatedCalls,
+  runSeed,
+} from '../../../backends/index.ts';
+import { scenario, services, stub, warnings } from '../../../backends/index.ts';
+import { folderWith } from '../../../../dev/build/folders.ts';
 
 const serve = (body: string, before = ''): string => `
   import { createServer } from 'node:http';

@@ -24,6 +24,8 @@ import type { UniqueIndex } from '../../../../../sim/store.ts';
 import type { TrialChecker } from '../../search/kind.ts';
 import { isOutside, transactionOf } from './transactions.ts';
 import { makesDuplicates, updatedField, type RaceChanges } from './written-rows.ts';
+import { withTrialDetail } from '../../../../../properties/backends/details.ts';
+import { detailOf } from '../../../../../properties/finding.ts';
 
 /** The value of `Fix.change`. Without any field, it changes nothing. */
 export interface Change {
@@ -60,7 +62,8 @@ export function withFixes(
   checker: TrialChecker,
 ): Described {
   const { violation } = described;
-  const words = violation.trial?.requests.flatMap(({ text }) => text.split(/[^\w-]+/)) ?? [];
+  const words =
+    detailOf(violation, 'trial')?.trial?.requests.flatMap(({ text }) => text.split(/[^\w-]+/)) ?? [];
   const fixes = fixesFor({
     steps: causedSteps(together),
     racing: racingSteps(together, orders, checker.roles.queues),
@@ -69,7 +72,7 @@ export function withFixes(
       constants.includes(value) || (/^(true|false|t|f)$/.test(value) && !words.includes(value)),
     fixesOf: (server) => definitionOf(serviceAt(checker.hosts.services, server)?.kind ?? '')?.fixes,
   });
-  return { ...described, violation: { ...violation, fixes } };
+  return { ...described, violation: withTrialDetail(violation, { fixes }) };
 }
 
 /** @forTests */

@@ -1,7 +1,7 @@
 /** These tests take too long for `balancer.test.ts`. */
 import { expect, test } from 'vitest';
 import { folderWith } from '../../../../../sim/programs/harness.test-support.ts';
-import { balancer, calls, deployments, scenario, services } from '../../../../index.ts';
+import { balancer, calls, deployments, scenario, services } from '../../../../backends/index.ts';
 import { files, shop, firstTimeline } from './balancer.test-support.ts';
 
 test('a server that closes idle connections before the balancer does causes a 502', async () => {

@@ -1,7 +1,7 @@
 import { timelineSentence } from '../../../../../reports/timeline/step.ts';
 import { folderWith } from '../../../../../sim/programs/harness.test-support.ts';
-import type { BalancerOptions } from '../../../../index.ts';
-import { balancer, calls, scenario, services, slowLinks } from '../../../../index.ts';
+import type { BalancerOptions } from '../../../../backends/index.ts';
+import { balancer, calls, scenario, services, slowLinks } from '../../../../backends/index.ts';
 import { inMacrotask } from '../../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../../engine/run/run-seed.ts';
 

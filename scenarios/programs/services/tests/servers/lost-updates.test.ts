@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { placesOf } from '../../../../../reports/result/places.ts';
-import { calls, lostUpdates, redis, scenario, services } from '../../../../index.ts';
+import { calls, lostUpdates, redis, scenario, services } from '../../../../backends/index.ts';
 import { inMacrotask } from '../../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../../engine/run/run-seed.ts';
 

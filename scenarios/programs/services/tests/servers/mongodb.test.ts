@@ -8,8 +8,8 @@ import {
   runSeed,
   scenario,
   services,
-} from '../../../../index.ts';
-import type { ExactRun, Property } from '../../../../index.ts';
+} from '../../../../backends/index.ts';
+import type { ExactRun, Property } from '../../../../backends/index.ts';
 
 const client = `import assert from 'node:assert';
   import { setTimeout as sleep } from 'node:timers/promises';

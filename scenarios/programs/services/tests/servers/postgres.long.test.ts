@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { crashes, lostUpdates, inMacrotask, runSeed } from '../../../../index.ts';
+import { crashes, lostUpdates, inMacrotask, runSeed } from '../../../../backends/index.ts';
 import { bank, messagesOf } from './postgres.test-support.ts';
 
 test('if transactions lock the row, no account is overdrawn', async () => {

@@ -1,8 +1,16 @@
 /** A bank whose clients talk to PostgreSQL. */
 import { join } from 'node:path';
 import { projectWith } from '../../../../../sim/programs/harness.test-support.ts';
-import { atEnd, calls, inMacrotask, postgres, runSeed, scenario, services } from '../../../../index.ts';
-import type { Nemesis, Property, Scenario } from '../../../../index.ts';
+import {
+  atEnd,
+  calls,
+  inMacrotask,
+  postgres,
+  runSeed,
+  scenario,
+  services,
+} from '../../../../backends/index.ts';
+import type { Nemesis, Property, Scenario } from '../../../../backends/index.ts';
 
 const schema = `CREATE TABLE accounts (id int PRIMARY KEY, balance int NOT NULL);
      INSERT INTO accounts VALUES (1, 0);

@@ -10,8 +10,8 @@ import {
   runSeed,
   scenario,
   services,
-} from '../../../../index.ts';
-import type { Property } from '../../../../index.ts';
+} from '../../../../backends/index.ts';
+import type { Property } from '../../../../backends/index.ts';
 import { bank, messagesOf } from './postgres.test-support.ts';
 
 test('the state of the database has its rows, the newest first', async () => {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { scenario } from '../../../scenario.ts';
-import { crashes } from '../../../../index.ts';
+import { crashes } from '../../../../backends/index.ts';
 import { inMacrotask } from '../../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../../engine/run/run-seed.ts';
 import { calls } from '../../clients/calls.ts';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
 import { timelineSentence } from '../../../../../reports/timeline/step.ts';
-import { atEnd, calls, crashes, scenario } from '../../../../index.ts';
+import { atEnd, calls, crashes, scenario } from '../../../../backends/index.ts';
 import { inMacrotask } from '../../../../engine/run/macrotask.ts';
 import { runSeed } from '../../../../engine/run/run-seed.ts';
 import { services } from '../../services.ts';
