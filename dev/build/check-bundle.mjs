@@ -9,7 +9,7 @@ import { basename, join, relative } from 'node:path';
 import { licenceNotice } from './copied-packages.mjs';
 
 /** The packages that the command always loads. They are many small files, so the script has a copy. */
-const copied = ['yargs', 'zod', 'd3-array', 'dotenv', 'edn-data'];
+const copied = ['yargs', 'zod', 'd3-array', 'dotenv'];
 
 const copyPackages = (root) => ({
   name: 'copy-packages',

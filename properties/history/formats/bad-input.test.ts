@@ -67,8 +67,6 @@ test.each([
   ['a bracket too many', `${edn}}`, 'BAD_EDN', '2:1'],
   ['a key without a value', '{:process 0, :type}', 'BAD_EDN', '1:19'],
   ['an escape that is none', '{:process 0, :f "a\\q"}', 'BAD_EDN', '1:20'],
-  ['a tag called like a method', `${edn}{:process 0, :value #constructor 1}`, 'BAD_EDN', '2:21'],
-  ['another', `${edn}{:process 0, :value #hasOwnProperty {:a 1}}`, 'BAD_EDN', '2:21'],
   ['more after the vector', `[${edn}] ${edn}`, 'BAD_EDN', '2:3'],
   ['a form that is no map', `${edn}17`, 'BAD_EVENT', '2:1'],
   ['a map without a process', `${edn}{:type :ok, :f :read}`, 'BAD_EVENT', '2:1'],

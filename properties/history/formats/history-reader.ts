@@ -377,8 +377,8 @@ export class HistoryReader {
       this.#initial ??= found.initial;
       if (found.keyed !== null) this.#shape = { keyed: found.keyed, ...this.#shape, versioned: false };
     });
-    return decoderOf(forms, (form) => {
-      const said = 'text' in form ? readEdn(form, forms.alikes) : form;
+    return decoderOf(forms, (event) => {
+      const said = readEdn(event);
       // In version 1, a failed cas had compared nothing.
       return said !== null && version === 1 && said.type === 'fail' ? { ...said, hasError: true } : said;
     });

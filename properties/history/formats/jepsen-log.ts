@@ -6,16 +6,14 @@
  * lines: the test map before the events, the results after them. In `history.txt` each event has its own
  * line.
  */
-import { EdnForms } from './edn/edn-forms.ts';
 import { LookAlikes } from './edn/edn-look-alikes.ts';
-import { simpleValue } from './edn/edn-simple-values.ts';
-import { readEdnValue } from './edn/edn-values.ts';
 import { cutAdvice, HistoryError, quoted } from './history-error.ts';
 import type { EventType, SaidEvent } from './history-event.ts';
 import type { HistoryLimits } from './limits.ts';
 import { camelCase } from './meaning.ts';
 import { nemesisEvent } from './nemesis-events.ts';
 import type { TextLine } from './text-lines.ts';
+import { EdnParser, firstValue } from './edn/edn-parser.ts';
 
 const marker = /jepsen\.(?:util|print)(?: -|:)?\s+/;
 const event = /^(-?\d+|:[\w-]+)\s+:(invoke|ok|fail|info)\s+:([^\s,]+)(?:\s+(.*))?$/;
@@ -40,7 +38,7 @@ export function isJepsenText(line: string): boolean {
 }
 
 export class JepsenLines {
-  readonly #limits: HistoryLimits;
+  readonly #parser: EdnParser;
   readonly #alikes = new LookAlikes();
   /** Whether events stand on lines of their own; `null` before the first. */
   #areBare: boolean | null = null;
@@ -50,7 +48,7 @@ export class JepsenLines {
   #nextTest: number | null = null;
 
   constructor(limits: HistoryLimits) {
-    this.#limits = limits;
+    this.#parser = new EdnParser(limits);
   }
 
   /**
@@ -92,7 +90,7 @@ export class JepsenLines {
     const rest = matched[4];
     // An operation whose outcome is unknown has no answer, so its end may hold any text.
     const { value, hasError } =
-      type === 'info' ? unparsed : valueAndError(rest, line, this.#limits, this.#alikes);
+      type === 'info' ? unparsed : valueAndError(rest, line, this.#parser, this.#alikes);
     this.#mayContinue = hasError;
     return {
       type,
@@ -119,18 +117,13 @@ const unparsed: LineEnd = { value: undefined, hasError: true };
 function valueAndError(
   rest: string | undefined,
   { text, line }: TextLine,
-  limits: HistoryLimits,
+  parser: EdnParser,
   alikes: LookAlikes,
 ): LineEnd {
   if (rest === undefined) return { value: undefined, hasError: false };
-  const simple = simpleValue(rest, alikes);
-  if (simple !== undefined) return { value: simple, hasError: false };
   try {
-    const first = EdnForms.first(rest, limits);
-    if (first === null) return { value: undefined, hasError: false };
-    const [error] = first.form.errors?.values() ?? [];
-    if (error !== undefined) throw error;
-    return { value: readEdnValue(first.form, alikes), hasError: rest.slice(first.length).trim() !== '' };
+    const value = firstValue(parser, rest, alikes);
+    return { value, hasError: rest.slice(parser.at).trim() !== '' };
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error;
     const column = text.length - rest.length + (error.place?.column ?? 1);

@@ -9,11 +9,13 @@ import { checkLinearizable } from '../linearizability/check.ts';
 import type { ModelName } from '../linearizability/models-by-name.ts';
 import { modelNamed, modelNames } from '../linearizability/models-by-name.ts';
 import { Draws } from '../linearizability/random-history.test-support.ts';
-import { readEdnValue } from './edn/edn-values.ts';
 import { HistoryError } from './history-error.ts';
 import type { HistoryFormat } from './history-event.ts';
 import { parseHistory } from './parse-history.ts';
 import { writeHistory } from './write-history.ts';
+import { EdnParser, firstValue } from './edn/edn-parser.ts';
+import { LookAlikes } from './edn/edn-look-alikes.ts';
+import { historyLimits } from './limits.ts';
 
 /** A request, and its possible answers. */
 type RequestWithAnswers = readonly [op: object, ...answers: readonly unknown[]];
@@ -168,7 +170,7 @@ function eventsIn(edn: string): readonly HistoryEvent[] | null {
 const textLine = ({ process, type, f, value, error }: HistoryEvent): string =>
   `${process}\t:${type}\t:${f}\t${value}${error === undefined ? '' : `\t${error}`}\n`;
 const jsonLine = ({ process, type, f, value, error }: HistoryEvent): string => {
-  const said = readEdnValue({ text: value, place: { line: 1, column: 1 } });
+  const said = firstValue(new EdnParser(historyLimits), value, new LookAlikes());
   return `${JSON.stringify({ type, process: Number(process), f, value: said, error })}\n`;
 };
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { errorKey, usualError } from '../../result/counts/call-errors.ts';
-import { addCounters, trimmed } from '../../result/counts/counters.ts';
+import { addCounters, trimmed, type Counters } from '../../result/counts/counters.ts';
 
 const seeds = Array.from({ length: 25 }, (_, i) => ({
   errors: {
@@ -9,7 +9,7 @@ const seeds = Array.from({ length: 25 }, (_, i) => ({
     [errorKey('order', 'error: permission denied')]: 50,
   },
 }));
-const sumOf = (all: typeof seeds) => all.reduce((sum, one) => trimmed(addCounters(sum, one)), undefined);
+const sumOf = (all: typeof seeds) => all.reduce<Counters | undefined>((sum, one) => trimmed(addCounters(sum, one)), undefined);
 
 test('errors with ids do not push out the most frequent error', () => {
   expect(usualError(sumOf(seeds))).toEqual({ name: 'order', error: 'error: permission denied' });

@@ -14,6 +14,8 @@ const numerous = [
 export class LookAlikes {
   /** The kind that came first, by what its look-alikes have in common. */
   readonly #firstKinds = new Map<string | RegExp, string>();
+  /** What each keyword becomes. A history has few, and very often. */
+  readonly #keywords = new Map<string, string>();
 
   /** A string of EDN. Only the few that look like another kind are remembered. */
   string(text: string): string {
@@ -22,7 +24,12 @@ export class LookAlikes {
     return mayLookAlike ? this.text(text, 'string') : text;
   }
 
-  /** A value that becomes a text, such as a keyword or an instant. */
+  keyword(text: string): string {
+    const known = this.#keywords.get(text);
+    return known ?? this.#keywords.getOrInsert(text, this.text(text, 'keyword'));
+  }
+
+  /** A value that becomes a text, such as a symbol or an instant. */
   text(text: string, kind: string): string {
     return this.#isFirst(patternOf(text) ?? `text ${text}`, kind) ? text : `${text} (${kind})`;
   }

@@ -4,107 +4,55 @@
  * integer beyond the range of a double becomes a string of its digits with an N, and such a decimal one with
  * an M. `edn-look-alikes.ts` keeps values of different kinds apart.
  */
-import { parseEDNString } from 'edn-data';
 import { instantOf } from './edn-instants.ts';
-import { LookAlikes } from './edn-look-alikes.ts';
-import { simpleValue } from './edn-simple-values.ts';
+import type { LookAlikes } from './edn-look-alikes.ts';
 import { textOfLongDecimal } from '../exact-numbers.ts';
-import { HistoryError, quoted, type TextPlace } from '../history-error.ts';
 import { checkPlain } from '../plain-data.ts';
-import { inSetOrder } from './set-order.ts';
 
-/** A parsed form, as `edn-data` returns it. */
-type Parsed =
-  | string
-  | number
-  | bigint
-  | boolean
-  | null
-  | readonly Parsed[]
-  | { readonly map: readonly (readonly [Parsed, Parsed])[] }
-  | { readonly set: readonly Parsed[] }
-  | { readonly list: readonly Parsed[] }
-  | { readonly key: string }
-  | { readonly sym: string }
-  | { readonly char: string }
-  | { readonly tag: string; readonly val: Parsed };
+type Alikes = LookAlikes | null;
 
-/**
- * Reads the text of one form as plain data.
- * @param alikes those of the whole history
- * @throws HistoryError BAD_EDN, BAD_EVENT
- */
-export function readEdnValue(
-  { text, place }: { readonly text: string; readonly place: TextPlace },
-  alikes = new LookAlikes(),
-): unknown {
-  const simple = simpleValue(text, alikes);
-  return simple === undefined ? plain(parsed(text, place), { place, alikes }) : simple;
-}
+const constants = new Map<string, unknown>([
+  ['nil', null],
+  ['true', true],
+  ['false', false],
+]);
+const characters = new Map([
+  ['space', ' '],
+  ['newline', '\n'],
+  ['return', '\r'],
+  ['tab', '\t'],
+]);
+const integerPattern = /^([-+]?(?:0|[1-9]\d*))N?$/;
+const decimalPattern = /^[-+]?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?M?$/;
 
-interface Reading {
-  readonly place: TextPlace;
-  readonly alikes: LookAlikes;
-}
+const marked = (text: string, kind: string, alikes: Alikes): string => alikes?.text(text, kind) ?? text;
 
-/** The parser's own handler would make a `Date`. */
-const tagHandlers = {
-  inst(val: unknown): Parsed {
-    if (typeof val !== 'string') throw new Error('#inst value must be a string');
-    return { tag: 'inst', val };
-  },
-};
-
-function parsed(text: string, place: TextPlace): Parsed {
-  try {
-    return parseEDNString(text, { tagHandlers }) as Parsed;
-  } catch (error) {
-    throw new HistoryError(
-      'BAD_EDN',
-      place,
-      `this event cannot be read: ${(error as Error).message}`,
-      'correct it',
-    );
+/** A token that is no keyword and no tag. */
+export function atomOf(token: string, alikes: Alikes): unknown {
+  if (constants.has(token)) return constants.get(token);
+  if (token.startsWith('\\')) {
+    const name = token.slice(1);
+    const byCode = /^u[\da-fA-F]{4}$/.test(name) && String.fromCharCode(parseInt(name.slice(1), 16));
+    return marked(byCode || (characters.get(name) ?? name), 'character', alikes);
   }
-}
-
-/** Check this first: an array has a `map` as well. */
-function isVector(value: Parsed): value is readonly Parsed[] {
-  return Array.isArray(value);
-}
-
-function plain(value: Parsed, reading: Reading): unknown {
-  const { alikes } = reading;
-  if (typeof value === 'bigint') return integer(value, alikes);
-  if (typeof value === 'string') return alikes.string(value);
-  if (value === null || typeof value !== 'object') return value;
-  if (isVector(value)) return value.map((item) => plain(item, reading));
-  if ('map' in value) return record(value.map, '', reading);
-  if ('set' in value) return inSetOrder(value.set.map((item) => plain(item, reading)));
-  if ('list' in value) return value.list.map((item) => plain(item, reading));
-  if ('key' in value) return alikes.text(`:${value.key}`, 'keyword');
-  if ('sym' in value) return symbolOrNumber(value.sym, alikes);
-  if ('char' in value) return alikes.text(value.char, 'character');
-  return tagged(`#${value.tag}`, value.val, reading);
-}
-
-function integer(value: bigint, alikes: LookAlikes): number | string {
-  const number = Number(value);
-  return Number.isSafeInteger(number) ? number : alikes.text(`${value}N`, 'number');
-}
-
-/** The parser takes a ratio for a symbol, and also a long decimal, to which `edn-forms.ts` adds `MM`. */
-function symbolOrNumber(name: string, alikes: LookAlikes): number | string {
-  const decimal = name.endsWith('MM') ? textOfLongDecimal(name.replace(/M+$/, 'M')) : null;
-  if (decimal !== null) return alikes.text(decimal, 'number');
-  const [, above, below] = /^([-+]?\d+)\/(0*[1-9]\d*)$/.exec(name) ?? [];
-  if (above === undefined || below === undefined) return alikes.text(`'${name}`, 'symbol');
+  const digits = integerPattern.exec(token)?.[1];
+  if (digits !== undefined) return token === '-0' ? -0 : integer(BigInt(digits), alikes);
+  const long = textOfLongDecimal(token);
+  if (long !== null) return marked(long, 'number', alikes);
+  if (decimalPattern.test(token)) return Number.parseFloat(token);
+  const [, above, below] = /^([-+]?\d+)\/(0*[1-9]\d*)$/.exec(token) ?? [];
+  if (above === undefined || below === undefined) return marked(`'${token}`, 'symbol', alikes);
   const divisor = greatestDivisor(BigInt(above), BigInt(below));
   const numerator = BigInt(above) / divisor;
   const denominator = BigInt(below) / divisor;
   return denominator === 1n
     ? integer(numerator, alikes)
-    : alikes.text(`'${numerator}/${denominator}`, 'number');
+    : marked(`'${numerator}/${denominator}`, 'number', alikes);
+}
+
+function integer(value: bigint, alikes: Alikes): number | string {
+  const number = Number(value);
+  return Number.isSafeInteger(number) ? number : marked(`${value}N`, 'number', alikes);
 }
 
 function greatestDivisor(a: bigint, b: bigint): bigint {
@@ -117,46 +65,30 @@ function greatestDivisor(a: bigint, b: bigint): bigint {
   return divisor;
 }
 
-function tagged(tag: string, content: Parsed, reading: Reading): unknown {
-  const { alikes } = reading;
-  if (typeof content === 'string' && tag === '#inst') return alikes.text(instantOf(content), tag);
-  // The digits of a UUID may be written in either case.
-  if (typeof content === 'string' && tag === '#uuid') return alikes.text(content.toLowerCase(), tag);
-  if (content !== null && typeof content === 'object' && !isVector(content) && 'map' in content)
-    return record(content.map, tag, reading);
-  return alikes.tagged(plain(content, reading), tag);
+/** The digits of a UUID may be written in either case. */
+export function taggedText(tag: '#inst' | '#uuid', text: string, alikes: Alikes): string {
+  return marked(tag === '#inst' ? instantOf(text) : text.toLowerCase(), tag, alikes);
+}
+
+/** @param content no map */
+export function taggedValue(tag: string, content: unknown, alikes: Alikes): unknown {
+  return alikes === null ? content : alikes.tagged(content, tag);
+}
+
+/** An entry of a map, with the kind of key that it had. */
+export interface Field {
+  readonly kind: 'keyword' | 'string' | 'value';
+  readonly value: unknown;
 }
 
 /**
  * A map as an object with sorted keys, so that equal maps are equal as JSON. `__proto__` is a key like any
  * other.
  */
-function record(map: readonly (readonly [Parsed, Parsed])[], tag: string, reading: Reading): unknown {
-  const entries = new Map<string, { readonly kind: string; readonly value: unknown }>();
-  for (const [key, value] of map) {
-    const { name, kind } = fieldOf(key, reading);
-    if (entries.has(name)) {
-      throw new HistoryError(
-        'BAD_EVENT',
-        reading.place,
-        `the key ${quoted(name)} occurs twice in one map`,
-        'keep one of them',
-      );
-    }
-    entries.set(name, { kind, value: plain(value, reading) });
-  }
+export function recordOf(entries: ReadonlyMap<string, Field>, tag: string, alikes: Alikes): unknown {
   const sorted = [...entries].sort(([a], [b]) => (a < b ? -1 : 1));
   const fields = Object.fromEntries(sorted.map(([name, { value }]) => [name, value]));
-  return reading.alikes.map(fields, `${tag}{${sorted.map(([, { kind }]) => kind).join(' ')}}`);
-}
-
-/** The name that a key of a map gets in an object, and the kind of key that it was. */
-function fieldOf(key: Parsed, reading: Reading): { readonly name: string; readonly kind: string } {
-  if (key !== null && typeof key === 'object' && 'key' in key) return { name: key.key, kind: 'keyword' };
-  const simple = plain(key, reading);
-  return typeof simple === 'string'
-    ? { name: simple, kind: 'string' }
-    : { name: JSON.stringify(simple), kind: 'value' };
+  return alikes?.map(fields, `${tag}{${sorted.map(([, { kind }]) => kind).join(' ')}}`) ?? fields;
 }
 
 /** Names that can be written as keywords. */
