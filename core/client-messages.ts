@@ -45,7 +45,7 @@ export interface TransferRequest {
   readonly target: number;
 }
 
-/** Asks who belongs to the group. Any replica answers, with `ToldMembers`. */
+/** Asks who belongs to the group. Any replica answers, with `ReportedMembers`. */
 export interface MembersRequest {
   readonly type: 'members';
   readonly boot: number;
@@ -56,7 +56,7 @@ export interface MembersRequest {
 export const announcement = 0;
 
 /** The members in force. */
-export interface ToldMembers {
+export interface ReportedMembers {
   readonly voters: readonly number[];
   readonly learners: readonly number[];
   /** The voters before, while old and new ones decide together. Older releases do not tell them. */

@@ -34,7 +34,7 @@ export type {
   ReadRequest,
   Refusal,
   ReplyMessage,
-  ToldMembers,
+  ReportedMembers,
   TransferRequest,
   Welcome,
 } from './client-messages.ts';

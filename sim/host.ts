@@ -41,7 +41,7 @@ export interface Surroundings {
   observe(host: Host, observation: Observation, group: number, isBuiltIn: boolean): void;
   offer(host: Host, part: SelfChecking, group: number): void;
   readonly note?: ((host: Host, observation: Observation) => void) | undefined;
-  readonly isTold: boolean;
+  readonly isRecorded: boolean;
   readonly probe?: Probe | undefined;
   /** @internal */
   readonly detail?: Detail | undefined;
@@ -212,7 +212,7 @@ export function portsOf(host: Host, around: Surroundings): HostPorts {
     },
     note: note && ((observation) => note(host, observation)),
     inspect: (part, group) => around.offer(host, part, group),
-    isTold: around.isTold,
+    isRecorded: around.isRecorded,
     supervisor: host.supervisor,
     hiccups: host.hiccups,
     statements: host.statements,

@@ -31,7 +31,7 @@ export type {
 export type { Words } from './random/distributions.ts';
 export type { HandledEvent, Runtime } from './runtime.ts';
 export type { ConnectionFacts } from './streams/connection-faults.ts';
-export type { Trouble } from './streams/lan.ts';
+export type { NetworkFault } from './streams/lan.ts';
 export type {
   DeliveredMessage,
   MissedMessage,

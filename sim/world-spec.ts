@@ -51,7 +51,7 @@ export interface WorldSpec {
   /** From this event on, all random numbers are different ones. */
   readonly reseedAt?: ReseedAt | undefined;
   /** Whether people will read this run. Default: no. */
-  readonly isTold?: boolean;
+  readonly isRecorded?: boolean;
   /** Finds work that handlers leave for later. Without it, only a returned promise is noticed. */
   readonly runtime?: Runtime | undefined;
   /** Looks at a run that follows a schedule. @internal */

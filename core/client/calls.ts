@@ -22,7 +22,9 @@ export type ClientOperation =
   | Operation
   | Query
   | { readonly f: 'transfer'; readonly target: number }
-  /** Asks who belongs to the group: `ToldMembers`. A replica with a commit index below `asOf` is skipped. */
+  /**
+   * Asks who belongs to the group: `ReportedMembers`. A replica with a commit index below `asOf` is skipped.
+   */
   | { readonly f: 'members'; readonly asOf?: number }
   /**
    * Gives the group other members. It ends *ok* with the members in force, and with `error` if these are not

@@ -1,5 +1,5 @@
 /** The options of a client, with their defaults. */
-import type { ToldMembers } from '../client-messages.ts';
+import type { ReportedMembers } from '../client-messages.ts';
 import { CoreError, requireNumbers, sessionTtl } from '../errors.ts';
 import type { RosterRules } from './roster-rules.ts';
 import { clientRules, type ClientRules } from './rules.ts';
@@ -13,7 +13,7 @@ export interface Following {
   /** Where the replicas are at first. `servers` must be their places in this list: 0, 1, 2 … */
   readonly addresses: readonly string[];
   /** Where the members are that a replica has told, by their ids. */
-  readonly addressesOf: (told: ToldMembers) => ReadonlyMap<number, string>;
+  readonly addressesOf: (reported: ReportedMembers) => ReadonlyMap<number, string>;
   /** Replaced to plant mistakes. @internal */
   readonly rules?: RosterRules;
 }

@@ -1,5 +1,5 @@
 /** The decisions by which a client follows the members of its group (roster.ts), one small function each. */
-import type { ToldMembers } from '../client-messages.ts';
+import type { ReportedMembers } from '../client-messages.ts';
 
 /** Replicas announce changes by themselves. Questions make up for lost messages, and for older releases. */
 const askEveryUs = 2_000_000;
@@ -18,16 +18,16 @@ export const rosterRules = {
    * Whether these members take the place of those that the client trusts. A replica that was away may tell
    * members of long ago, and an entry that is not committed may be undone.
    */
-  replacesTrusted(told: ToldMembers, trusted: ToldMembers | null): boolean {
-    return told.committed === true && told.since >= (trusted?.since ?? 0);
+  replacesTrusted(reported: ReportedMembers, trusted: ReportedMembers | null): boolean {
+    return reported.committed === true && reported.since >= (trusted?.since ?? 0);
   },
 
   /**
    * Whether the client uses these members besides the trusted ones. The replica that told them may be gone
    * before it can say that they are committed.
    */
-  addsToTrusted(told: ToldMembers, trusted: ToldMembers | null): boolean {
-    return told.since > (trusted?.since ?? -1);
+  addsToTrusted(reported: ReportedMembers, trusted: ReportedMembers | null): boolean {
+    return reported.since > (trusted?.since ?? -1);
   },
 
   /**

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ClientMessage, ToldMembers } from '../client-messages.ts';
+import type { ClientMessage, ReportedMembers } from '../client-messages.ts';
 import { Client } from './client.ts';
 
 /** A client whose replicas are played by hand. The group knows replica 3 at the address `at3`. */
@@ -13,7 +13,7 @@ class Bench {
   #sent: { readonly to: number; readonly message: ClientMessage }[] = [];
 
   constructor(...addresses: string[]) {
-    const addressesOf = ({ voters }: ToldMembers) => new Map(voters.map((id) => [id, `at${id}`]));
+    const addressesOf = ({ voters }: ReportedMembers) => new Map(voters.map((id) => [id, `at${id}`]));
     const following = { addresses, addressesOf };
     const random = { below: () => 0, between: (least: number) => least } as never;
     this.client = new Client({ servers: [...addresses.keys()], following, node: 9, boot: 1 }, random);
@@ -50,7 +50,7 @@ class Bench {
   }
 
   /** The replica accepts the client, and answers its first question. */
-  meet(address: string, id: number, value: ToldMembers): void {
+  meet(address: string, id: number, value: ReportedMembers): void {
     this.connect(address, id);
     const [{ nonce }] = this.take(address) as [{ nonce: number } & ClientMessage];
     this.say(address, { type: 'welcome', nonce, boot: 1, leader: -1 });
@@ -58,7 +58,7 @@ class Bench {
     this.say(address, { type: 'reply', boot: 1, attempt, value, place: 0 });
   }
 
-  announce(address: string, value: ToldMembers): void {
+  announce(address: string, value: ReportedMembers): void {
     this.say(address, { type: 'reply', boot: 1, attempt: 0, value, place: 0 });
   }
 
@@ -73,7 +73,7 @@ class Bench {
   }
 }
 
-const told = (since: number, voters: number[], committed = true): ToldMembers => ({
+const reported = (since: number, voters: number[], committed = true): ReportedMembers => ({
   voters,
   learners: [],
   since,
@@ -83,9 +83,9 @@ const told = (since: number, voters: number[], committed = true): ToldMembers =>
 /** The only replica was replaced by replica 1. */
 function moved(): Bench {
   const bench = new Bench('at0');
-  bench.meet('at0', 0, told(0, [0]));
-  bench.announce('at0', told(9, [1]));
-  bench.meet('at1', 1, told(9, [1]));
+  bench.meet('at0', 0, reported(0, [0]));
+  bench.announce('at0', reported(9, [1]));
+  bench.meet('at1', 1, reported(9, [1]));
   return bench;
 }
 
@@ -102,7 +102,7 @@ test('an idle client asks again, because replicas of an older release announce n
 test('a replica of the first release is never asked for the members', () => {
   const bench = new Bench('at0', 'at1');
   bench.connect('at0', 0, 1);
-  bench.meet('at1', 1, told(0, [0, 1]));
+  bench.meet('at1', 1, reported(0, [0, 1]));
   bench.lose('at1');
   bench.wait(10_000_000);
   expect(bench.take('at0')).toEqual([]);
@@ -111,7 +111,7 @@ test('a replica of the first release is never asked for the members', () => {
 
 test('the client corrects the ids that it expects, because the first release insists on them', () => {
   const bench = new Bench('at2', 'at0');
-  bench.meet('at2', 2, told(0, [0, 1, 2]));
+  bench.meet('at2', 2, reported(0, [0, 1, 2]));
   expect(bench.wanted).toEqual(['at2', 'at0', 'at1']);
   expect(bench.expected).toEqual([2, 0, 1]);
 });
@@ -120,23 +120,23 @@ test('while a member is silent, the given addresses are tried too, and members o
   const bench = moved();
   bench.lose('at1');
   expect(bench.wanted).toEqual(['at0', 'at1']);
-  bench.meet('at0', 0, told(4, [0, 5]));
+  bench.meet('at0', 0, reported(4, [0, 5]));
   expect(bench.wanted).toEqual(['at0', 'at1']);
 });
 
 test('members that are not committed take the place of nobody, and do not hide later ones', () => {
   const bench = moved();
-  bench.announce('at1', told(30, [2], false));
+  bench.announce('at1', reported(30, [2], false));
   expect(bench.wanted).toEqual(expect.arrayContaining(['at1', 'at2']));
-  bench.announce('at1', told(20, [1, 3]));
-  bench.meet('at3', 3, told(20, [1, 3]));
+  bench.announce('at1', reported(20, [1, 3]));
+  bench.meet('at3', 3, reported(20, [1, 3]));
   expect(bench.wanted).toEqual(['at1', 'at3']);
 });
 
 test('a given address that works is kept, whatever the group calls that replica', () => {
   const bench = new Bench('tunnel-to-1', 'tunnel-to-0');
-  bench.meet('tunnel-to-1', 1, told(0, [0, 1]));
-  bench.meet('tunnel-to-0', 0, told(0, [0, 1]));
+  bench.meet('tunnel-to-1', 1, reported(0, [0, 1]));
+  bench.meet('tunnel-to-0', 0, reported(0, [0, 1]));
   expect(bench.wanted).toEqual(['tunnel-to-1', 'tunnel-to-0']);
   bench.client.submit(0, 1, { f: 'get', key: 'a' });
   const [{ nonce }] = bench.take('tunnel-to-1') as [{ nonce: number } & ClientMessage];

@@ -10,7 +10,7 @@
  * a lost one. The decisions are in roster-rules.ts.
  */
 import { announcement } from '../client-messages.ts';
-import type { ClientMessage, ToldMembers } from '../client-messages.ts';
+import type { ClientMessage, ReportedMembers } from '../client-messages.ts';
 import { defined } from '../assert.ts';
 import { levels } from '../level.ts';
 import { never } from '../never.ts';
@@ -41,7 +41,7 @@ interface Contact {
   /** A question or its `hello` has no answer yet. */
   isAsked: boolean;
   askAtUs: number;
-  told: ToldMembers | null;
+  reported: ReportedMembers | null;
 }
 
 export class Roster {
@@ -58,7 +58,7 @@ export class Roster {
   readonly #contacts: Contact[];
   /** These contacts get the calls. */
   #serving: readonly Contact[];
-  #trusted: ToldMembers | null = null;
+  #trusted: ReportedMembers | null = null;
   /** The connections that the driver was told last, to compare with. */
   #wantedKey = '';
   /** When `wake` has work. */
@@ -119,7 +119,7 @@ export class Roster {
       case 'reply':
         if (message.attempt === contact.question) this.#answered(nowUs, contact);
         else if (message.attempt !== announcement) return message;
-        this.learn(nowUs, node, message.value as ToldMembers);
+        this.learn(nowUs, node, message.value as ReportedMembers);
         return null;
       case 'refusal':
         // A replica that joins does not know the members yet. It announces them when it does.
@@ -140,9 +140,9 @@ export class Roster {
   }
 
   /** A replica has told the members. */
-  learn(nowUs: number, node: number, told: ToldMembers): void {
-    defined(this.#contacts[node], 'only a contact tells the members').told = told;
-    if (this.#rules.replacesTrusted(told, this.#trusted)) this.#trusted = told;
+  learn(nowUs: number, node: number, reported: ReportedMembers): void {
+    defined(this.#contacts[node], 'only a contact tells the members').reported = reported;
+    if (this.#rules.replacesTrusted(reported, this.#trusted)) this.#trusted = reported;
     this.#choose(nowUs);
   }
 
@@ -222,12 +222,12 @@ export class Roster {
   /** The trusted members, and those that may have come since. */
   #members(): readonly Contact[] {
     const trusted = this.#trusted;
-    const newer = this.#contacts.flatMap(({ told }) =>
-      told !== null && this.#rules.addsToTrusted(told, trusted) ? [told] : [],
+    const newer = this.#contacts.flatMap(({ reported }) =>
+      reported !== null && this.#rules.addsToTrusted(reported, trusted) ? [reported] : [],
     );
-    return (trusted === null ? newer : [trusted, ...newer]).flatMap((told) => {
-      const ids = [...(told.outgoing ?? []), ...told.voters, ...told.learners];
-      const addresses = this.#addressesOf(told);
+    return (trusted === null ? newer : [trusted, ...newer]).flatMap((reported) => {
+      const ids = [...(reported.outgoing ?? []), ...reported.voters, ...reported.learners];
+      const addresses = this.#addressesOf(reported);
       return ids.flatMap((id) => {
         const address = addresses.get(id);
         return address === undefined ? [] : [this.#contactTo(id, address)];
@@ -270,7 +270,7 @@ const unconnected = {
 };
 
 function contactOf(address: string, peer: Peer, id: number, isGiven: boolean): Contact {
-  return { address, peer, isGiven, id, isWanted: false, told: null, ...unconnected };
+  return { address, peer, isGiven, id, isWanted: false, reported: null, ...unconnected };
 }
 
 function disconnect(contact: Contact): void {

@@ -3,7 +3,7 @@
  * `next=4 0=127.0.0.1:7000 3=127.0.0.1:7003`. `next` is the id for the next new replica. An id is never used
  * again.
  */
-import type { ToldMembers } from '../client-messages.ts';
+import type { ReportedMembers } from '../client-messages.ts';
 import { isSameWish } from '../raft/members.ts';
 import type { Wish } from '../raft/members.ts';
 import { parseAddress, showAddress } from './network/address.ts';
@@ -39,7 +39,7 @@ export function parseMemberList(text: string): MemberList {
 }
 
 /** The members that a replica told, without others in the list: those that a change removes. */
-export function addressesOf({ voters, learners }: ToldMembers, { addresses }: MemberList): Addresses {
+export function addressesOf({ voters, learners }: ReportedMembers, { addresses }: MemberList): Addresses {
   return new Map([...addresses].filter(([id]) => voters.includes(id) || learners.includes(id)));
 }
 
@@ -63,7 +63,7 @@ export function addedBy({ add = [], addLearners = [] }: MemberChange): readonly 
 
 /** Why a change cannot be meant, or `null`. To remove a replica that has left already does no harm. */
 export function mistakeIn(
-  reported: ToldMembers,
+  reported: ReportedMembers,
   change: MemberChange,
 ): 'UNKNOWN_MEMBER' | 'MEMBER_TWICE' | null {
   const { next } = parseMemberList(reported.hosts ?? '');
@@ -73,13 +73,13 @@ export function mistakeIn(
 }
 
 /** Whether a wish changes nothing. */
-export function isAsWished(reported: ToldMembers, wish: Wish): boolean {
+export function isAsWished(reported: ReportedMembers, wish: Wish): boolean {
   const { voters, learners, hosts } = reported;
   return hosts !== undefined && isSameWish({ voters, learners, hosts }, wish);
 }
 
 /** Whether these members are those before a change, or those after its first step: new voters as learners. */
-export function isOnTheWay(found: ToldMembers, before: ToldMembers, wish: Wish): boolean {
+export function isOnTheWay(found: ReportedMembers, before: ReportedMembers, wish: Wish): boolean {
   const { voters, learners, since } = before;
   if (found.since === since) return true;
   const newcomers = wish.voters.filter((id) => !voters.includes(id) && !learners.includes(id));
@@ -90,7 +90,7 @@ export function isOnTheWay(found: ToldMembers, before: ToldMembers, wish: Wish):
 
 /** The whole list that a change leads to. @throws HostError `BAD_ADDRESS` */
 export function wishOf(
-  reported: ToldMembers,
+  reported: ReportedMembers,
   { add = [], addLearners = [], remove = [] }: MemberChange,
 ): Wish {
   const list = parseMemberList(reported.hosts ?? '');

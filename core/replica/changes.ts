@@ -4,7 +4,7 @@
  * be removed and gone before the client asks again.
  */
 import { announcement } from '../client-messages.ts';
-import type { ChangeRequest, MembersRequest, ToldMembers } from '../client-messages.ts';
+import type { ChangeRequest, MembersRequest, ReportedMembers } from '../client-messages.ts';
 import type { CoreErrorCode } from '../errors.ts';
 import { isKnown } from '../raft/members.ts';
 import type { Members, Wish } from '../raft/members.ts';
@@ -104,7 +104,7 @@ export class Changes {
     return raft.wasRemoved || raft.members.since <= raft.commitIndex;
   }
 
-  #members(): ToldMembers {
+  #members(): ReportedMembers {
     const { incoming, outgoing, learners, voted, since, hosts } = this.#parts.raft.members;
     const { memberHosts } = this.#options;
     const reported = { voters: incoming, learners, since };

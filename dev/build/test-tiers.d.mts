@@ -1,4 +1,4 @@
-export const dearTests: readonly string[];
+export const expensiveTests: readonly string[];
 export const alwaysTested: readonly string[];
 export const tiers: {
   readonly [tier in 'test' | 'test:integration' | 'test:long']: (file: string) => boolean;

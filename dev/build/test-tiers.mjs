@@ -6,7 +6,7 @@
 import { layerOf } from './layers.mjs';
 
 /** Tests of the testbed that take about five CPU seconds or more, or that need Chromium or Redis. */
-export const dearTests = [
+export const expensiveTests = [
   'core/host/agents.test.ts',
   'core/host/host.test.ts',
   'core/host/members.test.ts',
@@ -62,7 +62,7 @@ export const alwaysTested = [
 const isAmong = (paths, file) => paths.some((path) => file.startsWith(path));
 const isLong = (file) => file.endsWith('.long.test.ts');
 const isCheap = (file) =>
-  isAmong(alwaysTested, file) || (layerOf(file) === 'testbed' && !isAmong(dearTests, file));
+  isAmong(alwaysTested, file) || (layerOf(file) === 'testbed' && !isAmong(expensiveTests, file));
 
 /** By the name of its script in package.json: whether a tier has a file. */
 export const tiers = {

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { testFiles } from './test-areas.mjs';
-import { alwaysTested, dearTests, tiers } from './test-tiers.mjs';
+import { alwaysTested, expensiveTests, tiers } from './test-tiers.mjs';
 
 const tiersOf = (file: string) => Object.entries(tiers).flatMap(([name, has]) => (has(file) ? name : []));
 
@@ -22,7 +22,7 @@ test.each([
 });
 
 test('every path that is listed exists', () => {
-  expect([...dearTests, ...alwaysTested].filter((path) => !existsSync(path))).toEqual([]);
+  expect([...expensiveTests, ...alwaysTested].filter((path) => !existsSync(path))).toEqual([]);
 });
 
 test('each tier has its script, and the scripts of CI run them all', () => {

@@ -170,7 +170,7 @@ export class Health {
   }
 
   #countReady(at: number): void {
-    if (this.healedAt === this.allHealedAt || !this.#readiness.isTold) return;
+    if (this.healedAt === this.allHealedAt || !this.#readiness.isReported) return;
     const { notReady } = this.#readiness;
     const ready = this.servers.filter(({ node }) => node in this.#healedSince && !notReady.has(node));
     const isMajority = ready.length > this.servers.length / 2;

@@ -106,11 +106,11 @@ function watchProgress(context: WatchContext, boundUs: number): Watch {
       // The run gets here after a stall only if the user ignores it. Its effects on the members are no news.
       if (hasFailed) return;
       operations.end(e.at);
-      const { isTold, notReady } = readiness;
+      const { isReported, notReady } = readiness;
       // reports/terminal/unchecked-lines.ts reads these keys.
-      if (!isTold && context.traits?.showsStates) context.count('only-clients', 'progress');
+      if (!isReported && context.traits?.showsStates) context.count('only-clients', 'progress');
       if (notReady.size > 0) context.count('unchecked-servers', 'progress', notReady.size);
-      else if (isTold && health.allHealedAt < Infinity) checked.count += 1;
+      else if (isReported && health.allHealedAt < Infinity) checked.count += 1;
       members.end?.(e);
     },
   };

@@ -15,7 +15,7 @@ interface NotReady {
 
 export class Readiness implements Watch {
   /** Whether any process has said whether it is ready. */
-  isTold = false;
+  isReported = false;
   /** By server. */
   readonly notReady = new Map<number, NotReady>();
 
@@ -24,7 +24,7 @@ export class Readiness implements Watch {
 
   readonly on: Handlers = {
     readinessTold: ({ whyNot }, { node, at }) => {
-      this.isTold = true;
+      this.isReported = true;
       const since = this.notReady.get(node)?.since;
       if (whyNot !== null)
         this.notReady.set(node, { since: since ?? this.#beginningAt(node, at), why: whyNot });
@@ -34,7 +34,7 @@ export class Readiness implements Watch {
       }
     },
     crashed: (_o, { node, at }) => {
-      if (this.isTold && this.#servers.includes(node)) this.notReady.set(node, { since: at, why: null });
+      if (this.isReported && this.#servers.includes(node)) this.notReady.set(node, { since: at, why: null });
     },
   };
   readonly #servers: readonly number[];

@@ -80,7 +80,7 @@ function ofScenario(tally: ScenarioTally, eventLimitMs: number | undefined): Ann
   };
   for (const cell of cellsByKind(tally)) {
     if (cell.state === 'violated') {
-      const { told, seeds } = cell.kind;
+      const { example, seeds } = cell.kind;
       const shown = shownRun(cell.kind);
       const { finding, explanation, shrunkFrom } = shown;
       const what = isFailedAssertion(finding)
@@ -91,7 +91,7 @@ function ofScenario(tally: ScenarioTally, eventLimitMs: number | undefined): Ann
       const seen = `Seen in ${exact(seeds.length)} of ${counted(tally.seeds, 'seed')}.`;
       add(
         'error',
-        `${what} ${own}, seed ${told.seed}`,
+        `${what} ${own}, seed ${example.seed}`,
         [
           cut(finding.message, maxMessage),
           ...(finding.subject === undefined ? [] : (finding.details ?? [])),

@@ -11,11 +11,11 @@ const noteMax = 40;
 
 /** Names and texts cut, and made visible; the end of a list says how much is left out. */
 export function boundedKind(kind: ViolationKind): ViolationKind {
-  const { property, told, smallest } = kind;
+  const { property, example, smallest } = kind;
   return {
     ...kind,
     property: bounded(property),
-    told: boundedViolation(told),
+    example: boundedViolation(example),
     ...(smallest !== undefined && { smallest: boundedViolation(smallest) }),
   };
 }

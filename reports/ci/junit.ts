@@ -26,7 +26,7 @@ import { NOT_THIS_PROJECT, caveatsOf } from '../terminal/no-failure.ts';
 /** The first word in the name of a warning's test case. CI systems follow a test case by its name. */
 const JUNIT_WARNING = 'suspicion';
 
-/** Undecided searches, seeds that cannot be trusted, and things untried that are told one by one. */
+/** Undecided searches, seeds that cannot be trusted, and things untried that are reported one by one. */
 const listedMax = 5;
 
 /**
@@ -92,7 +92,7 @@ function casesOf(campaign: CampaignTally, tally: ScenarioTally, inRepository: In
 /** The first kind of a property has the property's name, unless it has a subject. */
 function nameOf(cell: Cell): string {
   if (cell.state !== 'violated') return cell.property;
-  const { finding } = cell.kind.told;
+  const { finding } = cell.kind.example;
   const subject = finding.subject ?? (cell.kind === cell.kinds[0] ? undefined : (finding.id ?? finding.rule));
   return subject === undefined ? cell.property : `${cell.property}: ${subject}`;
 }
@@ -117,9 +117,9 @@ function weakeningCases(campaign: CampaignTally, tally: ScenarioTally): Case[] {
 }
 
 function knownCases({ known = [] }: ScenarioTally): Case[] {
-  return known.map(({ property, identity, told }) => ({
+  return known.map(({ property, identity, example }) => ({
     name: `known: ${property}: ${identity?.fingerprints[0] ?? ''}`,
-    outcome: { as: 'skipped', why: `A known finding: ${cut(told.finding.message, maxMessage)}` },
+    outcome: { as: 'skipped', why: `A known finding: ${cut(example.finding.message, maxMessage)}` },
   }));
 }
 

@@ -73,7 +73,9 @@ export function formatMarkdown(campaign: CampaignTally, inRepository: InReposito
   const kinds: Section[] = scenarios
     .flatMap((tally) => tally.kinds.map((kind) => ({ kind, runs: tally.seeds })))
     .sort(
-      (a, b) => a.kind.told.seed - b.kind.told.seed || byHeadline(a.kind.told.finding, b.kind.told.finding),
+      (a, b) =>
+        a.kind.example.seed - b.kind.example.seed ||
+        byHeadline(a.kind.example.finding, b.kind.example.finding),
     );
   return withinBounds(parts, kinds, (reported) => formatViolation(reported, campaign, inRepository));
 }
@@ -112,7 +114,7 @@ function leftOut(left: readonly Section[]): string {
 
 function nameOf(kind: ViolationKind): string {
   const { finding } = shownRun(kind);
-  return `${codeName(headingOf({ ...finding, property: kind.property }))} in ${codeName(kind.told.scenario)}`;
+  return `${codeName(headingOf({ ...finding, property: kind.property }))} in ${codeName(kind.example.scenario)}`;
 }
 
 function formatViolation(
@@ -120,11 +122,11 @@ function formatViolation(
   campaign: CampaignTally,
   inRepository: InRepository,
 ): string {
-  const { told } = kind;
+  const { example } = kind;
   const bounded = boundedKind(kind);
   const lines = formatForCheckout(bounded, runs, campaign, inRepository).slice(2);
   return [
-    `### ✗ ${nameOf(kind)}, seed ${told.seed}`,
+    `### ✗ ${nameOf(kind)}, seed ${example.seed}`,
     block(lines, maxBlockOfViolation),
     fenced('mermaid', [sequenceDiagram(shownRun(bounded))]),
   ].join('\n\n');

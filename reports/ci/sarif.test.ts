@@ -102,7 +102,7 @@ test('a known finding is no result', () => {
 test('warnings with other subjects are other alerts', () => {
   const campaign = campaignWith({});
   const scenario = campaign.scenarios[0]!;
-  const warning = { ...scenario.kinds[0]!.told, seeds: 1, toRule: 'rule', toSilence: 'except' };
+  const warning = { ...scenario.kinds[0]!.example, seeds: 1, toRule: 'rule', toSilence: 'except' };
   scenario.warnings = ['pay', 'refund'].map((subject) => ({ ...warning, subject }));
   expect(new Set(alertsOf(campaign)).size).toBe(3);
   expect(runOf(campaign).results[1]).toMatchObject({

@@ -7,7 +7,7 @@ import { sequenceDiagram } from './sequence-diagram.ts';
 import { hostileCampaign, hostileTexts, states } from '../page/state/states.test-support.ts';
 import type { ExplainedViolation } from '../result/tally.ts';
 
-const { told } = states.violated.kinds[0]!;
+const { example } = states.violated.kinds[0]!;
 const event = (seq: number, at: number, host: number, kind: string, text: string) => ({
   seq,
   at,
@@ -47,7 +47,7 @@ describe('a sequence diagram', () => {
       event(3_701, 4_012_000, 2, 'deliver', '0>2 #37 append 118'),
       event(3_890, 4_031_000, 2, 'fault', 'power cut'),
     ];
-    const diagram = sequenceDiagram({ ...told, lastEvents });
+    const diagram = sequenceDiagram({ ...example, lastEvents });
     expect(diagram).toBe(
       [
         'sequenceDiagram',
@@ -67,7 +67,7 @@ describe('a sequence diagram', () => {
     const lastEvents = Array.from({ length: 60 }, (_, i) =>
       event(i, i * 1_000, i % 3, 'deliver', `${(i + 1) % 3}>${i % 3} #${i} ${'a long text '.repeat(20)}`),
     );
-    const diagram = sequenceDiagram({ ...told, lastEvents });
+    const diagram = sequenceDiagram({ ...example, lastEvents });
     expect(messages(diagram)).toHaveLength(12);
     expect(diagram).toContain('Note over n0,n2: 52 earlier');
     expect(diagram.length).toBeLessThanOrEqual(1_900);
@@ -86,19 +86,19 @@ describe('a sequence diagram', () => {
       },
       { number: 3, at: 4_182_000, node: 2, text: "applied c1's write under token 41" },
     ];
-    const diagram = sequenceDiagram({ ...told, timeline });
+    const diagram = sequenceDiagram({ ...example, timeline });
     expect(diagram.split('\n').slice(4)).toEqual([
       '  Note over n1,c0: 1. 3.000 s partition of n0, from 3.000 s on',
       '  c0->>n1: 2. 3.700 s request → granted lock L to c0',
       "  Note over n2: 3. 4.182 s ✗ applied c1's write under token 41",
     ]);
     await parses(diagram);
-    await parses(sequenceDiagram({ ...told, timeline: timeline.slice(0, 1) }));
+    await parses(sequenceDiagram({ ...example, timeline: timeline.slice(0, 1) }));
   });
 
   test('draws requests, responses and lost messages, and names no host twice', async () => {
     const hostNames = ['loop', 'proxy-x', 'client-1'];
-    const diagram = sequenceDiagram({ ...told, hostNames, timeline: exchange });
+    const diagram = sequenceDiagram({ ...example, hostNames, timeline: exchange });
     expect(diagram.split('\n').slice(1)).toEqual([
       '  participant h0 as loop',
       '  participant h1 as proxy-x',
@@ -112,18 +112,18 @@ describe('a sequence diagram', () => {
 
   test('does not depend on the wording of a step', () => {
     const reworded = exchange.map((step) => ({ ...step, text: 'did something else' }));
-    expect(sequenceDiagram({ ...told, timeline: reworded })).toBe(
-      sequenceDiagram({ ...told, timeline: exchange }),
+    expect(sequenceDiagram({ ...example, timeline: reworded })).toBe(
+      sequenceDiagram({ ...example, timeline: exchange }),
     );
     const withoutArrow = [{ number: 1, at: 0, node: 1, text: 'answered n0: ok' }];
-    expect(messages(sequenceDiagram({ ...told, timeline: withoutArrow }))).toEqual([
+    expect(messages(sequenceDiagram({ ...example, timeline: withoutArrow }))).toEqual([
       '  Note over n1: 1. 0.000 s ✗ answered n0: ok',
     ]);
   });
 
   test('stays within 12 messages and 1,900 characters, and parses, whatever the texts', async () => {
     for (const text of hostileTexts) {
-      const diagram = sequenceDiagram(hostileCampaign(text).scenarios[0]!.kinds[0]!.told);
+      const diagram = sequenceDiagram(hostileCampaign(text).scenarios[0]!.kinds[0]!.example);
       expect(messages(diagram).length).toBeLessThanOrEqual(12);
       expect(diagram.length).toBeLessThanOrEqual(1_900);
       await parses(diagram);
@@ -141,8 +141,8 @@ describe('a sequence diagram', () => {
         message: text,
       })
       .map(({ events, evidence, nodes, message }): ExplainedViolation => ({
-        ...told,
-        finding: { ...told.finding, evidence, nodes, message },
+        ...example,
+        finding: { ...example.finding, evidence, nodes, message },
         lastEvents: events.map(([at, from, to, said], seq) =>
           event(seq, at, to, 'deliver', `${from}>${to} #1 ${said}`),
         ),

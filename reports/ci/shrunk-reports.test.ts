@@ -20,17 +20,17 @@ function shrunkCampaign(
 ): CampaignTally {
   const tally = campaign([outcome(30), outcome(31, [lostEntry])]);
   const [kind] = tally.scenarios[0]!.kinds;
-  const { told } = kind!;
+  const { example } = kind!;
   kind!.smallest = {
-    ...told,
+    ...example,
     ...more,
     seed: 5,
     repro,
     finding: { ...lostEntry, message },
     lastEvents: [{ seq: 9, at: 12_000, host: 1, kind: 'fsynced', text: 'the only step' }],
     shrunkFrom: {
-      seed: told.seed,
-      repro: told.repro,
+      seed: example.seed,
+      repro: example.repro,
       isSmallest: true,
       without: ['n1', 'n4'],
       before: { faults: 41, operations: 2_180, servers: 5 },

@@ -3,7 +3,7 @@
  * even with those of `fingerprints.ts`. A replay of their repros gives them today's.
  */
 import type { Fields } from './json-paths.ts';
-import { untoldCommandOf } from './machine-topics.ts';
+import { unrecordedCommandOf } from './machine-topics.ts';
 import { isUpTo } from './releases.ts';
 import { namesTypeScript } from './wrong-lines.ts';
 
@@ -33,7 +33,7 @@ export function isOutdated(
   if (entry.fingerprintFormat === undefined) return true;
   if (entry.upgraded !== undefined || repro === null) return false;
   // Its fingerprint lacks the command, and would cover the bugs of all others.
-  if (untoldCommandOf(repro) !== undefined) return true;
+  if (unrecordedCommandOf(repro) !== undefined) return true;
   // Up to 0.9.0, a violation that followed from a lost folder had its own name. Only programs name hosts.
   const { disk, hostNames } = repro.plan.world;
   const mayBeLostFolder = isUpTo(9, repro) && disk['reordersNames'] === true && hostNames !== undefined;

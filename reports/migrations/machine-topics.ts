@@ -5,7 +5,7 @@ import { isUpTo } from './releases.ts';
 const rules: readonly unknown[] = ['broken', 'not-synchronous', 'outside-input', 'outside-state'];
 
 /** The command of such a finding. Undefined for any other repro. */
-export function untoldCommandOf(repro: {
+export function unrecordedCommandOf(repro: {
   readonly version: string;
   readonly violation: Fields;
 }): string | undefined {

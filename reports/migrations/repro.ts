@@ -1,7 +1,7 @@
 /** Opens the repro files of earlier releases. Those up to 0.10.0 have schema 1. */
 import type { RunHosts } from '../../properties/run/hosts.ts';
 import { changedAt, isFields, renamedAt, type Fields } from './json-paths.ts';
-import { untoldCommandOf } from './machine-topics.ts';
+import { unrecordedCommandOf } from './machine-topics.ts';
 import { renamedSections } from './migration.ts';
 import { isUpTo } from './releases.ts';
 import { hasOnlySentences, timelinesWithFacts, type Timelines } from './sentences.ts';
@@ -49,7 +49,7 @@ function withLikeness(plan: Fields, { property, rule, topic, details, mistake }:
 }
 
 export function completeRepro<Repro extends StoredRepro>(stored: Repro): Repro {
-  const topic = untoldCommandOf(stored);
+  const topic = unrecordedCommandOf(stored);
   const repro = topic === undefined ? stored : { ...stored, violation: { ...stored.violation, topic } };
   const { explained, plan } = repro;
   if (explained === undefined || !hasOnlySentences(repro)) return repro;

@@ -1,7 +1,7 @@
 /**
  * All that the page of a run draws: plain data, made of a recorded run and its finding by `run-page-of.ts`,
- * carried in the page as JSON. The page itself decides nothing about the run: what is told, selected or left
- * out is decided when this is made.
+ * carried in the page as JSON. The page itself decides nothing about the run: what is reported, selected or
+ * left out is decided when this is made.
  *
  * Times are virtual microseconds. `event` is a place in `timeline.events`, not the number of an event of the
  * world. Big parts are columns: all columns of one table have one length.

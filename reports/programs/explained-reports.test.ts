@@ -23,11 +23,11 @@ function explained(more: Partial<ExplainedViolation> = {}): CampaignTally {
     properties: ['process-alive'],
   });
   const kind = scenario.kinds[0]!;
-  kind.told = { ...kind.told, scenario: 'seats', servers: 2, hostNames };
+  kind.example = { ...kind.example, scenario: 'seats', servers: 2, hostNames };
   const size = { faults: 0, operations: 2, servers: 2 };
   const shrunkFrom = { seed: 1, repro: null, isSmallest: true, before: size, after: size };
   kind.smallest = {
-    ...kind.told,
+    ...kind.example,
     repro: 'seats.shrunk.json',
     timeline,
     explanation,

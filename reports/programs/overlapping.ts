@@ -1,4 +1,4 @@
-/** The transactions of a timeline that overlap, and how their mistake is told. */
+/** The transactions of a timeline that overlap, and how their mistake is reported. */
 import type { ObservationOf } from '../../core/observe.ts';
 import { hostName } from '../../properties/run/hosts.ts';
 import type { Request } from '../../properties/programs/requests/requests.ts';

@@ -9,7 +9,7 @@ import { requestWords } from './request-words.ts';
  * Finds for each request the first step of the timeline that tells it. One event may take several requests,
  * so the words decide.
  */
-export function toldRequests(
+export function reportedRequests(
   record: RunRecord,
   tasks: readonly Task[],
   timeline: Timeline,

@@ -6,7 +6,7 @@ import type { CampaignTally } from './tally.ts';
 export function campaignWith(...all: readonly Partial<Finding>[]): CampaignTally {
   const tally = campaign(all.map((one, i) => outcome(i + 1, [{ ...lostEntry, id: `id${i}`, ...one }])));
   for (const kind of tally.scenarios[0]!.kinds) {
-    const { id, property, topic = '1' } = kind.told.finding;
+    const { id, property, topic = '1' } = kind.example.finding;
     const fingerprints = [id!, `${property} ${topic}`];
     kind.identity = {
       places: [{ file: 'shop.ts', line: Number(topic) }],

@@ -63,7 +63,7 @@ export function findingsOf({ scenarios }: Pick<CampaignTally, 'scenarios'>): rea
 export function dropRepeatedWarnings(scenario: ScenarioTally): void {
   const { kinds, known = [] } = scenario;
   const warnings = scenario.warnings ?? [];
-  const places = [...[...kinds, ...known].map(({ told }) => told), ...warnings].flatMap(({ finding }) =>
+  const places = [...[...kinds, ...known].map(({ example }) => example), ...warnings].flatMap(({ finding }) =>
     finding.rule === 'half-done' && finding.subject !== undefined ? (finding.place ?? []) : [],
   );
   const left = warnings.filter(
@@ -103,7 +103,7 @@ export function fingerprintsOf({ kinds }: Pick<ListedFailure, 'kinds'>): readonl
 
 /** The routes or functions that reach its mistake. */
 export function callersOf({ kinds }: Pick<ListedFailure, 'kinds'>): readonly string[] {
-  return [...new Set(kinds.flatMap(({ told }) => mistakeOf(told)?.caller ?? []))];
+  return [...new Set(kinds.flatMap(({ example }) => mistakeOf(example)?.caller ?? []))];
 }
 
 /** Whether one of these fingerprints names the finding. */
@@ -117,7 +117,7 @@ function failures(
 ): readonly Unnumbered<ListedFailure>[] {
   const single = scenarios.flatMap((scenario) =>
     (status === 'new' ? scenario.kinds : (scenario.known ?? [])).map((kind) => {
-      const { finding, seed } = kind.told;
+      const { finding, seed } = kind.example;
       const places = kind.identity?.places ?? [];
       return { status, harm: harmOf(finding), scenario, finding, seed, places, kind, kinds: [kind] };
     }),

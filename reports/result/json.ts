@@ -140,12 +140,12 @@ function toScenario(tally: ScenarioTally): Unwritten<ScenarioDocument> {
   };
 }
 
-function inOrder({ told: a }: ViolationKind, { told: b }: ViolationKind): number {
+function inOrder({ example: a }: ViolationKind, { example: b }: ViolationKind): number {
   return bySeed(a, b) || byText(kindOfViolation(a.finding), kindOfViolation(b.finding));
 }
 
 function toKindDocument(kind: ViolationKind, { counters }: ScenarioTally): Unwritten<ViolationRunDocument> {
-  const whole = { ...toViolationRun(kind.told), identity: kind.identity };
+  const whole = { ...toViolationRun(kind.example), identity: kind.identity };
   const smallest = storedSmallest(kind, counters);
   if (smallest?.shrunkFrom === undefined) return whole;
   return { ...whole, smallest: { ...toViolationRun(smallest), shrunkFrom: smallest.shrunkFrom } };
@@ -163,7 +163,7 @@ function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<Violation
       ...fault,
       toUs: Number.isFinite(fault.toUs) ? fault.toUs : null,
     })),
-    // Events may carry more than is told.
+    // Events may carry more than is reported.
     lastEvents: violation.lastEvents.map(({ seq, at, host, kind, text }) => ({ seq, at, host, kind, text })),
     story: timeline,
     explanation,
@@ -175,8 +175,8 @@ function toViolationRun(violation: ExplainedViolation): Unwritten<Omit<Violation
 }
 
 /**
- * The campaign of a document, as it was: what is told of it reads the same.
- * @throws Error where a violation is told of which no seed is listed, or the other way round, and where a
+ * The campaign of a document, as it was: what is reported of it reads the same.
+ * @throws Error where a violation is reported of which no seed is listed, or the other way round, and where a
  *   measure contradicts itself.
  */
 export function fromRunDocument(document: RunDocument): CampaignTally {
@@ -208,8 +208,8 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
   const { name, file, line, digest, minSeeds, properties, assumptions, families, test } = document;
   const { faults, goalHits, goalSentences, progressBoundUs } = document;
   const kinds = document.told.map((reported) => fromKindDocument(reported, document));
-  const hasUntold = document.violations.some((one) => toldFindingOf(one, document) === undefined);
-  if (hasUntold || kinds.some(({ seeds }) => seeds.length === 0)) {
+  const lacksExample = document.violations.some((one) => exampleFindingOf(one, document) === undefined);
+  if (lacksExample || kinds.some(({ seeds }) => seeds.length === 0)) {
     throw new Error(`the violations of ${name} that are told are not those that are listed`);
   }
   const odd = measures.find((measure) => !isConsistent(document.measures[measure]));
@@ -276,26 +276,26 @@ function fromScenario(document: ScenarioDocument): ScenarioTally {
 }
 
 /** The finding that stands for a violation: that of its rule, or else another one of its property. */
-function toldFindingOf(
+function exampleFindingOf(
   violation: ScenarioDocument['violations'][number],
-  { told }: ScenarioDocument,
+  { told: examples }: ScenarioDocument,
 ): ViolationRunDocument['finding'] | undefined {
   const findBy = (keyOf: typeof kindOfViolation): ViolationRunDocument | undefined =>
-    told.find(({ finding }) => keyOf(finding) === keyOf(violation));
+    examples.find(({ finding }) => keyOf(finding) === keyOf(violation));
   return (findBy(kindOfViolation) ?? findBy((one) => kindOfViolation({ ...one, rule: undefined })))?.finding;
 }
 
 function fromKindDocument(
-  { smallest, identity, ...told }: ViolationRunDocument,
+  { smallest, identity, ...example }: ViolationRunDocument,
   scenario: ScenarioDocument,
 ): ViolationKind {
   return {
-    property: told.finding.property,
+    property: example.finding.property,
     seeds: scenario.violations
-      .filter((one) => toldFindingOf(one, scenario) === told.finding)
+      .filter((one) => exampleFindingOf(one, scenario) === example.finding)
       .map(({ seed }) => seed),
     ...withoutKnownSmallest({
-      told: fromViolationRun(told, scenario),
+      example: fromViolationRun(example, scenario),
       ...(smallest !== undefined && { smallest: fromViolationRun(smallest, scenario) }),
     }),
     ...(identity !== undefined && { identity }),

@@ -11,16 +11,16 @@ const kindIn = (tally: CampaignTally) => tally.scenarios[0]!.kinds[0]!;
 
 function shrunk(finding: Finding): CampaignTally {
   const tally = campaign([outcome(1, [finding])]);
-  const { told } = kindIn(tally);
+  const { example } = kindIn(tally);
   const before = { faults: 9, operations: 9, servers: 3 };
   const shrunkFrom = {
     seed: 1,
-    repro: told.repro,
+    repro: example.repro,
     before,
     after: { ...before, faults: 1 },
     isSmallest: true,
   };
-  kindIn(tally).smallest = { ...told, repro: 'raft-1.shrunk.json', shrunkFrom };
+  kindIn(tally).smallest = { ...example, repro: 'raft-1.shrunk.json', shrunkFrom };
   return tally;
 }
 

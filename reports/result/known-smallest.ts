@@ -10,39 +10,39 @@ import type { ExplainedViolation, ViolationKind } from './tally.ts';
 import { treatmentOf } from '../layer.ts';
 import { hasKnownCause, breachOf } from '../../properties/finding.ts';
 
-type Runs = Pick<ViolationKind, 'told' | 'smallest'>;
+type Runs = Pick<ViolationKind, 'example' | 'smallest'>;
 
 /** The smallest run as a result stores it. If there is no smaller one, it is the run that was found. */
 export function storedSmallest(
-  { told, smallest }: Runs,
+  { example, smallest }: Runs,
   counters?: Counters,
 ): ExplainedViolation | undefined {
-  const isOfRaft = breachOf(told.finding) !== undefined || isRaftOfProgram(counters);
-  const isScripted = treatmentOf(told.finding).isSmallest === true;
-  const run = smallest ?? (isOfRaft || isScripted ? asItsOwnSmallest(told, isScripted) : undefined);
+  const isOfRaft = breachOf(example.finding) !== undefined || isRaftOfProgram(counters);
+  const isScripted = treatmentOf(example.finding).isSmallest === true;
+  const run = smallest ?? (isOfRaft || isScripted ? asItsOwnSmallest(example, isScripted) : undefined);
   if (run === undefined || !isOfRaft) return run;
   return { ...run, explanation: run.explanation ?? knownExplanation(run) };
 }
 
 /** Undoes `storedSmallest`, so that a report reads the same when it is made from a result. */
-export function withoutKnownSmallest({ told, smallest: stored }: Runs): Runs {
-  if (stored?.shrunkFrom === undefined) return { told };
+export function withoutKnownSmallest({ example, smallest: stored }: Runs): Runs {
+  if (stored?.shrunkFrom === undefined) return { example };
   const { explanation, ...unexplained } = stored;
   const isKnown = explanation?.runs === 0 && explanation.condition === knownExplanation(stored).condition;
   const smallest: ExplainedViolation = isKnown ? unexplained : stored;
   const { before, after } = stored.shrunkFrom;
-  const isTold =
+  const isExample =
     smallest.explanation === undefined &&
-    smallest.repro === told.repro &&
-    smallest.finding.seq === told.finding.seq &&
+    smallest.repro === example.repro &&
+    smallest.finding.seq === example.finding.seq &&
     JSON.stringify(before) === JSON.stringify(after);
-  return isTold ? { told: { ...told, size: after } } : { told, smallest };
+  return isExample ? { example: { ...example, size: after } } : { example, smallest };
 }
 
 /** @param isSmallest as in `Treatment` */
-function asItsOwnSmallest(told: ExplainedViolation, isSmallest: boolean): ExplainedViolation | undefined {
-  const { seed, repro, size } = told;
-  return size && { ...told, shrunkFrom: { seed, repro, before: size, after: size, isSmallest } };
+function asItsOwnSmallest(example: ExplainedViolation, isSmallest: boolean): ExplainedViolation | undefined {
+  const { seed, repro, size } = example;
+  return size && { ...example, shrunkFrom: { seed, repro, before: size, after: size, isSmallest } };
 }
 
 function knownExplanation({ finding }: ExplainedViolation): Explanation {

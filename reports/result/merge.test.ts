@@ -290,7 +290,7 @@ test('keeps which operation got a wrong answer', () => {
     wrongAnswer: { operation: 7, expected: '185', observed: '141' },
   };
   const read = fromRunDocument(written(shardOf([outcome(1, [wrong])], 1, 1)));
-  expect(read.scenarios[0]!.kinds[0]!.told.finding).toEqual(wrong);
+  expect(read.scenarios[0]!.kinds[0]!.example.finding).toEqual(wrong);
 });
 
 describe('the results of a varied scenario', () => {
@@ -308,7 +308,10 @@ describe('the results of a varied scenario', () => {
     const before = { faults: 1, operations: 1, servers: 3 };
     const after = { ...before, options: [{ name: 'leaseReads', value: true, usual: false }] };
     for (const kind of tally.scenarios.flatMap(({ kinds }) => kinds))
-      kind.smallest = { ...kind.told, shrunkFrom: { seed: 1, repro: null, isSmallest: true, before, after } };
+      kind.smallest = {
+        ...kind.example,
+        shrunkFrom: { seed: 1, repro: null, isSmallest: true, before, after },
+      };
     expect(fromRunDocument(written(tally)).scenarios[0]?.kinds[0]?.smallest?.shrunkFrom?.after).toEqual(
       after,
     );

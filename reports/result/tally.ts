@@ -55,7 +55,7 @@ export const noCounts = {
   crashes: 0,
   crashesInFsync: 0,
   partitions: 0,
-  /** Runs in which a process sent, wrote, or told anything. */
+  /** Runs in which a process sent, wrote, or noted anything. */
   activeRuns: 0,
 };
 
@@ -118,7 +118,7 @@ export function withoutPlan({ reason, nearMiss }: SecondRun): SecondRun {
   return { reason, ...(nearMiss !== undefined && { nearMiss }) };
 }
 
-/** A violation as it is told: of its kind, the one of the lowest seed. */
+/** A violation as it is reported: of its kind, the one of the lowest seed. */
 export interface ExplainedViolation extends RunHosts, FailingRun {
   readonly finding: Finding;
   readonly inForce: readonly FaultData[];
@@ -162,16 +162,16 @@ export interface Identity {
 export interface ViolationKind {
   readonly property: string;
   seeds: number[];
-  told: ExplainedViolation;
+  example: ExplainedViolation;
   /** The same violation in the smallest run that shows it. */
   smallest?: ExplainedViolation;
-  /** The places and fingerprints of `told`. A stored result may lack them. */
+  /** The places and fingerprints of `example`. A stored result may lack them. */
   identity?: Identity | undefined;
 }
 
 /** The run that reports show: the smallest one, if the violation was shrunk. */
-export function shownRun({ smallest, told }: ViolationKind): ExplainedViolation {
-  return smallest ?? told;
+export function shownRun({ smallest, example }: ViolationKind): ExplainedViolation {
+  return smallest ?? example;
 }
 
 /** The smallest run with this violation, if it was shrunk. */
@@ -179,7 +179,7 @@ export function smallestOf(
   { kinds }: Pick<ScenarioTally, 'kinds'>,
   violation: ListedViolation,
 ): ExplainedViolation | undefined {
-  const kind = kinds.find(({ told }) => kindOfViolation(told.finding) === kindOfViolation(violation));
+  const kind = kinds.find(({ example }) => kindOfViolation(example.finding) === kindOfViolation(violation));
   return kind?.smallest?.shrunkFrom?.seed === violation.seed ? kind.smallest : undefined;
 }
 
@@ -416,8 +416,8 @@ export function emptyTally(about: ScenarioAbout, firstSeed: number, planned: num
 }
 
 /**
- * Adds the outcome of one seed. `run` names the hosts in what is told; `repro` is the path of its file, or a
- * list with one for each finding.
+ * Adds the outcome of one seed. `run` names the hosts in what is reported; `repro` is the path of its file,
+ * or a list with one for each finding.
  */
 export function addSeed(
   tally: ScenarioTally,
@@ -475,7 +475,7 @@ export function addSeed(
     kinds: findings.map((finding) => ({
       property: finding.property,
       seeds: [seed],
-      told: reported(finding),
+      example: reported(finding),
     })),
     violations: findings.map((finding) => {
       const { property, rule, subject, id, message } = finding;
@@ -508,9 +508,9 @@ export function addLedTo(
   kind: ViolationKind,
   { lastEvents, ...led }: Pick<ExplainedViolation, 'lastEvents' | 'timeline' | 'calls' | 'isolation'>,
 ): void {
-  const { seed, seeks } = kind.told;
-  const sharing = seeks === undefined ? kinds.filter(({ told }) => told.seed === seed) : [kind];
-  for (const one of sharing) one.told = { ...one.told, lastEvents, ...(one === kind && led) };
+  const { seed, seeks } = kind.example;
+  const sharing = seeks === undefined ? kinds.filter(({ example }) => example.seed === seed) : [kind];
+  for (const one of sharing) one.example = { ...one.example, lastEvents, ...(one === kind && led) };
 }
 
 /** Adds what came of other seeds of the same scenario. */
@@ -552,7 +552,9 @@ function withoutViolated(
   warnings: readonly WarningKind[] | undefined,
   kinds: readonly ViolationKind[],
 ): readonly WarningKind[] | undefined {
-  const violations = kinds.map(({ told }) => told.finding).filter(({ subject }) => subject !== undefined);
+  const violations = kinds
+    .map(({ example }) => example.finding)
+    .filter(({ subject }) => subject !== undefined);
   const left = warnings?.filter(
     ({ finding: { rule }, subject }) =>
       !violations.some(
@@ -570,20 +572,20 @@ function sizeOfRun({ faults, counts }: SeedOutcome, { servers }: RunHosts): RunS
 
 function addKind(kinds: ViolationKind[], kind: ViolationKind): void {
   const known = kinds.find(
-    ({ told }) => kindOfViolation(told.finding) === kindOfViolation(kind.told.finding),
+    ({ example }) => kindOfViolation(example.finding) === kindOfViolation(kind.example.finding),
   );
   if (known === undefined) {
     kinds.push({ ...kind, seeds: [...kind.seeds] });
     return;
   }
   known.seeds.push(...kind.seeds);
-  const isLower = kind.told.seed < known.told.seed;
+  const isLower = kind.example.seed < known.example.seed;
   // In each shard, the finding of a cause may have taken in other violations.
-  if (treatmentOf(kind.told.finding).row !== undefined && kind.identity !== undefined)
+  if (treatmentOf(kind.example.finding).row !== undefined && kind.identity !== undefined)
     known.identity = joinedIdentity(isLower ? kind : known, [known, kind]);
   else if (isLower && kind.identity !== undefined) known.identity = kind.identity;
   if (!isLower) return;
-  known.told = kind.told;
+  known.example = kind.example;
   delete known.smallest;
   if (kind.smallest !== undefined) known.smallest = kind.smallest;
 }

@@ -1,5 +1,5 @@
 /**
- * A host as it stands at an event, told for people: its process's state first, then disk, clocks, timers,
+ * A host as it stands at an event, reported for people: its process's state first, then disk, clocks, timers,
  * links.
  */
 import { isRecord } from '../../core/text/plain-data.ts';

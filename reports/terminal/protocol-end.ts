@@ -22,16 +22,16 @@ const messageMax = 120;
 function inOrder({ kinds, about }: ScenarioTally): ViolationKind[] {
   const place = ({ property }: { readonly property: string }): number => about.properties.indexOf(property);
   const rank = (kind: ViolationKind): number =>
-    Math.min(place(kind), ...(kind.told.finding.alsoViolated ?? []).map((other) => place(other) - 0.5));
-  return [...kinds].sort((a, b) => rank(a) - rank(b) || a.told.seed - b.told.seed);
+    Math.min(place(kind), ...(kind.example.finding.alsoViolated ?? []).map((other) => place(other) - 0.5));
+  return [...kinds].sort((a, b) => rank(a) - rank(b) || a.example.seed - b.example.seed);
 }
 
 function formatFailures(tally: ScenarioTally, room: number, style: Style): string[] {
   const [first, ...rest] = inOrder(tally);
   if (first === undefined) return [];
   const others = rest.map(
-    ({ property, told }) =>
-      `${style.bad('✗')} ${style.strong(property)}, seed ${told.seed}: ${oneLine(told.finding.message, messageMax)}`,
+    ({ property, example }) =>
+      `${style.bad('✗')} ${style.strong(property)}, seed ${example.seed}: ${oneLine(example.finding.message, messageMax)}`,
   );
   const left = room - others.length - formatScenario(tally, style).length;
   return [...formatProtocolFailure(shownRun(first), left, style), '', ...others];
@@ -40,11 +40,11 @@ function formatFailures(tally: ScenarioTally, room: number, style: Style): strin
 /** The command that prints every kind of violation. A seed runs on any machine, but shows only its own. */
 function inFull({ scenarios, eventLimitMs }: CampaignTally, results: readonly string[]): string {
   const kinds = scenarios.flatMap(inOrder);
-  const { told } = kinds[0]!;
+  const { example } = kinds[0]!;
   // A folder that took no repro takes no result either.
-  return kinds.length > 1 && results.length > 0 && told.repro !== null
+  return kinds.length > 1 && results.length > 0 && example.repro !== null
     ? `npx stormglass report ${results.map(shellWord).join(' ')}`
-    : rerunCommand(told, eventLimitMs);
+    : rerunCommand(example, eventLimitMs);
 }
 
 /**

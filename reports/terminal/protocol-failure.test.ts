@@ -5,7 +5,7 @@ import { style } from '../words/style.ts';
 import { formatProtocolEnd } from './protocol-end.ts';
 import { formatProtocolFailure } from './protocol-failure.ts';
 
-const { told } = campaign([outcome(31, [lostEntry])]).scenarios[0]!.kinds[0]!;
+const { example } = campaign([outcome(31, [lostEntry])]).scenarios[0]!.kinds[0]!;
 const timeline = Array.from({ length: 12 }, (_, i): TimelineStep => ({
   number: i + 1,
   seq: i,
@@ -18,7 +18,7 @@ const details = ['• put 1', ...Array<string>(20).fill('  put 2'), '✗ get 0',
 const detailRoles = ['proof', ...Array<'context'>(20).fill('context'), 'wrong', 'context', 'legend'] as const;
 const format = (room: number): string[] =>
   formatProtocolFailure(
-    { ...told, timeline, finding: { ...lostEntry, details, detail: { kind: 'history', detailRoles } } },
+    { ...example, timeline, finding: { ...lostEntry, details, detail: { kind: 'history', detailRoles } } },
     room,
     style(false),
   );
@@ -44,7 +44,7 @@ test('a long failure keeps its proof, its conflict and its last steps, and says 
 
 test('no step of the conflict is left out, however little room there is', () => {
   const conflicts = timeline.map((step): TimelineStep => ({ ...step, rule: 'conflict' }));
-  expect(formatProtocolFailure({ ...told, timeline: conflicts }, 5, style(false))).toContain('  timeline');
+  expect(formatProtocolFailure({ ...example, timeline: conflicts }, 5, style(false))).toContain('  timeline');
 });
 
 test('a wrong response keeps the table of its fields, and all steps', () => {
@@ -59,7 +59,7 @@ test('a wrong response keeps the table of its fields, and all steps', () => {
     },
     alsoViolated: [{ property: 'limits-exact' }],
   };
-  const text = formatProtocolFailure({ ...told, timeline, finding }, 5, style(false)).join('\n');
+  const text = formatProtocolFailure({ ...example, timeline, finding }, 5, style(false)).join('\n');
   expect(text).toContain('    ✗ count  2         1\n\n    … 19 lines not shown');
   expect(text).toContain('The same run also violates limits-exact.');
   expect(text).not.toContain('of 12 steps');

@@ -24,24 +24,24 @@ test.each<[Search, string]>([
 
 test('a search that found nothing smaller still says what to do about transactions', () => {
   const isolation = 'Two transactions overlap.';
-  const text = format({ ...kind, told: { ...kind.told, isolation } }, { ended: 'work', runs: 40 });
+  const text = format({ ...kind, example: { ...kind.example, isolation } }, { ended: 'work', runs: 40 });
   expect(text).toContain('\n  isolation    Two transactions overlap.');
 });
 
 test('a run that is only shorter does not claim that there is none', () => {
   const size = { faults: 1, operations: 0, servers: 3 };
   const shrunkFrom = { seed: 31, repro: 'out/31.json', before: size, after: size, isSmallest: true };
-  const finding = { ...kind.told.finding, seq: kind.told.finding.seq - 1 };
-  const shorter = { ...kind, smallest: { ...kind.told, finding, shrunkFrom } };
+  const finding = { ...kind.example.finding, seq: kind.example.finding.seq - 1 };
+  const shorter = { ...kind, smallest: { ...kind.example, finding, shrunkFrom } };
   const text = format(shorter, { ended: 'complete', runs: 12 });
   expect(text).toContain('Nothing can be left out of this run: 1 fault, 0 operations, 3 servers.');
 });
 
-test('a smaller run is told with its timeline, and with the limit that ended the search', () => {
+test('a smaller run is recorded with its timeline, and with the limit that ended the search', () => {
   const size = { faults: 4, operations: 90, servers: 3 };
   const after = { ...size, operations: 2 };
   const shrunkFrom = { seed: 31, repro: 'out/31.json', before: size, after, isSmallest: false };
-  const smaller = { ...kind, smallest: { ...kind.told, repro: 'out/31.shrunk.json', shrunkFrom } };
+  const smaller = { ...kind, smallest: { ...kind.example, repro: 'out/31.shrunk.json', shrunkFrom } };
   const text = format(smaller, { ended: 'time', runs: 12 });
   expect(text).toContain('4 faults, 2 of 90\n  operations, 3 servers');
   expect(text).toContain(

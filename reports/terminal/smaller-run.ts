@@ -18,21 +18,21 @@ export interface Search {
 }
 
 /** Tells the smaller run of a violation, or why there is none. */
-export function formatSearch({ smallest, told }: ViolationKind, search: Search, style: Style): string[] {
-  const repro = smallest?.repro ?? told.repro;
+export function formatSearch({ smallest, example }: ViolationKind, search: Search, style: Style): string[] {
+  const repro = smallest?.repro ?? example.repro;
   const isOver = search.ended === 'complete' || repro === null;
   const why = `${endOf(search)}.${isOver ? '' : ` To search longer: npx stormglass shrink ${shellWord(repro)}`}`;
   // With as many faults and operations, a run may still be shorter.
   if (
     smallest !== undefined &&
-    (isSmaller(smallest) || smallest.finding.seq < told.finding.seq || smallest.explanation !== undefined)
+    (isSmaller(smallest) || smallest.finding.seq < example.finding.seq || smallest.explanation !== undefined)
   ) {
     const lines = formatViolation(smallest, style);
     return search.ended === 'complete' ? lines : [...lines, ...hanging(label('search'), why)];
   }
-  const what = `${isFailedAssertion(told.finding) ? 'the failed assertion' : told.finding.property} in ${told.scenario}, seed ${told.seed}`;
+  const what = `${isFailedAssertion(example.finding) ? 'the failed assertion' : example.finding.property} in ${example.scenario}, seed ${example.seed}`;
   // The campaign has left it to this search.
-  return [...wrap(`No smaller run shows ${what}: ${why}`, columns), ...advice(smallest ?? told)];
+  return [...wrap(`No smaller run shows ${what}: ${why}`, columns), ...advice(smallest ?? example)];
 }
 
 function isSmaller({ shrunkFrom }: ExplainedViolation): boolean {

@@ -182,13 +182,14 @@ export function formatCampaign(campaign: CampaignTally, style: Style, traces = f
   return [...formatViolations(campaign, style), ...formatEnd(campaign, style, traces)];
 }
 
-/** Each kind of violation once, lowest seed first. @param known a kind that was told before */
+/** Each kind of violation once, lowest seed first. @param known a kind that was reported before */
 export function formatViolations(campaign: CampaignTally, style: Style, known?: ViolationKind): string[] {
   const kinds = campaign.scenarios.flatMap((tally) =>
     tally.kinds.filter((kind) => kind !== known).map((kind) => ({ kind, runs: tally.seeds })),
   );
   kinds.sort(
-    (a, b) => a.kind.told.seed - b.kind.told.seed || byHeadline(a.kind.told.finding, b.kind.told.finding),
+    (a, b) =>
+      a.kind.example.seed - b.kind.example.seed || byHeadline(a.kind.example.finding, b.kind.example.finding),
   );
   return kinds.flatMap(({ kind, runs }) => [...formatKind(kind, runs, style), '']);
 }
@@ -505,9 +506,9 @@ export function nextSteps(campaign: CampaignTally): string[] {
       'Math.random, Date, promises, state kept outside the process, and inputs from outside whose order varies. A process must take random numbers from ports.random, and the time from ports.clock.',
     );
   }
-  const [kind] = campaign.scenarios.flatMap((s) => s.kinds).sort((a, b) => a.told.seed - b.told.seed);
+  const [kind] = campaign.scenarios.flatMap((s) => s.kinds).sort((a, b) => a.example.seed - b.example.seed);
   if (kind !== undefined) {
-    return [`  Rerun the first failure:  ${rerunCommand(kind.told, campaign.eventLimitMs)}`];
+    return [`  Rerun the first failure:  ${rerunCommand(kind.example, campaign.eventLimitMs)}`];
   }
   for (const { about, undecided } of campaign.scenarios) {
     const [open] = undecided;

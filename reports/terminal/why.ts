@@ -1,6 +1,6 @@
 /**
- * A violation told: the sentence, the observations that conflict, the faults in force, the timeline of what
- * led to it, and the command that runs it again.
+ * A violation reported: the sentence, the observations that conflict, the faults in force, the timeline of
+ * what led to it, and the command that runs it again.
  */
 import { wayLines } from '../../properties/data/mistake.ts';
 import type { Evidence, Finding } from '../../properties/finding.ts';
@@ -45,7 +45,7 @@ export function formatKind(
   return format(
     shownRun(kind),
     style,
-    kind.told.finding.subject === undefined ? [seenIn(kind.seeds, runs)] : [],
+    kind.example.finding.subject === undefined ? [seenIn(kind.seeds, runs)] : [],
     next,
     code,
   );

@@ -70,7 +70,7 @@ function lostData(record: RunRecord, step: number): string {
   return `, and ${fileLossWords((lost.observation as ObservationOf<'filesLost'>).losses)}`;
 }
 
-/** Up to which entry the log of a host was durable after an fsync; null where that was not told. */
+/** Up to which entry the log of a host was durable after an fsync; null where that was not recorded. */
 function durableIndex(record: RunRecord, step: number): number | null {
   const synced = observationsOf(record, step).find(({ observation }) => observation.kind === 'fsynced');
   if (synced === undefined) return null;

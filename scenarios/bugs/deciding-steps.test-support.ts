@@ -8,8 +8,8 @@ import type { PlantedPage } from '../engine/page/planted-page.test-support.ts';
 /** They must be in what the terminal prints, even if it has no room at all. */
 export function expectDecidingSteps({ page, record, finding }: PlantedPage): void {
   const { steps, messages, observations, servers } = record;
-  const { told } = campaign([outcome(1, [finding])]).scenarios[0]!.kinds[0]!;
-  const lines = formatProtocolFailure({ ...told, servers, timeline: page.steps }, 0, style(false));
+  const { example } = campaign([outcome(1, [finding])]).scenarios[0]!.kinds[0]!;
+  const lines = formatProtocolFailure({ ...example, servers, timeline: page.steps }, 0, style(false));
   const numbers = lines.map((line) => Number(/^ +(\d+) +[\d.,]+ s {2}/.exec(line)?.[1]));
   const printed = page.steps.filter(({ number }) => numbers.includes(number));
   const expectShown = (step: number, what: string): void =>

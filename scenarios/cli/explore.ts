@@ -157,7 +157,7 @@ function askOf(ref: ScenarioRef, bounds: Partial<Bounds>, watchdogMs: number): A
     complete: async () => (await explored([])).bounds,
     explain: async (violation) => {
       const reply = await ask({ type: 'explain', ref, bounds, violation });
-      if (reply.type !== 'told') throw unexpected(reply);
+      if (reply.type !== 'explained-order') throw unexpected(reply);
       return { ...reply.violation, seedEpoch: reply.seedEpoch };
     },
     stop: () => worker.stop(),

@@ -143,7 +143,7 @@ function shrunkName(what: string, repro: Repro): string {
   return `${name.replace(/\.json$/i, '')}.shrunk.json`;
 }
 
-/** Null if the file cannot be written: the error is printed, and the violation is still told. */
+/** Null if the file cannot be written: the error is printed, and the violation is still reported. */
 function written(folder: string, name: string, repro: Repro): string | null {
   try {
     return writeWhole(folder, name, reproText(repro));

@@ -1,6 +1,6 @@
 /** Simulates what core/host does with sockets and processes, for worlds whose clients follow the members. */
 import type { ClientConfig, Connections } from '../../core/client/client.ts';
-import type { ToldMembers } from '../../core/client-messages.ts';
+import type { ReportedMembers } from '../../core/client-messages.ts';
 import type { KnownObservation } from '../../core/observe.ts';
 import type { Ports, Process, Random } from '../../core/ports.ts';
 
@@ -35,7 +35,7 @@ export class FollowingLinks {
   }
 }
 
-function addressesOf({ voters, learners, outgoing = [] }: ToldMembers): ReadonlyMap<number, string> {
+function addressesOf({ voters, learners, outgoing = [] }: ReportedMembers): ReadonlyMap<number, string> {
   return new Map([...voters, ...learners, ...outgoing].map((id) => [id, String(id)]));
 }
 

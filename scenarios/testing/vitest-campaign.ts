@@ -111,7 +111,7 @@ function count(names: readonly string[], name: string): number {
 function renamed(tally: ScenarioTally, name: string): ScenarioTally {
   const kinds = tally.kinds.map((kind): ViolationKind => ({
     ...kind,
-    told: { ...kind.told, scenario: name },
+    example: { ...kind.example, scenario: name },
     ...(kind.smallest !== undefined && { smallest: { ...kind.smallest, scenario: name } }),
   }));
   return { ...tally, about: { ...tally.about, name }, kinds };
@@ -127,12 +127,12 @@ export function pagesOfTests(
   const missing: RunPages['missing'][number][] = [];
   for (const [i, { campaign, page, pageProblem }] of handOvers.entries()) {
     const tally = renamed(campaign.scenarios[0]!, names[i]!);
-    const told = tally.kinds[0]?.told;
+    const example = tally.kinds[0]?.example;
     const violation =
-      told === undefined
+      example === undefined
         ? passingRunOf(tally)
-        : pagedOf({ ...told.finding, scenario: told.scenario, seed: told.seed });
-    if (violation === null || (told === undefined && page === null)) continue;
+        : pagedOf({ ...example.finding, scenario: example.scenario, seed: example.seed });
+    if (violation === null || (example === undefined && page === null)) continue;
     const name = runPageName(violation);
     const problem = links.length >= pagesMax ? `only the first ${pagesMax} have a page` : pageProblem;
     try {

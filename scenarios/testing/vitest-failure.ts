@@ -36,13 +36,15 @@ export function failureOf(result: SeedResult, call: FailedCall): CallEnd & { rea
   const { hash } = result.secondRun ?? result;
   const [kind] = tally.kinds;
   const { shrunk, notes } =
-    kind === undefined || kind.told.finding.subject !== undefined ? unexamined : examine(kind.told, call);
+    kind === undefined || kind.example.finding.subject !== undefined
+      ? unexamined
+      : examine(kind.example, call);
   if (kind !== undefined && shrunk !== null)
-    kind.smallest = shrunkViolation(kind.told, shrunk, { seed, repro: null }, null);
+    kind.smallest = shrunkViolation(kind.example, shrunk, { seed, repro: null }, null);
   // Each finding of `atomicCalls()` has a run of its own, so a seed may have several.
-  const others = tally.kinds.slice(1).filter(({ told }) => told.finding.subject !== undefined);
-  const further = others.flatMap(({ told }) => formatBody(told, [], []));
-  const failure = formatFailure(result, first, test, kind?.smallest ?? kind?.told, [...notes, ...further]);
+  const others = tally.kinds.slice(1).filter(({ example }) => example.finding.subject !== undefined);
+  const further = others.flatMap(({ example }) => formatBody(example, [], []));
+  const failure = formatFailure(result, first, test, kind?.smallest ?? kind?.example, [...notes, ...further]);
   if (!wantsPage || test === null) return { failure, hash, page: null, pageProblem: null };
   // Only the smallest run has a condition. Without one, the page shows the whole run.
   const explained = shrunk?.explained === undefined ? undefined : shrunk;

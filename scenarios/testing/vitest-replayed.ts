@@ -62,7 +62,7 @@ export async function replayedPages(
 }
 
 async function pageAnew(handOver: HandOver, whatIf: boolean): Promise<string | null> {
-  const violation = handOver.campaign.scenarios[0]?.kinds[0]?.told;
+  const violation = handOver.campaign.scenarios[0]?.kinds[0]?.example;
   if (violation === undefined) return null;
   return firstPage(handOver.test.file, violation.scenario, (ref) =>
     pageFrom(ref, handOver, violation, whatIf),

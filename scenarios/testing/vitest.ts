@@ -96,8 +96,8 @@ async function runSeeds(
   for (let seed = first; seed < first + seeds && !hasNoWorkingCall(tally); seed += 1) {
     const result = masked(await inMacrotask(() => testParts.runSeed(scenario, seed)));
     const failed = result.findings.length + result.undecided.length > 0;
-    const isTold = failed || result.warnings !== undefined;
-    addSeed(tally, result, isTold ? scenario.plan(seed).world : { servers: 0 }, null);
+    const isReported = failed || result.warnings !== undefined;
+    addSeed(tally, result, isReported ? scenario.plan(seed).world : { servers: 0 }, null);
     if (failed) {
       // Loaded only here: a test that passes needs none of it.
       const { failureOf } = await import('./vitest-failure.ts');

@@ -19,7 +19,7 @@ export interface IoErrors {
 interface Cause {
   readonly random: Random;
   /** It has had an effect. */
-  met(): void;
+  markHit(): void;
 }
 
 export class IoFaults {
@@ -55,7 +55,7 @@ export class IoFaults {
     if (this.errors.size === 0 || length === 0) return length;
     for (const [cause, errors] of this.errors) {
       if (errors.call !== call || cause.random.below(100) >= errors.percent) continue;
-      cause.met();
+      cause.markHit();
       return cause.random.below(2) === 0 ? 0 : cause.random.below(length);
     }
     return length;
@@ -66,7 +66,7 @@ export class IoFaults {
     let longestUs = 0;
     for (const [cause, untilUs] of this.hangsUntilUs) {
       const leftUs = untilUs - this.nowUs();
-      if (leftUs > 0) cause.met();
+      if (leftUs > 0) cause.markHit();
       else this.hangsUntilUs.delete(cause);
       longestUs = Math.max(longestUs, leftUs);
     }

@@ -15,9 +15,9 @@ export interface ToldDeviation {
 }
 
 export class Witness implements Scout {
-  readonly told: ToldDeviation[] = [];
+  readonly deviationsInWords: ToldDeviation[] = [];
   private readonly codec: Codec;
-  /** The point of each deviation in `told`. */
+  /** The point of each deviation in `deviationsInWords`. */
   private readonly points: number[] = [];
 
   constructor(codec: Codec) {
@@ -26,15 +26,15 @@ export class Witness implements Scout {
 
   deviates(order: SteeredOrder, deviation: Deviation): void {
     const { world } = order;
-    this.told.push({ seq: world.events, at: world.nowUs, text: this.textOf(order, deviation) });
+    this.deviationsInWords.push({ seq: world.events, at: world.nowUs, text: this.textOf(order, deviation) });
     this.points.push(deviation.point);
   }
 
   releases(order: SteeredOrder, since: number): void {
     const place = this.points.indexOf(since);
-    const held = this.told[place];
+    const held = this.deviationsInWords[place];
     const text = `A message ${this.next(order, `is held back, and arrives as event ${order.world.events + 1}`)}.`;
-    if (held !== undefined) this.told[place] = { ...held, text };
+    if (held !== undefined) this.deviationsInWords[place] = { ...held, text };
   }
 
   observe(): void {}

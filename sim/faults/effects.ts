@@ -9,7 +9,7 @@ import type { ProcessHit } from '../../core/process-hit.ts';
 import type { CallToRepeat, Observation, Random } from '../../core/ports.ts';
 import type { Damage, DamageKind } from '../disk/damage.ts';
 import type { IoErrors } from '../disk/io-faults.ts';
-import type { ConnectionFacts, FaultControl, LinkQuality, Trouble } from './faults.ts';
+import type { ConnectionFacts, FaultControl, LinkQuality, NetworkFault } from './faults.ts';
 import type { HiccupCause } from './hiccups.ts';
 import type { Host } from '../host.ts';
 import type { Network } from '../network.ts';
@@ -145,7 +145,7 @@ export class EpisodeControl implements FaultControl {
     this.besides = damages ? new Touch() : touch;
     this.cause = {
       random,
-      met: (closed) => {
+      markHit: (closed) => {
         this.touches();
         if (closed !== undefined) effects.connections.closed(closed);
       },
@@ -325,11 +325,11 @@ export class EpisodeControl implements FaultControl {
     // The silence outlasts its episode.
     return this.effects.connections.silence(name, acknowledges, () => void (this.touch.happened = true));
   }
-  disturb(number: number, trouble: Trouble | null): void {
+  disturb(number: number, fault: NetworkFault | null): void {
     this.hasActed = true;
     const { lan } = this.effects;
     this.effects.on(number, () =>
-      trouble === null ? lan.end(number, this.cause) : lan.begin(number, trouble, this.cause),
+      fault === null ? lan.end(number, this.cause) : lan.begin(number, fault, this.cause),
     );
   }
   changeAddress(number: number): void {

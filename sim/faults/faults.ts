@@ -13,9 +13,9 @@ import type { AnsweredRequest } from './request-match.ts';
 import type { ConnectionFacts } from '../streams/connection-faults.ts';
 import type { Deployment } from '../supervisor.ts';
 
-import type { Trouble } from '../streams/lan.ts';
+import type { NetworkFault } from '../streams/lan.ts';
 
-export type { ConnectionFacts, Trouble };
+export type { ConnectionFacts, NetworkFault };
 
 /** An episode before it has a number. */
 export type EpisodeDraft = Omit<Episode, 'id' | 'fault'>;
@@ -169,7 +169,7 @@ export interface FaultControl {
   /**
    * Disturbs the connections or lookups of a host's programs. Null ends what this episode has begun there.
    */
-  disturb(host: number, trouble: Trouble | null): void;
+  disturb(host: number, fault: NetworkFault | null): void;
   /** Gives a host that is down another IP address. Nobody answers at the old one. */
   changeAddress(host: number): void;
 }

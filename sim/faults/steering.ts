@@ -66,7 +66,7 @@ export interface Probe extends Detail {
  */
 export type Stacks = 'all' | 'effects' | 'none';
 
-/** How much a told run notes right now. */
+/** How much a recorded run notes right now. */
 export interface Detail {
   /** Whether its notes should have whole stacks, which cost time. */
   readonly wantsStacks: boolean;

@@ -43,7 +43,7 @@ export interface RunOptions {
   /** A program may fail, or catch a refusal of the simulator. The run then returns that as its `error`. */
   readonly mayFail?: boolean;
   /** Traces requests and data, as for a timeline. */
-  readonly isTold?: boolean;
+  readonly isRecorded?: boolean;
   /** Called during the event in which a program prints. */
   readonly onPrint?: () => void;
   /** Called first. It may take steps of the world, and act between them. */
@@ -148,10 +148,10 @@ function runWorld(programs: readonly Program[], options: RunOptions): Run {
     observers: [
       {
         observe: (observation, { node }) => observe(observation, hosts[node]!),
-        note: options.isTold === true ? () => {} : undefined,
+        note: options.isRecorded === true ? () => {} : undefined,
       },
     ],
-    isTold: options.isTold === true,
+    isRecorded: options.isRecorded === true,
   });
   options.drive?.(world);
   world.run();

@@ -52,10 +52,10 @@ export class ConnectionFaults {
     return this.#report(ends, 'reset');
   }
 
-  /** @param met is called whenever something has to wait */
-  hold(name: string, met: () => void): boolean {
+  /** @param markHit is called whenever something has to wait */
+  hold(name: string, markHit: () => void): boolean {
     const ends = this.#endsOf(name);
-    for (const { connection } of ends) connection.hold(met);
+    for (const { connection } of ends) connection.hold(markHit);
     return this.#report(ends, 'held');
   }
 
@@ -65,12 +65,12 @@ export class ConnectionFaults {
     return this.#report(ends, 'released');
   }
 
-  /** @param met is called whenever something is lost */
-  silence(name: string, acknowledges: boolean, met: () => void): boolean {
+  /** @param markHit is called whenever something is lost */
+  silence(name: string, acknowledges: boolean, markHit: () => void): boolean {
     const ends = this.#endsOf(name);
     for (const { connection } of ends) {
-      if (acknowledges) connection.hold(met, Infinity);
-      else connection.silence(met);
+      if (acknowledges) connection.hold(markHit, Infinity);
+      else connection.silence(markHit);
     }
     return this.#report(ends, 'silenced');
   }

@@ -284,8 +284,8 @@ export class Connection<D extends Data = Uint8Array> {
   }
 
   /** Keeps what arrives from the program, until `release` was called `times` more often. */
-  hold(met: () => void, times = 1): void {
-    (this.#hold ??= new Hold()).add(met, times);
+  hold(markHit: () => void, times = 1): void {
+    (this.#hold ??= new Hold()).add(markHit, times);
   }
 
   release(): void {

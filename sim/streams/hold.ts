@@ -10,17 +10,17 @@ export class Hold<D extends Data> {
   length = 0;
   /** The number of faults that hold the connection; Infinity: it is held for good. */
   count = 0;
-  readonly #told: (() => void)[] = [];
+  readonly #listeners: (() => void)[] = [];
 
-  /** @param met is called whenever something has to wait */
-  add(met: () => void, count: number): void {
+  /** @param markHit is called whenever something has to wait */
+  add(markHit: () => void, count: number): void {
     this.count += count;
-    this.#told.push(met);
+    this.#listeners.push(markHit);
   }
 
   keep(what: Piece<D> | 'reset'): void {
     this.waiting.push(what);
     if (what !== 'reset') this.length += what.data?.length ?? 0;
-    for (const met of this.#told) met();
+    for (const markHit of this.#listeners) markHit();
   }
 }

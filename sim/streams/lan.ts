@@ -14,8 +14,8 @@ const MOVES_MAX = 255;
 /** The id of the fault that gives hosts new addresses. */
 export const NEW_ADDRESS = 'new-address';
 
-/** A fault gives a host this trouble for a while. */
-export type Trouble =
+/** What goes wrong with the connections of one host for a while. */
+export type NetworkFault =
   /** Writes from and to it arrive in multiples of so many bytes. */
   | { readonly kind: 'splits-writes'; readonly bytes: number }
   /** Other hosts cannot connect to it. */
@@ -30,16 +30,16 @@ export type Trouble =
   /** The name server keeps the address that it has now, even if the name should be gone. */
   | { readonly kind: 'name-is-stale' };
 
-/** The episode behind a trouble. */
+/** The episode that has caused a fault. */
 export interface Cause {
   readonly random: Random;
-  /** The trouble has had an effect. @param connection the one that it closed */
-  met(connection?: string): void;
+  /** Notes that the fault has had an effect. @param connection the one that it closed */
+  markHit(connection?: string): void;
 }
 
-interface Active<T extends Trouble = Trouble> {
+interface Active<T extends NetworkFault = NetworkFault> {
   readonly host: number;
-  readonly trouble: T;
+  readonly fault: T;
   readonly cause: Cause;
   readonly sinceUs: number;
   /** The address of its host at its start, as DNS knew it. */
@@ -71,9 +71,9 @@ export class Lan {
 
   /* Called by faults. */
 
-  begin(host: number, trouble: Trouble, cause: Cause): void {
+  begin(host: number, fault: NetworkFault, cause: Cause): void {
     const address = this.#on(host, 'name-is-stale')?.address ?? this.addressOf(host);
-    this.#active = [...this.#active, { host, trouble, cause, sinceUs: this.#nowUs(), address, closed: 0 }];
+    this.#active = [...this.#active, { host, fault, cause, sinceUs: this.#nowUs(), address, closed: 0 }];
   }
 
   end(host: number, cause: Cause): void {
@@ -124,7 +124,7 @@ export class Lan {
     const right = this.#on(host, 'name-is-gone') === undefined ? this.addressOf(host) : null;
     const stale = this.#on(host, 'name-is-stale');
     if (stale === undefined || stale.address === right) return right;
-    stale.cause.met();
+    stale.cause.markHit();
     return stale.address;
   }
 
@@ -135,8 +135,8 @@ export class Lan {
     if (nowUs === 0 && this.#hasFaultAtStart) return 1;
     const active = this.#on(host, 'lookups-wait');
     if (active === undefined) return 0;
-    active.cause.met();
-    return Math.max(1, active.sinceUs + active.trouble.durationUs - nowUs);
+    active.cause.markHit();
+    return Math.max(1, active.sinceUs + active.fault.durationUs - nowUs);
   }
 
   failsLookup(host: number): boolean {
@@ -150,9 +150,9 @@ export class Lan {
   /** Whether a host closes this connection, which it has just accepted. */
   closes(host: number, connection: string): boolean {
     const active = this.#on(host, 'closes-connections');
-    if (active === undefined || active.closed === active.trouble.count) return false;
+    if (active === undefined || active.closed === active.fault.count) return false;
     active.closed += 1;
-    active.cause.met(connection);
+    active.cause.markHit(connection);
     return true;
   }
 
@@ -160,10 +160,10 @@ export class Lan {
   firstPartOf(length: number, from: number, to: number): number {
     if (this.#active.length === 0 || from === to) return length;
     const active = this.#on(from, 'splits-writes') ?? this.#on(to, 'splits-writes');
-    if (active === undefined || length <= active.trouble.bytes) return length;
-    const { trouble, cause } = active;
-    cause.met();
-    return trouble.bytes * cause.random.between(1, Math.ceil(length / trouble.bytes) - 1);
+    if (active === undefined || length <= active.fault.bytes) return length;
+    const { fault, cause } = active;
+    cause.markHit();
+    return fault.bytes * cause.random.between(1, Math.ceil(length / fault.bytes) - 1);
   }
 
   #ownerOf(address: string): number | undefined {
@@ -178,16 +178,16 @@ export class Lan {
     return addressOf(host, step);
   }
 
-  #meets(host: number, kind: Trouble['kind']): boolean {
+  #meets(host: number, kind: NetworkFault['kind']): boolean {
     const active = this.#on(host, kind);
-    active?.cause.met();
+    active?.cause.markHit();
     return active !== undefined;
   }
 
   /** If a host has several troubles of a kind, the oldest counts. */
-  #on<K extends Trouble['kind']>(host: number, kind: K): Active<Trouble & { kind: K }> | undefined {
-    const found = this.#active.find((one) => one.host === host && one.trouble.kind === kind);
-    return found as Active<Trouble & { kind: K }> | undefined;
+  #on<K extends NetworkFault['kind']>(host: number, kind: K): Active<NetworkFault & { kind: K }> | undefined {
+    const found = this.#active.find((one) => one.host === host && one.fault.kind === kind);
+    return found as Active<NetworkFault & { kind: K }> | undefined;
   }
 }
 

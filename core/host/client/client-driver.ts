@@ -5,7 +5,7 @@ import type { ClientConfig, ClientOperation } from '../../client/client.ts';
 import { ConnectedClient } from '../../client/connected-client.ts';
 import { usualGiveUpUs } from '../../client/options.ts';
 import { releaseAfter } from '../../client/withdrawal.ts';
-import type { ClientMessage, ToldMembers } from '../../client-messages.ts';
+import type { ClientMessage, ReportedMembers } from '../../client-messages.ts';
 import { replicaCodec } from '../../codec.ts';
 import { never } from '../../never.ts';
 import type { Outcome } from '../../observe.ts';
@@ -63,7 +63,7 @@ export interface Completion {
   readonly number: number;
 }
 
-function addressesIn({ hosts = '' }: ToldMembers): ReadonlyMap<number, string> {
+function addressesIn({ hosts = '' }: ReportedMembers): ReadonlyMap<number, string> {
   return new Map([...parseMemberList(hosts).addresses].map(([id, address]) => [id, showAddress(address)]));
 }
 

@@ -1,5 +1,5 @@
 /** The members of a group, as programs see them. */
-import type { ToldMembers } from '../../client-messages.ts';
+import type { ReportedMembers } from '../../client-messages.ts';
 import { showAddress } from '../network/address.ts';
 import { addressesOf, parseMemberList } from '../member-list.ts';
 
@@ -24,7 +24,7 @@ export interface GroupMembers {
 }
 
 /** Members as a replica told them. */
-export function shownMembers(reported: ToldMembers): GroupMembers {
+export function shownMembers(reported: ReportedMembers): GroupMembers {
   const { hosts = '', voters, met = [], committed = true } = reported;
   const members = [...addressesOf(reported, parseMemberList(hosts))].map(([id, address]): GroupMember => ({
     id,

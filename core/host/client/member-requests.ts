@@ -1,6 +1,6 @@
 /** Asks a group for its members, and changes them. Each takes several requests. */
 import { setTimeout } from 'node:timers/promises';
-import type { ToldMembers } from '../../client-messages.ts';
+import type { ReportedMembers } from '../../client-messages.ts';
 import { errorOf } from '../../client/answers.ts';
 import type { ClientOperation } from '../../client/client.ts';
 import type { ClientDriver, Completion } from './client-driver.ts';
@@ -12,10 +12,10 @@ import { OperationError, refused, requireDone } from './operation-error.ts';
  * Any replica tells its members, also one that is behind or was removed. So a linearizable read comes first,
  * and the answer must include the entry that it saw.
  */
-export async function currentMembers(driver: ClientDriver): Promise<ToldMembers> {
+export async function currentMembers(driver: ClientDriver): Promise<ReportedMembers> {
   await requireMemberChanges(driver);
   const { place } = await ask(driver, { f: 'get', key: '' });
-  return (await ask(driver, { f: 'members', asOf: place })).value as ToldMembers;
+  return (await ask(driver, { f: 'members', asOf: place })).value as ReportedMembers;
 }
 
 /**
@@ -26,7 +26,7 @@ export async function changeMembers(
   driver: ClientDriver,
   change: MemberChange,
   withinMs: number,
-): Promise<ToldMembers> {
+): Promise<ReportedMembers> {
   driver.network.requireAllowed(addedBy(change));
   const before = await membersOfLeader(driver);
   const mistake = mistakeIn(before, change);
@@ -40,7 +40,7 @@ export async function changeMembers(
       replaces,
       withinUs: withinMs * 1_000,
     });
-    const found = value as ToldMembers;
+    const found = value as ReportedMembers;
     if (errorOf(value) !== 'MEMBERS_CHANGED' || !isOnTheWay(found, before, wish)) {
       const hasBegun = outcome === 'fail' && replaces !== before.since;
       requireDone('changeMembers', hasBegun ? 'info' : outcome, value, driver.links.problem);
@@ -58,13 +58,13 @@ async function ask(driver: ClientDriver, question: ClientOperation): Promise<Com
 }
 
 /** Only a leader checks a change. It refuses one without voters, and tells its members with that. */
-async function membersOfLeader(driver: ClientDriver): Promise<ToldMembers> {
+async function membersOfLeader(driver: ClientDriver): Promise<ReportedMembers> {
   await requireMemberChanges(driver);
   const nobody = { f: 'changeMembers', voters: [], learners: [], replaces: 0, withinUs: 0 } as const;
   const { outcome, value } = await driver.execute(nobody);
   if (errorOf(value) !== 'NO_VOTERS')
     requireDone('changeMembers', outcome === 'ok' ? 'ok' : 'fail', value, driver.links.problem);
-  return value as ToldMembers;
+  return value as ReportedMembers;
 }
 
 async function requireMemberChanges(driver: ClientDriver): Promise<void> {

@@ -3,7 +3,7 @@
  * again, so each answer is that replica's own.
  */
 import { randomInt } from 'node:crypto';
-import type { ClientMessage, ToldMembers, Welcome } from '../../client-messages.ts';
+import type { ClientMessage, ReportedMembers, Welcome } from '../../client-messages.ts';
 import { replicaCodec } from '../../codec.ts';
 import { levels } from '../../level.ts';
 import type { Address } from '../network/address.ts';
@@ -75,9 +75,9 @@ export class Probe {
   }
 
   /** `null` if it knows none, or its release cannot tell. */
-  async members(): Promise<ToldMembers | null> {
+  async members(): Promise<ReportedMembers | null> {
     if (this.level < levels.memberChanges) return null;
-    return ((await this.#attempt({ type: 'members' }))?.value ?? null) as ToldMembers | null;
+    return ((await this.#attempt({ type: 'members' }))?.value ?? null) as ReportedMembers | null;
   }
 
   /** Tries a linearizable read. @returns the last entry that it has applied; `null` if it served none */

@@ -1,5 +1,5 @@
 /** Connects to every member of a group, starting from any of their addresses. */
-import type { ToldMembers } from '../../client-messages.ts';
+import type { ReportedMembers } from '../../client-messages.ts';
 import { defined } from '../../assert.ts';
 import { parsePeers, showAddress } from '../network/address.ts';
 import type { Address } from '../network/address.ts';
@@ -35,7 +35,7 @@ export class Survey {
   readonly #network: Network;
   readonly #probes = new Map<string, Probe>();
   /** The newest members that a replica has named. */
-  #told: ToldMembers | null = null;
+  #reported: ReportedMembers | null = null;
 
   /** @throws HostError if an address or a certificate cannot be used */
   constructor(options: SurveyOptions) {
@@ -50,20 +50,21 @@ export class Survey {
   async members(): Promise<readonly Member[]> {
     await this.#visit(this.#given);
     const probes = [...this.#probes.values()];
-    const told = this.#told;
-    if (told === null) return probes.map((probe) => memberAt(probe.id < 0 ? null : probe.id, true, probe));
-    return [...addressesIn(told)]
+    const reported = this.#reported;
+    if (reported === null)
+      return probes.map((probe) => memberAt(probe.id < 0 ? null : probe.id, true, probe));
+    return [...addressesIn(reported)]
       .sort(([a], [b]) => a - b)
       .map(([id, address]) => {
         const there = defined(this.#probes.get(showAddress(address)), 'each member was visited');
         // The caller may know a way to it that the members do not, such as a tunnel.
         const probe = [there, ...probes].find((one) => one.id === id && one.problem === null) ?? there;
-        return { ...memberAt(id, told.voters.includes(id), probe), address: showAddress(address) };
+        return { ...memberAt(id, reported.voters.includes(id), probe), address: showAddress(address) };
       });
   }
 
   get knowsMembers(): boolean {
-    return this.#told !== null;
+    return this.#reported !== null;
   }
 
   close(): void {
@@ -79,15 +80,15 @@ export class Survey {
   async #visitOne(address: Address): Promise<void> {
     const probe = new Probe(address, this.#cluster, this.#network, this.timeoutMs);
     this.#probes.set(showAddress(address), probe);
-    const told = (await probe.connected()) ? await probe.members() : null;
-    if (told === null || told.since <= (this.#told?.since ?? -1)) return;
-    this.#told = told;
-    await this.#visit(addressesIn(told).values());
+    const reported = (await probe.connected()) ? await probe.members() : null;
+    if (reported === null || reported.since <= (this.#reported?.since ?? -1)) return;
+    this.#reported = reported;
+    await this.#visit(addressesIn(reported).values());
   }
 }
 
-function addressesIn(told: ToldMembers): ReadonlyMap<number, Address> {
-  return addressesOf(told, parseMemberList(told.hosts ?? ''));
+function addressesIn(reported: ReportedMembers): ReadonlyMap<number, Address> {
+  return addressesOf(reported, parseMemberList(reported.hosts ?? ''));
 }
 
 function memberAt(id: number | null, votes: boolean, probe: Probe): Member {

@@ -43,7 +43,7 @@ interface RaceWords {
   readonly unknownReaders?: Roles['unknownReaders'];
   /** A has lost a race against a third request before. */
   readonly hasLost?: boolean;
-  /** For parties that are not just two requests, or another rule. */
+  /** For participants that are not just two requests, or another rule. */
   readonly own?: OwnWords;
 }
 
@@ -90,7 +90,7 @@ export function describeRace(
   const deciding = steps === null ? NOWHERE : decidingOf(...steps, together.steps);
   const { first: readAt, second: writeAt, handler = handlerOf(together, deciding) } = deciding;
   const mistake = { ...mistakeOf(deciding, dataOfRace(race, steps), name), caller: a.route };
-  const partyOf = (side: number): Pick<TrialReport['requests'][number], 'noun' | 'response'> => {
+  const requestOf = (side: number): Pick<TrialReport['requests'][number], 'noun' | 'response'> => {
     const noun = own?.nouns?.[side];
     return noun === undefined ? { response: responseText(together, side) } : { noun };
   };
@@ -100,8 +100,8 @@ export function describeRace(
   ];
   const trial: TrialReport = {
     requests: [
-      { name: 'A', remark: '', text: a.text, ...partyOf(0) },
-      { name: 'B', remark: remarks.join(', '), text: b.text, ...partyOf(1) },
+      { name: 'A', remark: '', text: a.text, ...requestOf(0) },
+      { name: 'B', remark: remarks.join(', '), text: b.text, ...requestOf(1) },
     ],
     steps: steps === null ? [] : stepsOfRace(...steps, deciding),
     way: deciding.way,
@@ -168,7 +168,7 @@ export function unreadWords(data: string, unknownReaders: readonly string[] = []
   return `It is unknown whether a request reads ${data}. ${routes} never worked, and may read it.`;
 }
 
-/** @param who has failed only beside the other party */
+/** @param who has failed only beside the other participant */
 export function errorWords(who: string, differs: Race['differs']): string {
   return `${who} fails in neither order of the two. It leaves ${differs === 'error' ? 'nothing' : 'data'} behind.`;
 }
@@ -268,10 +268,10 @@ export interface TwoSteps extends Pick<TrialReport, 'requests' | 'runs'> {
    * Each with the words before its line. The finding points at the first, by default. Empty: no step is
    * known.
    */
-  readonly steps: readonly [] | readonly [Told, Told];
+  readonly steps: readonly [] | readonly [ShownStep, ShownStep];
   readonly pointsAtSecond?: boolean;
   /** Steps that only the reader needs. They stand between the two. */
-  readonly between?: readonly Told[];
+  readonly between?: readonly ShownStep[];
   /** The two are of different requests, so their stacks need not meet. */
   readonly areApart?: boolean;
   /** Another step of the function that has asked for the first. It tells that function from a helper. */
@@ -286,13 +286,13 @@ export interface TwoSteps extends Pick<TrialReport, 'requests' | 'runs'> {
   readonly rows: readonly Row[];
 }
 
-type Told = readonly [what: string, step: Step];
+type ShownStep = readonly [what: string, step: Step];
 
 export function describeTwoSteps(facts: TwoSteps): Described {
   const { rule, name, route, message, requests, runs, rows, outcome, between = [] } = facts;
   const [first, second] = facts.steps;
   const lineOf = (step: Step): Deciding => decidingOf(step, step, outcome.steps);
-  const decide = ([, step]: Told, [, other]: Told): Deciding => {
+  const decide = ([, step]: ShownStep, [, other]: ShownStep): Deciding => {
     if (facts.areApart !== true && facts.isKnownBy === undefined)
       return decidingOf(step, other, outcome.steps);
     const { first: line, way, lines } = lineOf(step);

@@ -3,7 +3,7 @@ import type { ChangeFacts } from '../../../core/observe-requests.ts';
 import { assert } from '../../../core/assert.ts';
 import type { Step } from './steps.ts';
 
-/** The number of a party of a trial: 0 is A, 1 is B, and so on. */
+/** The number of a participant of a trial: 0 is A, 1 is B, and so on. */
 export type Side = number;
 
 export interface Response {
@@ -77,7 +77,7 @@ export function hasSucceeded({ responses }: Outcome, side: Side): boolean {
 
 export function responseIn({ responses }: Outcome, side: Side): Response {
   const response = responses[side];
-  assert(response != null, `the trial has sent party ${side}`);
+  assert(response != null, `the trial has sent request ${side}`);
   return response;
 }
 

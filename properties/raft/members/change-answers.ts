@@ -231,7 +231,7 @@ class ChangeWatch implements Watch {
     if (error === undefined) {
       const isDone =
         isSameRoles(answer, request) &&
-        this.#committed.some((one) => isTold(one, answer) && one.outgoing.length === 0);
+        this.#committed.some((one) => isNamedIn(one, answer) && one.outgoing.length === 0);
       if (!isDone) return ['not-done', `the response names no committed entry with ${wished} alone`];
       // The caller may have heard of members that were undone later.
       const known = this.#steps.find(({ to }) => to.since === request.replaces);
@@ -253,7 +253,9 @@ class ChangeWatch implements Watch {
     if (this.#committed.length === 0) return null;
     const [known, what] =
       answer.committed === true ? [this.#committed, 'committed'] : [this.#all(), 'appended'];
-    return known.some((one) => isTold(one, answer)) ? null : ['unknown-members', `no such entry was ${what}`];
+    return known.some((one) => isNamedIn(one, answer))
+      ? null
+      : ['unknown-members', `no such entry was ${what}`];
   }
 
   #all(): readonly Configuration[] {
@@ -289,7 +291,7 @@ function wrongAnswer(
   };
 }
 
-function isTold(configuration: Configuration, answer: Answer): boolean {
+function isNamedIn(configuration: Configuration, answer: Answer): boolean {
   return configuration.since === answer.since && isSameRoles(configuration, answer);
 }
 

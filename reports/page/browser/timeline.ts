@@ -17,7 +17,7 @@ export function mountTimeline(root: HTMLElement, store: ViewStore): void {
     store.set({ step });
     if (target.closest('#beside') === null) return;
     // The focus scrolls to the step, and lets the keyboard go on from there.
-    root.querySelector<HTMLElement>(`.step[data-step="${step}"] .told`)?.focus();
+    root.querySelector<HTMLElement>(`.step[data-step="${step}"] .step-link`)?.focus();
   });
   for (const button of root.querySelectorAll<HTMLButtonElement>('button[data-move]'))
     button.addEventListener('click', () => moveStep(store, Number(button.dataset['move'])));
@@ -25,7 +25,7 @@ export function mountTimeline(root: HTMLElement, store: ViewStore): void {
     for (const one of root.querySelectorAll<HTMLElement>('.step, .ticks i')) {
       const current = Number(one.dataset['step']) === step;
       one.classList.toggle('current', current);
-      const link = one.querySelector('.told');
+      const link = one.querySelector('.step-link');
       if (current) link?.setAttribute('aria-current', 'step');
       else link?.removeAttribute('aria-current');
     }

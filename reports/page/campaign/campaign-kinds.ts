@@ -72,7 +72,8 @@ function grouped(all: readonly Seen[]): Seen[][] {
 /** The finding of a cause is shown by the run that explains it best. */
 function leadsCause({ tally, seed, id }: Seen): boolean {
   return tally.kinds.some(
-    ({ told }) => treatmentOf(told.finding).row !== undefined && told.seed === seed && told.finding.id === id,
+    ({ example }) =>
+      treatmentOf(example.finding).row !== undefined && example.seed === seed && example.finding.id === id,
   );
 }
 
@@ -90,7 +91,7 @@ function shown(seen: readonly Seen[], pages: RunPages, command: (one: Seen) => s
   const message = smallest?.finding.message ?? first.message;
   const finding =
     smallest?.finding ??
-    first.tally.kinds.map(({ told }) => told.finding).find((one) => one.message === message);
+    first.tally.kinds.map(({ example }) => example.finding).find((one) => one.message === message);
   return {
     property,
     ...(subject !== undefined && { subject }),

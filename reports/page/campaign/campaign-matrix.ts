@@ -129,10 +129,10 @@ function shownCell(cell: Cell, tally: ScenarioTally, kinds: CampaignKinds): Matr
     case 'violated': {
       const {
         seeds,
-        kind: { told },
+        kind: { example },
       } = cell;
-      const said = oneLine(told.finding.message, messageMax);
-      const tip = `violated in ${exact(seeds)} of ${runs}, first by seed ${told.seed}. ${said}`;
+      const said = oneLine(example.finding.message, messageMax);
+      const tip = `violated in ${exact(seeds)} of ${runs}, first by seed ${example.seed}. ${said}`;
       return shown('violated', seeds, tip, kinds.placeOf('violated', scenario, cell.property));
     }
     case 'undecided': {

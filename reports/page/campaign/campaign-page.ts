@@ -137,7 +137,7 @@ export interface FoldedCounts {
 
 /**
  * Violations, or open searches, of one property and one shape: the sentence without its numbers. The one of
- * the lowest seed is told.
+ * the lowest seed is reported.
  */
 export interface ShownKind {
   readonly property: string;

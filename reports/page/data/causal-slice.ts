@@ -30,7 +30,7 @@ export function causalSlice(sources: PageSources): number[] {
   for (const step of effectsOf(sources)) add(step, sliceMax);
   let ends = [...chosen];
   for (let hop = 0; hop < hopsMax; hop += 1) {
-    // The nearest to the conflict first: its way is told whole.
+    // The nearest to the conflict first: its way is reported whole.
     const before = ends.sort((a, b) => b - a).map((step) => causeOf(sources, step));
     for (const step of before) add(step, sliceMax);
     ends = before.filter((step) => step >= 0);

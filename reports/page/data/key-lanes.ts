@@ -94,7 +94,7 @@ function writtenText(op: unknown): string {
   return typeof value === 'string' ? shortValue(JSON.stringify(value)) : formatAnswer({ value });
 }
 
-/** Keys with siblings, by what the machine told of them; which those are. */
+/** Keys with siblings, by what the machine has noted of them. */
 function siblingValues(
   sources: KeySources,
   laneOf: (group: number, name: string) => Lane,

@@ -48,7 +48,7 @@ function stepHtml(page: RunPage, step: TimelineStep, { links, colours, current }
   const classes = `${current ? ' current' : ''}${last ? ' violation' : ''}${mark === null ? '' : ' decides'}`;
   return html`<li class="step${classes}" data-step="${step.number}">
     ${step.skipped === undefined ? null : html`<p class="gap">${counted(step.skipped, 'step')} not shown</p>`}
-    <a class="told" href="${linkOf(page, step.number)}" ${current ? html`aria-current="step"` : null}>
+    <a class="step-link" href="${linkOf(page, step.number)}" ${current ? html`aria-current="step"` : null}>
       ${ring(step.number, last)}
       <time>${bareInstant(step.at)}</time>
       <span class="sentence"

@@ -20,12 +20,14 @@ test('a step without a host has no links', () => {
  * A run with a few events on three hosts. Some receive earlier messages, and some are steps of the timeline.
  */
 const runs = fc
-  .array(fc.record({ host: fc.nat(2), from: fc.option(fc.nat(30)), told: fc.boolean() }), { maxLength: 30 })
+  .array(fc.record({ host: fc.nat(2), from: fc.option(fc.nat(30)), example: fc.boolean() }), {
+    maxLength: 30,
+  })
   .map((drawn): RunPage => {
     const { timeline } = picture;
     const sent: number[] = [];
     const message = drawn.map(({ from }, i) => (from === null || from >= i ? -1 : sent.push(from) - 1));
-    const steps = drawn.flatMap(({ told }, i) => (told ? [i] : [])).slice(0, 12);
+    const steps = drawn.flatMap(({ example }, i) => (example ? [i] : [])).slice(0, 12);
     return {
       ...picture,
       stepEvents: steps,

@@ -21,7 +21,7 @@ const afterConflictMax = 9;
  */
 const padLeftPx = 14;
 const padRightPx = 88;
-/** From here on a gap is bold; from there on it is folded, and told in seconds. */
+/** From here on a gap is bold; from there on it is folded, and reported in seconds. */
 const boldUs = 100_000;
 const foldUs = 1_000_000;
 

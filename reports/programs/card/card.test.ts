@@ -54,7 +54,7 @@ function kindOf(
   return {
     property: 'card-progress',
     seeds: [seed],
-    told: { seed, finding },
+    example: { seed, finding },
     identity: { places: [], fingerprints, matches },
   } as never;
 }
@@ -328,7 +328,7 @@ describe('causes', () => {
     const own = {
       ...empty,
       kinds,
-      violations: kinds.map(({ told }) => violation(told.seed, told.finding.id!, 'pauses')),
+      violations: kinds.map(({ example }) => violation(example.seed, example.finding.id!, 'pauses')),
     };
     mergeCauses(own);
     return own;
@@ -340,7 +340,7 @@ describe('causes', () => {
       atGap(4, 'pause', 'c', 'd'),
       atGap(6, 'other-fault', 'b', 'c'),
     );
-    expect(kinds.map(({ told, seeds }) => [told.seed, seeds])).toEqual([[4, [2, 4, 6]]]);
+    expect(kinds.map(({ example, seeds }) => [example.seed, seeds])).toEqual([[4, [2, 4, 6]]]);
     expect(violations.map(({ id }) => id)).toEqual(['k4', 'k4', 'k4']);
   });
 

@@ -22,7 +22,7 @@ type Cause = readonly [lead: ViolationKind, ...others: ViolationKind[]];
 
 /** Groups the kinds by cause. Each group begins with its *lead*, the kind whose run explains it best. */
 function byCause(kinds: readonly ViolationKind[]): readonly Cause[] {
-  if (kinds.every(({ told }) => detailOf(told.finding, 'card')?.card === undefined))
+  if (kinds.every(({ example }) => detailOf(example.finding, 'card')?.card === undefined))
     return kinds.map((kind) => [kind]);
   const sorted = kinds.toSorted(bestFirst);
   let causes: Cause[] = [];
@@ -42,18 +42,18 @@ function byCause(kinds: readonly ViolationKind[]): readonly Cause[] {
   return causes;
 }
 
-function isClear({ told: { finding } }: ViolationKind): boolean {
+function isClear({ example: { finding } }: ViolationKind): boolean {
   return finding.detail?.kind !== 'card' || namesItsCause(finding.detail.card);
 }
 
 /** A sample without faults names no command or step, but it does rule out all faults. */
 function clarityOf(kind: ViolationKind): Witness | 'clear' | undefined {
-  return isClear(kind) ? 'clear' : detailOf(kind.told.finding, 'card')?.card?.witness;
+  return isClear(kind) ? 'clear' : detailOf(kind.example.finding, 'card')?.card?.witness;
 }
 
 function needsNoFault(cause: Cause): boolean {
   return cause.some(
-    ({ told: { finding } }) => detailOf(finding, 'card')?.card?.witness.startsWith('calm-') === true,
+    ({ example: { finding } }) => detailOf(finding, 'card')?.card?.witness.startsWith('calm-') === true,
   );
 }
 
@@ -61,7 +61,7 @@ function isMatch({ identity }: ViolationKind, other: ViolationKind): boolean {
   return identity?.matches.some((one) => other.identity?.fingerprints.includes(one)) === true;
 }
 
-function bestFirst({ told: a }: ViolationKind, { told: b }: ViolationKind): number {
+function bestFirst({ example: a }: ViolationKind, { example: b }: ViolationKind): number {
   const [rankA = 0, rankB = 0] = [a, b].map(({ finding }) =>
     witnesses.indexOf(detailOf(finding, 'card')?.card?.witness ?? 'sample'),
   );
@@ -72,8 +72,8 @@ function bestFirst({ told: a }: ViolationKind, { told: b }: ViolationKind): numb
 function merged(kinds: Cause, tally: ScenarioTally): ViolationKind {
   const [lead] = kinds;
   if (kinds.length === 1) return lead;
-  const ids = kinds.map(({ told }) => told.finding.id);
-  const { id } = lead.told.finding;
+  const ids = kinds.map(({ example }) => example.finding.id);
+  const { id } = lead.example.finding;
   tally.violations = tally.violations.map((one) => (ids.includes(one.id) ? { ...one, id } : one));
   // The fingerprints of kinds that say less than the lead are left out. They match many causes, so another
   // finding, or a known one, would otherwise swallow this one.

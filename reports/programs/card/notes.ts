@@ -58,22 +58,30 @@ function mistakes(all: readonly CardCell[], tally: ScenarioTally, card: CardLayo
   const failed = all.filter(({ answer }) => answer === 'mistake');
   const isIn = (one: ListedViolation, { row, column }: CardCell): boolean =>
     one.property === cardProperties[column] && one.row === row;
-  const found = newFindingsOf({ scenarios: [tally] }).flatMap(({ kind: { told }, kinds }): NoteDraft[] => {
+  const found = newFindingsOf({ scenarios: [tally] }).flatMap(({ kind: { example }, kinds }): NoteDraft[] => {
     const own = tally.violations
-      .filter((one) => kinds.some((kind) => kindOfViolation(one) === kindOfViolation(kind.told.finding)))
-      .sort((a, b) => Number(b.seed === told.seed) - Number(a.seed === told.seed) || a.seed - b.seed);
+      .filter((one) => kinds.some((kind) => kindOfViolation(one) === kindOfViolation(kind.example.finding)))
+      .sort((a, b) => Number(b.seed === example.seed) - Number(a.seed === example.seed) || a.seed - b.seed);
     const cells = failed.filter((cell) => own.some((one) => isIn(one, cell)));
     const replays = cells.flatMap((cell) =>
       replayOf(cell.row, own.find((one) => isIn(one, cell))?.repro, card),
     );
     const isCalm = cells.some(({ row }) => calmRows.includes(row));
     const also =
-      isCalm && detailOf(told.finding, 'card')?.card?.steps !== undefined
+      isCalm && detailOf(example.finding, 'card')?.card?.steps !== undefined
         ? ' This mistake also shows without any fault.'
         : '';
     return cells.length === 0
       ? []
-      : [{ answer: 'mistake', text: told.finding.message + also, finding: told.finding, replays, cells }];
+      : [
+          {
+            answer: 'mistake',
+            text: example.finding.message + also,
+            finding: example.finding,
+            replays,
+            cells,
+          },
+        ];
   });
   const rest = failed.filter((cell) => !found.some(({ cells }) => cells.includes(cell)));
   const known = {

@@ -12,7 +12,7 @@ const kindIn = (tally: CampaignTally) => tally.scenarios[0]!.kinds[0]!;
 test("a card's script is its own smallest run, in the result only", () => {
   const card = { row: 'long-pauses', isScripted: true } as CardCause;
   const tally = campaign([outcome(1, [{ ...lostEntry, detail: { kind: 'card', card } }])]);
-  const { repro } = kindIn(tally).told;
+  const { repro } = kindIn(tally).example;
   expect(smallestIn(tally)).toMatchObject({
     repro,
     finding: { card },

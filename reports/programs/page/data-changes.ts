@@ -23,11 +23,11 @@ export function changesOf(
 ): ServiceWork['changes'] {
   const rows = new Rows();
   return all
-    .flatMap((task) => done(task).map((request) => ({ request, isTold: reported.has(task) })))
+    .flatMap((task) => done(task).map((request) => ({ request, isReported: reported.has(task) })))
     .sort((a, b) => a.request.order - b.request.order)
-    .flatMap(({ request, isTold }) => {
+    .flatMap(({ request, isReported }) => {
       const changes = request.facts.rows === undefined ? request.used : rows.changedBy(request);
-      return !isTold
+      return !isReported
         ? []
         : changes
             .filter(({ before, after }) => before !== after)

@@ -9,7 +9,7 @@ import type { Request } from '../../../properties/programs/requests/requests.ts'
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import { tasksOf, type Task } from '../../../properties/programs/requests/tasks.ts';
 import { answerOf, requestWords } from '../request-words.ts';
-import { toldRequests } from '../timeline-requests.ts';
+import { reportedRequests } from '../timeline-requests.ts';
 import type { Timeline } from '../../timeline/step.ts';
 import { formatOperation } from '../../words/observation-words.ts';
 import type { ServiceCall, ServiceRequest, ServiceWork } from '../../page/run-page.ts';
@@ -25,7 +25,7 @@ const textMax = 2_000;
 export function serviceWork(record: RunRecord, timeline: Timeline): ServiceWork | null {
   if (!runsPrograms(record.traits)) return null;
   const all = tasksOf(record);
-  const reported = toldRequests(record, all, timeline);
+  const reported = reportedRequests(record, all, timeline);
   const tasks = all.filter(({ requests }) => requests.some(({ id }) => reported.has(id)));
   const roots = new Map<string, Task[]>();
   for (const task of tasks) {

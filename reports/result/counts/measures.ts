@@ -1,7 +1,7 @@
 /** Measurements of every run in virtual time: how long leaders, operations, leases and barriers took. */
 import { addHistograms, emptyHistogram, type Histogram } from './histogram.ts';
 
-/** By the names of the result document, in the order in which they are told. */
+/** By the names of the result document, in the order in which they are reported. */
 export const measures: readonly Measure[] = ['leader', 'unavailable', 'operation', 'lease', 'barrier'];
 
 /**

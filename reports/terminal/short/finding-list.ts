@@ -50,7 +50,7 @@ const unseenWords: { readonly [S in UnseenFinding['state']]: string } = {
 export function formatFindingList(campaign: CampaignTally, style: Style): string[] {
   const all = findingsOf(campaign);
   if (all.length === 0) return [];
-  const places = all.map((one) => placeOf({ ...one, ...(one.status !== 'warning' && one.kind.told) }));
+  const places = all.map((one) => placeOf({ ...one, ...(one.status !== 'warning' && one.kind.example) }));
   const messages = all.map(({ finding }) =>
     oneLine(treatmentOf(finding).shortMessage ?? finding.message, 10 * lineMax),
   );

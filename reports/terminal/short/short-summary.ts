@@ -72,7 +72,7 @@ const VERDICT_LINES_MAX = 6;
 /** The summary shows this many failed requests for each cause. More would scroll the findings away. */
 const REQUESTS_MAX = 4;
 
-/** The progress has told the same, but a long run has scrolled that away. */
+/** The progress has shown the same, but a long run has scrolled that away. */
 function formatWrites({ scenarios }: CampaignTally): string[] {
   return scenarios.flatMap((tally) =>
     leadingLinesOf(tally, REQUESTS_MAX).flatMap(([name, text]) => {

@@ -42,12 +42,12 @@ function needsOf(task: Task, hosts: Hosts): Needs {
   const clients = Array.from({ length: hosts.clients }, (_, client) => hosts.ofClient(client));
   if (task.type === 'schema') {
     const programs = hosts.services.flatMap((service) => (service.kind === 'program' ? service.hosts : []));
-    return { isTold: false, watchesTimers: false, keptDown: [...programs, ...clients] };
+    return { needsLines: false, watchesTimers: false, keptDown: [...programs, ...clients] };
   }
   if (task.type === 'trial') {
     const { keptDown } = task.trial.case;
     return {
-      isTold: task.isTold,
+      needsLines: task.isTold,
       watchesTimers: holdsTimers(task.trial.case),
       keptDown: keptDown === undefined ? [] : [...keptDown, ...clients],
     };
@@ -56,7 +56,7 @@ function needsOf(task: Task, hosts: Hosts): Needs {
     task.type === 'subjects'
       ? task.subjects.some(({ cases }) => cases.some(holdsTimers))
       : task.type === 'survey' || skipsTime(task as WholeTask);
-  return { isTold: false, watchesTimers, keptDown: [] };
+  return { needsLines: false, watchesTimers, keptDown: [] };
 }
 
 function skipsTime(task: WholeTask): boolean {

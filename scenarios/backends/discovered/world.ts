@@ -55,7 +55,7 @@ export function runScript(
       new TrialHarness(
         new Hosts(system.services ?? [], plan),
         world,
-        { isTold: false, watchesTimers: false, keptDown },
+        { needsLines: false, watchesTimers: false, keptDown },
         whole,
       ),
   };

@@ -51,13 +51,15 @@ async function trialOf(listed: ListedFinding, config: LoadedConfig): Promise<Emi
     return { ref: found!.ref, watchdogMs, seed, finding };
   }
   // Several runs may show one bug. Only a race has a script.
-  const trials = listed.kinds.map(({ told }) => told).filter(({ finding }) => finding.subject !== undefined);
-  const told = trials.find(({ finding }) => finding.rule === 'race') ?? trials[0];
-  if (told?.repro == null) throw noTrial(number, listed.kind.told.repro);
-  const repro = openRepro(told.repro);
+  const trials = listed.kinds
+    .map(({ example }) => example)
+    .filter(({ finding }) => finding.subject !== undefined);
+  const example = trials.find(({ finding }) => finding.rule === 'race') ?? trials[0];
+  if (example?.repro == null) throw noTrial(number, listed.kind.example.repro);
+  const repro = openRepro(example.repro);
   const watchdogMs = eventLimitOf(undefined, eventLimitMs, repro);
-  const ref = await checkedRef(repro, { what: told.repro }, watchdogMs);
-  return { ref, watchdogMs, seed, finding: told.finding, plan: pinnedOf(repro).plan };
+  const ref = await checkedRef(repro, { what: example.repro }, watchdogMs);
+  return { ref, watchdogMs, seed, finding: example.finding, plan: pinnedOf(repro).plan };
 }
 
 function noTrial(number: number, repro: string | null): InputError {

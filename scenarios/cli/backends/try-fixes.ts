@@ -43,7 +43,7 @@ export async function showTriedFixes(
     return 0;
   }
   if (fixes.candidates.length > 0) {
-    const path = listed.status === 'warning' ? null : listed.kind.told.repro;
+    const path = listed.status === 'warning' ? null : listed.kind.example.repro;
     if (listed.status === 'warning' || path === null)
       throw new InputError('REPRO_NOT_FOUND', `finding ${number} has no repro, on which fixes are tried.`, [
         `try: ${listed.status === 'warning' ? listed.warning.toRule : 'fix or accept other findings'}, and run again`,
@@ -70,12 +70,12 @@ export async function tryFixesOfWorst(
 ): Promise<void> {
   const [worst] = newFindingsOf(campaign);
   const fixes = detailOf(worst?.finding, 'trial')?.fixes;
-  if (worst?.kind.told.repro == null || fixes === undefined || !hasUntried(fixes)) return;
+  if (worst?.kind.example.repro == null || fixes === undefined || !hasUntried(fixes)) return;
   const { ref } = scenarios.find(({ name }) => name === worst.scenario.about.name)!;
   // Before any wait, this is a worker of the campaign. A new one must first start all servers again.
   const worker = acquireWorker();
   try {
-    const repro = await reproAt(worst.kind.told.repro);
+    const repro = await reproAt(worst.kind.example.repro);
     if (!end.aborted) keep(worst, await tryInWorker({ fixes, repro, ref, watchdogMs, worker }, outlet, end));
   } catch {
     // The finding stands. `show --try-fixes` reports the error.
@@ -117,5 +117,5 @@ function withoutVerdicts({ facts, candidates }: Fixes): Fixes {
 }
 
 function keep({ kind }: ListedFailure, fixes: Fixes): void {
-  kind.told = { ...kind.told, finding: withTrialDetail(kind.told.finding, { fixes }) };
+  kind.example = { ...kind.example, finding: withTrialDetail(kind.example.finding, { fixes }) };
 }

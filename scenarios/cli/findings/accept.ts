@@ -83,7 +83,7 @@ export async function accept(args: ArgumentsOf<'accept'>): Promise<number> {
       ({ number }) => `The repro of finding ${number} is missing, so no run can detect that it is fixed.`,
     ),
     ...findings.flatMap(({ number, kinds }) => {
-      const [hides] = kinds.flatMap(({ told }) => treatmentOf(told.finding).hides ?? []);
+      const [hides] = kinds.flatMap(({ example }) => treatmentOf(example.finding).hides ?? []);
       return hides === undefined ? [] : [`Finding ${number} may hide ${hides}`];
     }),
     `Commit that file and the repros in ${knownFolder}/. From now on, run fails only for new findings.`,
@@ -122,7 +122,7 @@ function entryOf(listed: ListedFailure): KnownFinding {
   const { finding, places, scenario } = listed;
   return {
     check: finding.property,
-    place: places[0] === undefined ? (placesOf(listed.kind.told)[0] ?? '') : formatPlace(places[0]),
+    place: places[0] === undefined ? (placesOf(listed.kind.example)[0] ?? '') : formatPlace(places[0]),
     message: oneLine(finding.message, messageMax),
     scenario: scenario.about.name,
     fingerprints: fingerprintsOf(listed) as KnownFinding['fingerprints'],
@@ -132,7 +132,7 @@ function entryOf(listed: ListedFailure): KnownFinding {
 
 /** Copies the smallest repro to where it is committed. @returns false if there is none */
 function keepRepro(listed: ListedFailure): boolean {
-  const path = shownRun(listed.kind).repro ?? listed.kind.told.repro;
+  const path = shownRun(listed.kind).repro ?? listed.kind.example.repro;
   if (path === null || !existsSync(path)) return false;
   writeWhole(knownFolder, knownReproName(entryOf(listed)), readFileSync(path, 'utf8'));
   return true;

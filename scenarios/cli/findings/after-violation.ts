@@ -91,7 +91,7 @@ export class AfterViolation {
         workers,
         watchdogMs,
         budget: this.#budget,
-        onProgress: ({ told }, progress) => this.#show(told, shrinkingWords(progress)),
+        onProgress: ({ example }, progress) => this.#show(example, shrinkingWords(progress)),
         explain: (shrunk, of) => this.#explain(shrunk, of),
         keep,
       };
@@ -111,7 +111,7 @@ export class AfterViolation {
       ref,
       runsMax: this.#limits.experiments,
       watchdogMs: this.#campaign.options.watchdogMs,
-      onKnown: ({ explanation }) => this.#show(kind.told, `experiment ${explanation.runs + 1}`),
+      onKnown: ({ explanation }) => this.#show(kind.example, `experiment ${explanation.runs + 1}`),
     };
     return (await partOf('explain'))(shrunk, task, acquireWorker, end);
   }
@@ -137,7 +137,7 @@ export class AfterViolation {
     return new Map(this.#campaign.options.scenarios.map(({ name, ref }) => [name, ref]));
   }
 
-  #show({ scenario, seed }: Pick<ViolationKind['told'], 'scenario' | 'seed'>, doing: string): void {
+  #show({ scenario, seed }: Pick<ViolationKind['example'], 'scenario' | 'seed'>, doing: string): void {
     this.#campaign.printer.outlet.redraw(`  ▸ ${scenario}, seed ${seed}: ${doing}`);
   }
 }

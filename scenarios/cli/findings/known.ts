@@ -51,7 +51,9 @@ export function isCutAtKnown(
 ): boolean {
   if (!failFast || campaign.complete || campaign.interrupted) return false;
   const found = newFindingsOf(campaign);
-  const hasNewId = found.some(({ kinds }) => kinds.some(({ told }) => !known.has(told.finding.id ?? '')));
+  const hasNewId = found.some(({ kinds }) =>
+    kinds.some(({ example }) => !known.has(example.finding.id ?? '')),
+  );
   return hasNewId && found.every((one) => isAmong(one, [...known]));
 }
 

@@ -88,7 +88,7 @@ export class Printer {
   firstViolation(kind: ViolationKind): void {
     if (!this.#isLive || this.#form === 'by-rule') return;
     this.#printedFirst = kind;
-    this.outlet.say([...formatViolation(kind.told, this.outlet.style), '']);
+    this.outlet.say([...formatViolation(kind.example, this.outlet.style), '']);
   }
 
   /** A line for each scenario. In the short form, the summary says all of a single one. */

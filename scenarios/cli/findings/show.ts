@@ -78,10 +78,10 @@ function formatInFull(listed: ListedFailure, sources: SourceFiles, style: Style)
     ...adviceOn(finding, listed.number, style).flatMap((line, i) => (i === 0 ? ['', line] : line)),
     ...kinds
       .slice(1)
-      .flatMap(({ property, told }) => [
+      .flatMap(({ property, example }) => [
         '',
-        ...hanging(label('same bug'), `${property}: ${told.finding.message}`),
-        ...wayLines(mistakeOf(told)?.way ?? []).flatMap((line) => hanging(label(''), line)),
+        ...hanging(label('same bug'), `${property}: ${example.finding.message}`),
+        ...wayLines(mistakeOf(example)?.way ?? []).flatMap((line) => hanging(label(''), line)),
       ]),
   ];
 }
@@ -91,7 +91,8 @@ async function openPage(
   page: string,
   { color }: ArgumentsOf<'show'>,
 ): Promise<number> {
-  const what = listed.status === 'warning' ? null : (shownRun(listed.kind).repro ?? listed.kind.told.repro);
+  const what =
+    listed.status === 'warning' ? null : (shownRun(listed.kind).repro ?? listed.kind.example.repro);
   if (what === null)
     throw new InputError(
       'PAGE_NOT_MADE',

@@ -284,8 +284,8 @@ function printWarnings(replayed: Replayed, ref: ScenarioRef, outlet: Outlet): vo
       file: fileOf(ref),
       repro: null,
     };
-    const told = { ...run, finding, timeline, lastEvents, inForce: [] };
-    outlet.say([...formatWarning(warning, told, outlet.style), '']);
+    const example = { ...run, finding, timeline, lastEvents, inForce: [] };
+    outlet.say([...formatWarning(warning, example, outlet.style), '']);
   }
 }
 

@@ -84,7 +84,7 @@ async function showUses({ core, planted, out }: Demo, stop: AbortSignal): Promis
     return exitCodes.violated;
   }
   if (verdictOf(ofBug) !== 'violated') return giveUp(ofBug, outlet);
-  const caught = ofBug.scenarios[0]?.kinds[0]?.told;
+  const caught = ofBug.scenarios[0]?.kinds[0]?.example;
   assert(caught !== undefined && refs[0] !== undefined);
   if (caught.repro === null) throw new InputError('OUT_NOT_WRITABLE', ofBug.reproLost ?? '', []);
   outlet.say(formatCaught(caught));

@@ -41,7 +41,7 @@ export interface CampaignOptions {
   /** So long after the time limit, the runs that are still going are cut off. Default: never. */
   readonly graceMs?: number | undefined;
   readonly watchdogMs: number;
-  /** Violations are shrunk after the campaign, and told again. */
+  /** Violations are shrunk after the campaign, and reported again. */
   readonly willShrink?: boolean;
 }
 

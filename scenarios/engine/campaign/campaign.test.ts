@@ -77,7 +77,7 @@ function pretend(
 
 function ledTo(seed: number): Reply {
   const step = { seq: 1, at: 0, host: 0, kind: 'start', hash: '', text: `seed ${seed}` };
-  return { type: 'seed-told', ledTo: { lastEvents: [step], timeline: [] } };
+  return { type: 'seed-explained', ledTo: { lastEvents: [step], timeline: [] } };
 }
 
 const plan = { world: { servers: 3 }, configuration: null, clients: [] };
@@ -141,7 +141,7 @@ describe('a campaign', () => {
       const tally = await runCampaign({ ...options, workers }, acquire);
       expect(events).toEqual([7, 7]);
       const kinds = tally.scenarios.flatMap((scenario) => scenario.kinds);
-      expect(kinds.map((kind) => kind.told.lastEvents[0]?.text)).toEqual(['seed 7', 'seed 7']);
+      expect(kinds.map((kind) => kind.example.lastEvents[0]?.text)).toEqual(['seed 7', 'seed 7']);
     }
   });
 
@@ -152,8 +152,8 @@ describe('a campaign', () => {
         { ...options, workers },
         pretend((request) => ran(request, request.ref.name === 'two' && request.seed >= 7)),
         {
-          onFirstTimeline: ({ told }) =>
-            heard.push(`${told.scenario} ${told.seed}: ${told.lastEvents[0]?.text}`),
+          onFirstTimeline: ({ example }) =>
+            heard.push(`${example.scenario} ${example.seed}: ${example.lastEvents[0]?.text}`),
           onScenario: ({ about }) => heard.push(about.name),
         },
       );
@@ -269,7 +269,7 @@ describe('a campaign', () => {
         r.seed === 7 ? new WorkerLost('silent', '', 1_000, again ? at : null) : ran(r, false),
       ),
     );
-    const { finding } = tally.scenarios[0]!.kinds[0]!.told;
+    const { finding } = tally.scenarios[0]!.kinds[0]!.example;
     expect(finding).toMatchObject({ at: 1_250_007, seq: 42, nodes: [2] });
     expect(finding.message).toMatch(/^Event 42 on n2 did not end within 1 s of processor time/);
   });
@@ -424,7 +424,7 @@ describe('a campaign', () => {
       stop.signal,
     );
     expect(shown).toEqual(['went back']);
-    expect(tally.scenarios[0]?.kinds.map(({ told }) => told.finding.message)).toEqual(shown);
+    expect(tally.scenarios[0]?.kinds.map(({ example }) => example.finding.message)).toEqual(shown);
     expect(tally).toMatchObject({ complete: false, interrupted: cause === 'Ctrl-C' });
   });
 

@@ -29,7 +29,7 @@ import type { WorkerTools } from './worker-service.ts';
 /** Events in one message of a trace. Sending them one by one would cost more than the run. */
 const eventsPerBatch = 512;
 /** Each timeline of a warning costs a run. */
-const warningsToldMax = 5;
+const warningsShownMax = 5;
 
 /** The defaults of the optional fields suit synchronous processes. */
 export interface Replaying {
@@ -121,9 +121,11 @@ export function replayJob(
   const [finding] = ran.findings;
   // The run for the timeline is not traced.
   const needsTimeline = request.trace && finding !== undefined;
-  const told = needsTimeline ? { ...ran, ...explainSeed(scenario, seed, finding, options) } : ran;
+  const example = needsTimeline ? { ...ran, ...explainSeed(scenario, seed, finding, options) } : ran;
   const result =
-    told.hash === request.explained?.hash ? { ...told, ...request.explained, hash: told.hash } : told;
+    example.hash === request.explained?.hash
+      ? { ...example, ...request.explained, hash: example.hash }
+      : example;
   worker.beginReports();
   flush();
   const record =
@@ -147,7 +149,7 @@ export function replayJob(
     difference: null,
     // The warnings of a seed's trials come from other runs.
     suspected: result.warnings
-      ?.slice(0, result.runs === undefined ? warningsToldMax : 0)
+      ?.slice(0, result.runs === undefined ? warningsShownMax : 0)
       .map((one) => explainSeed(scenario, seed, one.finding, { ...options, findIsolation: false })),
     described: describeScenario(scenario),
     ...made,

@@ -45,12 +45,13 @@ export class ReportRuns {
   /** Call it when a result was added. Seeds are added in order, so no later one takes the place of this. */
   addFor(task: Task, { findings, runs }: SeedResult): void {
     const tally = this.#totals.of(task.scenario);
-    for (const kind of tally.kinds.filter(({ told }) => told.seed === task.seed)) {
-      const at = findings.indexOf(kind.told.finding);
+    for (const kind of tally.kinds.filter(({ example }) => example.seed === task.seed)) {
+      const at = findings.indexOf(kind.example.finding);
       const own = runs?.[at];
       // A trial tells all in its details, and a run that has ended tells only its first finding.
       if (own === undefined ? at !== 0 : own.plan.trials !== undefined || own.isEndless === true) continue;
-      if (own !== undefined) kind.told = { ...kind.told, seeks: own.plan.seeks, inForce: own.result.inForce };
+      if (own !== undefined)
+        kind.example = { ...kind.example, seeks: own.plan.seeks, inForce: own.result.inForce };
       this.#timelines.push({ task, kind });
       if (this.#first === undefined) this.#first = kind;
     }
@@ -77,7 +78,7 @@ export class ReportRuns {
   }
 
   async #addTimeline(worker: RunWorker, task: Task, kind: ViolationKind): Promise<boolean> {
-    const { seed, finding, seeks, secondWorld } = kind.told;
+    const { seed, finding, seeks, secondWorld } = kind.example;
     // The test of isolation takes less time in the smallest run.
     const findIsolation = this.#options.willShrink !== true;
     const { ref } = task.description;
@@ -91,9 +92,9 @@ export class ReportRuns {
       secondWorld,
     });
     if (reply instanceof WorkerLost) return false;
-    if (reply.type === 'seed-told') addLedTo(this.#totals.of(task.scenario), kind, reply.ledTo);
+    if (reply.type === 'seed-explained') addLedTo(this.#totals.of(task.scenario), kind, reply.ledTo);
     else this.#totals.fail(task.scenario, seed, failureIn(reply));
-    this.#watch.onFinding?.(task.scenario, kind.told, true);
+    this.#watch.onFinding?.(task.scenario, kind.example, true);
     return true;
   }
 

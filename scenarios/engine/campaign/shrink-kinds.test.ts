@@ -6,8 +6,8 @@ import { shrinkViolation } from './shrink-violation.ts';
 import { WorkerLost } from './worker-thread.ts';
 import type { RunWorker } from './worker-thread.ts';
 
-const told = { scenario: 'one', seed: 1, finding: { property: 'p', rule: 'r' } };
-const kind = { seeds: [1], told };
+const example = { scenario: 'one', seed: 1, finding: { property: 'p', rule: 'r' } };
+const kind = { seeds: [1], example };
 const tally = { scenarios: [{ about: { name: 'one' }, kinds: [kind] }] } as unknown as CampaignTally;
 const options = {
   refs: new Map([['one', { from: 'file', name: 'one', file: 'one.ts' } as never]]),
@@ -36,7 +36,7 @@ test.each(['plan', 'shrink'] as const)(
     const searches = await shrinkKinds(tally, options, lostAt(type), new AbortController().signal);
     expect([...searches.values()]).toEqual([{ ended: 'lost' }]);
     expect(tally.scenarios[0]!.kinds).toEqual([
-      { seeds: [1], told: { ...told, whyNotShrunk: 'a run did not end' } },
+      { seeds: [1], example: { ...example, whyNotShrunk: 'a run did not end' } },
     ]);
   },
 );

@@ -1,6 +1,6 @@
 /**
  * Shrinks the findings of a campaign, the worst first, each in the run of its lowest seed. They share a limit
- * of processor time. A violation for which no smaller run is found in its share is told as it was found.
+ * of processor time. A violation for which no smaller run is found in its share is reported as it was found.
  * Experiments on runs of programs follow when all are shrunk, with the time that is left.
  */
 import type { Repro } from '../../../reports/result/repro.ts';
@@ -62,9 +62,9 @@ interface Task {
  * A finding without a rule is an event that never ended: each smaller run might lose another worker. One with
  * a subject is a trial of one or two requests already.
  */
-function canShrink({ told }: ViolationKind): boolean {
-  const { rule, subject } = told.finding;
-  return rule !== undefined && subject === undefined && !treatmentOf(told.finding).isSmallest;
+function canShrink({ example }: ViolationKind): boolean {
+  const { rule, subject } = example.finding;
+  return rule !== undefined && subject === undefined && !treatmentOf(example.finding).isSmallest;
 }
 
 /** One for each finding that can be shrunk, the worst first. */
@@ -73,7 +73,7 @@ export function tasksOf(tally: CampaignTally): readonly Task[] {
   return newFindingsOf(tally)
     .filter(({ kind }) => canShrink(kind))
     .map(({ scenario, kind }) => {
-      const run = kind.told.repro ?? `${scenario.about.name} ${kind.told.seed}`;
+      const run = kind.example.repro ?? `${scenario.about.name} ${kind.example.seed}`;
       const nth = (counts.get(run) ?? 0) + 1;
       counts.set(run, nth);
       return { scenario, kind, nth };
@@ -121,14 +121,14 @@ export async function shrinkKinds(
   const untried: Search = { ended: signal.aborted ? 'interrupted' : 'time', runs: 0 };
   const all = new Map(tasks.map(({ kind }) => [kind, searches.get(kind) ?? untried]));
   for (const [kind, search] of all)
-    if (kind.smallest === undefined) kind.told = { ...kind.told, whyNotShrunk: endOf(search) };
+    if (kind.smallest === undefined) kind.example = { ...kind.example, whyNotShrunk: endOf(search) };
   for (const task of tasks) if (all.get(task.kind)?.ended === 'not-shown') noteNondeterminism(tally, task);
   return all;
 }
 
 /** Programs may load native addons, with which a seed has several runs. All other systems must repeat. */
 function noteNondeterminism({ nondeterminism }: CampaignTally, { scenario: { about }, kind }: Task): void {
-  const { scenario, seed, finding } = kind.told;
+  const { scenario, seed, finding } = kind.example;
   if (
     about.traits?.mayLoadNativeCode === true ||
     nondeterminism.some((one) => one.scenario === scenario && one.seed === seed)
@@ -159,14 +159,14 @@ async function shrinkKind(
 ): Promise<{ readonly search: Search; readonly shrunk?: ShrunkRun }> {
   const { kind } = task;
   const { watchdogMs, cpuMs, untilProcessMs, budget, onProgress } = options;
-  const { told } = kind;
+  const { example } = kind;
   const ref = refOf(task, options);
-  const { seed, seeks, secondWorld } = told;
+  const { seed, seeks, secondWorld } = example;
   const planner = acquire();
   const planned = await orLost(
     planner.ask({ type: 'plan', ref, seed, seeks, secondWorld }, watchdogMs * loadingFactor),
   );
-  // The violation is still told, as it was found.
+  // The violation is still reported, as it was found.
   if (planned instanceof WorkerLost) return { search: { ended: 'lost' } };
   planner.release();
   if (planned.type !== 'planned') throw unexpected(planned);
@@ -174,14 +174,14 @@ async function shrinkKind(
     {
       ref,
       pinned: { plan: planned.plan, decisions: [], resolutions: [] },
-      found: told.finding,
+      found: example.finding,
       eventsMax: standardEventsMax,
       cpuMs,
       untilProcessMs,
       spent: budget.signal,
       deadline: budget.deadline,
       isNew: true,
-      calls: told.calls,
+      calls: example.calls,
       otherSeeds: kind.seeds.filter((other) => other !== seed),
       watchdogMs,
       onProgress: (progress) => onProgress(kind, progress),
@@ -195,7 +195,7 @@ async function shrinkKind(
   const search: Search = stopped === undefined ? { ended: limit ?? 'complete', runs } : { ended: stopped };
   // A limit was reached before a smaller run was found.
   if (isWhole(outcome.smallest) && !outcome.isSmallest)
-    kind.told = { ...told, isolation: outcome.result.isolation, size: outcome.smallest.before };
+    kind.example = { ...example, isolation: outcome.result.isolation, size: outcome.smallest.before };
   else addSmallest(task, outcome, options);
   return { search, shrunk: outcome };
 }
@@ -206,13 +206,13 @@ function refOf({ scenario }: Task, { refs }: ShrinkKindsOptions): ScenarioRef {
 
 function addSmallest(task: Task, shrunk: ShrunkRun, options: ShrinkKindsOptions): void {
   const { kind, nth } = task;
-  const { told } = kind;
-  const found = { seed: told.seed, repro: told.repro, nth };
+  const { example } = kind;
+  const found = { seed: example.seed, repro: example.repro, nth };
   const path = keptAt(() => options.keep(shrunkRepro(refOf(task, options), shrunk, found), found));
-  kind.smallest = shrunkViolation(told, shrunk, found, path);
+  kind.smallest = shrunkViolation(example, shrunk, found, path);
 }
 
-/** Null if the file cannot be written: the violation is told all the same. */
+/** Null if the file cannot be written: the violation is reported all the same. */
 function keptAt(keep: () => string): string | null {
   try {
     return keep();

@@ -24,7 +24,7 @@ interface ShrinkTask extends FoundRun {
   readonly cpuMs?: number | undefined;
   /** No run begins after the whole process has used this much processor time. */
   readonly untilProcessMs?: number;
-  /** Ends the search in the middle of a run. The smallest run so far is still told. */
+  /** Ends the search in the middle of a run. The smallest run so far is still reported. */
   readonly spent?: AbortSignal | undefined;
   /** Once this is aborted, no time is left to tell that run. */
   readonly deadline?: AbortSignal | undefined;

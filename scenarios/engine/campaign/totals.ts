@@ -126,7 +126,7 @@ export class Totals {
 
 /** The first finding of a kind always gets one. */
 function needsRepro({ violations, kinds }: ScenarioTally, finding: Finding): boolean {
-  const isNew = !kinds.some(({ told }) => kindOfViolation(told.finding) === kindOfViolation(finding));
+  const isNew = !kinds.some(({ example }) => kindOfViolation(example.finding) === kindOfViolation(finding));
   return isNew || new Set(violations.map(({ seed }) => seed)).size < maxReprosPerScenario;
 }
 

@@ -55,8 +55,8 @@ export class Watchdog {
 /** Measures what the thread of a worker does. */
 export class WorkerTime {
   readonly #worker: Worker;
-  /** The processor time of the thread, as it has told it last. Null: it has not answered yet. */
-  #toldMs: number | null = null;
+  /** The processor time of the thread, as it last reported it. Null: it has not answered yet. */
+  #reportedMs: number | null = null;
   /** The processor time up to which `sinceLast` has counted. */
   #countedMs = 0;
   #isAsking = false;
@@ -73,7 +73,7 @@ export class WorkerTime {
     const shareMs = (processMs() - this.#processMs) / busyWorkers;
     this.#processMs = processMs();
     // A thread answers also in a loop without end, but not during a native call. Then its time is estimated.
-    const workedMs = this.#isAsking ? shareMs : Math.max(0, (this.#toldMs ?? 0) - this.#countedMs);
+    const workedMs = this.#isAsking ? shareMs : Math.max(0, (this.#reportedMs ?? 0) - this.#countedMs);
     this.#countedMs += workedMs;
     if (!this.#isAsking) void this.#ask();
     const before = this.#loop;
@@ -86,8 +86,8 @@ export class WorkerTime {
     try {
       const nowMs = msOf(await this.#worker.cpuUsage());
       // The thread has worked for other requests before.
-      if (this.#toldMs === null) this.#countedMs = nowMs;
-      this.#toldMs = nowMs;
+      if (this.#reportedMs === null) this.#countedMs = nowMs;
+      this.#reportedMs = nowMs;
     } catch {
       // The thread has not started yet, or has ended.
     }

@@ -49,7 +49,7 @@ export async function testbedJob(
         const { seed, finding, findIsolation } = request;
         const options = { plan: planOf(scenario, request), findIsolation, onProgress };
         const ledTo = inPhase('explain', `seed ${seed}`, () => explainSeed(scenario, seed, finding, options));
-        return { type: 'seed-told', ledTo };
+        return { type: 'seed-explained', ledTo };
       };
     case 'replay': {
       const { replayJob } = await import('./replay-job.ts');
@@ -100,7 +100,7 @@ export async function testbedJob(
     }
     case 'explain': {
       const explorer = await explorerOf(scenario, request.bounds, worker);
-      return () => ({ type: 'told', violation: explorer.explain(request.violation), seedEpoch });
+      return () => ({ type: 'explained-order', violation: explorer.explain(request.violation), seedEpoch });
     }
     case 'what-if': {
       const { runWhatIf } = await import('./after-violation.ts');

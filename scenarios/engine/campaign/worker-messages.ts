@@ -155,7 +155,7 @@ type TestbedRequest =
       /** The violation has just been found. */
       readonly isNew?: boolean | undefined;
       readonly otherSeeds?: readonly number[] | undefined;
-      /** The operations of clients that its timeline is about, if it has been told. */
+      /** The operations of clients that its timeline is about, if it has been reported. */
       readonly calls?: TimelineCalls | undefined;
     })
   /** Runs the same faults and operations with other seeds. A `seed-begins` message comes before each run. */
@@ -217,13 +217,13 @@ type TestbedReply =
   /** The seed has no selected experiment. */
   | { readonly type: 'skipped' }
   | { readonly type: 'warnings-placed'; readonly places: readonly WarningLines[] }
-  | { readonly type: 'seed-told'; readonly ledTo: LedTo }
+  | { readonly type: 'seed-explained'; readonly ledTo: LedTo }
   | {
       readonly type: 'explored';
       readonly bounds: Required<Bounds>;
       readonly runs: readonly (Explored | null)[];
     }
-  | { readonly type: 'told'; readonly violation: Violating; readonly seedEpoch: number }
+  | { readonly type: 'explained-order'; readonly violation: Violating; readonly seedEpoch: number }
   | { readonly type: 'answered'; readonly outcome: WhatIfOutcome }
   | { readonly type: 'shrunk'; readonly outcome: ShrinkAnswer }
   | { readonly type: 'tried-seeds'; readonly tried: OtherSeeds }

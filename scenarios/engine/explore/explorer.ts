@@ -96,7 +96,11 @@ export class Explorer {
     const plan = { ...rest, world: { ...world, phases: { ...world.phases, faultPhaseUs: untilUs } } };
     const witness = new Witness(this.codec);
     runSeed(this.scenario, world.seed, { plan, scout: witness, withTimeline: false });
-    return { deviations: witness.told, plan, result: runSeed(this.scenario, world.seed, { plan }) };
+    return {
+      deviations: witness.deviationsInWords,
+      plan,
+      result: runSeed(this.scenario, world.seed, { plan }),
+    };
   }
 
   private differenceIn(plan: ScenarioPlan): string | null {

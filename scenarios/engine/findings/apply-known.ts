@@ -29,11 +29,11 @@ export function setKnownAside<
   const kinds = new Set(seen.flatMap((finding) => finding.kinds));
   const entries = known.map(({ entry }) => entry);
   const toSplit = wideEntriesAmong(entries, seen).flatMap(({ causes }) => causes);
-  const ownRepros = new Map(toSplit.map((finding) => [finding, keptAside(finding.kind.told.repro)]));
+  const ownRepros = new Map(toSplit.map((finding) => [finding, keptAside(finding.kind.example.repro)]));
   for (const tally of campaign.scenarios) {
     const own = tally.kinds.filter((kind) => kinds.has(kind));
     if (own.length === 0) continue;
-    const names = new Set(own.map(({ told }) => kindOfViolation(told.finding)));
+    const names = new Set(own.map(({ example }) => kindOfViolation(example.finding)));
     const isKnown = (one: ListedViolation): boolean => names.has(kindOfViolation(one));
     removeRepros(tally.violations, isKnown);
     tally.known = own;
@@ -44,7 +44,7 @@ export function setKnownAside<
     const covering = known.find(({ covers }) => isAmong(finding, covers));
     const path = knownReproPath(defined(covering, 'an entry covers each accepted finding').entry);
     const repro = ownRepros.get(finding) ?? (existsSync(path) ? path : null);
-    for (const kind of finding.kinds) kind.told = { ...kind.told, repro };
+    for (const kind of finding.kinds) kind.example = { ...kind.example, repro };
   }
   return known.filter(({ covers }) => !seen.some((finding) => isAmong(finding, covers)));
 }

@@ -20,7 +20,7 @@ export function locate(campaign: CampaignTally, scenarios: readonly ScenarioDesc
     if (tally.kinds.length + (tally.warnings?.length ?? 0) > 0)
       tally.folders = folders?.map((folder) => shownPath(folder) || '.');
     if (envFiles.length > 0) tally.envFiles = envFiles;
-    for (const kind of tally.kinds) kind.identity = identityOf(kind.told, sources);
+    for (const kind of tally.kinds) kind.identity = identityOf(kind.example, sources);
     for (const section of sections) section.joinFindings?.(tally);
     tally.warnings = tally.warnings?.map((one) => ({
       ...one,

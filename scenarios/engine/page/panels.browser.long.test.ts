@@ -117,7 +117,7 @@ describe.skipIf(whySkipped !== '')(`panels in Chromium${whySkipped}`, () => {
     const { page } = await browser.openPage(zombie);
     const granted = 'n0 granted l0 to c3, token';
     await page
-      .locator('.step .told', { hasText: granted.replace('n0 ', '') })
+      .locator('.step .step-link', { hasText: granted.replace('n0 ', '') })
       .first()
       .click();
     expect(await said(page, '#state')).toMatch(/^State after step 5 /);

@@ -62,7 +62,7 @@ describe.skipIf(whySkipped !== '')(`the page of a run in Chromium${whySkipped}`,
     expect((await shown(page)).step).toBe('6');
     await page.locator('.step.current .trail a', { hasText: '7' }).click();
     expect((await shown(page)).step).toBe('7');
-    await page.locator('.step .told').nth(1).click();
+    await page.locator('.step .step-link').nth(1).click();
     expect((await shown(page)).step).toBe('2');
   });
 

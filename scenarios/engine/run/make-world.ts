@@ -107,7 +107,7 @@ export function worldSpecOf(
     ],
     detail: recorder,
     // Programs then keep what only a reader needs, such as the lines that made their requests.
-    isTold: recorder !== undefined,
+    isRecorded: recorder !== undefined,
   };
 }
 

@@ -47,8 +47,11 @@ export function partsOf(shown: Shown): readonly Part[] {
 }
 
 /** Guesses: the parts that have the calls of the timeline, and the last one, after which the system broke. */
-export function likelyParts(all: readonly Part[], told: readonly number[]): readonly (readonly Part[])[] {
-  const ofTimeline = all.filter(({ calls }) => calls.some((id) => told.includes(id)));
+export function likelyParts(
+  all: readonly Part[],
+  timelineCalls: readonly number[],
+): readonly (readonly Part[])[] {
+  const ofTimeline = all.filter(({ calls }) => calls.some((id) => timelineCalls.includes(id)));
   return [ofTimeline, all.slice(-1)].filter(({ length }) => length > 0 && length < all.length);
 }
 

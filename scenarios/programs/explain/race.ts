@@ -82,15 +82,18 @@ function byOrder(upper: Found, lower: Found | null, { unmoved, moved }: Repeated
   if (order === null || countOf(unmoved).failed < runsMin) return null;
   const evidence = evidenceOf(experiments, order);
   if (!isProved(evidence)) return null;
-  const told = [withSharedData(order, upper.failing), after && withSharedData(after, upper.failing)] as const;
+  const example = [
+    withSharedData(order, upper.failing),
+    after && withSharedData(after, upper.failing),
+  ] as const;
   return {
-    named: namedIn(...told),
+    named: namedIn(...example),
     sentences(letters) {
-      const [when, otherwise] = raceWords(...told, letters);
+      const [when, otherwise] = raceWords(...example, letters);
       return [formatEvidence(evidence, when, `in which ${otherwise}`)];
     },
     cause(letters) {
-      const [when, otherwise] = raceWords(...told, letters);
+      const [when, otherwise] = raceWords(...example, letters);
       return `A race in which ${when}. The run passed when ${otherwise}.`;
     },
   };

@@ -9,7 +9,7 @@ import { usedMs } from '../../engine/run/thread-time.ts';
 
 /** This limit is in processor time, because on a busy machine any callback may take long. */
 const LONG_MS = 500;
-/** Reading the processor time is dear, so a reading serves for this long. */
+/** Reading the processor time is expensive, so a reading serves for this long. */
 const READING_MS = 50;
 /** A callback that only handles a request or an answer is much shorter. */
 const BUSY_MS = 20;

@@ -73,7 +73,7 @@ export function makeProgramWorld(run: Run, observe: Observe): Simulation {
     ...(steered && {
       probe: steered.probe,
       detail: steered.probe,
-      isTold: steered.isRecorded || steered.isTold,
+      isRecorded: steered.isRecorded || steered.needsLines,
     }),
   });
   listenToRaft(made, scenario);

@@ -40,7 +40,7 @@ export interface Checking {
 export interface SteeredWorld {
   readonly probe: Probe;
   /** Whether the notes of its run must have lines of code. */
-  readonly isTold: boolean;
+  readonly needsLines: boolean;
   /** Set if a recorder takes all notes, and needs their lines to the end. */
   isRecorded: boolean;
   /** Takes all observations and notes of the world. */

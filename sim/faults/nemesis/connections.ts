@@ -6,7 +6,7 @@
 import { shown } from '../../../core/text/bad-option.ts';
 import { mixed } from '../../digest.ts';
 import { oneOf } from '../../random/distributions.ts';
-import type { ConnectionFacts, Fault, FaultControl, Nemesis, Trouble } from '../faults.ts';
+import type { ConnectionFacts, Fault, FaultControl, Nemesis, NetworkFault } from '../faults.ts';
 import type { Episode } from '../../plan.ts';
 import { hosts } from '../targets.ts';
 import type { Only } from './only.ts';
@@ -71,10 +71,10 @@ function onOneConnection(
 }
 
 /** A fault that disturbs each target for the length of its episode. */
-export function disturbing(id: string, sentence: string, troubleOf: (episode: Episode) => Trouble): Fault {
+export function disturbing(id: string, sentence: string, faultOf: (episode: Episode) => NetworkFault): Fault {
   return onEachHost(
     { id, sentence },
-    (control, host, episode) => control.disturb(host, troubleOf(episode)),
+    (control, host, episode) => control.disturb(host, faultOf(episode)),
     (control, host) => control.disturb(host, null),
   );
 }

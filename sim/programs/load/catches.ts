@@ -1,7 +1,7 @@
 /**
- * In told runs, the program's own files report the errors that they throw and catch, the requests that they
- * handle, and where asynchronous functions return. No hook of V8 sees that, so calls are added to the text.
- * Lines keep their numbers.
+ * In recorded runs, the program's own files report the errors that they throw and catch, the requests that
+ * they handle, and where asynchronous functions return. No hook of V8 sees that, so calls are added to the
+ * text. Lines keep their numbers.
  */
 import tokens from 'js-tokens';
 

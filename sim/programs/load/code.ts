@@ -227,7 +227,7 @@ function functionOf(origin: Origin, text: string, kind: Kind, awaits: boolean): 
   });
 }
 
-/** In told runs, a file of the program's own has a second function, which reports its catch clauses. */
+/** In recorded runs, a file of the program's own has a second function, which reports its catch clauses. */
 function withReports(
   file: string,
   text: string,

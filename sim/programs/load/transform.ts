@@ -124,7 +124,7 @@ function transformJavaScript(file: string, source: string, isModule: boolean): T
   const imports: Import[] = [];
   let exports: readonly string[] | null = null;
   let awaits = false;
-  // A walk through the whole tree is dear, and most files need none.
+  // A walk through the whole tree is expensive, and most files need none.
   const mayHaveMeta = /\bmeta\b/.test(source);
   // This runs before jiti's plugins, and `read` after they have entered the program.
   const pre = ({ path }: { readonly path: Path }): void => {

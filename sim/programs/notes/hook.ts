@@ -6,7 +6,7 @@ import { perBoot } from '../program/per-boot.ts';
 import { subprocessOf } from '../program/process-table.ts';
 import { currentStack, placeIn } from '../trace/lines.ts';
 import type { Origin } from '../trace/notes.ts';
-import { currentCause, hasLines, toldCause } from '../trace/tracing.ts';
+import { currentCause, hasLines, recordedCause } from '../trace/tracing.ts';
 import { plainFields, plainText } from './plain-fields.ts';
 import { protocolNote } from './protocol-notes.ts';
 
@@ -88,7 +88,7 @@ class Notes implements Hook {
     const guest = this.#guest;
     if (!hasLines(guest)) return {};
     const place = placeIn(currentStack(guest, caller).frames);
-    return { origin: { cause: toldCause(guest), place, within: '' } };
+    return { origin: { cause: recordedCause(guest), place, within: '' } };
   }
 }
 

@@ -127,7 +127,7 @@ async function problemWith(subject: Subject, unruly: readonly Visit[], seed: num
     // A trace offers the data of every connection to every protocol.
     for (const chunk of unruly.flatMap(({ chunks }) => chunks))
       for (const { protocol } of protocols) protocol.format(Buffer.from(chunk, 'latin1'), true);
-    const options = { seed, faults, isTold: seed % 2 === 1, mayFail: mayRefuse };
+    const options = { seed, faults, isRecorded: seed % 2 === 1, mayFail: mayRefuse };
     const { error, exits } = await runHosts(
       folderWith({ 'client.mjs': CLIENT }),
       { ...hosts, client },

@@ -1,11 +1,13 @@
-/** In told runs, notes the timers that a program cancels while it does other work than they were set for. */
+/**
+ * In recorded runs, notes the timers that a program cancels while it does other work than they were set for.
+ */
 import { causeWithId } from '../../../core/text/causes.ts';
 import type { Guest } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
 import { currentStack, placeIn, withinIn } from './lines.ts';
 import type { Note } from './notes.ts';
 import type { Setter } from './timers.ts';
-import { note, toldCause } from './tracing.ts';
+import { note, recordedCause } from './tracing.ts';
 
 /** Node's own fields of a timer. */
 interface Timeout {
@@ -35,7 +37,7 @@ export function noteCancel(guest: Guest, given: unknown): void {
   if (set === undefined) return;
   const { _destroyed: isOver, _idleStart: startMs, _idleTimeout: ms, _repeat: repeat } = given as Timeout;
   const latest = kindsOf(set, ms).map((kind) => latestOf(guest).get(kind));
-  const cause = toldCause(guest);
+  const cause = recordedCause(guest);
   const leftMs = startMs + ms - guest.loopMs();
   if (isOver || leftMs <= 0 || latest.some((one) => one?.set !== set) || cause === set.cause) return;
   const { frames } = currentStack(guest, noteCancel);

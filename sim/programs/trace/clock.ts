@@ -1,8 +1,8 @@
-/** In told runs, notes the first lines that read the wall clock after it has jumped. */
+/** In recorded runs, notes the first lines that read the wall clock after it has jumped. */
 import type { Guest } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
 import { currentStack, placeIn, withinIn } from './lines.ts';
-import { hasLines, note, toldCause } from './tracing.ts';
+import { hasLines, note, recordedCause } from './tracing.ts';
 
 /** Smaller steps are rounding and drift. */
 const JUMP_MIN_US = 20_000;
@@ -27,6 +27,6 @@ export function noteClockRead(guest: Guest): void {
   const [reader] = frames;
   if (reader === undefined || state.lines.has(reader.line)) return;
   state.lines.add(reader.line);
-  const origin = { cause: toldCause(guest), place: placeIn(frames), within: withinIn(frames) };
+  const origin = { cause: recordedCause(guest), place: placeIn(frames), within: withinIn(frames) };
   note(guest, { kind: 'clockRead', jumpUs: state.jumpUs, ...origin });
 }

@@ -9,7 +9,7 @@ import { knownProtocols } from './protocols.ts';
 export interface Mark {
   readonly from: number;
   readonly request: string;
-  /** Null unless the run is told. */
+  /** Null unless the run is recorded. */
   readonly writer: Writer | null;
 }
 

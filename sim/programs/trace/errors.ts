@@ -1,4 +1,4 @@
-/** In told runs, notes each handler that an error reaches. */
+/** In recorded runs, notes each handler that an error reaches. */
 import { isProxy } from 'node:util/types';
 import { stackOf } from '../engine/stack-sites.ts';
 import { realStack } from '../errors/stack.ts';
@@ -10,7 +10,7 @@ import { noteHandler } from './handler-lines.ts';
 import type { Frame } from './lines.ts';
 import { currentStack, frameAt, ownLinesIn, placeIn, wholeStack, withinIn } from './lines.ts';
 import type { Note } from './notes.ts';
-import { askingStack, hasLines, note, toldCause } from './tracing.ts';
+import { askingStack, hasLines, note, recordedCause } from './tracing.ts';
 
 type Seen = Note<'errorSeen'>;
 
@@ -26,7 +26,7 @@ export function noteError(
   error: unknown,
   by: Seen['by'],
   handler: Frame | null = null,
-  { cause = toldCause(guest), promise }: { cause?: string; promise?: string | undefined } = {},
+  { cause = recordedCause(guest), promise }: { cause?: string; promise?: string | undefined } = {},
 ): void {
   if (!hasLines(guest) || guest.hasEnded || error instanceof Exit || typeof error === 'function') return;
   let one = known.get(error);

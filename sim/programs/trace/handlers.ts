@@ -13,7 +13,7 @@ import type { Guest } from '../program/guest.ts';
 import { perBoot } from '../program/per-boot.ts';
 import { currentStack, placeIn, withinIn } from './lines.ts';
 import type { Note } from './notes.ts';
-import { contexts, isBuiltIn, isTold } from './tracing.ts';
+import { contexts, isBuiltIn, isRecorded } from './tracing.ts';
 
 export type WaitingHandler = Omit<Note<'handlerWaits'>, 'kind'>;
 type Lines = Pick<WaitingHandler, 'place' | 'within'>;
@@ -26,7 +26,7 @@ interface Response {
   readonly req?: { readonly complete: boolean };
 }
 
-/** The lines are empty unless the run is told. `callback` is the same for the waits of one callback. */
+/** The lines are empty unless the run is recorded. `callback` is the same for the waits of one callback. */
 type Wait = Lines & { readonly callback: string };
 
 interface Handler {
@@ -37,7 +37,7 @@ interface Handler {
   lastJob: number;
 }
 
-const UNTOLD: Wait = { place: '', within: '', callback: '' };
+const UNRECORDED: Wait = { place: '', within: '', callback: '' };
 
 const worlds = new WeakMap<Ports, OpenHandlers>();
 const owners = new WeakMap<Promise<unknown>, Handler>();
@@ -133,7 +133,7 @@ function init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): 
     ?.of(guest)
     .get(contexts.getStore()?.request ?? '');
   if (handler === undefined) return;
-  handler.waits.set(promise, isTold(guest) ? currentWait(guest) : UNTOLD);
+  handler.waits.set(promise, isRecorded(guest) ? currentWait(guest) : UNRECORDED);
   handler.lastJob = job;
   owners.set(promise, handler);
 }

@@ -1,7 +1,7 @@
-/** In told runs, notes the line before whose look at the clock a program stood still. */
+/** In recorded runs, notes the line before whose look at the clock a program stood still. */
 import type { Guest } from '../program/guest.ts';
 import { currentStack, placeIn, withinIn } from './lines.ts';
-import { hasLines, note, toldCause } from './tracing.ts';
+import { hasLines, note, recordedCause } from './tracing.ts';
 
 export function noteHiccup(guest: Guest, us: number): void {
   if (!hasLines(guest)) return;
@@ -9,7 +9,7 @@ export function noteHiccup(guest: Guest, us: number): void {
   note(guest, {
     kind: 'stoodStill',
     us,
-    cause: toldCause(guest),
+    cause: recordedCause(guest),
     place: placeIn(frames),
     within: withinIn(frames),
   });

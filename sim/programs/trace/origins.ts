@@ -11,7 +11,7 @@ import { driversOf, openPromises } from './made.ts';
 import type { Origin } from './notes.ts';
 import { currentLines, type PackageLines } from './package-lines.ts';
 import { inheritedPlace, promisesSoFar } from './promises.ts';
-import { askingStack, bootOf, contexts, isBuiltIn, stacksOf, toldCause } from './tracing.ts';
+import { askingStack, bootOf, contexts, isBuiltIn, stacksOf, recordedCause } from './tracing.ts';
 
 /** These facts are known at a write. */
 export interface Writer extends Readonly<Pick<Origin, 'cause' | 'place'>> {
@@ -37,7 +37,7 @@ export function currentWriter(guest: Guest): Writer {
   for (const owner of packages) driversOf(guest).add(owner);
   return {
     guest,
-    cause: toldCause(guest),
+    cause: recordedCause(guest),
     place: placeIn(frames) || inheritedPlace(guest),
     lines,
     stack: work?.stack ?? askingStack(guest),
@@ -57,7 +57,7 @@ export function plainOrigin({ cause, place, lines }: Writer): Origin {
 /** The origin of what the program does right now. */
 export function currentOrigin(guest: Guest): Origin {
   const { frames, lines } = stacksOf(guest) === 'none' ? noLines : currentLines(guest, currentOrigin);
-  return { cause: toldCause(guest), place: placeIn(frames) || inheritedPlace(guest), ...lines };
+  return { cause: recordedCause(guest), place: placeIn(frames) || inheritedPlace(guest), ...lines };
 }
 
 /**

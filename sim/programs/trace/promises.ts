@@ -1,6 +1,6 @@
 /**
- * In told runs, each promise remembers who made it. That finds the asker of a request which waited in a pool
- * or a queue, and the handler that got an error.
+ * In recorded runs, each promise remembers who made it. That finds the asker of a request which waited in a
+ * pool or a queue, and the handler that got an error.
  */
 import { promiseHooks } from 'node:v8';
 import { drainsDone } from '../engine/drain.ts';
@@ -16,7 +16,7 @@ import type { Made } from './made.ts';
 import { openPromises } from './made.ts';
 import { enterQueuedTask } from './queued-tasks.ts';
 import type { Work } from './tracing.ts';
-import { askingStack, contexts, hasLines, stacksOf, toldCause, wantsWholeStacks } from './tracing.ts';
+import { askingStack, contexts, hasLines, stacksOf, recordedCause, wantsWholeStacks } from './tracing.ts';
 
 const made = new WeakMap<Promise<unknown>, Made>();
 const ways: { readonly [builtin: string]: Made['by'] } = {
@@ -87,7 +87,7 @@ function init(promise: Promise<unknown>, parent: Promise<unknown> | undefined): 
   const one: Made = {
     guest,
     number: (count += 1),
-    cause: toldCause(guest),
+    cause: recordedCause(guest),
     place: ownLine || inheritedPlace(guest),
     maker: isInNode ? null : (frames[0] ?? null),
     caller: isOfFunction ? frames[1] : undefined,

@@ -8,7 +8,7 @@ import { perBoot } from '../program/per-boot.ts';
 import { currentCallback } from './lines.ts';
 import type { Made } from './made.ts';
 import { driversOf, openPromises } from './made.ts';
-import { contexts, toldCause } from './tracing.ts';
+import { contexts, recordedCause } from './tracing.ts';
 
 /** A call may span this many lines before its callback begins. */
 const LINES_APART = 2;
@@ -33,7 +33,7 @@ export function enterQueuedTask(guest: Guest): void {
       maker!.owner === callback.caller &&
       (isAbove(place, callback.start) || tasks.has(`${place} ${callback.start}`)),
   );
-  const cause = toldCause(guest);
+  const cause = recordedCause(guest);
   const task = waiting.find((one) => one.cause === cause) ?? waiting.find((one) => !started.has(one));
   if (task === undefined) return;
   started.add(task);

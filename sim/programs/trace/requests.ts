@@ -10,7 +10,7 @@ import type { Mark } from './conversation.ts';
 import { handlerBegins } from './handlers.ts';
 import type { Note } from './notes.ts';
 import { currentWriter, plainOrigin } from './origins.ts';
-import { contexts, currentRequest, isTold, note, numberOf } from './tracing.ts';
+import { contexts, currentRequest, isRecorded, note, numberOf } from './tracing.ts';
 import type { Trail } from './trail.ts';
 import { trailOf } from './trail.ts';
 
@@ -45,7 +45,7 @@ export function serve<T>(guest: Guest, message: IncomingMessage, response: Serve
     // The head may have come in several chunks.
     ...httpContent(text.startsWith(`${message.method} `) ? text : line),
     ...(keyAt >= 0 && { idempotencyKey: rawHeaders[keyAt + 1]! }),
-    ...(trail.isTold && { connection: trail.conversation.name }),
+    ...(trail.isRecorded && { connection: trail.conversation.name }),
   });
   trail.answers = trail.exchange = request;
   handlerBegins(guest, request, response);
@@ -58,13 +58,13 @@ export function sendsOnStream(guest: Guest, socket: object, stream: number): voi
   streams?.push({
     from: stream,
     request: currentRequest(guest),
-    writer: isTold(guest) ? currentWriter(guest) : null,
+    writer: isRecorded(guest) ? currentWriter(guest) : null,
   });
 }
 
 /** The program writes these frames of HTTP/2. */
 export function sendsFrames(guest: Guest, trail: Trail | null, chunks: readonly Uint8Array[]): void {
-  if (trail?.isTold !== true) return;
+  if (trail?.isRecorded !== true) return;
   const data = joined(chunks);
   for (const id of streamsWithHeaders(data)) {
     const text = formatHttp2(data, id);
@@ -81,7 +81,7 @@ export function sendsFrames(guest: Guest, trail: Trail | null, chunks: readonly 
 
 /** The writes of a Go program are noted as plain data. Without this note, they would seem to be lost. */
 export function readsFrames(guest: Guest, trail: Trail | null, data: Uint8Array): void {
-  if (trail?.isTold !== true || !trail.conversation!.splitter.hasOwnHttp2) return;
+  if (trail?.isRecorded !== true || !trail.conversation!.splitter.hasOwnHttp2) return;
   const { peers, isClient } = trail;
   peers.read += data.length;
   note(guest, { kind: 'dataRead', connection: trail.conversation!.name, isClient, to: peers.read });
@@ -90,7 +90,7 @@ export function readsFrames(guest: Guest, trail: Trail | null, data: Uint8Array)
 /** The program has got headers on this stream of HTTP/2. */
 export function readsHeaders(guest: Guest, socket: object, id: number): void {
   const trail = trailOf(socket);
-  if (trail?.isTold !== true) return;
+  if (trail?.isRecorded !== true) return;
   const stream = `${trail.conversation!.name} ${id}`;
   note(guest, { kind: 'headersPassed', stream, isClient: trail.isClient, how: 'read' });
 }
@@ -116,7 +116,7 @@ export function takesFromStream(
   const request = noteRequest(guest, trail, mark, {
     ...httpContent(text()),
     stream: `${name} ${stream}`,
-    ...(trail.isTold && { connection: name }),
+    ...(trail.isRecorded && { connection: name }),
   });
   if (mark?.writer != null) note(guest, { kind: 'requestTraced', request, ...plainOrigin(mark.writer) });
   handlerBegins(guest, request, {

@@ -1,4 +1,4 @@
-/** Prisma and DataLoader collect queries, and send them a little later. A told run keeps their caller. */
+/** Prisma and DataLoader collect queries, and send them a little later. A recorded run keeps their caller. */
 import type { CallStack } from '../../../core/observe-requests.ts';
 import type { Guest } from '../program/guest.ts';
 import { inheritFrom } from './inherited-stack.ts';

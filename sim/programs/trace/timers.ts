@@ -1,4 +1,4 @@
-/** A timer's callback does work of its own, unless it belongs to a request. Told runs note its line. */
+/** A timer's callback does work of its own, unless it belongs to a request. Recorded runs note its line. */
 import { causeWithId, idOfCause, isBoot } from '../../../core/text/causes.ts';
 import type { Guest } from '../program/guest.ts';
 import { placeIn, withinIn } from './lines.ts';
@@ -7,7 +7,7 @@ import type { WatchedTimer } from './own-timers.ts';
 import { currentLines, isWorkOfCore } from './package-lines.ts';
 import { isMonitorLine } from './protocols.ts';
 import { inheriting } from './ticks.ts';
-import { bootOf, contexts, note, numberOf, toldCause } from './tracing.ts';
+import { bootOf, contexts, note, numberOf, recordedCause } from './tracing.ts';
 
 type Callback = (...args: unknown[]) => void;
 
@@ -32,7 +32,7 @@ export function currentTimer(): RunningTimer | undefined {
   return running;
 }
 
-/** @param set null: the run is not told, or Node has set it for itself */
+/** @param set null: the run is not recorded, or Node has set it for itself */
 export function tracedTimer(
   guest: Guest,
   callback: Callback,
@@ -90,6 +90,6 @@ export function currentSetter(guest: Guest): Setter | null {
     place: placeIn(frames),
     ...(within !== '' && { within }),
     ...(wrapper !== undefined && { wrapper }),
-    cause: toldCause(guest),
+    cause: recordedCause(guest),
   };
 }

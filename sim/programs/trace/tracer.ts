@@ -75,7 +75,7 @@ export function makeTracer(guest: Guest, { name, protocol }: NamedProtocol): Tra
       const taken = open.get(request);
       open.delete(request);
       const facts = (taken && protocol.describeAnswer?.(taken.parsed, text)) ?? plainAnswer(text);
-      if (!trail.isTold) return note(guest, { kind: 'requestAnswered', request, text, facts });
+      if (!trail.isRecorded) return note(guest, { kind: 'requestAnswered', request, text, facts });
       const to = trail.written + ahead;
       note(guest, { kind: 'requestAnswered', request, text, facts, to });
       const { causes } = trail.conversation!;
@@ -86,7 +86,7 @@ export function makeTracer(guest: Guest, { name, protocol }: NamedProtocol): Tra
     push(socket, by, text, ahead) {
       const trail = trailOf(socket)!;
       const origin = { cause: by ?? bootOf(guest), place: '', within: '' };
-      if (trail.isTold) trail.sends({ form: 'push', text }, trail.written + ahead, origin);
+      if (trail.isRecorded) trail.sends({ form: 'push', text }, trail.written + ahead, origin);
     },
   };
 }
@@ -99,7 +99,7 @@ function take(guest: Guest, socket: object, name: string, described: DescribedRe
   const at = trail.read - left;
   const mark = trail.peers.markAt(at);
   const writer = mark?.writer;
-  if (!trail.isTold || writer == null) return noteRequest(guest, trail, mark, content);
+  if (!trail.isRecorded || writer == null) return noteRequest(guest, trail, mark, content);
   const request = noteRequest(guest, trail, mark, { ...content, connection: conversation.name, at });
   const { promise, ...origin } = guessOrigin(writer, conversation.usesPromises);
   // The request that runs a prepared statement has the same promise.

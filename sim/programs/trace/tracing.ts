@@ -22,10 +22,10 @@ import { currentLines, type PackageLines } from './package-lines.ts';
 export interface Work {
   /**
    * The request that the current callback works on; undefined: none. Properties hear this one, so it does not
-   * depend on whether the run is told.
+   * depend on whether the run is recorded.
    */
   readonly request: string | undefined;
-  /** The same for people, if a told run knows better. */
+  /** The same for people, if a recorded run knows better. */
   readonly cause?: string;
   /** The line of the program that sends an HTTP request. Node writes it later. */
   readonly place?: string;
@@ -50,9 +50,9 @@ export function isTraced({ ports }: Guest): boolean {
 }
 
 /** Whether people will read the run. Only then do lines of code and the data of connections matter. */
-export function isTold({ ports }: Guest): boolean {
+export function isRecorded({ ports }: Guest): boolean {
   return (
-    ports.isTold === true && ports.note !== undefined && (ports as HostPorts).detail?.skipsLines !== true
+    ports.isRecorded === true && ports.note !== undefined && (ports as HostPorts).detail?.skipsLines !== true
   );
 }
 
@@ -90,14 +90,14 @@ export function isBuiltIn(guest: Guest): boolean {
   return builtInServers.has(guest);
 }
 
-/** Whether the run is told, and the program has lines that its reader knows. */
+/** Whether the run is recorded, and the program has lines that its reader knows. */
 export function hasLines(guest: Guest): boolean {
-  return isTold(guest) && !isBuiltIn(guest);
+  return isRecorded(guest) && !isBuiltIn(guest);
 }
 
 /** Whether it has lines at some time of its run. It then needs its hooks from its start on. */
 export function mayHaveLines(guest: Guest): boolean {
-  return guest.ports.isTold === true && isTraced(guest) && !isBuiltIn(guest);
+  return guest.ports.isRecorded === true && isTraced(guest) && !isBuiltIn(guest);
 }
 
 /** The cause of what a program does by itself. */
@@ -111,7 +111,7 @@ export function currentRequest(guest: Guest): string {
 }
 
 /** As `currentRequest`, for people. */
-export function toldCause(guest: Guest): string {
+export function recordedCause(guest: Guest): string {
   const work = contexts.getStore();
   return work?.cause ?? work?.request ?? bootOf(guest);
 }
@@ -133,15 +133,15 @@ export function workOn<T>(guest: Guest, request: string, work: () => T): T {
 export function sends<T>(guest: Guest, work: () => T): T {
   if (!isTraced(guest)) return work();
   const request = currentRequest(guest);
-  if (!isTold(guest)) return contexts.run({ request }, work);
-  if (stacksOf(guest) === 'none') return contexts.run({ request, cause: toldCause(guest) }, work);
+  if (!isRecorded(guest)) return contexts.run({ request }, work);
+  if (stacksOf(guest) === 'none') return contexts.run({ request, cause: recordedCause(guest) }, work);
   const { frames, lines } = currentLines(guest);
   const outer = contexts.getStore();
   const place = placeIn(frames) || (outer?.place ?? '');
   const sent = { place, lines: frames.length > 0 ? lines : (outer?.lines ?? lines) };
   const own = askingStack(guest);
   const stack = own?.length === 0 ? outer?.stack : own;
-  return contexts.run({ request, cause: toldCause(guest), ...sent, stack }, work);
+  return contexts.run({ request, cause: recordedCause(guest), ...sent, stack }, work);
 }
 
 /** As `sends`, for a piece of an HTTP body. */
@@ -161,9 +161,9 @@ export function numberOf(guest: Guest): string {
   return `${node}.${boot}.${number}`;
 }
 
-/** In a told run, the note also says which child process or thread has made it. */
+/** In a recorded run, the note also says which child process or thread has made it. */
 export function note(guest: Guest, observation: Observation): void {
-  const subprocess = isTold(guest) ? subprocessOf(guest) : undefined;
+  const subprocess = isRecorded(guest) ? subprocessOf(guest) : undefined;
   guest.ports.note!(subprocess === undefined ? observation : { ...observation, subprocess });
 }
 
@@ -206,5 +206,5 @@ export interface DataUse {
 
 /** Before a program prints, a recorded run notes which request the text belongs to. */
 export function printsFor(guest: Guest): void {
-  if (isTraced(guest)) note(guest, { kind: 'workedOn', request: toldCause(guest) });
+  if (isTraced(guest)) note(guest, { kind: 'workedOn', request: recordedCause(guest) });
 }

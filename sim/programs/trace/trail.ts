@@ -19,7 +19,7 @@ import {
   contexts,
   currentRequest,
   isBuiltIn,
-  isTold,
+  isRecorded,
   isTraced,
   note,
   noteAnswer,
@@ -104,7 +104,7 @@ export class Trail {
     this.#early = earlier === undefined ? [] : [...earlier.#unsentMarks()];
     this.#guest = guest;
     this.#socket = socket;
-    this.#opener = isTold(guest) ? currentWriter(guest) : null;
+    this.#opener = isRecorded(guest) ? currentWriter(guest) : null;
     this.#counted = censusOf(guest)?.socket(guest, socket);
   }
 
@@ -130,9 +130,9 @@ export class Trail {
     return this.#readBefore + this.#socket.bytesRead;
   }
   /** Whether notes tell its data. What built-in servers say to each other is their own matter. */
-  get isTold(): boolean {
+  get isRecorded(): boolean {
     const { conversation } = this;
-    if (conversation === null || !isTold(this.#guest)) return false;
+    if (conversation === null || !isRecorded(this.#guest)) return false;
     return !conversation.isFromBuiltIn;
   }
 
@@ -165,7 +165,7 @@ export class Trail {
   /** The program calls a method of the socket. */
   calls(method: 'write' | 'end', data: unknown): void {
     const guest = this.#guest;
-    const writer = isTold(guest) ? currentWriter(guest) : null;
+    const writer = isRecorded(guest) ? currentWriter(guest) : null;
     if (method === 'end' && this.#ender === null) [this.#ender, this.#timer] = [writer, currentTimer()];
     const marks = this.conversation === null ? this.#early : this.own.marks;
     marks.push({ from: this.written, request: currentRequest(guest), writer });
@@ -219,7 +219,7 @@ export class Trail {
     for (const { length } of chunks) this.own.written += length;
     this.showsSent(chunks);
     // A database tells its answers itself.
-    if (!this.isTold || (!this.#isClient && conversation.isWithDatabase)) return;
+    if (!this.isRecorded || (!this.#isClient && conversation.isWithDatabase)) return;
     for (const { from, to, ...part } of conversation.splitter.split(this.#isClient, chunks))
       this.sends(part, start + to, this.#originOf(part, this.own.markAt(start + from)?.writer));
   }
@@ -280,7 +280,7 @@ export class Trail {
     peers.read += data.length;
     this.data = data;
     this.#showToProbe(false, data);
-    if (!this.isTold) return give();
+    if (!this.isRecorded) return give();
     const { splitter, isWithDatabase } = conversation;
     const isRaw = !isWithDatabase && splitter.protocol !== 'http' && splitter.protocol !== 'websocket';
     const text = isRaw ? { text: splitter.textOf(data, !this.#isClient) } : {};

@@ -23,7 +23,7 @@ export interface SentPayload {
   readonly server: { readonly host: number; readonly port: number };
   /** The name of its connection within the run. Empty for a datagram. */
   readonly connection: string;
-  /** The program's lines that sent it, the innermost first. Only told runs have them. */
+  /** The program's lines that sent it, the innermost first. Only recorded runs have them. */
   readonly lines: readonly string[];
 }
 

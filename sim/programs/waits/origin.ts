@@ -1,6 +1,6 @@
 /** When, where and for what a program has begun something. */
 import type { Guest } from '../program/guest.ts';
-import { toldCause } from '../trace/tracing.ts';
+import { recordedCause } from '../trace/tracing.ts';
 import type { Stack } from './frames.ts';
 
 /** An event, and its virtual time in microseconds. */
@@ -33,7 +33,7 @@ export class Origins {
   readonly #processes = new Map<object, WatchedProcess>();
 
   of(guest: Guest, stack: Stack): Origin {
-    return { ...this.now, process: this.#processOf(guest), cause: toldCause(guest), stack };
+    return { ...this.now, process: this.#processOf(guest), cause: recordedCause(guest), stack };
   }
 
   #processOf(guest: Guest): WatchedProcess {

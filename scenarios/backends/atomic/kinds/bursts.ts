@@ -11,12 +11,11 @@ import { renewed } from '../requests/partners.ts';
 import * as cases from '../search/cases.ts';
 import type { Asking, TrialChecker, TrialKind } from '../search/kind.ts';
 import type { Move } from '../world/moves.ts';
+import { RANKS } from '../search/ranks.ts';
 
-/** Each run begins with the first party, which makes the counter. */
+/** Each run begins with the first participant, which makes the counter. */
 type BurstTrial = Trial<Case<Request>, 'one' | 'serial' | 'burst'>;
 
-/** After the likely pairs of requests. */
-const RANK = 4.7;
 /** Below the limits that programs have for logins. */
 const BURST = 3;
 const GATHER_US = 30_000;
@@ -39,7 +38,7 @@ export const bursts: TrialKind<BurstTrial> = {
       const others = Array.from({ length: BURST }, (_, i) => renewed(sample.request, operation, i + 1));
       const given = cases.caseOf(sample, others, [operation], survey);
       return cases.listed(nameOf(given), [given], {
-        rank: RANK,
+        rank: RANKS.bursts,
         events: BURST * operation.events,
         trialsPerCase: 3,
       });
@@ -96,7 +95,7 @@ export const bursts: TrialKind<BurstTrial> = {
       message: `${BURST} requests ${request.route} at once on one replica all succeed, but a counter misses some of them.`,
       cause: (first) =>
         `Fails when they read the counter${first} before one has written it. Passes when they come one by one.`,
-      requests: cases.toldAlone(request),
+      requests: cases.shownAlone(request),
       steps:
         write === undefined
           ? []

@@ -11,9 +11,8 @@ import * as cases from '../search/cases.ts';
 import type { Listed, TrialKind } from '../search/kind.ts';
 import * as pairs from '../search/pairs.ts';
 import { lockingSteps } from '../survey/traits.ts';
+import { RANKS } from '../search/ranks.ts';
 
-/** After the likely pairs of requests. */
-const RANK = 4.5;
 /** These tell the caller to try again. */
 const UNAVAILABLE = /^(503|gRPC 14)$/;
 
@@ -70,7 +69,7 @@ export const deadlocks: TrialKind<pairs.PairTrial> = {
       message: `${both} at once take their locks in different orders. They deadlock, and ${loser} gets ${status}.`,
       cause: (first, second) =>
         `Fails when ${loser} waits${first} while ${other} waits${second}. Passes when one runs after the other.`,
-      requests: cases.toldAsPair([a, b], outcome),
+      requests: cases.shownAsPair([a, b], outcome),
       steps: [
         [`${loser} waits for ${other}`, victim],
         [`${other} waits for ${loser}`, waiting ?? victim],
@@ -126,7 +125,7 @@ function listed(
   const events = operation.events + other.events;
   return all[0] === undefined
     ? []
-    : [cases.listed(nameOf(all[0]), all, { rank: RANK, events, trialsPerCase: 2 })];
+    : [cases.listed(nameOf(all[0]), all, { rank: RANKS.deadlocks, events, trialsPerCase: 2 })];
 }
 
 /** Null: there was no deadlock, or the program has handled it. */

@@ -32,6 +32,7 @@ import type { SavedData } from '../world/server-data.ts';
 import { prepare, withOwnIds } from '../world/starts.ts';
 import { TrialRun } from '../world/trial-run.ts';
 import { walk } from '../world/walk.ts';
+import { RANKS } from '../search/ranks.ts';
 
 interface SingleCase extends Case<Request> {
   /** The areas that such a request always writes. */
@@ -55,8 +56,6 @@ type SingleTrial = Trial<SingleCase, Faulty | typeof WHOLE>;
 
 /** The reference: the request without a fault. */
 const WHOLE = { type: 'whole' } as const;
-/** They come after all pairs, because the wait for a recovery makes each confirmation long. */
-const RANK = 1_000;
 const MINUTE_US = 60_000_000;
 /** The wait for a sweep that recovers half-done work. Only a system with few events gets the longer one. */
 const RECOVERY_US = { least: 6 * MINUTE_US, most: 65 * MINUTE_US };
@@ -70,7 +69,7 @@ export const halfDone: TrialKind<SingleTrial> = {
 
   caseAfter({ given, later }, { roles }) {
     const parts = later.map((step) => partsOf(step, roles)).filter(({ length }) => length > 0);
-    // A repeat of the request is the second party.
+    // A repeat of the request is the second participant.
     const parties = given.parties.with(1, cases.requestOf(given, 0));
     return parts.length < 2 ? null : { ...given, parties, usual: parts.flat() };
   },
@@ -195,7 +194,13 @@ function listed(operation: Operation, survey: Survey): readonly Listed<SingleCas
   // Later states mostly take the same steps, and then need only one trial.
   const trialsPerCase = Math.ceil((writingSteps + operation.steps / 2) / Math.max(1, own.length)) + 1;
   return [
-    cases.listed(nameOfSingle(name), own, { rank: RANK, usesMemory, isUrgent: false, events, trialsPerCase }),
+    cases.listed(nameOfSingle(name), own, {
+      rank: RANKS.halfDone,
+      usesMemory,
+      isUrgent: false,
+      events,
+      trialsPerCase,
+    }),
   ];
 }
 
@@ -292,7 +297,7 @@ function* breakCall(
       run.follow();
       harness.crashes.begin(trial);
       aimFault(harness, run, fault, at);
-      harness.isInTrial = harness.isTold;
+      harness.isInTrial = harness.needsLines;
       begun = { run, saved, sent: cases.requestOf(withOwnIds(given, harness), 0) };
       return true;
     },

@@ -29,6 +29,7 @@ import { checkByVerdict } from '../search/search.ts';
 import type { Script } from '../world/harness.ts';
 import type { Bench, Move } from '../world/moves.ts';
 import type { TrialRun } from '../world/trial-run.ts';
+import { RANKS } from '../search/ranks.ts';
 
 /**
  * A step is delayed on its way (`sent`), or the response before it is late (`hold`). Or so many `twins` with
@@ -53,8 +54,6 @@ interface Schedule {
 
 type OwnTrial = Trial<Case<Request>, Schedule>;
 
-/** After the requests that race with themselves. */
-const RANK = 2.5;
 /** Each trial lets several jobs and callbacks end. */
 const COST = 3;
 const REPEATS_MAX = 3;
@@ -81,7 +80,7 @@ export const ownWork: TrialKind<OwnTrial> = {
       const own = samples.map((sample) => ({ ...cases.caseOf(sample, [], [operation], survey), ageMs: 0 }));
       const isWanted = traits?.hasOwnWork === true && own.length > 0;
       return isWanted
-        ? cases.listed(nameOf(name), own, { rank: RANK, usesMemory, events, trialsPerCase: 2 })
+        ? cases.listed(nameOf(name), own, { rank: RANKS.ownWork, usesMemory, events, trialsPerCase: 2 })
         : [];
     }),
 
@@ -276,7 +275,8 @@ function* sendWithTwins(
 }
 
 /**
- * Polls make idle minutes dear. So most of each later minute is skipped, but not the moment of a cron job.
+ * Polls make idle minutes expensive. So most of each later minute is skipped, but not the moment of a cron
+ * job.
  */
 function* awaitRetries(_: TrialRun, { harness }: Bench): Script {
   const { isInTrial } = harness;
@@ -385,7 +385,7 @@ function describe(
     route: request.route,
     message: `${request.route} races with its own ${starter === undefined && rival.owner === 0 ? 'branches' : work}. If one step is slow, other data remains in the end.`,
     cause: (_, second) => `Fails when the step${second} is slow. Passes when it comes before the ${work}.`,
-    requests: cases.toldAlone(request),
+    requests: cases.shownAlone(request),
     ...(starter === undefined
       ? { steps: [overtakes, late] }
       : { steps: [[`It starts its ${work}`, starter], late], between: [overtakes] }),

@@ -16,6 +16,7 @@ import type { Call, TrialHarness, Script } from '../world/harness.ts';
 import { afterLoss, type Bench, type Move } from '../world/moves.ts';
 import { restart } from '../world/programs.ts';
 import type { TrialRun } from '../world/trial-run.ts';
+import { RANKS } from '../search/ranks.ts';
 
 /** `holder` and `asker` are as in `Traits`, and `unique` as in `Operation`. */
 interface PoolCase extends Case<Request> {
@@ -26,8 +27,6 @@ interface PoolCase extends Case<Request> {
 
 type PoolTrial = Trial<PoolCase, 'alone' | 'burst'>;
 
-/** After the likely pairs of requests. */
-const RANK = 4.6;
 /** If requests get so many, their pool counts as one without a limit. */
 const MANY_CONNECTIONS = 20;
 const REFUSALS_MAX = 3;
@@ -60,7 +59,7 @@ export const pools: TrialKind<PoolTrial> = {
       const given = { ...cases.caseOf(sample, [], [operation], survey), ...steps, unique };
       const events = operation.events + 10 * operation.steps;
       return cases.listed(nameOf(operation.name), [given], {
-        rank: RANK,
+        rank: RANKS.pools,
         events,
         trialsPerCase: 2,
         statements: steps.asker,
@@ -127,7 +126,7 @@ export const pools: TrialKind<PoolTrial> = {
       message: `${pool.size} requests ${request.route} at once ${given.loss === undefined ? '' : 'lose a race, '}hold all connections of a pool, and wait for another one. None of them can go on.`,
       cause: (_, second) =>
         `Fails when each connection is taken before a request asks for its second one${second}. Passes with fewer requests.`,
-      requests: cases.toldAlone(request),
+      requests: cases.shownAlone(request),
       steps:
         holder === undefined || asker === undefined
           ? []

@@ -16,6 +16,7 @@ import { isDigest } from '../requests/users.ts';
 import * as cases from '../search/cases.ts';
 import type { TrialKind } from '../search/kind.ts';
 import * as pairs from '../search/pairs.ts';
+import { RANKS } from '../search/ranks.ts';
 
 interface RedeliveryCase extends Case<Request> {
   /** The areas that some step only reads. A counter that is only raised is not among them. */
@@ -25,9 +26,6 @@ interface RedeliveryCase extends Case<Request> {
 }
 
 type Redelivery = pairs.PairTrial<RedeliveryCase>;
-
-/** After the likely pairs of requests. */
-const RANK = 4.6;
 
 const nameOf = (route: string): string => nameOfPair(route, 'its second delivery');
 
@@ -47,7 +45,12 @@ export const redeliveries: TrialKind<Redelivery> = {
       const { name, usesMemory, events } = operation;
       return own.length === 0
         ? []
-        : cases.listed(nameOf(name), own, { rank: RANK, usesMemory, events: 2 * events, trialsPerCase: 2 });
+        : cases.listed(nameOf(name), own, {
+            rank: RANKS.redeliveries,
+            usesMemory,
+            events: 2 * events,
+            trialsPerCase: 2,
+          });
     }),
 
   *trialsOf(given) {
@@ -76,7 +79,7 @@ export const redeliveries: TrialKind<Redelivery> = {
       route: request.route,
       message: `If the same event is delivered again, ${request.route} does its work a second time.${unread}${mayBeOrdinary ? ' That does harm only if it is a webhook.' : ''}`,
       cause: (line) => `Fails when the second delivery also writes${line}. Passes when the event comes once.`,
-      requests: cases.toldAsPair([request, request], outcome),
+      requests: cases.shownAsPair([request, request], outcome),
       steps:
         first === undefined || again === undefined
           ? []

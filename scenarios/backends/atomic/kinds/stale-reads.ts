@@ -17,8 +17,9 @@ import * as pairs from '../search/pairs.ts';
 import type { Hosts } from '../world/hosts.ts';
 import type { Move } from '../world/moves.ts';
 import { restart } from '../world/programs.ts';
+import { RANKS } from '../search/ranks.ts';
 
-/** Its parties are A, B, and the read that follows them. A is that read too, or another write. */
+/** Its participants are A, B, and the read that follows them. A is that read too, or another write. */
 interface ReadCase extends Case<Request> {
   readonly name: string;
 }
@@ -33,8 +34,6 @@ type Schedule =
 type ReadTrial = Trial<ReadCase, Schedule>;
 type Compared = Race | 'unsure' | null;
 
-/** After the likely pairs of requests. */
-const RANK = 4.4;
 /** A cache may be stale for so long. */
 const STALE_US = 60_000_000;
 /** The side of the read on the first replica. */
@@ -115,7 +114,7 @@ export const staleReads: TrialKind<ReadTrial> = {
       message,
       cause: (first) =>
         `Fails when B runs while A waits for the response${first}. Passes when B runs before or after A.`,
-      requests: cases.toldAsPair([a, b], outcome, onTwo ? 'on another replica' : ''),
+      requests: cases.shownAsPair([a, b], outcome, onTwo ? 'on another replica' : ''),
       steps:
         hit === null
           ? []
@@ -179,7 +178,7 @@ function listed(writer: Operation, survey: Survey, leftOut: LeftOutLog): readonl
       name,
       ageMs: 0,
     }));
-    return cases.listed(name, own, { rank: RANK, events: 2 * writer.events, trialsPerCase: 4 });
+    return cases.listed(name, own, { rank: RANKS.staleReads, events: 2 * writer.events, trialsPerCase: 4 });
   });
 }
 

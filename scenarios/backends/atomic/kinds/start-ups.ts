@@ -20,6 +20,7 @@ import type { Script } from '../world/harness.ts';
 import { perform, type Bench, type Move } from '../world/moves.ts';
 import { waitOrThrow } from '../world/starts.ts';
 import type { TrialRun } from '../world/trial-run.ts';
+import { RANKS } from '../search/ranks.ts';
 
 interface Start {
   readonly service: string;
@@ -34,8 +35,6 @@ interface StartCase extends Case<Start> {
 
 type StartTrial = pairs.PairTrial<StartCase>;
 
-/** Late, because each run starts the programs anew. */
-const RANK = 900;
 /** A program that has crashed comes back after a second. */
 const QUIET_US = 3_000_000;
 const OVERTAKES_US = 4_500_000;
@@ -91,7 +90,7 @@ export const startUps: TrialKind<StartTrial> = {
     yield* waitOrThrow(harness, () => harness.data.obstacle());
     const saved = harness.data.save();
     harness.steering.reseed(runNumberOf(startUps, trial));
-    harness.isInTrial = harness.isTold;
+    harness.isInTrial = harness.needsLines;
     harness.crashes.begin(trial);
     const { run } = yield* perform(bench, startUps.moves(trial, harness.hosts), trial.case, saved);
     return { outcome: run.outcome(saved.changes(harness.wallMs)), saved };
@@ -172,7 +171,9 @@ function listed(
     keptDown: (survey.startUps ?? []).flatMap(({ hosts }) => hosts),
     ...(isBeforeSetUp && { isBeforeSetUp }),
   };
-  return [cases.listed(name, [given], { rank: RANK, usesMemory: true, events: 0, trialsPerCase: 1 })];
+  return [
+    cases.listed(name, [given], { rank: RANKS.startUps, usesMemory: true, events: 0, trialsPerCase: 1 }),
+  ];
 }
 
 /**

@@ -61,28 +61,31 @@ function tablesOf({ reads, writes }: Pick<Operation, 'reads' | 'writes'>): reado
   return [...reads, ...writes].map((area) => area.slice(area.indexOf('/') + 1));
 }
 
-/** The fields by which the parties of all kinds are known. */
-interface Party {
+/** The fields by which the participants of all kinds are known. */
+interface Participant {
   readonly route?: string;
   readonly key?: string;
   readonly send?: string;
   readonly service?: string;
 }
 
-/** Whether one of these actors takes part in a subject. A party that the survey does not know may be any. */
+/**
+ * Whether one of these actors takes part in a subject. A participant that the survey does not know may be
+ * any.
+ */
 export function involves(
   { name, cases }: Pick<Subject, 'name' | 'cases'>,
   actors: readonly string[],
   { operations, timers = [], scheduledJobs = [] }: Survey,
 ): boolean {
   if (cases.length === 0) return actors.some((actor) => name.includes(actor));
-  const actorOf = ({ route, key, send, service }: Party): string | undefined => {
+  const actorOf = ({ route, key, send, service }: Participant): string | undefined => {
     if (route !== undefined) return operations.find((operation) => operation.name === route)?.name;
     if (service !== undefined) return nameOfStart(service);
     const timer = timers.find((known) => known.key === key);
     const job = scheduledJobs.find((known) => known.send === send);
     return timer === undefined ? job && nameOfJob(job) : nameOfTimer(timer);
   };
-  const own = new Set(cases.flatMap(({ parties }) => (parties as readonly Party[]).map(actorOf)));
+  const own = new Set(cases.flatMap(({ parties }) => (parties as readonly Participant[]).map(actorOf)));
   return actors.some((actor) => own.has(actor) || own.has(undefined));
 }

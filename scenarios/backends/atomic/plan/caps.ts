@@ -46,7 +46,7 @@ export class LeftOutLog {
     for (const entry of entries) this.#entries.set(`${entry.subject}: ${entry.reason}`, entry);
   }
 
-  /** @param cost of one item. Work that is several times as dear gets as many times fewer items */
+  /** @param cost of one item. Work that is several times as expensive gets as many times fewer items */
   most(cap: Cap, cost = 1): number {
     return Math.ceil((CAPS[cap][0] * this.#effort) / cost);
   }

@@ -33,6 +33,7 @@ export type Task = {
         readonly roles: Roles;
         readonly trial: Trial;
         /** Whether the run records stack traces, for a finding. */
+        // Repro files store this key. The rest of the source calls it `needsLines`.
         readonly isTold: boolean;
         /** After the trial, the same world runs its references on restored data. */
         readonly hasReferences?: boolean;

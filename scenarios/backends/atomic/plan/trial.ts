@@ -5,7 +5,8 @@
  * A *subject*, such as the pair of routes `POST /book + POST /cancel`, has several *cases*, each with
  * concrete requests and a starting state. A *trial* is one run of a case with one schedule, such as "pause A
  * after its SELECT, and run B". The starting states come from the *walk*, a set-up sequence of the workload's
- * calls that are made one after another. A *party* is a participant of a trial.
+ * calls that are made one after another. A *participant* is a request, a tick of a timer, or the start of a
+ * program.
  */
 import type { StepName } from '../../../../properties/backends/atomic/outcome.ts';
 import type { Cron } from '../../../../sim/programs/wire/cron.ts';
@@ -76,9 +77,10 @@ export interface Start extends Position {
 export type Link = readonly [id: string, call: number, place: string | number];
 
 /** Participants, and the state in which they start. Only the kind of trial knows what they are. */
-export interface Case<Party = unknown> {
+export interface Case<Participant = unknown> {
   readonly start: Start;
-  readonly parties: readonly Party[];
+  /** The participants. Repro files store them under this key. */
+  readonly parties: readonly Participant[];
   /** What the first participant does when it runs alone. Any other result shows that the state is wrong. */
   readonly expected: { readonly status: string; readonly writes: boolean };
   /** A trial is over when its requests and their jobs have done nothing for this long. */
@@ -202,9 +204,9 @@ export interface Hold extends StepName {
 /**
  * Finds the requests in a participant. It searches all fields, because each kind of trial has its own shape.
  */
-export function requestsIn(party: unknown): readonly Request[] {
-  if (typeof party !== 'object' || party === null) return [];
-  return 'route' in party && 'client' in party
-    ? [party as Request]
-    : Object.values(party).flatMap(requestsIn);
+export function requestsIn(participant: unknown): readonly Request[] {
+  if (typeof participant !== 'object' || participant === null) return [];
+  return 'route' in participant && 'client' in participant
+    ? [participant as Request]
+    : Object.values(participant).flatMap(requestsIn);
 }

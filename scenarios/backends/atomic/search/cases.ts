@@ -36,7 +36,7 @@ export function caseOf(
 
 /**
  * A subject. By default it gets all its trials at once, on restored data, and seed 1 takes it.
- * @param work `events` are those of the parties of one trial
+ * @param work `events` are those of the participants of one trial
  */
 export function listed<C extends Case>(
   name: string,
@@ -49,7 +49,7 @@ export function listed<C extends Case>(
 
 export function requestOf({ parties }: Case<Request>, side: Side): Request {
   const request = parties[side];
-  assert(request !== undefined, `the case has no party ${side}`);
+  assert(request !== undefined, `the case has no request ${side}`);
   return request;
 }
 
@@ -114,7 +114,7 @@ export function passedIfWorking(given: Case<Request>, reference: Outcome): Verdi
   };
 }
 
-/** Whether the login of some party has expired, so that the trial says nothing. */
+/** Whether the login of some participant has expired, so that the trial says nothing. */
 export function isLoggedOut({ responses }: Outcome): boolean {
   return responses.some((response) => /^(401|gRPC 16)$/.test(response?.status ?? ''));
 }
@@ -132,7 +132,7 @@ export function shown(request: Request): Shown {
 }
 
 /** The requests of a finding, as A and B. @param remark on B */
-export function toldAsPair(
+export function shownAsPair(
   requests: readonly Request[],
   outcome: Outcome,
   remark = '',
@@ -145,7 +145,7 @@ export function toldAsPair(
   }));
 }
 
-export function toldAlone(request: Request): TrialReport['requests'] {
+export function shownAlone(request: Request): TrialReport['requests'] {
   return [{ name: '', remark: '', text: formatHttpRequest(request) }];
 }
 
@@ -154,7 +154,7 @@ export function isNew(key: string, seen: Set<string>): boolean {
   return seen.add(key).size > size;
 }
 
-/** The part of a trial after the race that its first party has lost. */
+/** The part of a trial after the race that its first participant has lost. */
 export function afterWinner(outcome: Outcome): Outcome {
   const end = outcome.steps.findLastIndex(({ owner }) => owner === WINNER);
   return { ...outcome, steps: outcome.steps.slice(end + 1) };

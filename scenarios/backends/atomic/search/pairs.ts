@@ -13,21 +13,22 @@ import { requestOf, sentTo } from './cases.ts';
 import type { Asking, TrialChecker } from './kind.ts';
 
 export type PairSchedule =
-  /** The references. `loses`: as in an overlap, the first party loses the race of its case. */
+  /** The references. `loses`: as in an overlap, the first participant loses the race of its case. */
   | { readonly type: 'order'; readonly order: Order; readonly loses?: true }
-  /** One party is held while the other runs. Without a hold, both start at the same moment. */
+  /** One participant is held while the other runs. Without a hold, both start at the same moment. */
   | { readonly type: 'overlap'; readonly first: Side; readonly hold: Hold | null };
 
 export type PairTrial<C extends Case = Case<Request>> = Trial<C, PairSchedule>;
 
 /**
- * Repeats tell random values from others. One may draw the same values again, and in fresh worlds it is dear.
+ * Repeats tell random values from others. One may draw the same values again, and in fresh worlds it is
+ * expensive.
  */
 const REPEATS = { restoring: 3, fresh: 1 };
 /** Variants that are so far apart have the same clock, but other ids. */
 const SAME_CLOCK = 100;
 
-/** @param between the move between the parties of an order */
+/** @param between the move between the participants of an order */
 export function pairMoves(
   schedule: PairSchedule,
   start: (side: Side) => Move,
@@ -99,7 +100,7 @@ export function placed({ case: given, isOnOne }: PairTrial, side: Side, hosts: H
   return sentTo(b, other ?? host);
 }
 
-/** The facts of the rule that do not depend on the parties. */
+/** The facts of the rule that do not depend on the participants. */
 export function plainFacts({
   roles,
   settings,

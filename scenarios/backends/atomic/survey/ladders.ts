@@ -41,7 +41,10 @@ export type Climb =
 
 /** A request of so many steps counts as one. */
 export const STEPS_PER_REQUEST = 10 / 3;
-/** A repeat that changes nothing but the memory of a program is so much dearer: it may need a fresh world. */
+/**
+ * A repeat that changes nothing but the memory of a program is so much more expensive: it may need a fresh
+ * world.
+ */
 const COST_OF_UNSEEN = 4.8;
 /** A field is varied at least this share of its cap, however many steps its requests take. */
 const COST_OF_VALUE_MAX = 3;

@@ -24,7 +24,7 @@ import type { OwnRun, SeedResult } from '../../../programs/types.ts';
 /** A subject that restored data has not finished gets this share of the fresh runs of one in memory. */
 const COST_OF_RESCUE = 12.5;
 
-/** Further worlds are dear. */
+/** Further worlds are expensive. */
 const HAS_VIOLATION = 'it already has a violation, so its remaining cases were not run';
 
 export class SeedChecker {

@@ -65,7 +65,7 @@ function* afterWalk(bench: Bench, { walk, trial }: TaskOf<'trial'>, late: LateWo
   yield* harness.sleep(((variant % CLOCKS_MAX) + 1) * VARIANTS_APART_US);
   const saved = yield* prepare(harness, roles, own.case, trial.repeat > 0);
   harness.steering.reseed(variant);
-  harness.isInTrial = harness.isTold;
+  harness.isInTrial = harness.needsLines;
   const performed = yield* performTrial(bench, own, saved);
   const { run, looked } = performed;
   const early = looked ?? run.outcome(saved.changes(run.answeredMs), comparesBody);

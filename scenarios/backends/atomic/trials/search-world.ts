@@ -148,10 +148,12 @@ class RestoredTrials {
     return outcome;
   }
 
-  /** The outcomes of all trials with this start and these parties, in any order. */
+  /** The outcomes of all trials with this start and these participants, in any order. */
   outcomesFrom({ start, parties }: Case): readonly Outcome[] {
     return [...this.#known.values()].flatMap(({ trial: { case: given }, outcome }) =>
-      given.start === start && given.parties.every((party) => parties.includes(party)) ? [outcome] : [],
+      given.start === start && given.parties.every((participant) => parties.includes(participant))
+        ? [outcome]
+        : [],
     );
   }
 

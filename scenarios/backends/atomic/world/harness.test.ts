@@ -6,7 +6,7 @@ test('the time in which a script checks does not count as a hang of a program', 
   let isOwnWork = false;
   onTestFinished(onOwnWork((isAtWork) => (isOwnWork = isAtWork)));
   const world = { nowUs: 0, isStopped: false, stop: () => {} };
-  const needs = { isTold: false, watchesTimers: false, keptDown: [] };
+  const needs = { needsLines: false, watchesTimers: false, keptDown: [] };
   const harness = new TrialHarness(
     {} as never,
     () => world as never,

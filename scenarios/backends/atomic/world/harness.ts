@@ -45,7 +45,7 @@ export interface StepListener {
 
 /** What a script needs from the start of its world. */
 export interface Needs {
-  readonly isTold: boolean;
+  readonly needsLines: boolean;
   readonly watchesTimers: boolean;
   readonly keptDown: readonly number[];
   readonly effort?: number;
@@ -76,7 +76,7 @@ export class TrialHarness<Result = unknown> implements SteeredWorld, Probe {
   readonly sends: Sends;
   readonly timers: Timers | undefined;
   readonly keptDown: readonly number[];
-  readonly isTold: boolean;
+  readonly needsLines: boolean;
   readonly leftOut: LeftOutLog;
   /** The value that the script has returned. A script may also set it earlier. */
   result: Result | undefined;
@@ -104,7 +104,7 @@ export class TrialHarness<Result = unknown> implements SteeredWorld, Probe {
     script: (harness: TrialHarness) => Script<Result>,
   ) {
     this.hosts = hosts;
-    this.isTold = needs.isTold;
+    this.needsLines = needs.needsLines;
     this.keptDown = needs.keptDown;
     this.leftOut = new LeftOutLog(needs.effort);
     this.timers = needs.watchesTimers ? new Timers() : undefined;

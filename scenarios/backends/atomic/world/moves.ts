@@ -3,7 +3,7 @@
  * that this file needs to know nothing about the kinds of trials. A race, for example, is: plan to pause A
  * after its SELECT, send A, wait for the pause, send B, wait for B, and let A go on.
  *
- * A *party* is a participant of the trial: a request, a tick of a timer, or the start of a program. A *step*
+ * A *participant* is a request, a tick of a timer, or the start of a program. A *step*
  * is one request, statement or command that a program sends, and a *hold* is a pause at such a step.
  */
 import type { Outcome, Side, StepName } from '../../../../properties/backends/atomic/outcome.ts';

@@ -2,8 +2,8 @@
  * Tracks one running trial of `atomicCalls()`. It sends the trial's requests, finds the step at which a pause
  * or a fault is planned, and collects the outcome.
  *
- * A *step* is one request, statement or command that a program sends. A *party* is a participant of the
- * trial, and its *side* is its number: 0 for A, 1 for B.
+ * A *step* is one request, statement or command that a program sends. A participant's *side*
+ * is its number: 0 for A, 1 for B.
  */
 import type {
   DataChange,
@@ -39,7 +39,7 @@ interface Made {
 }
 
 /** A participant that is not a request, but a program's own work, such as a timer's tick or its start. */
-export interface OwnParty {
+export interface OwnParticipant {
   readonly side: Side;
   /**
    * Whether this participant sent the step. It is asked only about steps since the participant began, and not
@@ -67,8 +67,8 @@ export class TrialRun {
   /** Rewrites each request before it is sent, for example to use a new token after the old one expired. */
   renew = (request: Request): Request => request;
   /** The participant that was started last. Null if that was a request. */
-  latestOwn: OwnParty | null = null;
-  readonly #own: { readonly party: OwnParty; readonly fromUs: number }[] = [];
+  latestOwn: OwnParticipant | null = null;
+  readonly #own: { readonly participant: OwnParticipant; readonly fromUs: number }[] = [];
   readonly #harness: TrialHarness;
   readonly #background: Background;
   readonly #from: number;
@@ -86,13 +86,13 @@ export class TrialRun {
     harness.sends.clear();
   }
 
-  begin(party: OwnParty): void {
-    this.latestOwn = party;
-    this.#own.push({ party, fromUs: this.#harness.nowUs });
+  begin(participant: OwnParticipant): void {
+    this.latestOwn = participant;
+    this.#own.push({ participant, fromUs: this.#harness.nowUs });
   }
 
   hasBegun(side: Side): boolean {
-    return this.#own.some(({ party }) => party.side === side);
+    return this.#own.some(({ participant }) => participant.side === side);
   }
 
   send(side: Side, request: Request): Call {
@@ -157,8 +157,8 @@ export class TrialRun {
     const isOfRequest = root.kind === 'call' && sent.some(({ call }) => call === root.id);
     const own = isOfRequest
       ? undefined
-      : this.#own.findLast(({ party, fromUs }) => fromUs <= takenUs && party.owns(step));
-    return own?.party.side ?? ownerOf(step, sent, this.#background);
+      : this.#own.findLast(({ participant, fromUs }) => fromUs <= takenUs && participant.owns(step));
+    return own?.participant.side ?? ownerOf(step, sent, this.#background);
   }
 
   /**
@@ -248,9 +248,11 @@ export class TrialRun {
       if (response.result === 'succeeded' && comparesBody(request))
         bodies.push(bodyChange(side, response.body));
     }
-    for (const { party } of this.#own)
-      if (party.responseTo !== undefined)
-        responses[party.side] = party.responseTo(steps.filter(({ owner }) => owner === party.side));
+    for (const { participant } of this.#own)
+      if (participant.responseTo !== undefined)
+        responses[participant.side] = participant.responseTo(
+          steps.filter(({ owner }) => owner === participant.side),
+        );
     const hit = steps.find(({ request }) => request === this.hit?.request) ?? null;
     const log = this.#harness.steps;
     const handlers = log.answered.slice(this.#from).flatMap(({ request }) => log.handlerOf(request) || []);
@@ -295,7 +297,7 @@ export function* sendAlone(
 /** The same outcome with A and B exchanged in the responses, their bodies, and the owners of the steps. */
 export function withSidesSwapped(outcome: Outcome): Outcome {
   const changes = outcome.changes.map((change) => {
-    const side = [0, 1].find((party) => change.area === bodyChange(party, '').area);
+    const side = [0, 1].find((participant) => change.area === bodyChange(participant, '').area);
     return side === undefined ? change : bodyChange(1 - side, change.after as string);
   });
   const steps = outcome.steps.map((step) =>

@@ -9,7 +9,7 @@ import { runSeed } from '../../../engine/run/run-seed.ts';
 import { services } from '../services.ts';
 
 /** Programs with the expected sentence, place and advice. */
-const programs: { readonly [file: string]: readonly [text: string, ...told: string[]] } = {
+const programs: { readonly [file: string]: readonly [text: string, ...example: string[]] } = {
   'throws.ts': [
     `interface Settings { port: number }
 

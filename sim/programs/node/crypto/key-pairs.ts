@@ -80,7 +80,7 @@ function secretOf(fill: Fill, type: string, options: Options): Buffer {
       const order = orderOf(namedCurve);
       const secret = bytesOf(drawBelow(fill, order), Math.ceil(bitsOf(order) / 8));
       curve.setPrivateKey(secret);
-      // The public key is a text of bits, none of which are unused.
+      // The public key is a BIT STRING, which has no unused bits.
       const own = element(0xa1, element(0x03, Buffer.of(0), curve.getPublicKey()));
       return privateKeyInfo(
         infoOf(template).algorithm,

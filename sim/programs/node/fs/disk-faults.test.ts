@@ -31,7 +31,7 @@ async function outcomes(fault: Fault, call: string): Promise<readonly string[]> 
     setTimeout(() => tried().then(tried), 2_000);
     setTimeout(tried, 5_000);`;
   const faults = [{ fault, hosts: ['program'], atMs: 1_000, forMs: 2_000, args: { restarts: 0 } }];
-  return (await runProgram(program, { faults, isTold: true })).lines;
+  return (await runProgram(program, { faults, isRecorded: true })).lines;
 }
 
 test.each(reads)('%s fails with reads', async (call) => {

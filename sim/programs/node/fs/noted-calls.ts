@@ -1,7 +1,7 @@
 /** In a traced run, notes the system calls of a program that has `notesFileCalls`. */
 import type { Guest } from '../../program/guest.ts';
 import { currentOrigin } from '../../trace/origins.ts';
-import { currentRequest, isTold, isTraced, note } from '../../trace/tracing.ts';
+import { currentRequest, isRecorded, isTraced, note } from '../../trace/tracing.ts';
 import { constants } from './constants.ts';
 import { Problem } from './problems.ts';
 
@@ -42,7 +42,7 @@ function flagsInWords(flags: number): string {
 /** Call it while the line that asks is on the stack. @returns the function that makes the system call */
 export function noted(guest: Guest, { name, path, dest, flags, act }: SystemCall): () => unknown {
   if (guest.program.notesFileCalls !== true || path === undefined || !isTraced(guest)) return act;
-  const origin = isTold(guest)
+  const origin = isRecorded(guest)
     ? currentOrigin(guest)
     : { cause: currentRequest(guest), place: '', within: '' };
   const has = (flag: number): boolean => ((flags ?? 0) & flag) !== 0;

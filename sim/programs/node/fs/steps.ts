@@ -11,7 +11,7 @@ import type { Guest } from '../../program/guest.ts';
 import { timingOf } from '../../program/timing.ts';
 import { currentOrigin } from '../../trace/origins.ts';
 import { stallsOf, stallUs } from '../../trace/stalls.ts';
-import { isTold } from '../../trace/tracing.ts';
+import { isRecorded } from '../../trace/tracing.ts';
 import { noted, type SystemCall } from './noted-calls.ts';
 import type { Sync } from './open-files.ts';
 import { named, systemCall } from './problems.ts';
@@ -162,7 +162,7 @@ function latenessUs(guest: Guest, name: string, path: string): number {
   const key = digestOfData([name, path.replace(/\d+/g, '')]);
   return stallUs(guest, 'file', key, () => ({
     what: `in ${name}(${path})`,
-    place: isTold(guest) ? currentOrigin(guest).place : '',
+    place: isRecorded(guest) ? currentOrigin(guest).place : '',
   }));
 }
 

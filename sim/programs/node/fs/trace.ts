@@ -10,7 +10,7 @@ import type { Origin } from '../../trace/notes.ts';
 import { currentOrigin } from '../../trace/origins.ts';
 import { isWorkOfCore } from '../../trace/package-lines.ts';
 import type { DataUse } from '../../trace/tracing.ts';
-import { currentRequest, isTold, isTraced, note, noteUse } from '../../trace/tracing.ts';
+import { currentRequest, isRecorded, isTraced, note, noteUse } from '../../trace/tracing.ts';
 import type { Volume } from './volume.ts';
 
 /** Longer contents are cut. */
@@ -20,7 +20,7 @@ const WRITTEN_MAX = 100;
 /** The processes of a host share its files, and so their count. */
 const uses = new WeakMap<Guest['ports'], number>();
 
-/** For whom a program uses a file. Only a told run knows the lines. */
+/** For whom a program uses a file. Only a recorded run knows the lines. */
 export interface User {
   readonly request: string;
   readonly origin?: Origin;
@@ -59,7 +59,7 @@ export class FileTrace {
     const use = (uses.get(guest.ports) ?? 0) + 1;
     uses.set(guest.ports, use);
     const request = currentRequest(guest);
-    if (!isTold(guest)) return { request, use };
+    if (!isRecorded(guest)) return { request, use };
     return isWorkOfCore(guest)
       ? { request, use, isOfCore: true }
       : { request, use, origin: currentOrigin(guest) };

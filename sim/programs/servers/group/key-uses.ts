@@ -16,7 +16,7 @@ export class KeyUses {
   /** By the same, and the index. A command runs in an earlier event than the one that applies its entry. */
   readonly #ofCommands = new Map<string, readonly DataUse[]>();
 
-  /** A retry gets a remembered reply. Its write belongs to an earlier event, and is not told again. */
+  /** A retry gets a remembered reply. Its write belongs to an earlier event, and is not recorded again. */
   begin(open: readonly GroupRequest[], keys: Keys): void {
     for (const all of [this.#values, this.#ofEntries, this.#ofQueries]) all.clear();
     for (const request of open)

@@ -164,7 +164,7 @@ class Parser {
   #table(): string {
     const name = this.#name();
     const table = !this.#has('.') ? name : name === 'public' ? this.#name() : `${name}.${this.#name()}`;
-    // An alias. Columns are told without their table, so it does not matter.
+    // An alias. Columns are recorded without their table, so it does not matter.
     if (this.#has('as') || (this.#isName() && !clauses.has(this.#token.text))) this.#name();
     return table;
   }

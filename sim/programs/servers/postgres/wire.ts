@@ -65,7 +65,7 @@ export interface Result {
   readonly rows: readonly { readonly [column: string]: string }[];
 }
 
-/** More rows are not told. */
+/** More rows are not recorded. */
 const RESULTS_MAX = 100;
 
 /**

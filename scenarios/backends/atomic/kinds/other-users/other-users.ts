@@ -53,7 +53,7 @@ export const otherUsers: TrialKind<UsersTrial> = {
       .map((schedule) => ({ ...plain, schedule }));
   },
 
-  /** Its suspect has two parties. */
+  /** Its suspect has two participants. */
   *check(trial, { checker }) {
     const quick = { ...trial, isQuick: true };
     const forwards = yield { ...quick, schedule: pairs.ordered(0, 1) };
@@ -95,13 +95,17 @@ export const otherUsers: TrialKind<UsersTrial> = {
 
 /* The schedules. */
 
-/** The outcome as if only A and this party had been sent. */
+/** The outcome as if only A and this participant had been sent. */
 function withSideAsB(outcome: Outcome, side: Side): Outcome {
   const steps = outcome.steps.flatMap((step) => {
     if (step.owner === side) return [{ ...step, owner: 1 }];
     return typeof step.owner === 'number' && step.owner > 0 ? [] : [step];
   });
-  return { ...outcome, responses: [0, side].map((party) => outcome.responses[party] ?? null), steps };
+  return {
+    ...outcome,
+    responses: [0, side].map((participant) => outcome.responses[participant] ?? null),
+    steps,
+  };
 }
 
 function* sendInTurn(run: TrialRun, harness: TrialHarness, requests: readonly Request[]): Script {
@@ -213,10 +217,10 @@ function describe(
     rule: otherUsers.id,
     name: otherUserTrialName(route),
     route,
-    message: `Two users send ${[...new Set(given.parties.map((party) => party.route))].join(' and ')} at once, and ${own} ${what}.`,
+    message: `Two users send ${[...new Set(given.parties.map((participant) => participant.route))].join(' and ')} at once, and ${own} ${what}.`,
     cause: (first) =>
       `Fails when both run on one replica${first === '' ? '' : `, while ${held} waits${first}`}. Passes when one runs after the other.`,
-    requests: cases.toldAsPair(given.parties, outcome, 'by another user, on the same replica'),
+    requests: cases.shownAsPair(given.parties, outcome, 'by another user, on the same replica'),
     steps:
       hit === null
         ? []

@@ -12,15 +12,13 @@ import { PARTNER_NUMBER, removes, renewed } from '../../requests/partners.ts';
 import { accountOf, bodyOf, isLoginOf, userOf } from '../../requests/users.ts';
 import * as cases from '../../search/cases.ts';
 import type { Listed } from '../../search/kind.ts';
+import { RANKS } from '../../search/ranks.ts';
 
 /** `known` has only the values that the other user has, too. */
 export interface UsersCase extends Case<Request>, Pick<UserFacts, 'known' | 'foreign'> {
-  /** The parties after A ask other routes. They go in turn, so one trial tells whether any matters. */
+  /** The participants after A ask other routes. They go in turn, so one trial tells whether any matters. */
   readonly hasOtherRoutes?: true;
 }
-
-/** After the likely pairs of requests. */
-const RANK = 4.2;
 
 export const otherUserTrialName = (route: string): string => nameOfPair(route, 'another user');
 
@@ -65,7 +63,12 @@ export function subjectsOfUsers(
     survey,
     leftOut,
   );
-  const work = { rank: RANK, events: 2 * operation.events, trialsPerCase: 4, depth: 'case' } as const;
+  const work = {
+    rank: RANKS.otherUsers,
+    events: 2 * operation.events,
+    trialsPerCase: 4,
+    depth: 'case',
+  } as const;
   return [
     cases.listed(otherUserTrialName(operation.name), [...both, ...others], {
       ...work,

@@ -31,15 +31,17 @@ const script = (own: (run: TrialRun, bench: Bench) => Script): Move => ({ type: 
 
 export function movesOfTicks(given: TimerCase, schedule: PairSchedule): readonly Move[] {
   const tick = tickAt(given);
-  const startTick = (party: Tick, side: Side, isAgain: boolean): Move =>
+  const startTick = (participant: Tick, side: Side, isAgain: boolean): Move =>
     script((run, bench) =>
-      isJob(party)
-        ? startJob(run, bench, party, side, isAgain)
-        : startTimer(run, bench, party, side, isAgain),
+      isJob(participant)
+        ? startJob(run, bench, participant, side, isAgain)
+        : startTimer(run, bench, participant, side, isAgain),
     );
   const start = (side: Side): Move => {
-    const party = given.parties[side] as Tick | Request;
-    return isTick(party) ? startTick(party, side, false) : { type: 'send', side, request: party };
+    const participant = given.parties[side] as Tick | Request;
+    return isTick(participant)
+      ? startTick(participant, side, false)
+      : { type: 'send', side, request: participant };
   };
   const waitsForRequest = schedule.type === 'order' && schedule.order.sides[0] !== tickSideOf(given);
   const leadMs = waitsForRequest ? RESPONSE_MS_MAX + given.quietUs / 1_000 : LEAD_MS;
@@ -94,9 +96,13 @@ function* approachJob(
 }
 
 /** A login may have expired since the walk. */
-function* logIn(run: TrialRun, harness: TrialHarness, { parties: [, , party], labels }: TimerCase): Script {
+function* logIn(
+  run: TrialRun,
+  harness: TrialHarness,
+  { parties: [, , participant], labels }: TimerCase,
+): Script {
   const { renew } = run;
-  const login = party === undefined || isTick(party) ? undefined : renew(party);
+  const login = participant === undefined || isTick(participant) ? undefined : renew(participant);
   if (login?.http === undefined || labels === undefined) return;
   const withTokens = yield* logInAgain(harness, { request: login, labels });
   run.renew = (request) => withTokens(renew(request));
@@ -111,7 +117,7 @@ function* startTimer(
   isAgain: boolean,
 ): Script {
   const isNear = ticks.isNear(harness, tick, tick.host);
-  // Time is not skipped while the other party is held.
+  // Time is not skipped while the other participant is held.
   const canCome = isNear || isAgain || run.hit === null;
   if (isAgain || (!isNear && canCome)) yield* ticks.approach(harness, tick, [tick.host], 0);
   if (canCome) yield* ticks.awaitSlot(harness, tick);

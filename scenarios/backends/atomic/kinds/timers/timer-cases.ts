@@ -13,6 +13,7 @@ import type { Listed } from '../../search/kind.ts';
 import { QUIET_US } from '../../survey/pace.ts';
 import { linksOf } from '../../world/starts.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, MONTH_MS } from '../../world/ticks.ts';
+import { RANKS } from '../../search/ranks.ts';
 
 export interface TimerTick extends Ticking, Pick<Timer, 'host' | 'names'> {
   /** `timer jobs.ts:12` */
@@ -28,7 +29,7 @@ export interface JobTick extends Pick<ScheduledJob, 'slots' | 'send' | 'host' | 
 
 export type Tick = TimerTick | JobTick;
 
-/** Its parties are two ticks, or a tick and a request. A third one is a login for that request. */
+/** Its participants are two ticks, or a tick and a request. A third one is a login for that request. */
 export interface TimerCase extends Case<Tick | Request> {
   readonly name: string;
   /** As in `Login`. */
@@ -45,8 +46,6 @@ const YEAR_MS = 366 * DAY_MS;
 /** Most ticks act only on old rows. */
 const AGES_MS = [0, HOUR_MS, DAY_MS, MONTH_MS, YEAR_MS].map((ms) => ms && ms + MINUTE_MS);
 const DATES_AHEAD_MS_MAX = 20 * YEAR_MS;
-/** After all pairs of requests. */
-const RANK = 9;
 const SKIP_EVENTS = 50;
 /** Each state is tried with several ages. The last state of the walk comes on top of a route's states. */
 const COST_OF_STATE = { withItself: 0.75, withRequest: 1.5 };
@@ -82,8 +81,8 @@ export function subjectsOfJobs(survey: Survey, leftOut: LeftOutLog): readonly Li
   });
 }
 
-export function isTick(party: Tick | Request): party is Tick {
-  return 'slots' in party;
+export function isTick(participant: Tick | Request): participant is Tick {
+  return 'slots' in participant;
 }
 
 export function isJob(tick: Tick): tick is JobTick {
@@ -99,7 +98,7 @@ export function tickAt(given: TimerCase): Tick {
 }
 
 export function requestsOf({ parties }: TimerCase): readonly Request[] {
-  return parties.slice(0, 2).filter((party): party is Request => !isTick(party));
+  return parties.slice(0, 2).filter((participant): participant is Request => !isTick(participant));
 }
 
 /** A package may be the product itself. But the timers of a queue's package only keep its books. */
@@ -224,7 +223,7 @@ function listed(
   const own = ages.flatMap((ageMs) => young.map((given) => ({ ...given, ageMs, heldTimers })));
   return [
     cases.listed(first.name, own, {
-      rank: RANK,
+      rank: RANKS.timers,
       isUrgent,
       events: SKIP_EVENTS + 6 * names.length,
       trialsPerCase: 2,

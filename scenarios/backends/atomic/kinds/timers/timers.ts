@@ -116,7 +116,9 @@ export const timers: TrialKind<TimerTrial> = {
       rule: timers.id,
       name: given.name,
       message: `${both} ${found.failed === undefined ? `${what}.${unread}` : error}`,
-      nouns: given.parties.map((party) => (isTick(party) ? (isJob(party) ? 'Job' : 'Tick') : undefined)),
+      nouns: given.parties.map((participant) =>
+        isTick(participant) ? (isJob(participant) ? 'Job' : 'Tick') : undefined,
+      ),
     };
     const onTwo = hostOf(given, 0) !== hostOf(given, 1);
     const words = { onTwo, users: 'none', queues: [], own } as const;
@@ -131,19 +133,23 @@ export const timers: TrialKind<TimerTrial> = {
   disturbanceOf: () => 'clock-jump',
   variantOf: pairs.variantOfPair,
   aimOf: pairs.aimOfPair,
-  // The third party is only a login.
+  // The third participant is only a login.
   isAccepted: (given, settings) => settings.exceptsSubject(given.name, requestsOf(given)),
 };
 
 function hostOf({ parties }: TimerCase, side: Side): number | undefined {
-  const party = parties[side] as Tick | Request;
-  return isTick(party) ? party.host : party.http?.host;
+  const participant = parties[side] as Tick | Request;
+  return isTick(participant) ? participant.host : participant.http?.host;
 }
 
-function shown(party: Tick | Request): Shown {
-  return isTick(party)
-    ? { route: party.name, call: party.name, text: `a ${isJob(party) ? 'run' : 'tick'} of the ${party.name}` }
-    : cases.shown(party);
+function shown(participant: Tick | Request): Shown {
+  return isTick(participant)
+    ? {
+        route: participant.name,
+        call: participant.name,
+        text: `a ${isJob(participant) ? 'run' : 'tick'} of the ${participant.name}`,
+      }
+    : cases.shown(participant);
 }
 
 /* The schedules. */
@@ -183,7 +189,7 @@ function* trialsOfCase(
   const isDoubled = isTwice && (yield* doubledIn(serial, forwards, checker)).length > 0;
   const held = (own: TimerCase, holds: readonly HeldRequest[]): readonly TimerTrial[] =>
     holds.map(({ hold }) => ({ ...plain, case: own, schedule: pairs.overlap(hold) }));
-  // Each party gets its first holds before the other gets its later ones.
+  // Each participant gets its first holds before the other gets its later ones.
   return [
     ...(isDoubled ? [serial] : []),
     ...held(given, ofTickHeld).toSpliced(FIRST_HOLDS, 0, ...held(swapped, ofOtherHeld)),
