@@ -1,6 +1,7 @@
 /** The table of a measurement, and its verdict. */
 import type { CountedPlace, Place } from './places.ts';
 import { reasonsFile, type Unreached } from './reasons.ts';
+import { table } from '../../core/text/table.ts';
 
 /** At most so many places in a hundred may never run. */
 const unreachedPercentMax = 3;
@@ -11,18 +12,17 @@ export const percent = (part: number, whole: number): string => `${((100 * part)
 const folderOf = ({ file }: Place): string => /^core\/[^/]+\//.exec(file)?.[0] ?? 'core/*.ts';
 
 export function formatTable(places: readonly CountedPlace[]): string {
-  const line = (name: string, ...cells: readonly unknown[]): string =>
-    name.padEnd(16) + cells.map((cell) => String(cell).padStart(11)).join('');
-  const row = (name: string, own: readonly CountedPlace[]): string => {
+  const row = (name: string, own: readonly CountedPlace[]): string[] => {
     const never = own.filter(({ runs }) => runs === 0).length;
-    return line(name, own.length, never, percent(never, own.length));
+    return [name, String(own.length), String(never), percent(never, own.length)];
   };
   const ofFolder = (folder: string): CountedPlace[] => places.filter((place) => folderOf(place) === folder);
-  return [
-    line('folder', 'places', 'never ran', 'share'),
+  const rows = [
+    ['folder', 'places', 'never ran', 'share'],
     ...[...new Set(places.map(folderOf))].sort().map((folder) => row(folder, ofFolder(folder))),
     row('all', places),
-  ].join('\n');
+  ];
+  return table(rows, { right: [1, 2, 3] }).join('\n');
 }
 
 export function formatUnreached({ file, line, name, reason }: Unreached): string {

@@ -11,6 +11,7 @@ import { parseArgs } from 'node:util';
 import { lackOfNamespaces, unshared } from './namespaces.ts';
 import { trial } from './trial.ts';
 import type { TrialReport } from './trial.ts';
+import { table } from '../../core/text/table.ts';
 
 const { values } = parseArgs({
   options: {
@@ -59,11 +60,8 @@ function linesOf({ recoveries, operations, changesWatched, observations, failure
       [fault, meanwhile ?? '-', start, clients, watch, replicas].map(String),
     ),
   ];
-  const widths = rows[0]!.map((_, i) => Math.max(...rows.map((row) => row[i]!.length)));
   return [
-    ...rows.map((row) =>
-      row.map((cell, i) => (i === 0 ? cell.padEnd(widths[0]!) : cell.padStart(widths[i]!))).join('  '),
-    ),
+    ...table(rows, { right: [1, 2, 3, 4, 5] }),
     `operations: ${operations.ok} ok, ${operations.fail} failed, ${operations.info} unknown`,
     `${observations} observations and ${changesWatched} changes of a watch checked: ${failures.length} failures`,
     ...failures.slice(0, 20),

@@ -1,6 +1,7 @@
 /** The table of results, in Markdown. */
 import { counted } from '../../reports/words/figures.ts';
 import { type Row, foundAt } from './outcome.ts';
+import { paddedCells } from '../../core/text/table.ts';
 
 const columns = ['name', 'bad', 'report', 'seed', 'CPU s', 'mended', 'the timeline names'];
 
@@ -28,11 +29,9 @@ export function table(rows: readonly Row[]): string[] {
 }
 
 export function markdownTable(heads: readonly string[], body: readonly (readonly string[])[]): string[] {
-  const widths = heads.map((head, column) =>
-    Math.max(head.length, ...body.map((cells) => cells[column]!.length)),
-  );
-  return [heads, widths.map((width) => '-'.repeat(width)), ...body].map(
-    (cells) => `| ${cells.map((cell, column) => cell.padEnd(widths[column]!)).join(' | ')} |`,
+  const [head = [], ...rows] = paddedCells([heads, ...body]);
+  return [head, head.map((cell) => '-'.repeat(cell.length)), ...rows].map(
+    (cells) => `| ${cells.join(' | ')} |`,
   );
 }
 

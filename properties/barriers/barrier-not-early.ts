@@ -23,7 +23,7 @@ function releasedEarly(
   const arrived = arrivals.length === 0 ? 'Nobody' : `Only ${arrivals.map(who).join(', ')}`;
   return {
     rule: 'too-few-arrivals',
-    message: `${who(release)} was released from ${which} when ${arrivals.length} had arrived for it, and it takes ${parties}.`,
+    message: `${who(release)} was released from ${which} when only ${arrivals.length} had arrived, but the barrier needs ${parties}.`,
     about: { barrier, generation },
     expected: side(`${parties} of ${parties}`, `That many arrivals trip ${which}.`),
     observed: side(`${arrivals.length} of ${parties}`, `${arrived} had arrived.`),
@@ -93,11 +93,11 @@ export const barrierNotEarly: Property = {
           } else if (arrived.size < needed) {
             context.fail({
               rule: 'too-few-arrivals',
-              message: `${tripped} when ${arrived.size} of ${all} had arrived for it, and it takes ${needed}.`,
+              message: `${tripped} when only ${arrived.size} of ${all} participants had arrived, but it needs ${needed}.`,
               expected: side(`${needed} of ${all}`, `That many arrivals trip ${which}.`),
               observed: side(
                 `${arrived.size} of ${all}`,
-                `Entry ${o.index} tripped it when ${names} had arrived for it.`,
+                `Entry ${o.index} tripped it when only ${names} had arrived.`,
                 o.index,
               ),
               ...violation,

@@ -106,11 +106,12 @@ describe('barrier-not-early', () => {
     const script = run(barrierNotEarly).created('b').joined(1, 'x', 'y').arrived(1, 'x', 1, tripped(1, 1));
     expect(script.only()).toEqual({
       rule: 'too-few-arrivals',
-      message: 'n0 tripped generation 1 of barrier b when 1 of 2 had arrived for it, and it takes 2.',
+      message:
+        'n0 tripped generation 1 of barrier b when only 1 of 2 participants had arrived, but it needs 2.',
       about: { barrier: 'b', generation: 1, entry: 4 },
       proof: ['barrierTripped 4'],
     });
-    expect(script.findings[0]?.observed?.reason).toBe('Entry 4 tripped it when x had arrived for it.');
+    expect(script.findings[0]?.observed?.reason).toBe('Entry 4 tripped it when only x had arrived.');
   });
 
   test('does not count arrivals for another generation, repeated ones, or those of strangers', () => {

@@ -255,7 +255,7 @@ function operationWords(
   { text }: Evidence,
 ): StepWords {
   return isSuccess(observation)
-    ? withResponse(record, step, `was answered: ${text}`, text)
+    ? withResponse(record, step, `got the response: ${text}`, text)
     : { text: observationText(record, step, observation) };
 }
 

@@ -67,7 +67,7 @@ const raft = {
   snapshotRewritten: (o) => `wrote its snapshot of ${o.index} anew`,
   rejoined: (o) => `rejoined with its log durable up to ${o.index}`,
   campaigned: (o) =>
-    `stood ${o.pre ? 'for a pre-vote' : 'for election'} in term ${o.term}${o.byTransfer ? ', told to by the leader' : ''}`,
+    `started ${o.pre ? 'a pre-vote' : 'an election'} in term ${o.term}${o.byTransfer ? ', at the request of the leader' : ''}`,
   termChanged: (o) => `moved to term ${o.term}`,
   voted: (o, name) => `voted for ${name(o.candidate)} in term ${o.term}`,
   appendRefused: (o, name) =>
@@ -96,7 +96,7 @@ const raft = {
   readArrived: (o, name) => `received a read of ${name(o.reader)}`,
   readAnswered: (o, name) => `answered a read of ${name(o.reader)}`,
   readServed: (o) =>
-    `answered a read from what it had applied, up to ${o.index}${o.leading ? ', as leader' : ''}${o.byLease === true ? ' with a lease' : ''}`,
+    `served a read from its state at index ${o.index}${o.leading ? ', as leader' : ''}${o.byLease === true ? ' with a lease' : ''}`,
   transferStarted: (o, name) => `began to hand its leadership of term ${o.term} to ${name(o.target)}`,
   transferGivenUp: (o, name) => `gave up handing its leadership of term ${o.term} to ${name(o.target)}`,
   membersChanged: (o, name) => {
@@ -139,7 +139,7 @@ const locks = {
   lockGranted: (o, _, run) =>
     `granted ${shortValue(o.lock)} to ${clientName(o, run)}, token ${o.token}, for ${us(o.ttlUs)}`,
   lockReentered: (o, _, run) =>
-    `let ${clientName(o, run)} into ${shortValue(o.lock)} again, token ${o.token}, ${o.count}×`,
+    `let ${clientName(o, run)} re-enter ${shortValue(o.lock)} with token ${o.token} (hold count ${o.count})`,
   lockRenewed: (o) => `renewed the lease of ${shortValue(o.lock)}, token ${o.token}, for ${us(o.ttlUs)}`,
   lockFreed: (o, _, run) =>
     `freed ${shortValue(o.lock)}, token ${o.token} of ${clientName(o, run)} (${o.reason})`,
@@ -187,7 +187,7 @@ const clients = {
   queued: (o) => `heard that operation ${o.id} waits`,
   completed: (o) =>
     o.outcome === 'ok'
-      ? `was answered: ${responseWords(o.value)}`
+      ? `got the response: ${responseWords(o.value)}`
       : o.outcome === 'fail'
         ? `heard that operation ${o.id} failed`
         : `gave up on operation ${o.id}: its outcome is unknown`,

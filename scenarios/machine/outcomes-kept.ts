@@ -77,7 +77,7 @@ export function outcomesKept(codeOf: (outcome?: FunctionOutcome) => StateMachine
             const logged = place < one.acknowledged ? undefined : loggedAt(one.call, place);
             acknowledged = Math.max(acknowledged, place);
             if (isDeepStrictEqual([JSON.stringify(result), threw], [logged?.result, logged?.threw])) return;
-            const text = `was answered ${threw ?? JSON.stringify(result)} to ${callWords(callOf(one.call))}`;
+            const text = `got the response ${threw ?? JSON.stringify(result)} to ${callWords(callOf(one.call))}`;
             context.fail({
               rule: 'lost',
               message: `A client ${text} at entry ${place}, but the log, of which ${one.acknowledged} entries were acknowledged before, does not say so.`,

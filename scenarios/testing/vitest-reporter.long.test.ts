@@ -201,7 +201,7 @@ test('a history that is not linearizable leaves its page, without a scenario too
   expect(name).toMatch(/^histories\/a-queue-b-gives-b-what-it-was-given-[0-9a-f]{6}\.html$/);
   expect(ran.out).toContain(`1 recorded history did not pass\nWritten: recorded/${name}`);
   const page = read('recorded', name!);
-  expect(page).toContain('fits no order');
+  expect(page).toContain('cannot be linearized');
   expect(page).toContain('npx vitest run history.test.mjs -t');
 });
 

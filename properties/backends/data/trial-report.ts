@@ -2,6 +2,7 @@
 import { ellipsized } from '../../../core/text/cut-apart.ts';
 import { cutApart } from '../../../core/text/cut-apart.ts';
 import { wayLines } from '../../data/mistake.ts';
+import { table } from '../../../core/text/table.ts';
 
 export interface TrialReport {
   readonly requests: readonly {
@@ -104,15 +105,7 @@ function shortPlace(place: string): string {
 }
 
 function tableOf(heads: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
-  if (rows.length === 0) return [];
-  const lines = [heads, ...rows];
-  const widthOf = (column: number): number => Math.max(...lines.map((cells) => cells[column]?.length ?? 0));
-  return lines.map((cells) =>
-    cells
-      .map((cell, column) => cell.padEnd(widthOf(column)))
-      .join('  ')
-      .trimEnd(),
-  );
+  return rows.length === 0 ? [] : table([heads, ...rows]);
 }
 
 /** A long id gives way first, and the name of the field last. */

@@ -50,7 +50,7 @@ describe('session guarantees by dots report', () => {
   test("an answer without the session's own write", () => {
     const result = checkSessionGuarantees(model, [did(1, 1, 'a', { a: 1 }), did(2, 1, null, {})]);
     expect(messageOf(result, 'readYourWrites')).toBe(
-      'process 1 was answered {} (#2) on k, which does not count its own write (a:1, #1).',
+      'process 1 got the response {} (#2) on k, which does not count its own write (a:1, #1).',
     );
   });
 
@@ -62,7 +62,7 @@ describe('session guarantees by dots report', () => {
     ]);
     expect(violated(result)).toEqual(['monotonicReads']);
     expect(messageOf(result, 'monotonicReads')).toBe(
-      'process 2 was answered {} (#3) on k, which does not count what it was shown before ({a:1}, #2).',
+      'process 2 got the response {} (#3) on k, which does not count what it was shown before ({a:1}, #2).',
     );
   });
 
@@ -73,7 +73,7 @@ describe('session guarantees by dots report', () => {
       did(3, 2, null, { b: 1 }),
     ]);
     expect(messageOf(result, 'monotonicWrites')).toBe(
-      'process 2 was answered {b:1} (#3) on k, which counts the write b:1 (#2) and not the write of the same session before it (a:1, #1).',
+      'process 2 got the response {b:1} (#3) on k, which counts the write b:1 (#2) and not the write of the same session before it (a:1, #1).',
     );
   });
 
@@ -86,7 +86,7 @@ describe('session guarantees by dots report', () => {
     ]);
     expect(violated(result)).toEqual(['writesFollowReads']);
     expect(messageOf(result, 'writesFollowReads')).toBe(
-      'process 3 was answered {b:1} (#4) on k, which counts the write b:1 (#3) and not what its session had been shown before it ({a:1}, #2).',
+      'process 3 got the response {b:1} (#4) on k, which counts the write b:1 (#3) and not what its session had been shown before it ({a:1}, #2).',
     );
   });
 

@@ -119,7 +119,7 @@ function inOneSession(
       guarantee === 'readYourWrites'
         ? `its own write (${dotName(by)}, #${by.operation.id})`
         : `what it was shown before (${clockName(by)}, #${by.operation.id})`;
-    const message = `${sessionName(one.operation)} was answered ${clockName(one)} (#${one.operation.id}) on ${one.key}, which does not count ${what}.`;
+    const message = `${sessionName(one.operation)} got the response ${clockName(one)} (#${one.operation.id}) on ${one.key}, which does not count ${what}.`;
     const operations = [by.operation, one.operation];
     return { uncounted: { key: one.key, operations, message }, at: one.operation.completedAt };
   }
@@ -158,7 +158,7 @@ function overSessions(
       guarantee === 'monotonicWrites'
         ? `the write of the same session before it (${dotName(by)}, #${by.operation.id})`
         : `what its session had been shown before it (${clockName(by)}, #${by.operation.id})`;
-    const message = `${sessionName(one.operation)} was answered ${clockName(one)} (#${one.operation.id}) on ${one.key}, which counts the write ${dotName(write)} (#${write.operation.id}) and not ${what}.`;
+    const message = `${sessionName(one.operation)} got the response ${clockName(one)} (#${one.operation.id}) on ${one.key}, which counts the write ${dotName(write)} (#${write.operation.id}) and not ${what}.`;
     const operations = [...new Set([by.operation, write.operation, one.operation])];
     return { uncounted: { key: one.key, operations, message }, at: one.operation.completedAt };
   }

@@ -9,6 +9,7 @@ import type { IsolationResult } from './check-isolation.ts';
 import { implies, type Level } from './levels.ts';
 import { NONE, type Key, type TransactionTable } from './transaction-table.ts';
 import { keyWords, operationOf, stepsOf, transactionWords, valueWords } from './transaction-words.ts';
+import { paddedCells } from '../../../core/text/table.ts';
 
 /** Of a longer cycle, only the beginning is explained. */
 const EDGES_MAX = 12;
@@ -105,12 +106,9 @@ export function anomalyLines({
     interval(operation, times),
     `process ${operation.process}`,
   ]);
-  const padded = (row: readonly string[]): string =>
-    row
-      .map((cell, column) => `${cell.padEnd(Math.max(...cells.map((one) => one[column]!.length)))}  `)
-      .join('');
+  const heads = paddedCells(cells).map((row) => `${row.join('  ')}  `);
   return [
-    transactions.map(({ text }, i) => [padded(cells[i]!), text] as const),
+    transactions.map(({ text }, i) => [heads[i]!, text] as const),
     dependencies.map(({ from, to, sentence }) => [`${from} before ${to}:  `, sentence] as const),
   ].filter((lines) => lines.length > 0);
 }

@@ -220,7 +220,7 @@ describe('a model whose reaches contradicts its step is refused, with the operat
   test('even in a state that the search skipped because of reaches: at the end of the history', () => {
     const model = lying('cas', { to: 9 });
     expect(() => checkLinearizable(model, unheard)).toThrow(
-      'the model cell cannot check this history: by what it says in reaches, hindsight or foresee {"f":"read"} → 3 fits no order, but by step() alone it fits.',
+      'the model cell cannot check this history: by what it says in reaches, hindsight or foresee {"f":"read"} → 3 cannot be linearized, but by step() alone it fits.',
     );
   });
 

@@ -204,7 +204,7 @@ export function refuseContradiction(
 ): never {
   throw new BadModel(
     model,
-    `by what it says in reaches, hindsight or foresee ${describeOperation(model, op, value)} fits no order, but by step() alone it fits`,
+    `by what it says in reaches, hindsight or foresee ${describeOperation(model, op, value)} cannot be linearized, but by step() alone it fits`,
     'Let them say what step() does, and nothing where it is not known.',
   );
 }

@@ -11,6 +11,7 @@ import { timesFor } from './explain/times.ts';
 import { describeOperation, type AnyModel } from './model.ts';
 import { counter, type CounterOp } from './models/counter.ts';
 import type { Component } from './search/components.ts';
+import { table } from '../../../core/text/table.ts';
 
 /** More adds are only summed up. */
 const ADDS_SHOWN_MAX = 10;
@@ -89,9 +90,10 @@ export function boundsViolation(
       : ` With or without the ${counted(open, 'add')} whose effect was still open, the count was ${range}.`;
   const shown = [...(adds.length <= ADDS_SHOWN_MAX ? adds : []), failed];
   const times = timesFor(shown.flatMap((one) => [one.invokedUs ?? NaN, one.completedUs ?? NaN]));
-  const width = Math.max(...shown.map((one) => interval(one, times).length));
-  const lineOf = (one: Operation): string =>
-    `${one === failed ? '✗' : '•'} ${interval(one, times).padEnd(width)}  process ${one.process}  ${describeOperation(model, one.op, one.value)}`;
+  const rowOf = (one: Operation): string[] => [
+    `${one === failed ? '✗' : '•'} ${interval(one, times)}`,
+    `process ${one.process}  ${describeOperation(model, one.op, one.value)}`,
+  ];
   return {
     verdict: 'violation',
     states,
@@ -103,6 +105,6 @@ export function boundsViolation(
     reason: headline,
     headline,
     message: `${headline}. Before it began, ${counted(certain.length, 'add')} with a sum of ${sum} had returned.${others}`,
-    details: shown.map(lineOf),
+    details: table(shown.map(rowOf)),
   };
 }

@@ -58,7 +58,7 @@ export interface HistoryVerdict<Op = unknown, Value = unknown> {
   readonly isUntested?: true;
 }
 
-/** An operation that fits no order. */
+/** An operation that cannot be linearized. */
 export interface StreamedViolation<Op = unknown, Value = unknown> {
   /** `null` if the model has no keys. */
   readonly key: string | number | null;
@@ -404,7 +404,9 @@ export class HistoryCheck<State, Op, Value> {
     if (this.#violation !== null) {
       const { key, operation, possible, isFirst } = this.#violation;
       const { message } = headlineOf({ model: this.#model, key, failed: operation, possible, isAll: false });
-      return isFirst ? message : `${message} An earlier operation on the same key may already fit no order.`;
+      return isFirst
+        ? message
+        : `${message} An earlier operation on the same key may already be impossible to linearize.`;
     }
     if (this.#undecided === null) return '';
     const { key, isSpent } = this.#undecided;

@@ -82,7 +82,7 @@ export interface WrongElement {
   readonly sentence: string;
   /** The sentence begins with a word of ours in upper case, which a headline puts in lower case. */
   readonly isCapitalized?: true;
-  /** Those that the sentence is about, with the one that fits no order. */
+  /** Those that the sentence is about, with the one that cannot be linearized. */
   readonly operations: readonly Operation[];
   /** Set if the collection has lost the element. The headline then names the operations instead. */
   readonly lost?: LostElement;

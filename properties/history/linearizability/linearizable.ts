@@ -19,8 +19,8 @@ import { withObservedSessions } from './models/session-lifetime.ts';
 import { modelNamed, type ModelName } from './models-by-name.ts';
 
 /**
- * The greatest number of operations given as evidence: the one that fits no order, and the last ones before
- * it.
+ * The greatest number of operations given as evidence: the one that cannot be linearized, and the last ones
+ * before it.
  */
 const evidenceMax = 6;
 
@@ -138,7 +138,10 @@ function evidenceOf(
     });
 }
 
-/** The violation: the operation that fits no order, the states that it could have found, and its answer. */
+/**
+ * The violation: the operation that cannot be linearized, the states that it could have found, and its
+ * answer.
+ */
 function violationOf(model: AnyModel, result: NotLinearizable): Violation {
   const { message, headline, contradicted, details, key, operation, comparison } = result;
   const id = invokedAs(operation);
@@ -170,7 +173,7 @@ function violationOf(model: AnyModel, result: NotLinearizable): Violation {
     ),
     observed: side(
       observed,
-      `Process ${operation.process} received that response to ${asked}, which fits no order.`,
+      `Process ${operation.process} received that response to ${asked}, which cannot be linearized.`,
     ),
     ...(id !== null && {
       wrongAnswer: { operation: id, expected, observed, ...(earlier !== null && { contradicted: earlier }) },

@@ -59,12 +59,17 @@ function ofWrongAnswer(known: PairSources, finding: Finding): ConflictPair | nul
         entry: entryOf(before),
       },
     ),
-    observed: sideOf(known, wrongAnswer.observed, `${who} answered that to ${asker}: it fits no order.`, {
-      // One that had to wait was told so before it ended.
-      atUs: finding.evidence.at(-1)?.at ?? operation.toUs,
-      node: operation.host,
-      entry: entryOf(operation),
-    }),
+    observed: sideOf(
+      known,
+      wrongAnswer.observed,
+      `${who} sent this response to ${asker}. No order of the operations explains it.`,
+      {
+        // One that had to wait was told so before it ended.
+        atUs: finding.evidence.at(-1)?.at ?? operation.toUs,
+        node: operation.host,
+        entry: entryOf(operation),
+      },
+    ),
   };
 }
 

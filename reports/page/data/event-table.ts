@@ -78,7 +78,7 @@ export function messageTable({ record, isRoutine }: PageSources, drawn: Drawn): 
 function formatObserved(observation: Observation, record: PageSources['record']): string {
   const { kind, outcome, value } = observation as Record<string, unknown>;
   return kind === 'completed' && outcome === 'ok'
-    ? `was answered: ${formatAnswer(value)}`
+    ? `got the response: ${formatAnswer(value)}`
     : formatObservation(observation, record);
 }
 

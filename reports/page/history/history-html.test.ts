@@ -37,7 +37,7 @@ function staleRead(text: string | null = null): HistoryPage {
     name: text ?? 'run.edn',
     state: 'not-linearizable',
     model: text ?? 'register',
-    sentence: text ?? 'read → null by process 1 fits no order',
+    sentence: text ?? 'read → null by process 1 cannot be linearized',
     message: text ?? 'It found 3.',
     command: text ?? 'npx stormglass check run.edn',
     facts: [['cost', text ?? '7 states']],
@@ -59,13 +59,13 @@ test('a violation shows the verdict, possible and given answers, both histories,
   const page = textOf(file(staleRead()));
   for (const part of [
     'Not linearizable register',
-    'read → null by process 1 fits no order',
+    'read → null by process 1 cannot be linearized',
     'npx stormglass check run.edn',
     'Possible before it 3',
     'Observed read → null',
-    '2 operations by themselves fit no order',
+    '2 operations by themselves cannot be linearized',
     'Left out: 99,998 earlier operations and 1 later one.',
-    '1 process 0 0–1 write = 3 3 ✕ process 1 2–3 read → null fits no order',
+    '1 process 0 0–1 write = 3 3 ✕ process 1 2–3 read → null cannot be linearized',
     'cost 7 states',
   ]) {
     expect(page).toContain(part);

@@ -122,7 +122,7 @@ function pairHtml({ violation, model }: HistoryPage): Html | null {
     <div class="side observed">
       <h2>Observed</h2>
       ${answerHtml(response?.observed ?? oneLine(odd.text, answerMax), violationMark(18))}
-      <p class="reason">fits no order</p>
+      <p class="reason">cannot be linearized</p>
     </div>
     ${fieldsHtml(response?.fields)}
   </div>`;
@@ -169,8 +169,8 @@ function smallestHtml({ smallest, smallestSize, smallestText, odd, faults }: His
   return html`<section class="history-part" aria-labelledby="smallest-title">
     <h2 id="smallest-title">The smallest history that was found to fail</h2>
     <p class="note">
-      ${counted(smallestSize, 'operation')} by ${smallestSize === 1 ? 'itself' : 'themselves'}
-      ${smallestSize === 1 ? 'fits' : 'fit'} no order${cutShort}.
+      ${counted(smallestSize, 'operation')} by ${smallestSize === 1 ? 'itself' : 'themselves'} cannot be
+      linearized${cutShort}.
     </p>
     ${drawingHtml(smallest, odd, 'The smallest history', faults?.smallest)}
     ${
@@ -201,8 +201,8 @@ function aroundHtml({ around, leftOut, odd, key, faults }: HistoryViolation): Ht
   return html`<section class="history-part" aria-labelledby="around-title">
     <h2 id="around-title">Around it${key === null ? null : html`, on ${shortHtml(key)}`}</h2>
     <p class="note">
-      Who asked what, and what was answered. Beginnings and ends are equally spaced, in their order. Numbers
-      say an order that explains what came before.
+      Each bar is an operation, from its request to its response. Starts and ends are equally spaced. Numbers
+      give an order that explains the earlier operations.
       ${left.length === 0 ? null : html`<b>Left out: ${left.join(' and ')}.</b>`}
     </p>
     ${drawingHtml(around, odd, 'Time line', faults?.around)}${operationsHtml(around, odd, 'The operations as a table')}
@@ -274,7 +274,7 @@ function operationsHtml(around: readonly ShownOperation[], odd: ShownOperation |
       ['order', 'who', 'when', 'operation', 'state after it'],
       [
         ...placed.map((one, i) => row(one, exact(i + 1), one.state)),
-        ...(odd === null ? [] : [row(odd, '✕', 'fits no order')]),
+        ...(odd === null ? [] : [row(odd, '✕', 'cannot be linearized')]),
         ...others.map((one) => row(one, '–', '')),
       ],
     )}

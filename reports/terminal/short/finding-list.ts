@@ -12,6 +12,7 @@ import { oneLine } from '../../words/visible-text.ts';
 import { wholeParagraph } from './width.ts';
 import { treatmentOf } from '../../layer.ts';
 import { breachOf } from '../../../properties/finding.ts';
+import { paddedCells } from '../../../core/text/table.ts';
 
 type Placed = Pick<ListedFinding, 'finding' | 'places'> & Partial<RunWithTimeline>;
 
@@ -55,12 +56,16 @@ export function formatFindingList(campaign: CampaignTally, style: Style): string
     oneLine(treatmentOf(finding).shortMessage ?? finding.message, 10 * lineMax),
   );
   const shortened = routeShortener(messages);
-  const widths = [String(all.length).length, Math.max(...places.map(({ length }) => length))] as const;
+  const heads = paddedCells(
+    all.map((one, i) => [String(one.number), wordOf(one).padEnd('warning'.length), places[i]!]),
+    { right: [0] },
+  );
+  const indent = String(all.length).length + 13;
   const lines = all.flatMap((one, i) => {
-    const head = `${String(one.number).padStart(widths[0])}  ${wordOf(one).padEnd(7)}  ${places[i]!.padEnd(widths[1])}  `;
+    const head = `${heads[i]!.join('  ')}  `;
     const line = head + shortened(messages[i]!, lineMax - head.length - 2);
     const more = remarksOn(one, places.indexOf(places[i]!) !== places.lastIndexOf(places[i]!)).map(
-      (text) => ' '.repeat(widths[0] + 13) + oneLine(text, lineMax - widths[0] - 13),
+      (text) => ' '.repeat(indent) + oneLine(text, lineMax - indent),
     );
     if (one.status === 'known') return [style.faint(`· ${line}`)];
     return [`${one.status === 'new' ? style.bad('✗') : style.warn('?')} ${line}`, ...more];

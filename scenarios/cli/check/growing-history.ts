@@ -415,6 +415,6 @@ export function resultOf(model: AnyModel, streamed: HistoryVerdict): CheckResult
     prefix: null,
     history: [operation],
     details: [],
-    reason: `${text} by process ${operation.process} fits no order${among}`,
+    reason: `${text} by process ${operation.process} cannot be linearized${among}`,
   };
 }

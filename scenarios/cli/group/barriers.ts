@@ -4,7 +4,8 @@ import { plainJson } from '../../../reports/words/visible-text.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { complain, groupExitCodes, withClient } from './connect.ts';
-import { table, wordOf } from './plain-lines.ts';
+import { wordOf } from './name-words.ts';
+import { table } from '../../../core/text/table.ts';
 
 const { done, refused } = groupExitCodes;
 

@@ -13,6 +13,7 @@ import { replaceFile } from '../../../sim/platform/replace-file.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ArgumentsOf } from '../commands.ts';
+import { table } from '../../../core/text/table.ts';
 
 type Arguments = ArgumentsOf<'certs'>;
 
@@ -46,12 +47,8 @@ export function certs(args: Arguments, outlet: Outlet): number {
   const rows = [
     ...(known === null ? [[ca, `a new authority; copy ca.pem to each machine, and keep ca.key secret`]] : []),
     ...holders.map((one) => [pathOf(one), uriOf(one)]),
-  ].map(([path, about]) => [`${path}.{pem,key}`, about!] as const);
-  const width = Math.max(...rows.map(([files]) => files.length));
-  outlet.say([
-    ...rows.map(([files, about]) => `${files.padEnd(width)}  ${about}`),
-    `The certificates are valid until ${showTime(notAfter.getTime())}.`,
-  ]);
+  ].map(([path, about]) => [`${path}.{pem,key}`, about!]);
+  outlet.say([...table(rows), `The certificates are valid until ${showTime(notAfter.getTime())}.`]);
   return 0;
 }
 

@@ -11,7 +11,7 @@ import { stopOnSignal } from '../../engine/input/stop-on-signal.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { complain, groupExitCodes, reach, wholeNumber, withClient } from './connect.ts';
-import { wordOf } from './plain-lines.ts';
+import { wordOf } from './name-words.ts';
 
 const { done, refused } = groupExitCodes;
 

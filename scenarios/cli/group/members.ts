@@ -7,6 +7,7 @@ import type { Outlet } from '../../engine/output/outlet.ts';
 import { wallTime } from '../arguments.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { asInputError, complain, groupOf } from './connect.ts';
+import { table } from '../../../core/text/table.ts';
 
 /** @returns 0, or 1 if the group could not be reached or refused the change */
 export async function members(args: ArgumentsOf<'members'>, outlet: Outlet): Promise<number> {
@@ -48,6 +49,5 @@ function changeOf({ add, 'add-learner': learners, remove }: ArgumentsOf<'members
 }
 
 function format({ members: all }: GroupMembers): string[] {
-  const width = Math.max(...all.map(({ address }) => address.length));
-  return all.map(({ id, address, role }) => `replica ${id}  ${address.padEnd(width)}  ${role}`);
+  return table(all.map(({ id, address, role }) => [`replica ${id}`, address, role]));
 }

@@ -6,7 +6,7 @@ import type { Outlet } from '../../engine/output/outlet.ts';
 import { wallTime } from '../arguments.ts';
 import type { ArgumentsOf } from '../commands.ts';
 import { asInputError, groupOf } from './connect.ts';
-import { table } from './plain-lines.ts';
+import { table } from '../../../core/text/table.ts';
 
 const exitCodeOf = { healthy: 0, unavailable: 1, alarm: 1, degraded: 4 } as const;
 

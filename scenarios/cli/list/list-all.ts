@@ -13,6 +13,7 @@ import { builtInGoals } from '../../coverage-goals/built-in.ts';
 import { coordinationSelectors } from '../../replica/coordination-selectors.ts';
 import { raftSelectors } from '../../replica/raft-selectors.ts';
 import { loadBugs } from '../../layer.ts';
+import { paddedCells } from '../../../core/text/table.ts';
 
 interface Named {
   readonly name: string;
@@ -100,12 +101,12 @@ export function formatTables({
 
 export function table(title: string, rows: readonly Named[], introduction?: string): string[] {
   if (rows.length === 0) return [];
-  const width = Math.max(...rows.map(({ name }) => name.length)) + 4;
+  const names = paddedCells(rows.map(({ name }) => [name])).flat();
   const introduced = introduction === undefined ? [] : [...wrap(introduction, columns), ''];
   return [
     '',
     title,
     ...introduced,
-    ...rows.flatMap(({ name, sentence }) => hanging(`  ${name}`.padEnd(width), sentence)),
+    ...rows.flatMap(({ sentence }, i) => hanging(`  ${names[i]}  `, sentence)),
   ];
 }

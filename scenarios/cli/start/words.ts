@@ -5,6 +5,7 @@ import { summaryOf } from '../../../reports/result/summary.ts';
 import { checkedIn } from '../../../reports/result/unchecked.ts';
 import { columns, exact, wrap } from '../../../reports/words/figures.ts';
 import type { Style } from '../../../reports/words/style.ts';
+import { table } from '../../../core/text/table.ts';
 
 const CHECKERS = [
   { name: 'election safety', properties: ['election-safety'] },
@@ -46,7 +47,7 @@ export function formatChecked({ scenarios }: CampaignTally): string[] {
     '',
     `  Faults: ${exact(crashes)} crashes, ${exact(partitions)} partitions, ${exact(messagesLost)} lost messages.`,
     '  No checker found a violation. Four of them checked:',
-    ...CHECKERS.map(({ name, properties }) => `    ${name.padEnd(17)}${properties.map(amountOf).join(', ')}`),
+    ...table(CHECKERS.map(({ name, properties }) => [`    ${name}`, properties.map(amountOf).join(', ')])),
   ];
 }
 

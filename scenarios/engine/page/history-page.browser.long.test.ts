@@ -34,7 +34,7 @@ function staleRead(): string {
     name: 'run.edn',
     model: 'cell',
     command: 'npx stormglass check run.edn',
-    sentence: 'A read fits no order',
+    sentence: 'A read cannot be linearized',
     message: result.message,
     facts: [],
     violation: historyViolation(cell, history, result),

@@ -26,7 +26,7 @@ test('a wrong field is the headline, and names the rules, which keep the order i
   expect(findings[0]?.alsoViolated).toEqual([{ property: 'rule' }, { property: 'later' }]);
 });
 
-test('a response that merely fits no order is only a sentence beside the broken rule', () => {
+test('a response that merely is not linearizable is only a sentence beside the broken rule', () => {
   const alsoViolated = [{ property: 'whole', sentence: 'c1 was refused' }];
   expect(headlineFirst([rule, beside(whole)])).toEqual([{ ...rule, alsoViolated }]);
 });

@@ -6,7 +6,7 @@
  * 1. A wrong value in one field of a response comes first. Other checks may have reasoned from that value: if
  *    a lock miscounts its holdings, a check of its lease may fail although the lease is right.
  * 2. Broken rules follow in the order in which they broke, because the first may have caused the others.
- * 3. Last comes a response that merely fits no order, if a broken rule has ended the run.
+ * 3. Last comes a response that merely is not linearizable, if a broken rule has ended the run.
  */
 import type { Finding } from '../../../properties/finding.ts';
 import { wrongValuesOf } from '../../../properties/history/linearizability/explain/compare-response.ts';

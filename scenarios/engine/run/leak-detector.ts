@@ -93,7 +93,7 @@ class LeakDetector implements Runtime {
     const handler = handlerOf(event);
     if (handler === null || observing.test(found.trace)) throw checkedLater(found);
     const error = notSynchronous(
-      `${handler} ${found.what}. A run does not come back to that: react at once, wait with ports.timers, send with ports.transport`,
+      `${handler} ${found.what}. The simulation does not control that, so it would never continue this work. Do the work before the handler returns, wait with ports.timers, and send with ports.transport`,
     );
     error.stack = found.trace;
     return error;

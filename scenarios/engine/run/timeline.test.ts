@@ -100,7 +100,7 @@ describe('the timeline of a planted bug has the decisive steps', () => {
     {
       bug: ['election-safety', 'stale-vote-counted', 'lossy-and-slow', 46],
       what: 'a vote of an earlier term, and an election in a later one',
-      sentences: [/voted for n2 in term 5/, /stood for election in term 6/, /was elected leader of term 6/],
+      sentences: [/voted for n2 in term 5/, /started an election in term 6/, /was elected leader of term 6/],
     },
     {
       bug: ['leader-completeness', 'log-recency-by-index', 'leader-isolated', 86],
@@ -154,10 +154,10 @@ describe('the timeline of a planted bug has the decisive steps', () => {
       sentences: [
         /^A fault began: isolated-leader \(n2\)/,
         /^n\d became leader of term 2/,
-        /^c\d was answered: get k0 → 4000435/,
+        /^c\d got the response: get k0 → 4000435/,
         /^c\d asked: get k0/,
         /^n2 answered a read/,
-        /^c\d was answered: get k0/,
+        /^c\d got the response: get k0/,
       ],
     },
   ] as const)('$bug.0: $what', ({ bug: [property, bug, name, seed], sentences }) => {

@@ -31,5 +31,5 @@ test('a budget that ends claims nothing', async () => {
     { check: 'countsTwo', runsMax: 4 },
   );
   expect(found).toMatchObject({ outcome: 'open', runs: 4, isComplete: false, decides: [] });
-  expect(found.condition).toMatch(/^No cause is proved after 4 runs/);
+  expect(found.condition).toMatch(/^The search for a cause ended after 4 runs/);
 });

@@ -125,6 +125,7 @@ function withoutResult({ runs, passed: held }: ExperimentRunner, { isSearched }:
   if (isSearched)
     return `No cause was found: in ${counted(runs, 'run')}, no small change removed the violation reliably.`;
   if (runs === 0) return 'The search for a cause ended before its first run.';
-  const soFar = held === 0 ? '' : ` ${exact(held)} of them passed, which is no proof yet.`;
-  return `No cause is proved after ${counted(runs, 'run')}.${soFar}`;
+  const soFar =
+    held === 0 ? '' : ` In ${exact(held)} of them the violation was gone, but that may be chance.`;
+  return `The search for a cause ended after ${counted(runs, 'run')}, without a result.${soFar}`;
 }

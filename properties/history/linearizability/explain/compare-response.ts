@@ -9,6 +9,7 @@ import { forPeople } from './for-people.ts';
 import type { AnyModel } from '../model.ts';
 import { shownValue } from '../models/json-value.ts';
 import { isSamePlain } from '../same-plain.ts';
+import { table } from '../../../../core/text/table.ts';
 
 export interface ResponseComparison {
   /** The whole response in words: `token 318, count 1, ttlUs 4000000`. */
@@ -71,20 +72,12 @@ export function wrongValuesOf(fields: readonly ComparedField[]): readonly Compar
 /** The comparison as a table, with a cross before each field that differs. */
 export function fieldLines(fields: readonly ComparedField[]): readonly string[] {
   if (fields.length === 0) return [];
-  const rows = [
-    { name: 'field', expected: 'expected', observed: 'observed', differs: false },
-    ...fields.map((one) => ({
-      ...one,
-      expected: one.expected ?? absentField,
-      observed: one.observed ?? absentField,
-    })),
-  ];
-  const nameWidth = Math.max(...rows.map(({ name }) => name.length));
-  const expectedWidth = Math.max(...rows.map(({ expected }) => expected.length));
-  return rows.map(
-    ({ name, expected, observed, differs }) =>
-      `${differs ? '✗' : ' '} ${name.padEnd(nameWidth)}  ${expected.padEnd(expectedWidth)}  ${observed}`,
-  );
+  const rows = fields.map(({ name, expected, observed, differs }) => [
+    `${differs ? '✗' : ' '} ${name}`,
+    expected ?? absentField,
+    observed ?? absentField,
+  ]);
+  return table([['  field', 'expected', 'observed'], ...rows]);
 }
 
 /** A user's own system may respond with anything, such as `null`. */

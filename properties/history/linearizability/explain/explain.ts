@@ -18,8 +18,12 @@ import { byInvocation } from '../monitors/monitor.ts';
 import type { Reduced } from './reduce.ts';
 import { timesFor, type Times } from './times.ts';
 import { optional } from './window.ts';
+import { table } from '../../../../core/text/table.ts';
 
-/** The longest linearizable prefix of a history: everything before the first response that fits no order. */
+/**
+ * The longest linearizable prefix of a history: everything before the first response that cannot be
+ * linearized.
+ */
 export interface LinearizablePrefix<Op = unknown, Value = unknown> {
   /** In a valid order: all completed operations, and the open ones that took effect. */
   readonly operations: readonly Operation<Op, Value>[];
@@ -57,8 +61,8 @@ const stepsPerOperation = 100;
 
 /**
  * The sentences, and a line for each operation: `✗ 4.012–4.020 s process 3 get k7 → 41 (version 5)`. A cross
- * marks the operation that fits no order. A dot marks the operations that suffice to prove it. The others
- * give context: the last writes around it, and the one whose value the wrong answer shows.
+ * marks the operation that cannot be linearized. A dot marks the operations that suffice to prove it. The
+ * others give context: the last writes around it, and the one whose value the wrong answer shows.
  *
  * @param operations all of the component
  * @param refused operations of the component that are recorded as failed
@@ -149,7 +153,7 @@ function select(
   const sorted = [...proof.filter((o) => o.invokedAt <= failed.completedAt), ...surrounding].sort(
     byInvocation,
   );
-  // Always list the operation that fits no order, even if it was invoked long before the last ones.
+  // Always list the operation that cannot be linearized, even if it was invoked long before the last ones.
   const isListed = (o: Operation, i: number): boolean =>
     i >= sorted.length - operationsListedMax || o.id === failed.id;
   return { listed: sorted.filter(isListed), leftOut: sorted.filter((o, i) => !isListed(o, i)) };
@@ -186,15 +190,13 @@ function detailsOf(
       what: `nemesis    ${faultText(fault, faultsListed.length)}`,
     })),
   ].sort((a, b) => a.at - b.at);
-  const width = Math.max(...rows.map(({ when }) => when.length));
-  const lines = rows.map(({ role, mark, when, what }): [DetailRole, string] => [
-    role,
-    `${mark} ${when.padEnd(width)}  ${what}`,
-  ]);
+  const texts = table(rows.map(({ mark, when, what }) => [`${mark} ${when}`, what]));
+  const lines = rows.map(({ role }, i): [DetailRole, string] => [role, texts[i]!]);
   if (earlier > 0) lines.unshift(['context', `… and ${counted(earlier, 'earlier operation')}`]);
   if (context.length > 0) lines.push(['legend', legend]);
-  const table = fieldLines(comparison?.fields ?? []);
-  if (table.length > 0) lines.unshift(...[...table, ''].map((line): [DetailRole, string] => ['field', line]));
+  const fields = fieldLines(comparison?.fields ?? []);
+  if (fields.length > 0)
+    lines.unshift(...[...fields, ''].map((line): [DetailRole, string] => ['field', line]));
   return { details: lines.map(([, text]) => text), detailRoles: lines.map(([role]) => role) };
 }
 
@@ -239,7 +241,8 @@ export function heardAt(o: Operation): number {
 
 /**
  * An operation as text. A model's own text sums a response up, and may hide the field that is wrong.
- * @param comparison given for the operation that fits no order, whose response then shows all its fields
+ * @param comparison given for the operation that cannot be linearized, whose response then shows all its
+ * fields
  */
 export function describeInFull(
   model: AnyModel,

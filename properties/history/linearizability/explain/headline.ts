@@ -18,7 +18,7 @@ import { isBuiltIn } from '../models-by-name.ts';
 export interface WrongResponse {
   readonly model: AnyModel;
   readonly key: string | number | null;
-  /** The operation that fits no order. */
+  /** The operation that cannot be linearized. */
   readonly failed: Operation;
   /** The states that the other operations can have left when it returned, in words. */
   readonly possible: readonly string[];
@@ -198,7 +198,11 @@ function objectionToState(wrong: WrongResponse): Objection {
   }
   if (possible.length > 0 && states.length <= statesInHeadlineMax)
     return { clause: `though at that point ${were}`, more, named: [] };
-  return { clause: 'which fits no order of the operations', more: [...stateSentences, ...more], named: [] };
+  return {
+    clause: 'which no order of the operations explains',
+    more: [...stateSentences, ...more],
+    named: [],
+  };
 }
 
 function beganAfter(wrong: WrongResponse, earlier: Operation, isVersionLeftOut = false): string {

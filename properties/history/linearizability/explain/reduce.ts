@@ -18,7 +18,7 @@ import { search } from '../search/search.ts';
 import { triesEveryState } from '../search/techniques.ts';
 import { optional } from './window.ts';
 
-/** The remaining operations, and the one among them that fits no order. */
+/** The remaining operations, and the one among them that cannot be linearized. */
 export interface Reduced {
   /**
    * The original operations: treating an optional write as completed does not make the history easier to

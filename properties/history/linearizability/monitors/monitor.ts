@@ -42,7 +42,7 @@ export interface Refuted {
   readonly states?: number;
   /** Whether the proof says all that a search could add to the explanation. Default: no. */
   readonly isExplained?: boolean;
-  /** The first operation to return whose response fits no order. */
+  /** The first operation to return whose response cannot be linearized. */
   readonly failed: Operation;
   /** A valid order of the history before `failed` returned, as in `Accepted`; `null` if none is known. */
   order(): readonly Operation[] | null;

@@ -21,7 +21,9 @@ export interface RegisterVerdict {
   readonly violation: Conflict | null;
 }
 
-/** The first return that fits no order, and a few operations that are not linearizable by themselves. */
+/**
+ * The first return that cannot be linearized, and a few operations that are not linearizable by themselves.
+ */
 interface Conflict {
   readonly failed: Operation;
   readonly proof: readonly Operation[];

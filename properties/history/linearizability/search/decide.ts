@@ -33,7 +33,7 @@ export type Decision = { readonly verdict: 'ok' | 'undecided'; readonly states: 
 export interface Refutation {
   readonly verdict: 'violation';
   readonly states: number;
-  /** An operation that fits no order. */
+  /** An operation that cannot be linearized. */
   readonly failed: Operation;
   /** The part of the history that a search has refuted; `null` if the monitor has decided. */
   readonly part: Window | null;

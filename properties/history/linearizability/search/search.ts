@@ -4,8 +4,8 @@
  * pass uses a beam, which proves most correct histories. If that does not decide, or not exactly, a second
  * pass keeps all configurations.
  *
- * For a violation, the result includes the first return that fits no order, the states that were possible
- * there, and which operations of unknown result affected the search.
+ * For a violation, the result includes the first return that cannot be linearized, the states that were
+ * possible there, and which operations of unknown result affected the search.
  */
 import type { Operation } from '../../history.ts';
 import type { Action } from './action.ts';
@@ -26,9 +26,9 @@ export type SearchResult =
   | {
       readonly verdict: 'violation';
       readonly states: number;
-      /** The position of the operation that fits no order. */
+      /** The position of the operation that cannot be linearized. */
       readonly failed: number;
-      /** False: an earlier operation may already fit no order. */
+      /** False: an earlier operation may already be impossible to linearize. */
       readonly isFirst: boolean;
       /** The states in which it was tried, without repetition. */
       readonly possible: readonly unknown[];

@@ -1,4 +1,4 @@
-/** Decides a history of etcd, and finds the first response that fits no order. */
+/** Decides a history of etcd, and finds the first response that cannot be linearized. */
 import type { Accepted, GivenUp, Monitor, Refuted } from '../../monitors/monitor.ts';
 import type { OnProgress } from '../../search/progress.ts';
 import { firstConflict } from './conflicts.ts';

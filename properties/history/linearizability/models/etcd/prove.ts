@@ -11,7 +11,7 @@ import { claimedRevisions, firstJump } from './revision-order.ts';
 import { searchByRevision } from './revision-search.ts';
 
 export interface EtcdProof {
-  /** The operation that fits no order. */
+  /** The operation that cannot be linearized. */
   readonly failed: EtcdOperation;
   /** Why, in words that follow a colon. */
   readonly sentence: string;
