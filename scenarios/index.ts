@@ -24,22 +24,45 @@ export type { Group } from '../core/groups/host.ts';
 
 /* The testbed: faults. */
 export { lateAnswers, lostAnswers } from '../sim/faults/nemesis/answers.ts';
-export type { AnswerOptions } from '../sim/faults/nemesis/answers.ts';
+export type { AnswerOptions, LateAnswersOptions } from '../sim/faults/nemesis/answers.ts';
 export { repeatedCalls } from '../sim/faults/nemesis/repeated-calls.ts';
 export type { RepeatOptions } from '../sim/faults/nemesis/repeated-calls.ts';
 export type { Only } from '../sim/faults/nemesis/only.ts';
 export { resets, silentConnections, splitWrites, startTrouble } from '../sim/faults/nemesis/connections.ts';
-export type { ConnectionOptions } from '../sim/faults/nemesis/connections.ts';
+export type {
+  ConnectionOptions,
+  SplitWritesOptions,
+  StartTroubleOptions,
+  SilentConnectionsOptions,
+} from '../sim/faults/nemesis/connections.ts';
 export { dnsFailures, newAddresses } from '../sim/faults/nemesis/names.ts';
+export type { NewAddressesOptions, DnsFailuresOptions } from '../sim/faults/nemesis/names.ts';
 export { childKills } from '../sim/faults/nemesis/children.ts';
+export type { ChildKillsOptions } from '../sim/faults/nemesis/children.ts';
 export { clientFaults } from '../sim/faults/nemesis/clients.ts';
+export type { ClientFaultsOptions } from '../sim/faults/nemesis/clients.ts';
 export { driftingClocks, jumpingWallClocks } from '../sim/faults/nemesis/clocks.ts';
+export type { DriftingClocksOptions, JumpingWallClocksOptions } from '../sim/faults/nemesis/clocks.ts';
 export { crashes, majorityRestarts, minorityRestarts, outages } from '../sim/faults/nemesis/crashes.ts';
+export type {
+  CrashesOptions,
+  MinorityRestartsOptions,
+  MajorityRestartsOptions,
+  OutagesOptions,
+} from '../sim/faults/nemesis/crashes.ts';
 export { deployments } from '../sim/faults/nemesis/deployments.ts';
 export type { DeploymentOptions } from '../sim/faults/nemesis/deployments.ts';
 export { diskStalls, readErrors, writeErrors } from '../sim/faults/nemesis/disk-io.ts';
+export type { DiskStallsOptions, DiskErrorOptions } from '../sim/faults/nemesis/disk-io.ts';
 export { damage, fsyncErrors, fullDisks, rottingSnapshots } from '../sim/faults/nemesis/disk-trouble.ts';
+export type {
+  FsyncErrorsOptions,
+  FullDisksOptions,
+  DamageOptions,
+  RottingSnapshotsOptions,
+} from '../sim/faults/nemesis/disk-trouble.ts';
 export { fsyncStalls, isolatedStalledLeaders } from '../sim/faults/nemesis/disks.ts';
+export type { IsolatedStalledLeadersOptions, FsyncStallsOptions } from '../sim/faults/nemesis/disks.ts';
 export { slowStatements } from '../sim/faults/nemesis/statements.ts';
 export type { SlowStatementOptions } from '../sim/faults/nemesis/statements.ts';
 export { hiccups } from '../sim/faults/nemesis/hiccups.ts';
@@ -51,15 +74,23 @@ export {
   reorderingLinks,
   slowLinks,
 } from '../sim/faults/nemesis/links.ts';
-export type { LinkOptions } from '../sim/faults/nemesis/links.ts';
+export type {
+  LinkOptions,
+  LossyLinksOptions,
+  SlowLinksOptions,
+  DuplicatingLinksOptions,
+  ReorderingLinksOptions,
+} from '../sim/faults/nemesis/links.ts';
 export { partitions } from '../sim/faults/nemesis/partitions.ts';
-export type { PartitionKinds } from '../sim/faults/nemesis/partitions.ts';
+export type { PartitionKinds, PartitionsOptions } from '../sim/faults/nemesis/partitions.ts';
 export { leaderChurn } from '../sim/faults/nemesis/leader-churn.ts';
+export type { LeaderChurnOptions } from '../sim/faults/nemesis/leader-churn.ts';
 export { raftFaults } from '../sim/faults/nemesis/raft-faults.ts';
 export type { RaftFaultsOptions } from '../sim/faults/nemesis/raft-faults.ts';
 export { pauses } from '../sim/faults/nemesis/pauses.ts';
+export type { PausesOptions } from '../sim/faults/nemesis/pauses.ts';
 export { storm } from '../sim/faults/nemesis/storm.ts';
-export type { Span, StormKind } from '../sim/faults/nemesis/storm.ts';
+export type { Span, StormKind, StormOptions } from '../sim/faults/nemesis/storm.ts';
 export { faultPhaseUsOf } from '../sim/plan.ts';
 export { hosts, matched, selected } from '../sim/faults/targets.ts';
 
@@ -111,6 +142,7 @@ export type {
 export type { ToldDeviation } from '../sim/explore/witness.ts';
 export type { ConnectedPorts, ConnectedProcess, Connection } from '../sim/streams/connected-process.ts';
 export { exactly } from './engine/author/exactly.ts';
+export type { ExactTrigger } from './engine/author/exact-trigger.ts';
 export type { ExactFault, ExactMessage, ExactOperation, ExactRun } from './engine/author/exactly.ts';
 export type { CoverageGoal as Reach } from './engine/author/coverage-goal.ts';
 export type {

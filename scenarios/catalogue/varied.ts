@@ -7,7 +7,7 @@ import { clientCrash, clientPause } from '../../sim/faults/nemesis/clients.ts';
 import { minorityRestart } from '../../sim/faults/nemesis/crashes.ts';
 import { bridge, majoritiesRing, partitionFaults, restCutOff } from '../../sim/faults/nemesis/partitions.ts';
 import { streamOf } from '../../sim/random/random.ts';
-import { checkNames } from '../engine/author/check-names.ts';
+import { checkNames } from '../engine/author/check-options.ts';
 import { scenario } from '../engine/author/define.ts';
 import { drawFrom } from '../engine/author/faults.ts';
 import type { Range, Scenario, ScenarioSpec } from '../engine/author/scenario.ts';
@@ -97,7 +97,7 @@ function healedAtOnce(base: Scenario): NonNullable<ScenarioSpec['healMs']> {
  * @throws ScenarioError with the reason why the combination cannot work
  */
 export function variedScenario(base: Scenario, given: Variation): Scenario {
-  checkNames('variedScenario()', given, { nodes: true, durationMs: true, faults: true });
+  checkNames('variedScenario()', given, ['nodes', 'durationMs', 'faults']);
   const variation = { ...given, faults: given.faults && faultNames(given.faults, base) };
   const name = variedName(base.name, variation);
   const refused = ([reason, next]: Refusal): ScenarioError =>

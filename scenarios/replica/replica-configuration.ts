@@ -18,6 +18,17 @@ import { oneOf } from '../../sim/random/distributions.ts';
 import type { Range } from '../engine/author/scenario.ts';
 import { drawRange } from '../engine/author/workload.ts';
 import { sizesForOwnMachine, type DrawnSizes } from './size-knobs.ts';
+import { limit } from './replica-numbers.ts';
+import {
+  count,
+  finite,
+  integer,
+  milliseconds,
+  orRange,
+  rate,
+} from '../../sim/faults/nemesis/number-rules.ts';
+import { optional } from '../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../sim/faults/nemesis/option-schema.ts';
 
 /** The drawn configuration: plain data, part of the plan. */
 export interface ReplicaConfiguration {
@@ -82,71 +93,82 @@ export interface ReplicaConfiguration {
   readonly sizes?: Partial<DrawnSizes>;
 }
 
-/** Values or ranges that replace the drawn defaults. */
-export interface ReplicaDraws {
+export const replicaDraws = {
   /** Entries in one append (default 1 in half of the seeds, else 2, 8 or 64). */
-  readonly batchEntries?: Range;
+  batchEntries: optional<Range>(limit),
   /** Appends in flight to one follower (default 2, 4 or 16 with batches of fewer than 8 entries, else 16). */
-  readonly windowAppends?: Range;
+  windowAppends: optional<Range>(limit),
   /** Entries between two snapshots (default 20, 60, 200 or 1,000). */
-  readonly snapshotEvery?: Range;
+  snapshotEvery: optional<Range>(limit),
   /** Entries kept before a snapshot (default up to 200, less than one in `snapshotEvery`). */
-  readonly keptBehind?: Range;
+  keptBehind: optional<Range>(orRange(count(0))),
   /** Limit of pending proposals (default 128, in one of four seeds 24). */
-  readonly pendingProposals?: Range;
+  pendingProposals: optional<Range>(limit),
   /**
    * Limit of uncompacted log entries (default 10,000, in one of four seeds little more than a snapshot
    * needs).
    */
-  readonly uncompactedEntries?: Range;
+  uncompactedEntries: optional<Range>(limit),
   /** Bytes of commands in one append (default 256 KiB, in one of four seeds 40: some entries are larger). */
-  readonly batchBytes?: Range;
+  batchBytes: optional<Range>(limit),
   /** Bytes of appends in flight to a follower (default 1 MiB, in one of four seeds 2,000). */
-  readonly windowBytes?: Range;
+  windowBytes: optional<Range>(limit),
   /** Limit of bytes of uncommitted commands (default 16 MiB, in one of four seeds 1,500). */
-  readonly uncommittedBytes?: Range;
+  uncommittedBytes: optional<Range>(limit),
   /** Bytes in one chunk of a snapshot (default 64 KiB, or 100 to 3,000 so that a snapshot needs many). */
-  readonly chunkBytes?: Range;
+  chunkBytes: optional<Range>(finite(limit)),
   /** Chunks of a snapshot in flight to one follower (default 4). */
-  readonly windowChunks?: Range;
+  windowChunks: optional<Range>(limit),
   /** Bytes of a snapshot that a replica encodes in one event (default 256 KiB). */
-  readonly sliceBytes?: Range;
+  sliceBytes: optional<Range>(orRange(integer(1, Number.MAX_SAFE_INTEGER, 1_024))),
   /** Limit of pending reads at one replica (default 1,024). */
-  readonly pendingReads?: Range;
+  pendingReads: optional<Range>(limit),
   /**
    * Where clients read: at the leader, at any replica, or through the log (default: any replica in one of
    * three seeds, else the leader).
    */
-  readonly readsAt?: ReadsAt;
+  readsAt: optional<ReadsAt>(),
   /** Lifetime of clients' sessions in ms (default 30 s). */
-  readonly sessionTtlMs?: Range;
+  sessionTtlMs: optional<Range>(
+    orRange({
+      takes: `milliseconds from ${sessionTtl.minUs / 1_000} to ${sessionTtl.maxUs / 1_000}`,
+      example: 30_000,
+      accepts: (ms) => ms * 1_000 >= sessionTtl.minUs && ms * 1_000 <= sessionTtl.maxUs,
+      isStrict: true,
+    }),
+  ),
   /** The first client is a resource outside the group (fenced-resource.ts). Give it no operations. */
-  readonly resource?: boolean;
+  resource: optional<boolean>(),
   /**
    * How many of the servers found the group (default: all). The others stand by until a client asks for them
    * (`memberChanges`).
    */
-  readonly founders?: number;
+  founders: optional<number>(count(1, 3)),
   /**
    * Whether clients know only the founders, and must follow the members, as on real hosts (default: they know
    * all servers).
    */
-  readonly clientsFollow?: boolean;
+  clientsFollow: optional<boolean>(),
   /** Whether a server ends as soon as it knows that it was removed (default: it stays up). */
-  readonly removedEnd?: boolean;
+  removedEnd: optional<boolean>(),
   /**
    * Whether leaders answer reads from their leases, without a message (default: no; `drawn`: in half of the
    * seeds).
    */
-  readonly leaseReads?: boolean | 'drawn';
+  leaseReads: optional<boolean | 'drawn'>(),
   /** The shortest election timeout in ms (default 150). The longest is twice as long. */
-  readonly electionMs?: Range;
+  electionMs: optional<Range>(
+    orRange(finite({ ...milliseconds, takes: 'milliseconds above 0', accepts: (ms) => ms > 0 })),
+  ),
   /**
    * Clock drift that the replicas allow for, in ppm (default 10,000, as in a scenario). Give the scenario the
    * same `rhoPpm`.
    */
-  readonly rhoPpm?: number;
-}
+  rhoPpm: optional<number>(rate),
+};
+
+/** Values or ranges that replace the drawn defaults. */
+export interface ReplicaDraws extends OptionsOf<typeof replicaDraws> {}
 
 /** Reserved entries for commands that free resources, in a log with a low limit. */
 export const TIGHT_RESERVE = 32;

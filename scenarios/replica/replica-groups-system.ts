@@ -21,7 +21,7 @@ import { GroupSelectors } from './raft-selectors.ts';
 import { replicaKnobs } from './knobs.ts';
 import { ProtocolTap } from './protocol-tap.ts';
 import { ReplicaTap } from './replica-tap.ts';
-import { checkNames } from '../engine/author/check-names.ts';
+import { checkFields } from '../engine/author/check-options.ts';
 import { drawRange } from '../engine/author/workload.ts';
 import {
   configurationFor,
@@ -36,22 +36,26 @@ import type { ReplicaConfiguration, ReplicaDraws } from './replica-configuration
 import type { ReplicaParts, ReplicaSystem } from './replica-system.ts';
 import type { ClientProcess, Range } from '../engine/author/scenario.ts';
 import { replicaKind } from '../engine/author/system-kind.ts';
+import { optional, required } from '../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../sim/faults/nemesis/option-schema.ts';
 
-/** Draws groups for each seed: numbered 1, 2 …, each with its own hosts. */
-export interface GroupDraws {
-  readonly count: Range;
+const groupDraws = {
+  count: required<Range>(orRange(finite(count(1)))),
   /** Voters of each group, 1 to 51, and at most the number of servers. */
-  readonly voters: Range;
+  voters: required<Range>(orRange({ ...count(1, 3), accepts: (voters) => voters > 0 })),
   /** Idle groups sleep (default: no). Needed for more than a few dozen. */
-  readonly sleeps?: boolean;
+  sleeps: optional<boolean>(),
   /**
    * Hosts with groups that sleep, or with more than 60, share a journal. They make a checkpoint after this
    * many bytes (default 4 MiB).
    */
-  readonly journalBytes?: number;
+  journalBytes: optional<number>(integer(1, 1 << 30, 4_096)),
   /** Members emit `heard` while they get messages, for `idleGroupsRest`. @internal */
-  readonly showsTraffic?: boolean;
-}
+  showsTraffic: optional<boolean>(),
+};
+
+/** Draws groups for each seed: numbered 1, 2 …, each with its own hosts. */
+export interface GroupDraws extends OptionsOf<typeof groupDraws> {}
 
 /** Contains one client for each group. */
 class GroupsClient extends GroupHost<ReplicaClient> implements ClientProcess {
@@ -96,19 +100,7 @@ function checkGroups(groups: readonly Group[] | GroupDraws): readonly Group[] | 
       voters: checkList(what, `groups[${i}].voters`, group.voters, integer(0, 63, 0)),
     }));
   }
-  const draws = groups as GroupDraws;
-  checkNames(what, draws, {
-    count: true,
-    voters: true,
-    sleeps: true,
-    journalBytes: true,
-    showsTraffic: true,
-  });
-  return checkNumbers(what, draws, {
-    count: orRange(finite(count(1))),
-    voters: orRange({ ...count(1, 3), accepts: (voters) => voters > 0 }),
-    journalBytes: integer(1, 1 << 30, 4_096),
-  });
+  return checkFields(what, groups as GroupDraws, groupDraws);
 }
 
 /**

@@ -30,7 +30,7 @@ import { raftRules } from '../../core/raft/rules.ts';
 import { Replica } from '../../core/replica/replica.ts';
 import { requireLimits, type ReplicaOptions } from '../../core/replica/options.ts';
 import { nearest } from '../../core/text/nearest.ts';
-import { checkNames } from '../engine/author/check-names.ts';
+import { checkNames } from '../engine/author/check-options.ts';
 import { checkNumbers } from '../engine/author/check-numbers.ts';
 import { ScenarioError } from '../engine/input/scenario-error.ts';
 import { asScenarioError } from '../machine/as-scenario-error.ts';
@@ -58,11 +58,13 @@ import {
   optionsOf,
   rhoOf,
   timingsOf,
+  replicaDraws,
 } from './replica-configuration.ts';
 import type { ReplicaConfiguration, ReplicaDraws } from './replica-configuration.ts';
-import { checkReplicaOptions, drawRules } from './replica-numbers.ts';
+import { checkReplicaOptions } from './replica-numbers.ts';
 import { ProtocolTap } from './protocol-tap.ts';
 import { ReplicaTap } from './replica-tap.ts';
+import { numberRulesOf } from '../../sim/faults/nemesis/option-schema.ts';
 // Scenarios of the replica name these.
 import '../coverage-goals/built-in.ts';
 
@@ -91,30 +93,7 @@ export interface ReplicaParts {
 
 /** @throws ScenarioError for an unknown option in `draws`, with the nearest names */
 export function checkDraws(what: string, draws: ReplicaDraws): void {
-  checkNames(what, draws, {
-    batchEntries: true,
-    windowAppends: true,
-    snapshotEvery: true,
-    keptBehind: true,
-    pendingProposals: true,
-    uncompactedEntries: true,
-    batchBytes: true,
-    windowBytes: true,
-    uncommittedBytes: true,
-    chunkBytes: true,
-    windowChunks: true,
-    sliceBytes: true,
-    pendingReads: true,
-    readsAt: true,
-    sessionTtlMs: true,
-    resource: true,
-    founders: true,
-    clientsFollow: true,
-    removedEnd: true,
-    leaseReads: true,
-    electionMs: true,
-    rhoPpm: true,
-  });
+  checkNames(what, draws, Object.keys(replicaDraws));
 }
 
 /**
@@ -139,7 +118,7 @@ export function checkLimits(
   given: ReplicaDraws,
   parts: ReplicaParts,
 ): [ReplicaDraws, ReplicaParts] {
-  const draws = checkNumbers(what, given, drawRules);
+  const draws = checkNumbers(what, given, numberRulesOf(replicaDraws));
   const options = checkReplicaOptions(what, parts.options ?? {});
   if (parts.make === undefined) checkStart(what, draws, options);
   return [draws, parts.options === undefined ? parts : { ...parts, options }];

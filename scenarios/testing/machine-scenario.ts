@@ -8,7 +8,7 @@ import { jumpingWallClocks } from '../../sim/faults/nemesis/clocks.ts';
 import { crashes } from '../../sim/faults/nemesis/crashes.ts';
 import { partitions } from '../../sim/faults/nemesis/partitions.ts';
 import { pauses } from '../../sim/faults/nemesis/pauses.ts';
-import { checkNames } from '../engine/author/check-names.ts';
+import { checkNames } from '../engine/author/check-options.ts';
 import { seen, type CoverageGoal } from '../engine/author/coverage-goal.ts';
 import { scenario } from '../engine/author/define.ts';
 import type { Scenario, ScenarioSpec } from '../engine/author/scenario.ts';
@@ -69,7 +69,7 @@ function arbitrariesOf(
   checkNames(
     'machineScenario()',
     given,
-    Object.fromEntries(functions.map(([name]) => [name, true as const])),
+    functions.map(([name]) => name),
   );
   return new Map(
     functions.map(([name, { length }]) => {

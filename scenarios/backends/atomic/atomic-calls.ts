@@ -7,7 +7,7 @@ import { halfDoneExceptions } from '../production/warnings.ts';
 import { trialExperiment } from './experiment.ts';
 import { tryFixes } from './fixes/try-fixes.ts';
 import { LeftOutLog } from './plan/caps.ts';
-import { checkOptions, settingsOf, type AtomicCallsOptions, type Settings } from './plan/options.ts';
+import { checkAtomicOptions, settingsOf, type AtomicCallsOptions, type Settings } from './plan/options.ts';
 import { ID, taskOf } from './plan/task.ts';
 import { CrashChecker } from './trials/crashes.ts';
 import { checkRepro } from './trials/check-repro.ts';
@@ -32,7 +32,7 @@ import { harnessOf } from './worlds.ts';
  * @throws ScenarioError if an option is wrong, or if the scenario has no workload
  */
 export function atomicCalls(options: AtomicCallsOptions = {}): Property {
-  checkOptions(options);
+  checkAtomicOptions(options);
   const settingsFor = ({ properties }: Scenario): Settings =>
     settingsOf(options, halfDoneExceptions(properties));
   const settingsOfPlan = (scenario: Scenario, plan: ScenarioPlan): Settings =>

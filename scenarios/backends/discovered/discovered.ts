@@ -9,7 +9,7 @@ import { noteSecretsOf } from './given-secrets.ts';
 import { laterRoutesOf } from './later.ts';
 import { learnRoutes } from './learn.ts';
 import { drawsOf } from './load.ts';
-import { checkOptions, type DiscoveredOptions } from './options.ts';
+import { checkDiscoveredOptions, type DiscoveredOptions } from './options.ts';
 import type { Learnt } from './outcomes.ts';
 import { walkOf } from './play/call-log.ts';
 import { countersOf, operationsOf } from './summary.ts';
@@ -24,7 +24,7 @@ const MANY_REQUESTS = 40;
  * @throws ScenarioError for invalid options. Runs throw CannotRun `UNSUPPORTED` for an unknown framework
  */
 export function discovered(options: DiscoveredOptions = {}): Workload {
-  checkOptions(options);
+  checkDiscoveredOptions(options);
   const { thinkMs, perSecond, ...choices } = options;
   const pace = { ...(thinkMs !== undefined && { thinkMs }), ...(perSecond !== undefined && { perSecond }) };
   const make = (learner: Learner): Workload => {

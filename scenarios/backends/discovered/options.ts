@@ -2,37 +2,42 @@
 import { inspect } from 'node:util';
 import type { Json } from '../../../core/observe-requests.ts';
 import { patternOf } from '../../../properties/programs/patterns.ts';
-import { checkNames } from '../../engine/author/check-names.ts';
+import { checkNames, checkOptions } from '../../engine/author/check-options.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
-import { checkLoad, type CallsOptions } from '../../programs/services/clients/calls.ts';
+import { checkLoad, type CallsOptions, paceOptions } from '../../programs/services/clients/calls.ts';
 import { fieldsOf, FILE_TYPES, routesUsedBy, type RouteValues } from './given-values.ts';
 import type { Field, Route } from './play/recipe.ts';
+import { optional } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
 
-/** Options of `discovered()`. A route is named as `POST /links/{id}`. */
-export interface DiscoveredOptions extends Pick<CallsOptions, 'thinkMs' | 'perSecond'> {
+const discoveredOptions = {
   /** Where the service listens: `http://api:3000`. Default: `api`, or else the first program. */
-  readonly url?: string;
+  url: optional<string>(checkUrl),
   /**
    * The routes to call. List those of the sign-up and the login, too. `*` stands for any text. Default: all.
    */
-  readonly only?: readonly string[];
+  only: optional<readonly string[]>(checkRoutes),
   /** Routes not to call. */
-  readonly except?: readonly string[];
+  except: optional<readonly string[]>(checkRoutes),
   /** Accounts that the set-up has made, each with the fields of its login: `{ email, password }`. */
-  readonly accounts?: readonly Readonly<Record<string, Json>>[];
+  accounts: optional<readonly Readonly<Record<string, Json>>[]>(checkAccounts),
   /**
    * By route, with `*` for any text: values that the search cannot find, such as a code, or the id of a row
    * that another route makes ({@link fromResponse}).
    */
-  readonly values?: { readonly [route: string]: RouteValues };
+  values: optional<{ readonly [route: string]: RouteValues }>(checkAllValues),
   /**
    * The name of a function of the clients' module that creates missing data through the API, such as a filled
    * cart. It gets `{ url, headers }`, where the headers hold the login of the user whose request comes next.
    */
-  readonly prepare?: string;
+  prepare: optional<string>(checkPrepare),
   /** The number of requests after which the search stops. Default: 1,500, or fewer if it stalls. */
-  readonly searchRequests?: number;
-}
+  searchRequests: optional<number>(checkSearchRequests),
+};
+
+/** Options of `discovered()`. A route is named as `POST /links/{id}`. */
+export interface DiscoveredOptions
+  extends Pick<CallsOptions, 'thinkMs' | 'perSecond'>, OptionsOf<typeof discoveredOptions> {}
 
 /** The options on which the learning depends. */
 export type Choices = Omit<DiscoveredOptions, 'thinkMs' | 'perSecond'>;
@@ -40,56 +45,53 @@ export type Choices = Omit<DiscoveredOptions, 'thinkMs' | 'perSecond'>;
 const VALUES_EXAMPLE = "Write values: { 'POST /orders': { body: { coupon: 'SPRING' } } }.";
 
 /** @throws ScenarioError */
-export function checkOptions(options: DiscoveredOptions): void {
+export function checkDiscoveredOptions(options: DiscoveredOptions): void {
   if (!isFields(options)) wrong('it takes options', options, "Write discovered({ url: 'http://api:3000' }).");
-  const names = {
-    url: true,
-    only: true,
-    except: true,
-    accounts: true,
-    values: true,
-    prepare: true,
-    searchRequests: true,
-    thinkMs: true,
-    perSecond: true,
-  } as const;
-  checkNames('options of discovered()', options, names);
+  checkOptions('discovered()', options, { ...discoveredOptions, ...paceOptions });
   checkLoad(options);
-  const {
-    url = 'http://api',
-    only = [],
-    except = [],
-    accounts = [],
-    values = {},
-    prepare = 'prepare',
-    searchRequests = 1,
-  } = options;
+}
+
+function checkSearchRequests(searchRequests: number): void {
   if (!Number.isSafeInteger(searchRequests) || searchRequests < 1)
     wrong('searchRequests must be a positive integer', searchRequests, 'Write searchRequests: 5000.');
+}
+
+function checkUrl(url: string): void {
   if (typeof url !== 'string' || !/^https?:\/\/[\w.-]+(:\d+)?\/?$/.test(url) || !URL.canParse(url))
     wrong('url must be the address of a service, without a path', url, "Write url: 'http://api:3000'.");
-  for (const list of [only, except])
-    if (!Array.isArray(list) || list.some((one) => typeof one !== 'string'))
-      wrong('only and except take lists of routes', list, "Write except: ['DELETE /users/*'].");
+}
+
+function checkRoutes(list: readonly string[]): void {
+  if (!Array.isArray(list) || list.some((one) => typeof one !== 'string'))
+    wrong('only and except take lists of routes', list, "Write except: ['DELETE /users/*'].");
+}
+
+function checkAccounts(accounts: unknown): void {
   // The value may have a password, so the message does not show it.
   if (!Array.isArray(accounts) || !accounts.every((one) => isFields(one) && Object.keys(one).length > 0))
     throw new ScenarioError(
       'discovered(): accounts takes a list of objects, each with the fields of a login.',
       "Write accounts: [{ email: 'admin@example.com', password: '…' }].",
     );
+}
+
+function checkPrepare(prepare: string): void {
   if (typeof prepare !== 'string' || !/^[\w$]+$/.test(prepare))
     wrong(
       "prepare takes the name of a function that the clients' module exports",
       prepare,
       "Write prepare: 'fillCart', and give services() the option client: './client.mjs'.",
     );
+}
+
+function checkAllValues(values: Readonly<Record<string, RouteValues>>): void {
   if (!isFields(values)) wrong('values takes an object', typeof values, VALUES_EXAMPLE);
   for (const [route, parts] of Object.entries(values)) checkValues(route, parts);
 }
 
 function checkValues(route: string, parts: RouteValues): void {
   if (!isFields(parts)) wrong(`the values of ${route} must be an object`, typeof parts, VALUES_EXAMPLE);
-  const names = { body: true, path: true, query: true, headers: true, files: true } as const;
+  const names: readonly (keyof RouteValues)[] = ['body', 'path', 'query', 'headers', 'files'];
   checkNames(`values of ${route} in discovered()`, parts, names);
   for (const [part, fields] of Object.entries(parts))
     if (!isFields(fields) && !(part === 'body' && Array.isArray(fields)))

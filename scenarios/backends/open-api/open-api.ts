@@ -2,15 +2,19 @@
 import { inspect } from 'node:util';
 import { escapeRegExp } from '../../../core/text/plain-text.ts';
 import { zeroCounts } from '../../../reports/result/counts/counters.ts';
-import { checkNames } from '../../engine/author/check-names.ts';
+import { checkOptions } from '../../engine/author/check-options.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { Learner, Workload } from '../../programs/types.ts';
 import { searchDocumented } from '../discovered/documented.ts';
 import { fileOfCaller } from '../../engine/input/caller-folder.ts';
 import type { CallFields, CallsOptions } from '../../programs/services/clients/calls.ts';
-import { calls, checkLoad } from '../../programs/services/clients/calls.ts';
+import { calls, checkLoad, callsOptions } from '../../programs/services/clients/calls.ts';
 import { lazyWorkload } from '../../programs/services/clients/lazy-workload.ts';
-import { withComputedHeaders, type HeadersOption } from '../../programs/services/clients/signing.ts';
+import {
+  withComputedHeaders,
+  type HeadersOption,
+  headersOption,
+} from '../../programs/services/clients/signing.ts';
 import { ApiDocument, refuse } from './document.ts';
 import { withFieldsFrom } from './missing-fields.ts';
 import { offeredAt } from './offered.ts';
@@ -19,23 +23,28 @@ import type { Route } from './routes.ts';
 import { basePathOf, routesOf } from './routes.ts';
 import { searchedRoute } from './shapes.ts';
 import type { DrawContext } from './values.ts';
+import { optional, pick } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
 
-/** Options of `openApi()`. A route is named as `POST /links/{id}`, also in `weights`. */
-export interface OpenApiOptions extends Omit<CallsOptions, 'readers'>, HeadersOption {
+const openApiOptions = {
   /**
    * Where the service listens: `http://api:3000`. With a path, that replaces the base path of the document.
    * Default: the host of the document's address.
    */
-  readonly url?: string;
+  url: optional<string>(),
   /** The routes to call. `*` stands for any text. Default: all. */
-  readonly only?: readonly string[];
+  only: optional<readonly string[]>(),
   /** Routes not to call. */
-  readonly except?: readonly string[];
+  except: optional<readonly string[]>(),
   /**
    * The file of a second document, which supplies the request bodies that the first one does not describe.
    */
-  readonly fieldsFrom?: string;
-}
+  fieldsFrom: optional<string>(),
+};
+
+/** Options of `openApi()`. A route is named as `POST /links/{id}`, also in `weights`. */
+export interface OpenApiOptions
+  extends Omit<CallsOptions, 'readers'>, HeadersOption, OptionsOf<typeof openApiOptions> {}
 
 const ADDRESS = /^https?:\/\/[^/]/;
 const EXAMPLE = "Write openApi('../openapi.yaml', { url: 'http://api:3000' }).";
@@ -63,17 +72,8 @@ export function openApi(source: string, options: OpenApiOptions = {}): Workload 
 }
 
 function checkArguments(source: string, options: OpenApiOptions): void {
-  const names = {
-    url: true,
-    only: true,
-    except: true,
-    fieldsFrom: true,
-    headers: true,
-    thinkMs: true,
-    perSecond: true,
-    weights: true,
-  } as const;
-  checkNames('options of openApi()', options, names);
+  const ofCalls = pick(callsOptions, ['thinkMs', 'perSecond', 'weights']);
+  checkOptions('openApi()', options, { ...openApiOptions, ...headersOption, ...ofCalls });
   checkLoad(options);
   const wrong = (what: string, value: unknown, next = EXAMPLE): never => {
     throw new ScenarioError(`openApi(): ${what}; got ${inspect(value)}.`, next);

@@ -13,57 +13,65 @@ import { noLeaks } from '../../../properties/backends/health/no-leaks.ts';
 import { replicasUsed } from '../../../properties/backends/health/replicas-used.ts';
 import { stopsInTime } from '../../../properties/backends/health/stops-in-time.ts';
 import { lostUpdates } from '../../../properties/programs/services/lost-updates.ts';
-import { checkNames } from '../../engine/author/check-names.ts';
+import { checkNames, checkOptions } from '../../engine/author/check-options.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { laterCalls } from './later-plan.ts';
 import type { WarningOptions, WarningRules } from './warnings.ts';
-import { checkedRules, warnings } from './warnings.ts';
+import { checkedRules, warnings, warningOptions } from './warnings.ts';
+import { optional } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
 
 /** `false` switches a check off. In its exceptions, `*` stands for any text. */
 export type HealthCheckOption = boolean | { readonly except?: readonly string[] };
 
-/** Options of `healthy()`. Every check is on by default. */
-export interface HealthyOptions extends WarningOptions {
+const healthyOptions = {
   /** Whether to check that calls and request handlers end. Exceptions: client functions, routes, services. */
-  readonly hangs?: HealthCheckOption;
+  hangs: optional<HealthCheckOption>(),
   /**
    * Whether to check that each client function works again after the faults. Exceptions: client functions.
    */
-  readonly recovery?: HealthCheckOption;
+  recovery: optional<HealthCheckOption>(),
   /**
    * Whether to check that no restarted program dies of an uncaught error. Exceptions: services, errors
    * (`TypeError: *`), lines (`shop.ts:14`).
    */
-  readonly crashes?: HealthCheckOption;
+  crashes: optional<HealthCheckOption>(),
   /** Whether to check that programs stop in time after SIGTERM. Exceptions: services. */
-  readonly shutdown?: HealthCheckOption;
+  shutdown: optional<HealthCheckOption>(),
   /**
    * Whether to check for leaks. Exceptions: services, lines, and the words `connections`, `timers`,
    * `listeners` and `transactions`.
    */
-  readonly leaks?: HealthCheckOption;
+  leaks: optional<HealthCheckOption>(),
   /** Whether to check for errors that no fault explains. Exceptions: client functions, routes, statuses. */
-  readonly errors?: HealthCheckOption;
+  errors: optional<HealthCheckOption>(),
   /** Checks the same as `lostUpdates()`. If the scenario lists that too, its own options count. */
-  readonly lostUpdates?: HealthCheckOption;
+  lostUpdates: optional<HealthCheckOption>(),
   /** Whether to warn of a replica that gets no requests after the faults. Exceptions: services. */
-  readonly replicas?: boolean | WarningRules;
+  replicas: optional<boolean | WarningRules>(),
   /** Whether to warn of requests that are dropped at SIGTERM. Exceptions: services, routes. */
-  readonly drops?: boolean | WarningRules;
+  drops: optional<boolean | WarningRules>(),
   /** Whether to warn of a server that comes up only after a restart. Exceptions: services. */
-  readonly starts?: boolean | WarningRules;
+  starts: optional<boolean | WarningRules>(),
   /**
    * Whether to warn of an error that a service prints again and again. Exceptions: services, errors, lines.
    */
-  readonly logs?: boolean | WarningRules;
+  logs: optional<boolean | WarningRules>(),
   /**
    * Whether to warn of a poll, a subscription or a timer that does not resume after the faults. Exceptions:
    * services, requests, lines.
    */
-  readonly background?: boolean | WarningRules;
+  background: optional<boolean | WarningRules>(),
   /** How long a call may hang or keep failing after the faults: 1,000 to 3,600,000. Default: 120,000. */
-  readonly withinMs?: number;
-}
+  withinMs: optional<number>(),
+};
+
+/** Options of `healthy()`. Every check is on by default. */
+export interface HealthyOptions extends WarningOptions, OptionsOf<typeof healthyOptions> {}
+
+/** The options that switch a check whose findings are violations, and those whose findings are warnings. */
+type CheckName = 'hangs' | 'recovery' | 'crashes' | 'shutdown' | 'leaks' | 'errors' | 'lostUpdates';
+type WarningName = Exclude<keyof HealthyOptions, CheckName | 'withinMs'>;
 
 /** Above usual time limits, and the longest pause between two retransmissions of TCP. */
 const WITHIN_MS = 120_000;
@@ -78,36 +86,17 @@ const WITHIN_MS = 120_000;
  * @throws ScenarioError if an option is wrong
  */
 export function healthy(options: HealthyOptions = {}): Property[] {
-  const names = {
-    hangs: true,
-    recovery: true,
-    crashes: true,
-    shutdown: true,
-    leaks: true,
-    errors: true,
-    lostUpdates: true,
-  } as const;
-  const suspected = {
-    replicas: true,
-    drops: true,
-    starts: true,
-    logs: true,
-    background: true,
-    halfDone: true,
-    twice: true,
-    amplified: true,
-  } as const;
-  checkNames('options of healthy()', options, { ...names, ...suspected, withinMs: true });
+  checkOptions('healthy()', options, { ...healthyOptions, ...warningOptions });
   const { halfDone = true, twice = true, amplified = true } = options;
-  const rulesOf = (name: keyof typeof suspected): WarningRules | false =>
+  const rulesOf = (name: WarningName): WarningRules | false =>
     options[name] === false ? false : checkedRules(name, options[name] ?? true);
-  const warning = (name: keyof typeof suspected, make: (rules: WarningRules) => Property): Property[] => {
+  const warning = (name: WarningName, make: (rules: WarningRules) => Property): Property[] => {
     const rules = rulesOf(name);
     return rules === false ? [] : [make(rules)];
   };
   const withinUs = checkedWithinMs(options) * 1_000;
   const check = (
-    name: keyof typeof names,
+    name: CheckName,
     make: (exceptions: { except: readonly string[] }) => Property,
   ): Property[] => (options[name] === false ? [] : [make({ except: exceptionsOf(name, options[name]) })]);
   const checks = [
@@ -154,7 +143,7 @@ function checkedWithinMs({ withinMs = WITHIN_MS }: HealthyOptions): number {
 function exceptionsOf(name: string, option: HealthCheckOption = true): readonly string[] {
   if (option === true) return [];
   if (typeof option === 'object' && option !== null && !Array.isArray(option)) {
-    checkNames(`${name} of healthy()`, option, { except: true });
+    checkNames(`${name} of healthy()`, option, ['except']);
     const { except = [] } = option;
     if (Array.isArray(except) && except.every((one) => typeof one === 'string')) return except;
   }

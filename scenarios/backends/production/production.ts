@@ -33,18 +33,22 @@ import { selectableSweep } from './baseline/usage.ts';
 import { traitsOf } from '../../engine/author/system-kind.ts';
 import { runsPrograms } from '../../../properties/programs/traits.ts';
 import type { ScenarioPlan } from '../../programs/types.ts';
+import { optional, withDefault } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
 
-/** Options of `production()`. */
-export interface ProductionOptions {
+const productionOptions = {
   /** The services or replicas that faults may hit. Default: all. */
-  readonly only?: Only | undefined;
+  only: optional<Only | undefined>(),
   /** Parts to leave out: `sweep`, or faults by the name of their function, such as `deployments`. */
-  readonly without?: readonly (StormName | 'sweep')[];
+  without: withDefault<readonly (StormName | 'sweep')[]>([], checkParts),
   /**
    * A program without a `restartMs` of its own is restarted this long after it has failed (default 1,000).
    */
-  readonly restartMs?: number;
-}
+  restartMs: withDefault(1_000, checkRestartMs),
+};
+
+/** Options of `production()`. */
+export interface ProductionOptions extends OptionsOf<typeof productionOptions> {}
 
 /**
  * The faults that backends meet in production, for a system of `services()`: `faults: production()`.
@@ -54,9 +58,7 @@ export interface ProductionOptions {
  * @throws BadFaultError if an option is wrong
  */
 export function production(options: ProductionOptions = {}): readonly Nemesis[] {
-  const defaults = { only: undefined, without: [], restartMs: 1_000 };
-  const { only, without, restartMs } = withDefaults<ProductionOptions>('production()', options, defaults);
-  check(without, restartMs);
+  const { only, without, restartMs } = withDefaults('production()', options, productionOptions);
   const isUsed = (name: StormName | 'sweep'): boolean => !without.includes(name);
   const ofStorms = Object.entries(storms).flatMap(([name, one]) =>
     isUsed(name as StormName) ? one.make('any', false).faults : [],
@@ -149,7 +151,7 @@ export function production(options: ProductionOptions = {}): readonly Nemesis[] 
   return [mix];
 }
 
-function check(without: readonly string[], restartMs: number): void {
+function checkParts(without: readonly string[]): void {
   const parts = ['sweep', ...Object.keys(storms)];
   if (!Array.isArray(without) || without.some((name: string) => !parts.includes(name))) {
     throw new BadFaultError(
@@ -157,6 +159,9 @@ function check(without: readonly string[], restartMs: number): void {
       "without: ['deployments']",
     );
   }
+}
+
+function checkRestartMs(restartMs: number): void {
   if (!Number.isInteger(restartMs) || restartMs < 1) {
     throw new BadFaultError(
       `restartMs of production() is ${restartMs}; it takes a whole number from 1.`,

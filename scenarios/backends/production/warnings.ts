@@ -8,26 +8,30 @@ import { findHalfDone, isAnyHalfDone } from '../../../properties/backends/warnin
 import type { WarningMatch, WarningRules } from '../../../properties/backends/health/warning-rules.ts';
 import { reporter } from '../../../properties/backends/health/warning-rules.ts';
 import { AGAIN_US, findTwice } from '../../../properties/backends/warnings/twice.ts';
-import { checkNames } from '../../engine/author/check-names.ts';
+import { checkNames, checkOptions } from '../../engine/author/check-options.ts';
 import type { PlanReader } from '../../programs/runtime/plan-reader.ts';
 import type { Planner } from '../../programs/schedule/experiments.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { baselineOf } from './baseline/baseline-run.ts';
+import { optional } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
 
 export type { WarningRules };
 
-/** Each warning is on by default, and `false` switches it off. */
-export interface WarningOptions {
+export const warningOptions = {
   /** Whether to warn of a partial write, which is a call that stores only some of its usual writes. */
-  readonly halfDone?: boolean | WarningRules;
+  halfDone: optional<boolean | WarningRules>(),
   /**
    * Whether to warn of a row that is inserted twice, or of a request to an outside service that is sent
    * twice.
    */
-  readonly twice?: boolean | WarningRules;
+  twice: optional<boolean | WarningRules>(),
   /** Whether to warn of a call that causes many times its usual number of requests. */
-  readonly amplified?: boolean | WarningRules;
-}
+  amplified: optional<boolean | WarningRules>(),
+};
+
+/** Each warning is on by default, and `false` switches it off. */
+export interface WarningOptions extends OptionsOf<typeof warningOptions> {}
 
 interface Check {
   readonly id: string;
@@ -112,7 +116,7 @@ function nowAndThen(look: (nowUs: number) => void): (nowUs: number) => void {
  * @throws ScenarioError if an option is unknown or has the wrong type
  */
 export function warnings(options: WarningOptions = {}): readonly Property[] {
-  checkNames('options of warnings()', options, { halfDone: true, twice: true, amplified: true });
+  checkOptions('warnings()', options, warningOptions);
   return (Object.keys(checks) as (keyof WarningOptions)[]).flatMap((option) => {
     const { [option]: given = true } = options;
     return given === false ? [] : [propertyOf(option, checkedRules(option, given))];
@@ -167,7 +171,7 @@ export function checkedRules(option: string, rules: true | WarningRules): Warnin
   const isTexts = (value: unknown): boolean =>
     Array.isArray(value) && value.every((one) => typeof one === 'string');
   const isObject = typeof rules === 'object' && rules !== null && !Array.isArray(rules);
-  if (isObject) checkNames(`the option ${option}`, rules, { except: true, rule: true });
+  if (isObject) checkNames(`the option ${option}`, rules, ['except', 'rule']);
   if (
     isObject &&
     isTexts(rules.except ?? []) &&

@@ -2,7 +2,7 @@
 import { inspect } from 'node:util';
 import { sum } from 'd3-array';
 import { zeroCounts, type Counters } from '../../../reports/result/counts/counters.ts';
-import { checkNames } from '../../engine/author/check-names.ts';
+import { checkOptions } from '../../engine/author/check-options.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { shownPath } from '../../engine/input/shown-path.ts';
 import { showOperations } from '../../engine/run/phases.ts';
@@ -14,10 +14,15 @@ import {
   type CallContext,
   type CallFields,
   type CallsOptions,
+  paceOptions,
 } from '../../programs/services/clients/calls.ts';
 import type { JourneyCall } from '../../programs/services/journeys/journey.ts';
 import { lazyWorkload } from '../../programs/services/clients/lazy-workload.ts';
-import { withComputedHeaders, type HeadersOption } from '../../programs/services/clients/signing.ts';
+import {
+  withComputedHeaders,
+  type HeadersOption,
+  headersOption,
+} from '../../programs/services/clients/signing.ts';
 import { cleaned, withoutChosenVariables, type Cleaned } from './clean.ts';
 import { variablesIn } from './credentials.ts';
 import { freshValue } from './fresh.ts';
@@ -28,16 +33,21 @@ import { withSignatures } from './signatures.ts';
 import { stepsOf } from './steps.ts';
 import { countersOf, droppedWrites, lossesOf, missingBodies, operationsOf, rawWarning } from './summary.ts';
 import { verdictsOf } from './dry-run-world.ts';
+import { optional } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
 
-/** Options of `recorded()`. */
-export interface RecordedOptions extends Pick<CallsOptions, 'thinkMs' | 'perSecond'>, HeadersOption {
+const recordedOptions = {
   /**
    * Where the service listens: `http://api:3000`. Default: the balancer, else `api`, else the first program.
    */
-  readonly url?: string;
+  url: optional<string>(),
   /** The values for the credentials that `stormglass record` has replaced by variables. */
-  readonly variables?: { readonly [name: string]: string };
-}
+  variables: optional<{ readonly [name: string]: string }>(),
+};
+
+/** Options of `recorded()`. */
+export interface RecordedOptions
+  extends Pick<CallsOptions, 'thinkMs' | 'perSecond'>, HeadersOption, OptionsOf<typeof recordedOptions> {}
 
 /** The result of the dry run of a file. It is plain data, which threads share. */
 interface Replay extends Pick<JourneyCall, 'to'> {
@@ -66,13 +76,7 @@ export function recorded(file: string, options: RecordedOptions = {}): Workload 
 }
 
 function checkArguments(file: string, options: RecordedOptions): void {
-  checkNames('options of recorded()', options, {
-    url: true,
-    variables: true,
-    headers: true,
-    thinkMs: true,
-    perSecond: true,
-  });
+  checkOptions('recorded()', options, { ...recordedOptions, ...headersOption, ...paceOptions });
   checkLoad(options);
   const wrong = (what: string, next: string): never => {
     throw new ScenarioError(`recorded(): ${what}.`, next);

@@ -6,18 +6,22 @@ import { FINAL_CHECK_BEGAN, FINAL_CHECK_ENDED } from '../../../core/final-check.
 import { checkedCount } from '../../../properties/checked-count.ts';
 import { evidence } from '../../../properties/finding.ts';
 import type { Property } from '../../../properties/property.ts';
-import { checkNames } from './check-names.ts';
+import { checkOptions } from './check-options.ts';
+import { optional } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
 
 /** A property that a function of the clients' module checks. */
 export interface AtEndProperty extends Property {
   readonly calls: string;
 }
 
-/** Options of `atEnd()`. */
-export interface AtEndOptions {
+const atEndOptions = {
   /** How long the function may wait, in milliseconds of virtual time: up to a day. Default: half a minute. */
-  readonly settleMs?: number;
-}
+  settleMs: optional<number>(),
+};
+
+/** Options of `atEnd()`. */
+export interface AtEndOptions extends OptionsOf<typeof atEndOptions> {}
 
 export function isAtEnd(property: Property): property is AtEndProperty {
   return 'calls' in property;
@@ -30,7 +34,7 @@ export function isAtEnd(property: Property): property is AtEndProperty {
  * @param name a function that the clients' module exports; also the id of the property
  */
 export function atEnd(name: string, options: AtEndOptions = {}): AtEndProperty {
-  checkNames('options of atEnd()', options, { settleMs: true });
+  checkOptions('atEnd()', options, atEndOptions);
   const { settleMs } = options;
   return {
     id: name,

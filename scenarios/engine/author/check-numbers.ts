@@ -23,6 +23,11 @@ export function checkNumbers<O>(
   if (given == null) return given;
   const wrong = wrongNumber(what, given, rules, prefix);
   if (wrong !== null) throw new ScenarioError(wrong.message, wrong.next);
+  return withUnquoted(given, rules);
+}
+
+/** `given`, in which the options that take numbers have no numbers in strings. */
+export function withUnquoted<O extends {}>(given: O, rules: NumberRules<NoInfer<O>>): O {
   const names = Object.keys(rules) as (keyof O)[];
   const quoted = names.filter((name) => [given[name]].flat().some((one) => typeof one === 'string'));
   if (quoted.length === 0) return given;

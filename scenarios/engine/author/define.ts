@@ -4,13 +4,12 @@ import { nearest } from '../../../core/text/nearest.ts';
 import { processAlive } from '../../../properties/process-alive.ts';
 import type { Property } from '../../../properties/property.ts';
 import { count } from '../../../sim/faults/nemesis/number-rules.ts';
-import type { NamesOf } from '../../../sim/faults/nemesis/option-names.ts';
 import type { DelaySpec } from '../../../sim/plan.ts';
 import { inUtc } from '../../../sim/platform/utc.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { isAtEnd } from './at-end.ts';
 import { checkDelay, checkedNetwork } from './check-conditions.ts';
-import { checkNames } from './check-names.ts';
+import { checkNames, checkFields } from './check-options.ts';
 import { checkNumbers } from './check-numbers.ts';
 import { checkDisk } from './disk-plan.ts';
 import { drawPlan } from './draw-plan.ts';
@@ -23,6 +22,7 @@ import type { Range, Scenario, ScenarioSpec, System } from './scenario.ts';
 import { settlingPlan, withPauses } from './settle-plan.ts';
 import { withVariation } from './vary.ts';
 import { hears } from '../../../properties/property.ts';
+import { scenarioFields } from './scenario.ts';
 
 const SERVERS_MAX = 64;
 /** Longest virtual time of a run: one day. */
@@ -32,26 +32,6 @@ const LONGEST_MS = 86_400_000;
  * functions have ended.
  */
 const CHECKED_MS = 60_000;
-const fields: NamesOf<Omit<ScenarioSpec, 'extraFaults'>> = {
-  name: true,
-  summary: true,
-  nodes: true,
-  clients: true,
-  durationMs: true,
-  healMs: true,
-  minSeeds: true,
-  process: true,
-  workload: true,
-  faults: true,
-  network: true,
-  fsync: true,
-  disk: true,
-  rhoPpm: true,
-  properties: true,
-  coverageGoals: true,
-  progressBoundMs: true,
-  vary: true,
-};
 
 function bad(name: string, what: string, next: string): never {
   throw new ScenarioError(`scenario "${name}": ${what}`, next);
@@ -82,12 +62,7 @@ function checkMs(name: string, field: string, ms: number, least: number): void {
 }
 
 function checkDelayNames(name: string, field: string, delay: DelaySpec): void {
-  checkNames(`scenario "${name}": ${field}`, delay, {
-    minUs: true,
-    maxUs: true,
-    tailPpm: true,
-    tailMaxUs: true,
-  });
+  checkNames(`scenario "${name}": ${field}`, delay, ['minUs', 'maxUs', 'tailPpm', 'tailMaxUs']);
 }
 
 /** Checks parts that are recognised by their functions alone. Such an object may have other fields. */
@@ -211,7 +186,7 @@ export function scenario(spec: ScenarioSpec): Scenario {
     );
   }
   const { extraFaults, ...written } = spec;
-  checkNames(`scenario "${name}"`, written, fields);
+  checkFields(`scenario "${name}"`, written, scenarioFields);
   if (spec.vary !== undefined && typeof spec.vary !== 'boolean')
     bad(name, `vary takes true or false; got ${shown(spec.vary)}.`, 'Write vary: true.');
   const system: System =
@@ -251,7 +226,7 @@ export function scenario(spec: ScenarioSpec): Scenario {
     quorum: healed,
     all: Math.max(healed, atEnd.length > 0 ? CHECKED_MS : 0),
   };
-  checkNames(`scenario "${name}": healMs`, heal, { quorum: true, all: true });
+  checkNames(`scenario "${name}": healMs`, heal, ['quorum', 'all']);
   checkMs(name, 'healMs.quorum', heal.quorum, 0);
   checkMs(name, 'healMs.all', heal.all, atEnd.length > 0 ? 10_000 : 0);
   const minSeeds = spec.minSeeds ?? 50;
@@ -261,13 +236,13 @@ export function scenario(spec: ScenarioSpec): Scenario {
   // Seeds do not draw these two, so they take no range.
   checkNumbers('scenario()', { minSeeds, rhoPpm }, { minSeeds: count(1, 50), rhoPpm: count(0, 10_000) });
   const network = spec.network ?? {};
-  checkNames(`scenario "${name}": network`, network, {
-    delay: true,
-    lossPpm: true,
-    duplicationPpm: true,
-    reorderPpm: true,
-    reorderMaxUs: true,
-  });
+  checkNames(`scenario "${name}": network`, network, [
+    'delay',
+    'lossPpm',
+    'duplicationPpm',
+    'reorderPpm',
+    'reorderMaxUs',
+  ]);
   if (network.delay !== undefined) checkDelayNames(name, 'network.delay', network.delay);
   if (spec.fsync !== undefined) checkDelayNames(name, 'fsync', spec.fsync);
   checkDelay('scenario()', 'fsync', spec.fsync);

@@ -7,7 +7,6 @@ import { defined } from '../../../core/assert.ts';
 import type { Fault } from '../../../sim/faults/faults.ts';
 import { builtInFaults } from '../../../sim/faults/nemesis/built-in.ts';
 import { count, forAll, integer } from '../../../sim/faults/nemesis/number-rules.ts';
-import type { NamesOf } from '../../../sim/faults/nemesis/option-names.ts';
 import { restCutOff } from '../../../sim/faults/nemesis/partitions.ts';
 import type { ClockPlan, Decision, DelaySpec, Episode, NetworkPlan, Target } from '../../../sim/plan.ts';
 import { streamOf } from '../../../sim/random/random.ts';
@@ -17,7 +16,7 @@ import { isAtEnd } from './at-end.ts';
 import { checkDelay, checkedNetwork } from './check-conditions.ts';
 import { checkList, checkNumbers } from './check-numbers.ts';
 import { missingSelector } from './missing-selector.ts';
-import { checkNames } from './check-names.ts';
+import { checkFields } from './check-options.ts';
 import { drawClocks } from './conditions.ts';
 import { checkDisk, damagePlanOf, diskOf } from './disk-plan.ts';
 import { cutOffRest } from './draw-plan.ts';
@@ -27,156 +26,108 @@ import { kindOf } from './system-kind.ts';
 import type { ClientPlan, PlannedOperation, Scenario, ScenarioPlan } from './scenario.ts';
 import { settlingPlan, withAfterwardsOf } from './settle-plan.ts';
 import { usualPlanOf } from './plan-parts.ts';
+import type { ExactTrigger } from './exact-trigger.ts';
+import { optional, required } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
+
+const runFields = {
+  /** The number of hosts that are not clients. */
+  servers: required<number>(),
+  /** The number of clients. Default: as many as the faults and the operations name. */
+  clients: optional<number>(),
+  /** The faults, such as `[{ atMs: 310, fault: 'crash', hosts: ['bank'], forMs: 640 }]`. */
+  faults: optional<readonly ExactFault[]>(),
+  /** The operations, such as `[{ atMs: 20, client: 'client-1', op: { f: 'pay', amount: 250 } }]`. */
+  operations: optional<readonly ExactOperation[]>(),
+  /** What happens to single messages, such as `[{ from: 'bank', to: 'client-1', nth: 3, lost: true }]`. */
+  messages: optional<readonly ExactMessage[]>(),
+  /** When the faults end. Without `healMs`, the run also ends then. */
+  untilMs: required<number>(),
+  /** Healed phases after that, as in `scenario()`. Default: none. */
+  healMs: optional<{ readonly quorum: number; readonly all: number }>(),
+  /** The hosts that are healed first. Default: all. */
+  quorum: optional<readonly string[]>(),
+  /** How long every message takes. Default: the shortest delay of the scenario. */
+  messageMs: optional<number>(),
+  /** How long every fsync takes. Default: the shortest time of the scenario. */
+  fsyncMs: optional<number>(),
+  /** How links behave, as in `scenario()`. Default: no message is lost, copied or held back by chance. */
+  network: optional<Partial<NetworkPlan>>(),
+  /** A varying duration of fsyncs, as in `scenario()`. */
+  fsync: optional<DelaySpec>(),
+  /** As in `scenario()`. Default: the disk of the scenario. */
+  disk: optional<'ordered' | 'reordering'>(),
+  /** How much the clock of each host drifts, in parts per million. Default: not at all. */
+  driftPpm: optional<{ readonly [host: string]: number }>(),
+  /** The servers of each Raft group, if the system has several. Default: the seed chooses them. */
+  groups: optional<readonly { readonly id: number; readonly voters: readonly string[] }[]>(),
+  /**
+   * Fixes fields of the object that your `System` draws as its configuration. The seed chooses the others.
+   */
+  configuration: optional<object>(),
+};
 
 /**
  * All that happens in a run. Hosts have the names that reports show: servers n0, n1 …, clients c0, c1 …, or
  * the names that the system gives them. Times are in milliseconds of virtual time, and may have fractions.
  */
-export interface ExactRun {
-  /** The number of hosts that are not clients. */
-  readonly servers: number;
-  /** The number of clients. Default: as many as the faults and the operations name. */
-  readonly clients?: number;
-  /** The faults, such as `[{ atMs: 310, fault: 'crash', hosts: ['bank'], forMs: 640 }]`. */
-  readonly faults?: readonly ExactFault[];
-  /** The operations, such as `[{ atMs: 20, client: 'client-1', op: { f: 'pay', amount: 250 } }]`. */
-  readonly operations?: readonly ExactOperation[];
-  /** What happens to single messages, such as `[{ from: 'bank', to: 'client-1', nth: 3, lost: true }]`. */
-  readonly messages?: readonly ExactMessage[];
-  /** When the faults end. Without `healMs`, the run also ends then. */
-  readonly untilMs: number;
-  /** Healed phases after that, as in `scenario()`. Default: none. */
-  readonly healMs?: { readonly quorum: number; readonly all: number };
-  /** The hosts that are healed first. Default: all. */
-  readonly quorum?: readonly string[];
-  /** How long every message takes. Default: the shortest delay of the scenario. */
-  readonly messageMs?: number;
-  /** How long every fsync takes. Default: the shortest time of the scenario. */
-  readonly fsyncMs?: number;
-  /** How links behave, as in `scenario()`. Default: no message is lost, copied or held back by chance. */
-  readonly network?: Partial<NetworkPlan>;
-  /** A varying duration of fsyncs, as in `scenario()`. */
-  readonly fsync?: DelaySpec;
-  /** As in `scenario()`. Default: the disk of the scenario. */
-  readonly disk?: 'ordered' | 'reordering';
-  /** How much the clock of each host drifts, in parts per million. Default: not at all. */
-  readonly driftPpm?: { readonly [host: string]: number };
-  /** The servers of each Raft group, if the system has several. Default: the seed chooses them. */
-  readonly groups?: readonly { readonly id: number; readonly voters: readonly string[] }[];
-  /**
-   * Fixes fields of the object that your `System` draws as its configuration. The seed chooses the others.
-   */
-  readonly configuration?: object;
-}
+export interface ExactRun extends OptionsOf<typeof runFields> {}
 
-/** One fault of an `ExactRun`. */
-export interface ExactFault {
-  readonly atMs: number;
+const faultFields = {
+  atMs: required<number>(),
   /** Id of a fault class, as reports show it: `power-cut`. */
-  readonly fault: string;
+  fault: required<string>(),
   /**
    * Names of hosts, or a selector such as `leader`. May be left out with `on`: the host of that event, or
    * both ends of a request.
    */
-  readonly hosts?: readonly string[] | string;
+  hosts: optional<readonly string[] | string>(),
   /** Default: until the end of the run. */
-  readonly forMs?: number;
+  forMs: optional<number>(),
   /**
    * Wait from `atMs` on for an event: `fsync`, `send`, `request` (its response is sent), `statement` (SQL is
    * about to write or lock a row), `rename` (or removal of a file), `note` (a program calls `record()`), or
    * an observation such as `voted`. A test has not passed if the event comes in none of its seeds.
    */
-  readonly on?: {
-    readonly event: string;
-    /** With `note`: only notes of this name. */
-    readonly name?: string;
-    /** This and the next fields narrow down the request or the statement, as in `Pattern`. */
-    readonly step?: string;
-    readonly text?: string;
-    readonly kind?: string;
-    readonly row?: number;
-    /** With `send`: only messages of this type. */
-    readonly type?: string;
-    /** Default: any server. */
-    readonly host?: string;
-    /** Default: 1. */
-    readonly nth?: number;
-    /** From the event to the fault. Default: 0. */
-    readonly afterMs?: number;
-  };
+  on: optional<ExactTrigger>(),
   /** The arguments of the fault class: numbers, and lists of hosts. */
-  readonly args?: { readonly [name: string]: number | readonly (string | number)[] };
-}
+  args: optional<{ readonly [name: string]: number | readonly (string | number)[] }>(),
+};
+
+/** One fault of an `ExactRun`. */
+export interface ExactFault extends OptionsOf<typeof faultFields> {}
+
+const operationFields = {
+  atMs: required<number>(),
+  client: required<string>(),
+  op: required<unknown>(),
+  /** Skip the operation unless this client holds that lock. */
+  ifHeld: optional<string>(),
+  /** Group that the operation is for, if the system runs several (default 0). */
+  group: optional<number>(),
+};
 
 /** The client begins it at this instant, or once its operation before has ended. */
-export interface ExactOperation {
-  readonly atMs: number;
-  readonly client: string;
-  readonly op: unknown;
-  /** Skip the operation unless this client holds that lock. */
-  readonly ifHeld?: string;
-  /** Group that the operation is for, if the system runs several (default 0). */
-  readonly group?: number;
-}
+export interface ExactOperation extends OptionsOf<typeof operationFields> {}
+
+const messageFields = {
+  from: required<string>(),
+  to: required<string>(),
+  nth: required<number>(),
+  lost: optional<boolean>(),
+  delayMs: optional<number>(),
+  /** How often it arrives. */
+  copies: optional<number>(),
+};
 
 /** The nth message, from 1, that one host sends to another. */
-export interface ExactMessage {
-  readonly from: string;
-  readonly to: string;
-  readonly nth: number;
-  readonly lost?: boolean;
-  readonly delayMs?: number;
-  /** How often it arrives. */
-  readonly copies?: number;
-}
+export interface ExactMessage extends OptionsOf<typeof messageFields> {}
 
 /** Coverage is not checked: a run that its author wrote is not a sample. */
 const neverChecked = Number.MAX_SAFE_INTEGER;
 const clientsMax = 64;
 const everyBuiltIn = Object.values(builtInFaults).flat();
 const drift = integer(-999_999, Number.MAX_SAFE_INTEGER, 5_000);
-
-const runFields: NamesOf<ExactRun> = {
-  servers: true,
-  clients: true,
-  faults: true,
-  operations: true,
-  messages: true,
-  untilMs: true,
-  healMs: true,
-  quorum: true,
-  network: true,
-  fsync: true,
-  disk: true,
-  driftPpm: true,
-  groups: true,
-  messageMs: true,
-  fsyncMs: true,
-  configuration: true,
-};
-const faultFields: NamesOf<ExactFault> = {
-  atMs: true,
-  fault: true,
-  hosts: true,
-  forMs: true,
-  on: true,
-  args: true,
-};
-const operationFields: NamesOf<ExactOperation> = {
-  atMs: true,
-  client: true,
-  op: true,
-  ifHeld: true,
-  group: true,
-};
-const messageFields: NamesOf<ExactMessage> = {
-  from: true,
-  to: true,
-  nth: true,
-  lost: true,
-  delayMs: true,
-  copies: true,
-};
 
 /**
  * Wraps a scenario, so that its runs have only the faults and operations that you list. The seed still
@@ -198,7 +149,7 @@ class Exactly {
   constructor(scenario: Scenario, run: ExactRun) {
     this.#scenario = scenario;
     this.#run = run;
-    checkNames('exactly()', run, runFields);
+    checkFields('exactly()', run, runFields);
     const { servers, clients = 0 } = run;
     const { system } = scenario;
     const most = system.servers ?? system.serversMax ?? clientsMax;
@@ -345,7 +296,7 @@ class Exactly {
   }
 
   #fault(entry: string, fault: ExactFault): { readonly known: Fault; readonly episode: Omit<Episode, 'id'> } {
-    checkNames(`exactly(): ${entry}`, fault, faultFields);
+    checkFields(`exactly(): ${entry}`, fault, faultFields);
     const classes = [...this.#scenario.faults, ...everyBuiltIn];
     const known = classes.find(({ id }) => id === fault.fault);
     if (known === undefined) {
@@ -419,7 +370,7 @@ class Exactly {
     const loads: PlannedOperation[][] = [];
     const all = (this.#run.operations ?? []).map((operation, i) => {
       const entry = `operations[${i}]`;
-      checkNames(`exactly(): ${entry}`, operation, operationFields);
+      checkFields(`exactly(): ${entry}`, operation, operationFields);
       const checked = checkNumbers('exactly()', operation, { group: count(0) }, `${entry}.`);
       return { ...checked, entry, atUs: this.#operationBegins(entry, operation.atMs) };
     });
@@ -444,7 +395,7 @@ class Exactly {
   }
 
   #message(entry: string, message: ExactMessage): Decision {
-    checkNames(`exactly(): ${entry}`, message, messageFields);
+    checkFields(`exactly(): ${entry}`, message, messageFields);
     const { from, to, nth, lost, delayMs, copies } = checkNumbers(
       'exactly()',
       message,

@@ -18,6 +18,8 @@ import type { World } from '../../../sim/world.ts';
 import type { Decision, DelaySpec, NetworkPlan, WorldPlan } from '../../../sim/plan.ts';
 import type { CoverageGoal } from './coverage-goal.ts';
 import type { OfKind } from './system-kind.ts';
+import { optional, required } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
 
 /** A fixed number, or a range [min, max] from which each seed draws. */
 export type Range = number | readonly [min: number, max: number];
@@ -268,70 +270,73 @@ export interface Workload<Context extends WorkloadContext = WorkloadContext> {
   draw(context: Context): ClientPlan;
 }
 
-/** The argument of `scenario()`. Durations are in milliseconds of virtual time. */
-export interface ScenarioSpec {
+export const scenarioFields = {
   /** The name in commands, reports and file names. It may have letters, digits, `-` and `/`. */
-  readonly name: string;
+  name: required<string>(),
   /** One sentence about the scenario, which `stormglass list` prints. */
-  readonly summary?: string;
+  summary: optional<string>(),
   /**
    * The number of servers, or a range `[min, max]` from which each seed picks one: 1 to 64, and at most 51
    * for the built-in Raft. Leave it out with `services()`.
    */
-  readonly nodes?: Range;
+  nodes: optional<Range>(),
   /** The number of clients, or a range: up to 64. Default: 3 if there is a workload. */
-  readonly clients?: Range;
+  clients: optional<Range>(),
   /** How long faults may start. */
-  readonly durationMs: number;
+  durationMs: required<number>(),
   /**
    * The lengths of the two phases after the faults, as `{ quorum, all }`. Default: as long as the properties
    * need, which is 0 for most.
    */
-  readonly healMs?: { readonly quorum: number; readonly all: number };
+  healMs: optional<{ readonly quorum: number; readonly all: number }>(),
   /**
    * From this many seeds on, each fault must have had an effect and each coverage goal must have been
    * reached, or the campaign does not pass. Default: 50.
    */
-  readonly minSeeds?: number;
+  minSeeds: optional<number>(),
   /** What runs on the servers: `replica()`, `services()`, or a protocol of your own. */
   // eslint-disable-next-line @typescript-eslint/no-explicit-any -- any configuration will do
-  readonly process: System<any> | ((ports: Ports) => Process);
+  process: required<System<any> | ((ports: Ports) => Process)>(),
   /** What the clients do, such as `mix()`, `calls()` or `discovered()`. */
-  readonly workload?: Workload<WorkloadContext & { readonly faultPhaseUs: number }>;
+  workload: optional<Workload<WorkloadContext & { readonly faultPhaseUs: number }>>(),
   /** The faults to inject, such as `[crashes(), partitions()]`. Default: none. */
-  readonly faults?: readonly (Fault | Nemesis)[];
+  faults: optional<readonly (Fault | Nemesis)[]>(),
   /**
    * How links behave without a fault. `delay` is `{ minUs, maxUs, tailPpm, tailMaxUs }`: a range, to which
    * the share `tailPpm` of messages adds up to `tailMaxUs`. That share and the rates `lossPpm`,
    * `duplicationPpm` and `reorderPpm` are in parts per million. Each seed draws the rates that you leave out.
    * With `{ lossPpm: 0 }`, only faults lose messages.
    */
-  readonly network?: Partial<NetworkPlan>;
+  network: optional<Partial<NetworkPlan>>(),
   /** How long an fsync takes, in the form of `network.delay`. */
-  readonly fsync?: DelaySpec;
+  fsync: optional<DelaySpec>(),
   /**
    * Which unsynced creations, renames and removals of files survive a power cut. `'ordered'` (default): all
    * up to some point, as on ext4, and a program's fsync of a new file also keeps its name and its new
    * folders. `'reordering'`: any of them. On both, a rename is atomic, and an fsync of either folder keeps a
    * move between two folders.
    */
-  readonly disk?: 'ordered' | 'reordering';
+  disk: optional<'ordered' | 'reordering'>(),
   /**
    * How much a clock may run too fast or too slow, in parts per million. Default: 10,000, which is 1 %. The
    * clocks of `services()` drift that much only if you set this field.
    */
-  readonly rhoPpm?: number;
+  rhoPpm: optional<number>(),
   /** The rules that must hold in every run. Stormglass adds `process-alive`. */
-  readonly properties: readonly Property[];
+  properties: required<readonly Property[]>(),
   /** Situations that at least one seed must reach: names from `stormglass list --all`, or your own. */
-  readonly coverageGoals?: readonly (string | CoverageGoal)[];
+  coverageGoals: optional<readonly (string | CoverageGoal)[]>(),
   /** How long the property `progress` lets an operation take after the faults. Default: 10,000. */
-  readonly progressBoundMs?: number;
+  progressBoundMs: optional<number>(),
   /**
    * Whether seeds also try what the scenario does not ask for, such as worse clocks, reordered messages, and
    * unusual options of `replica()`. Default: false.
    */
-  readonly vary?: boolean;
+  vary: optional<boolean>(),
+};
+
+/** The argument of `scenario()`. Durations are in milliseconds of virtual time. */
+export interface ScenarioSpec extends OptionsOf<typeof scenarioFields> {
   /** Replaces the faults that `vary` adds. @internal */
   readonly extraFaults?: readonly ExtraFault[];
 }

@@ -6,47 +6,53 @@ import { drawExponential, type Words } from '../../../sim/random/distributions.t
 import {
   count,
   finite,
-  forAll,
   frequency,
   microseconds,
   milliseconds,
   orRange,
 } from '../../../sim/faults/nemesis/number-rules.ts';
-import { checkNames } from './check-names.ts';
-import { checkNumbers } from './check-numbers.ts';
+import { checkOptions, checkFields } from './check-options.ts';
 import type { ClientPlan, PlannedOperation, Range, Workload } from './scenario.ts';
 import { LAST_READ } from './last-read.ts';
+import { optional } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
+
+/** The rule for options such as `thinkMs`. */
+export const waitingTime = orRange(milliseconds);
+
+const anyWeight = { ...frequency, accepts: (value: number) => value >= 0 };
+
+const mixWeights = {
+  put: optional<number>(anyWeight),
+  get: optional<number>(anyWeight),
+  delete: optional<number>(anyWeight),
+  /** Compare-and-set with the version that this client last saw of the key. */
+  cas: optional<number>(anyWeight),
+};
 
 /** Relative frequencies of the operations: integers ≥ 0. */
-export interface Mix {
-  readonly put?: number;
-  readonly get?: number;
-  readonly delete?: number;
-  /** Compare-and-set with the version that this client last saw of the key. */
-  readonly cas?: number;
-}
+export interface Mix extends OptionsOf<typeof mixWeights> {}
 
-/** The shape of the load that `mix()` draws. */
-export interface MixOptions {
+const mixOptions = {
   /** The number of keys, which all clients share. Default: 1 to 24. */
-  readonly keys?: Range;
+  keys: optional<Range>(orRange(finite(count(1)))),
   /** The mean time between two operations of a client. Default: 10 to 200. */
-  readonly thinkMs?: Range;
+  thinkMs: optional<Range>(waitingTime),
   /**
    * With `'closed'`, a client has one operation at a time. With `'open'`, it does not wait for earlier ones.
    * With the default, `'drawn'`, there are clients of both kinds.
    */
-  readonly mode?: 'closed' | 'open' | 'drawn';
+  mode: optional<'closed' | 'open' | 'drawn'>(),
   /** How many operations an open client starts in one burst. Default: 8 to 160. */
-  readonly burst?: Range;
+  burst: optional<Range>(orRange(count(0))),
   /** Mean time between operations in µs instead of `thinkMs`, for fractions of a ms. */
-  readonly thinkUs?: number;
+  thinkUs: optional<number>(finite(microseconds)),
   /** If set, the first client asks for a transfer of the leadership about this often. */
-  readonly transferEveryMs?: Range;
-}
+  transferEveryMs: optional<Range>({ ...waitingTime, accepts: (ms: number) => ms >= 0 }),
+};
 
-/** The rule for options such as `thinkMs`. */
-export const waitingTime = orRange(milliseconds);
+/** The shape of the load that `mix()` draws. */
+export interface MixOptions extends OptionsOf<typeof mixOptions> {}
 
 /** Mean time between the bursts of an open loop. */
 const BURST_EVERY_US = 2_000_000;
@@ -113,23 +119,8 @@ export function drawRange(range: Range, random: Pick<Words, 'between'>): number 
  * @throws RangeError if no weight is above 0, ScenarioError for an unknown name or a wrong number
  */
 export function mix(weights: Mix, options: MixOptions = {}): Workload {
-  checkNames('mix()', weights, { put: true, get: true, delete: true, cas: true });
-  checkNames('options of mix()', options, {
-    keys: true,
-    thinkMs: true,
-    mode: true,
-    burst: true,
-    thinkUs: true,
-    transferEveryMs: true,
-  });
-  checkNumbers('mix()', weights, forAll(weights, { ...frequency, accepts: (weight) => weight >= 0 }));
-  const checked = checkNumbers('mix()', options, {
-    keys: orRange(finite(count(1))),
-    thinkMs: waitingTime,
-    burst: orRange(count(0)),
-    thinkUs: finite(microseconds),
-    transferEveryMs: { ...waitingTime, accepts: (ms) => ms >= 0 },
-  });
+  checkFields('mix()', weights, mixWeights);
+  const checked = checkOptions('mix()', options, mixOptions);
   const table = (['put', 'get', 'delete', 'cas'] as const).flatMap((f) => {
     const weight = Number(weights[f] ?? 0);
     return weight > 0 ? [{ f, weight }] : [];

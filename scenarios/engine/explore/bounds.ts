@@ -1,5 +1,5 @@
 import { shown } from '../../../core/text/bad-option.ts';
-import { checkNames } from '../author/check-names.ts';
+import { checkNames } from '../author/check-options.ts';
 import { traitsOf } from '../author/system-kind.ts';
 import type { Scenario } from '../author/scenario.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
@@ -52,15 +52,7 @@ export function boundsFor(scenario: Scenario, given: Partial<Bounds>): Required<
       `${name}: it runs programs, whose single steps cannot be ordered.`,
       `npx stormglass run ${scenario.name}, or explore a system of synchronous processes.`,
     );
-  checkNames(name, given, {
-    servers: true,
-    operations: true,
-    crashes: true,
-    deviations: true,
-    hold: true,
-    events: true,
-    seed: true,
-  });
+  checkNames(name, given, Object.keys(most));
   const [fewest, largest] = typeof nodes === 'number' ? [nodes, nodes] : nodes;
   const standard = {
     servers: Math.min(Math.max(3, fewest), largest),

@@ -7,8 +7,7 @@ import { planLengthUs } from '../../../sim/plan.ts';
 import { streamOf } from '../../../sim/random/random.ts';
 import { argsOf, round, type AllowedRestarts } from '../../../sim/rounds/round.ts';
 import { drawRounds } from '../../../sim/rounds/themes.ts';
-import { checkNames } from '../author/check-names.ts';
-import { checkNumbers } from '../author/check-numbers.ts';
+import { checkFields } from '../author/check-options.ts';
 import { seen } from '../author/coverage-goal.ts';
 import { scenario } from '../author/define.ts';
 import { traitsOf } from '../author/system-kind.ts';
@@ -19,14 +18,18 @@ import { ScenarioError } from '../input/scenario-error.ts';
 import { allowedRestarts } from './allowed-restarts.ts';
 import { checksEndAtOnce } from './checks-end.ts';
 import { measuredPace, type Pace } from './pace.ts';
+import { optional } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
+
+const roundsOptions = {
+  /** The name of the new scenario. Default: that of the given one, followed by `-rounds`. */
+  name: optional<string>(),
+  /** After how long a server suspects one that is silent. Default: Stormglass measures it. */
+  timeoutMs: optional<number>(count(1, 300)),
+};
 
 /** The options of `inRounds()`. */
-export interface RoundsOptions {
-  /** The name of the new scenario. Default: that of the given one, followed by `-rounds`. */
-  readonly name?: string;
-  /** After how long a server suspects one that is silent. Default: Stormglass measures it. */
-  readonly timeoutMs?: number;
-}
+export interface RoundsOptions extends OptionsOf<typeof roundsOptions> {}
 
 /** The faults of a run last for so many timeouts. A plan has more rounds than most runs get to. */
 const TIMEOUTS = 8;
@@ -57,10 +60,7 @@ const restarted = seen(
  */
 export function inRounds(usual: Scenario, options: RoundsOptions = {}): Scenario {
   const spec = specOf(usual);
-  checkNames('inRounds()', options, { name: true, timeoutMs: true });
-  const { name = `${usual.name}-rounds`, timeoutMs } = checkNumbers('inRounds()', options, {
-    timeoutMs: count(1, 300),
-  });
+  const { name = `${usual.name}-rounds`, timeoutMs } = checkFields('inRounds()', options, roundsOptions);
   const [fewest = 1, most = fewest] = [usual.nodes].flat();
   const larger = Math.max(fewest, Math.min(most, LARGER));
   // Measuring runs the protocol, so it waits until a plan is needed.

@@ -1,77 +1,92 @@
 /** The options of `lockScenario()`, `electionScenario()` and `barrierScenario()`, and their checks. */
 import { inspect } from 'node:util';
 import type { CardLayout } from '../../../properties/programs/data/card.ts';
-import { checkNames } from '../../engine/author/check-names.ts';
+import { checkOptions } from '../../engine/author/check-options.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import type { Service, ServicesOptions } from '../services/services.ts';
+import { serviceFields } from '../services/service.ts';
+import { servicesOptions } from '../services/services.ts';
+import { optional, required, pick } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
 
-/** The options that all report cards have. Paths are relative to the file of the scenario. */
-export interface CardOptions
-  extends Pick<ServicesOptions, 'from' | 'node' | 'setup'>, Pick<Service, 'modules' | 'addons'> {
+const cardOptions = {
   /** The name of the scenario (default `lock`, `election` or `barrier`). */
-  readonly name?: string;
+  name: optional<string>(),
   /** The module that calls your library. Each worker process loads it. */
-  readonly adapter: string;
+  adapter: required<string>(),
   /**
    * The servers, by their host names, as in `services()`. Without any, the workers are processes of one host,
    * and share its files.
    */
-  readonly servers?: { readonly [host: string]: string | Service };
+  servers: optional<{ readonly [host: string]: string | Service }>(),
   /**
    * The longest time that the library sleeps between two attempts to take the lock. Without it, the library
    * may poll every eight seconds, or double its sleep after each attempt.
    */
-  readonly retryMaxMs?: number;
+  retryMaxMs: optional<number>(),
   /** Set it to false if the library must stay correct when a worker's wall clock jumps. Default: true. */
-  readonly dependsOnClocks?: boolean;
+  dependsOnClocks: optional<boolean>(),
   /** States that the servers lose no data in a restart. Default: true only if their options prove that. */
-  readonly durable?: boolean;
+  durable: optional<boolean>(),
   /**
    * States that the library works while a minority of three or more servers is away, also if it is away while
    * the lock is held. Default: false.
    */
-  readonly majoritySuffices?: boolean;
+  majoritySuffices: optional<boolean>(),
   /** How long the servers need before the first call. Default: 0. */
-  readonly startMs?: number;
-}
+  startMs: optional<number>(),
+};
 
-/** Options of `electionScenario()`. The adapter exports `lead(name, work, { owner })`. */
-export interface ElectionOptions extends CardOptions {
+/** The options that all report cards have. Paths are relative to the file of the scenario. */
+export interface CardOptions
+  extends
+    Pick<ServicesOptions, 'from' | 'node' | 'setup'>,
+    Pick<Service, 'modules' | 'addons'>,
+    OptionsOf<typeof cardOptions> {}
+
+const electionOptions = {
   /** The lease, from 500 ms to ten minutes. `Infinity` states that it cannot expire. */
-  readonly ttlMs: number;
+  ttlMs: required<number>(),
   /** Whether the library renews the lease during the work. Default: true for an election, else false. */
-  readonly renews?: boolean;
+  renews: optional<boolean>(),
   /**
    * States that the signal aborts before another caller can get the lock, unless the holder is paused.
    * Default: false.
    */
-  readonly signalsInTime?: boolean;
-}
+  signalsInTime: optional<boolean>(),
+};
+
+/** Options of `electionScenario()`. The adapter exports `lead(name, work, { owner })`. */
+export interface ElectionOptions extends CardOptions, OptionsOf<typeof electionOptions> {}
+
+const lockOptions = {
+  /** How many callers a semaphore admits at once, up to 8. Default: 1. */
+  permits: optional<number>(),
+  /** States that it is a read-write lock, so that some calls get the `mode` `'read'`. Default: false. */
+  readers: optional<boolean>(),
+  /** A holder may ask for its lock again. The nested call has the same `owner`. Default: false. */
+  reentrant: optional<boolean>(),
+  /** States that one call takes several locks at once. `name` is then an array. Default: false. */
+  severalNames: optional<boolean>(),
+  /** The lock belongs to a whole process, so each worker gets only one call at a time. Default: false. */
+  perProcess: optional<boolean>(),
+};
 
 /** Options of `lockScenario()`. The adapter exports `withLock(name, work, { owner, mode })`. */
-export interface LockOptions extends ElectionOptions {
-  /** How many callers a semaphore admits at once, up to 8. Default: 1. */
-  readonly permits?: number;
-  /** States that it is a read-write lock, so that some calls get the `mode` `'read'`. Default: false. */
-  readonly readers?: boolean;
-  /** A holder may ask for its lock again. The nested call has the same `owner`. Default: false. */
-  readonly reentrant?: boolean;
-  /** States that one call takes several locks at once. `name` is then an array. Default: false. */
-  readonly severalNames?: boolean;
-  /** The lock belongs to a whole process, so each worker gets only one call at a time. Default: false. */
-  readonly perProcess?: boolean;
-}
+export interface LockOptions extends ElectionOptions, OptionsOf<typeof lockOptions> {}
+
+const barrierOptions = {
+  /** The number of participants, from 2 to 8. Default: 3. */
+  parties: optional<number>(),
+  /** One name serves several rounds, which `generation` counts from 0. Default: false. */
+  reusable: optional<boolean>(),
+};
 
 /**
  * Options of `barrierScenario()`. The adapter exports
  * `wait(name, { parties, participant, generation, signal })`.
  */
-export interface BarrierOptions extends CardOptions {
-  /** The number of participants, from 2 to 8. Default: 3. */
-  readonly parties?: number;
-  /** One name serves several rounds, which `generation` counts from 0. Default: false. */
-  readonly reusable?: boolean;
-}
+export interface BarrierOptions extends CardOptions, OptionsOf<typeof barrierOptions> {}
 
 /** The options of a lock, an election or a barrier, after they have been checked. */
 export type Stated = Omit<LockOptions, 'ttlMs'> &
@@ -90,21 +105,15 @@ export const adapterExports = {
   barrier: { name: 'wait', parameters: 'name, { parties, participant }' },
 } as const;
 
-const ofAll = [
-  'name',
-  'adapter',
-  'servers',
-  'retryMaxMs',
-  'dependsOnClocks',
-  'durable',
-  'majoritySuffices',
-  'startMs',
-];
-const ofServices = ['from', 'node', 'setup', 'modules', 'addons'];
-const ofKind = {
-  lock: ['ttlMs', 'renews', 'signalsInTime', 'permits', 'readers', 'reentrant', 'severalNames', 'perProcess'],
-  election: ['ttlMs', 'renews', 'signalsInTime'],
-  barrier: ['parties', 'reusable'],
+const ofAll = {
+  ...cardOptions,
+  ...pick(servicesOptions, ['from', 'node', 'setup']),
+  ...pick(serviceFields, ['modules', 'addons']),
+};
+const schemaOf = {
+  lock: { ...ofAll, ...electionOptions, ...lockOptions },
+  election: { ...ofAll, ...electionOptions },
+  barrier: { ...ofAll, ...barrierOptions },
 };
 const flags = [
   'renews',
@@ -136,8 +145,7 @@ export function checkedOptions(kind: Stated['kind'], options: CardOptions): Stat
   const example = `Write ${kind}Scenario({ adapter: './${kind}.mjs'${kind === 'barrier' ? '' : ', ttlMs: 2_000'} }).`;
   if (typeof options !== 'object' || options === null)
     refuse(`it needs options; got ${inspect(options)}`, example);
-  const known = Object.fromEntries([...ofAll, ...ofServices, ...ofKind[kind]].map((name) => [name, true]));
-  checkNames<object>(`options of ${kind}Scenario()`, options, known);
+  checkOptions<object>(`${kind}Scenario()`, options, schemaOf[kind]);
   const stated: Stated = { ...options, kind };
   const { adapter, servers = {}, ttlMs, permits = 1, readers } = stated;
   if (typeof adapter !== 'string')

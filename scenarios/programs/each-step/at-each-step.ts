@@ -12,17 +12,21 @@ import type { ScenarioPlan } from '../../engine/author/scenario.ts';
 import type { Experiment, PlanContext } from '../schedule/experiments.ts';
 import type { Mix } from '../schedule/fault-mix.ts';
 import { learnSteps } from './learn-steps.ts';
+import { optional } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
 
-/** Options of `atEachStep()`. */
-export interface AtEachStepOptions {
+const atEachStepOptions = {
   /** The services or replicas that faults may hit. Default: all of your own programs. */
-  readonly only?: Only | undefined;
+  only: optional<Only | undefined>(),
   /**
    * How long each fault lasts. Default: three seconds more than the longest lease of a `group()` or of a
    * note, and 33 s if the programs take no such lease.
    */
-  readonly lastMs?: number | undefined;
-}
+  lastMs: optional<number | undefined>(),
+};
+
+/** Options of `atEachStep()`. */
+export interface AtEachStepOptions extends OptionsOf<typeof atEachStepOptions> {}
 
 const faults: readonly Fault[] = [
   { ...crash, id: 'crash-at-step', sentence: 'A program dies just after one of its steps, and restarts.' },
@@ -42,8 +46,7 @@ const AFTERMATH_US = 2_000_000;
  * @throws BadFaultError if an option is wrong
  */
 export function atEachStep(options: AtEachStepOptions = {}): Nemesis {
-  const defaults = { only: undefined, lastMs: undefined };
-  const { only, lastMs } = withDefaults<AtEachStepOptions>('atEachStep()', options, defaults);
+  const { only, lastMs } = withDefaults('atEachStep()', options, atEachStepOptions);
   if (lastMs !== undefined && !(Number.isSafeInteger(lastMs) && lastMs > 0))
     throw new BadFaultError(
       `lastMs of atEachStep() is ${lastMs}; it takes a whole number from 1.`,

@@ -1,98 +1,108 @@
 /** The options of `raftScenario()`, and their checks. */
 import { inspect } from 'node:util';
 import type { Fault, Nemesis } from '../../../sim/faults/faults.ts';
-import { checkNames } from '../../engine/author/check-names.ts';
+import { checkOptions, checkFields } from '../../engine/author/check-options.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { maskedBeforeRun } from '../../engine/secrets/mask.ts';
 import type { ReadMessage } from '../messages/translation.ts';
 import type { Service, ServicesOptions } from '../services/services.ts';
+import { serviceFields } from '../services/service.ts';
+import { servicesOptions } from '../services/services.ts';
+import { optional, required, pick } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
+
+const ofService = [
+  'run',
+  'goBuild',
+  'goFolder',
+  'joinsAfterMs',
+  'args',
+  'aliases',
+  'addresses',
+  'modules',
+  'addons',
+  'commands',
+] as const;
+
+const replicaFields = {
+  /** Its environment variables. */
+  env: optional<{ readonly [name: string]: string }>(),
+  /** Files such as `.env` with further variables. `env` wins over them. */
+  envFiles: optional<readonly string[]>(),
+  /** The port at which it serves clients. `write` needs it, unless there is `via`. */
+  port: optional<number>(),
+};
 
 /** One replica of a Raft: a program that runs on a host of its own. */
-export interface RaftReplica extends Pick<
-  Service,
-  | 'run'
-  | 'goBuild'
-  | 'goFolder'
-  | 'joinsAfterMs'
-  | 'args'
-  | 'aliases'
-  | 'addresses'
-  | 'modules'
-  | 'addons'
-  | 'commands'
-> {
-  /** Its environment variables. */
-  readonly env?: { readonly [name: string]: string };
-  /** Files such as `.env` with further variables. `env` wins over them. */
-  readonly envFiles?: readonly string[];
-  /** The port at which it serves clients. `write` needs it, unless there is `via`. */
-  readonly port?: number;
-}
+export interface RaftReplica
+  extends Pick<Service, (typeof ofService)[number]>, OptionsOf<typeof replicaFields> {}
 
-/** Options of `raftScenario()`. Paths are relative to the file that calls it. */
-export interface RaftOptions extends Pick<
-  ServicesOptions,
-  'from' | 'node' | 'sharedLocalhost' | 'hideEnvFiles'
-> {
+const ofServices = ['from', 'node', 'sharedLocalhost', 'hideEnvFiles'] as const;
+
+const raftOptions = {
   /** The name of the scenario (default `raft`). */
-  readonly name?: string;
+  name: optional<string>(),
   /** Two or more replicas, by the names of their hosts. */
-  readonly replicas: { readonly [host: string]: RaftReplica };
+  replicas: required<{ readonly [host: string]: RaftReplica }>(),
   /**
    * Other hosts, as for `services()`, such as a broker or a gateway. The usual faults can cut a
    * replica off from them, but never crash or pause them.
    */
-  readonly services?: { readonly [host: string]: string | (Service & Pick<RaftReplica, 'envFiles'>) };
+  services: optional<{ readonly [host: string]: string | (Service & Pick<RaftReplica, 'envFiles'>) }>(),
   /**
    * Files of variables, such as the `.env` beside a Compose file. With this option, `${NAME}` in the `env`,
    * `args` and `envFiles` of a host is replaced with a value from these files, or else from its `envFiles`.
    * All files are then read as Docker Compose reads them, and `$$` stands for a dollar sign.
    */
-  readonly interpolateFrom?: readonly string[];
+  interpolateFrom: optional<readonly string[]>(),
   /** The host and port to which clients send all requests, in place of the replicas: `gateway:3000`. */
-  readonly via?: string;
+  via: optional<string>(),
   /**
    * The HTTP request that writes a value: `PUT /kv/$key {"value":"$value"}`, or a line of curl. `$client` and
    * `$serial` stand for numbers that identify the request. A body that begins with `text ` is sent as plain
    * text. A call of Go's `net/rpc` is `RPC KV.Put {"Key":"$key","Value":"$value"}`, or begins with `HTTP-RPC`
    * or `JSON-RPC`.
    */
-  readonly write?: string;
+  write: optional<string>(),
   /** The HTTP request that reads a key: `GET /kv/$key`. With it, the history must be linearizable. */
-  readonly read?: string;
+  read: optional<string>(),
   /**
    * The requests that form the cluster, each with a host and a port: `['GET localhost:8001/join?id=2']`. A
    * client repeats each until it works, before any write. A `client` module may export `join()` instead.
    */
-  readonly join?: readonly string[];
+  join: optional<readonly string[]>(),
   /**
    * In place of `write` and `read`: a module that exports `write({ key, value, host, port, signal })`, and
    * optionally `read({ key, host, port, signal })`. Each asks one replica once, and throws if it refuses.
    */
-  readonly client?: string;
+  client: optional<string>(),
   /** The election timeout, in milliseconds. Faults and timeouts are multiples of it. */
-  readonly electionMs: number;
+  electionMs: required<number>(),
   /** The time in which the replicas start and elect a leader, if it is many election timeouts. Default: 0. */
-  readonly startMs?: number;
+  startMs: optional<number>(),
   /** The length of the fault phase. Default: a multiple of `electionMs`. */
-  readonly durationMs?: number;
+  durationMs: optional<number>(),
   /** Whether replicas crash and lose power. That is only fair if they keep their state on a disk. */
-  readonly crashes: boolean;
+  crashes: required<boolean>(),
   /** As in `scenario()`. With `'reordering'`, a power cut may lose any of the unsynced changes to names. */
-  readonly disk?: 'ordered' | 'reordering';
+  disk: optional<'ordered' | 'reordering'>(),
   /** As in `scenario()`: seeds also try worse clocks and disks, and reordered messages. */
-  readonly vary?: boolean;
+  vary: optional<boolean>(),
   /** Translates messages whose names or encoding Stormglass does not know. */
-  readonly message?: ReadMessage;
+  message: optional<ReadMessage>(),
   /**
    * How much Stormglass can read in the messages: `'logs'` (the default), `'elections'` or `'nothing'`. With
    * less than `'logs'`, messages that cannot be read do not fail a campaign. The summary always lists the
    * rules that were not checked.
    */
-  readonly messagesShow?: 'logs' | 'elections' | 'nothing';
+  messagesShow: optional<'logs' | 'elections' | 'nothing'>(),
   /** Faults in place of `raftFaults()`. */
-  readonly faults?: readonly (Fault | Nemesis)[];
-}
+  faults: optional<readonly (Fault | Nemesis)[]>(),
+};
+
+/** Options of `raftScenario()`. Paths are relative to the file that calls it. */
+export interface RaftOptions
+  extends Pick<ServicesOptions, (typeof ofServices)[number]>, OptionsOf<typeof raftOptions> {}
 
 /** The usual length of the fault phase, in election timeouts. */
 export const LENGTH = 60;
@@ -104,34 +114,11 @@ export function refuse(what: string, next: string): never {
 }
 
 /** @throws ScenarioError */
-export function checkOptions(options: RaftOptions): void {
+export function checkRaftOptions(options: RaftOptions): void {
   const example = 'Let npx stormglass init raft --node … write the scenario.';
   if (typeof options !== 'object' || options === null)
     refuse(`it needs options; got ${inspect(options)}`, example);
-  checkNames('options of raftScenario()', options, {
-    name: true,
-    replicas: true,
-    services: true,
-    interpolateFrom: true,
-    via: true,
-    messagesShow: true,
-    write: true,
-    read: true,
-    join: true,
-    client: true,
-    electionMs: true,
-    startMs: true,
-    durationMs: true,
-    crashes: true,
-    disk: true,
-    vary: true,
-    message: true,
-    faults: true,
-    from: true,
-    node: true,
-    sharedLocalhost: true,
-    hideEnvFiles: true,
-  });
+  checkOptions('raftScenario()', options, { ...raftOptions, ...pick(servicesOptions, ofServices) });
   const { replicas, write, read, client, electionMs, startMs = 0, crashes, message } = options;
   const count = typeof replicas === 'object' && replicas !== null ? Object.keys(replicas).length : 0;
   if (count < 2)
@@ -215,21 +202,7 @@ function checkReplica(name: string, replica: RaftReplica, needsPort: boolean): v
       `the replica "${name}" must be an object; got ${inspect(replica)}`,
       "Write { run: './server.js' }.",
     );
-  checkNames(`replica "${name}"`, replica, {
-    run: true,
-    goBuild: true,
-    goFolder: true,
-    joinsAfterMs: true,
-    args: true,
-    aliases: true,
-    addresses: true,
-    env: true,
-    envFiles: true,
-    port: true,
-    modules: true,
-    addons: true,
-    commands: true,
-  });
+  checkFields(`replica "${name}"`, replica, { ...pick(serviceFields, ofService), ...replicaFields });
   const { port } = replica;
   if (port === undefined ? needsPort : !Number.isInteger(port) || port < 1 || port > 65_535)
     refuse(

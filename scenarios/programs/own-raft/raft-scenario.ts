@@ -17,7 +17,7 @@ import { calls, type CallContext } from '../services/clients/calls.ts';
 import { folderAt } from '../services/services.ts';
 import { raftClient, type ClientOptions, type Operation } from './client.ts';
 import { CALM, usualFaults } from './faults.ts';
-import { checkOptions, LENGTH, type RaftOptions } from './options.ts';
+import { checkRaftOptions, LENGTH, type RaftOptions } from './options.ts';
 import { clientOptionsOf, raftSystem } from './raft-system.ts';
 import { ReadBack } from './read-back.ts';
 import { hasKeys, needsNumbers } from './request-template.ts';
@@ -33,7 +33,7 @@ const VISITS_EVERY = 4;
  * @throws ScenarioError for missing files and invalid options
  */
 export function raftScenario(options: RaftOptions): Scenario {
-  checkOptions(options);
+  checkRaftOptions(options);
   checkDisk('raftScenario()', options.disk);
   const { name = 'raft', electionMs, startMs = 0, crashes = false } = options;
   const from = options.from === undefined ? callerFolder(raftScenario) : folderAt(options.from);

@@ -5,22 +5,25 @@ import type { ReplicaOptions } from '../../../core/replica/options.ts';
 import { integer } from '../../../sim/faults/nemesis/number-rules.ts';
 import type { GroupSettings } from '../../../sim/programs/servers/group/replica-host.ts';
 import { serverProgram } from '../../../sim/programs/servers/index.ts';
-import { checkNames } from '../../engine/author/check-names.ts';
-import { checkNumbers } from '../../engine/author/check-numbers.ts';
+import { checkOptions } from '../../engine/author/check-options.ts';
 import { simulatedMachine } from '../../machine/simulated-machine.ts';
 import { checkLimits } from '../../replica/replica-system.ts';
 import { propertiesOfGroup } from '../group/properties.ts';
 import { BUILT_IN_PARTS, type Service } from '../services/service.ts';
+import { optional } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
+
+const groupOptions = {
+  /** The state machine of your application, from `stateMachine()`. Default: none. */
+  machine: optional<StateMachine>(),
+  /** The number of replicas (default 3). */
+  replicas: optional<number>(integer(1, limits.clusterSize, 3)),
+  /** The timings and limits of each replica, as for `startReplica()`. */
+  replica: optional<ReplicaOptions>(),
+};
 
 /** Options of `group()`. */
-export interface GroupOptions {
-  /** The state machine of your application, from `stateMachine()`. Default: none. */
-  readonly machine?: StateMachine;
-  /** The number of replicas (default 3). */
-  readonly replicas?: number;
-  /** The timings and limits of each replica, as for `startReplica()`. */
-  readonly replica?: ReplicaOptions;
-}
+export interface GroupOptions extends OptionsOf<typeof groupOptions> {}
 
 /** With the default of real hosts, a short run would neither take nor install a snapshot. */
 const snapshots: ReplicaOptions = { snapshotEveryEntries: 50, entriesKeptBehindSnapshot: 10 };
@@ -31,8 +34,7 @@ const snapshots: ReplicaOptions = { snapshotEveryEntries: 50, entriesKeptBehindS
  * @throws ScenarioError if an option is wrong
  */
 export function group(options: GroupOptions = {}): Service {
-  checkNames('options of group()', options, { machine: true, replicas: true, replica: true });
-  const { replicas = 3 } = checkNumbers('group()', options, { replicas: integer(1, limits.clusterSize, 3) });
+  const { replicas = 3 } = checkOptions('group()', options, groupOptions);
   const simulated = options.machine === undefined ? null : simulatedMachine(options.machine);
   const [, { options: ofReplica = {} }] = checkLimits(
     'group()',

@@ -4,25 +4,29 @@ import { shown } from '../../../core/text/bad-option.ts';
 import { serverProgram } from '../../../sim/programs/servers/index.ts';
 import { findPackage } from '../../../sim/programs/servers/postgres/package.ts';
 import { isValidSetting, type Settings } from '../../../sim/programs/servers/postgres/settings.ts';
-import { checkNames } from '../../engine/author/check-names.ts';
+import { checkOptions } from '../../engine/author/check-options.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { callerFolder } from '../../engine/input/caller-folder.ts';
 import type { Service } from '../services/services.ts';
 import { readSchema } from './postgres-schema.ts';
+import { optional } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
 
-/** How a PostgreSQL server starts. */
-export interface PostgresOptions {
+const postgresOptions = {
   /**
    * The path, or a list of paths, of SQL files, folders of SQL migrations, or a Prisma schema. Paths are
    * relative to the file that calls `postgres()`.
    */
-  readonly schema?: string | readonly string[];
+  schema: optional<string | readonly string[]>(),
   /**
    * Settings of the server, as after `postgres -c`: `{ default_transaction_isolation: 'serializable' }`.
    * Those for the memory, files, logs and background processes of a real machine have no effect.
    */
-  readonly settings?: { readonly [name: string]: string | number | boolean };
-}
+  settings: optional<{ readonly [name: string]: string | number | boolean }>(),
+};
+
+/** How a PostgreSQL server starts. */
+export interface PostgresOptions extends OptionsOf<typeof postgresOptions> {}
 
 /**
  * A PostgreSQL server on port 5432, for unmodified clients:
@@ -31,7 +35,7 @@ export interface PostgresOptions {
  * @throws ScenarioError if the package or the schema is missing, or if a setting is invalid
  */
 export function postgres(options: PostgresOptions = {}): Service {
-  checkNames('options of postgres()', options, { schema: true, settings: true });
+  checkOptions('postgres()', options, postgresOptions);
   try {
     findPackage();
   } catch (error) {

@@ -4,36 +4,39 @@
  */
 import { inspect } from 'node:util';
 import { serverProgram } from '../../../sim/programs/servers/index.ts';
-import { checkNames } from '../../engine/author/check-names.ts';
-import { checkNumbers } from '../../engine/author/check-numbers.ts';
+import { checkOptions } from '../../engine/author/check-options.ts';
 import type { Range } from '../../engine/author/scenario.ts';
 import { waitingTime } from '../../engine/author/workload.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { fileOfCaller } from '../../engine/input/caller-folder.ts';
 import type { Service } from '../services/services.ts';
+import { optional } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
 
 export type { Answers, StubAnswer, StubRequest } from '../../../sim/programs/servers/stub/routes.ts';
 
-/** Options of `stub()`. */
-export interface StubOptions {
+const stubOptions = {
   /** Time for a response in ms (default 5–100). */
-  readonly latencyMs?: Range;
+  latencyMs: optional<Range>(waitingTime),
   /** Share of requests that get status 503 and are not executed (default 0.02). */
-  readonly errors?: number;
+  errors: optional<number>(checkShare),
   /** Share of requests that are executed, but whose connection breaks before the response (default 0.02). */
-  readonly lostAnswers?: number;
+  lostAnswers: optional<number>(checkShare),
   /**
    * Share of requests that are executed, but answered so late that most clients have given up (default 0.02).
    */
-  readonly lateAnswers?: number;
+  lateAnswers: optional<number>(checkShare),
   /** Delay of late responses in ms (default 5,000–60,000). */
-  readonly lateMs?: Range;
+  lateMs: optional<Range>(waitingTime),
   /**
    * The POSTs that only read, such as `'POST /quotes/:id'`; `'*'` stands for all. Other POSTs count
    * as writes. A request of GraphQL says itself whether it writes.
    */
-  readonly reads?: readonly string[];
-}
+  reads: optional<readonly string[]>(checkReads),
+};
+
+/** Options of `stub()`. */
+export interface StubOptions extends OptionsOf<typeof stubOptions> {}
 
 /**
  * An HTTP service on port 80 with scripted responses:
@@ -44,37 +47,15 @@ export interface StubOptions {
  * @throws ScenarioError if it is missing, or if an option is wrong
  */
 export function stub(answers: string, options: StubOptions = {}): Service {
-  checkNames('options of stub()', options, {
-    latencyMs: true,
-    errors: true,
-    lostAnswers: true,
-    lateAnswers: true,
-    lateMs: true,
-    reads: true,
-  });
+  const checked = checkOptions('stub()', options, stubOptions);
   if (typeof answers !== 'string')
     throw new ScenarioError(
       'stub() takes the path of a module.',
       `Put the responses into a file, as its default export, and write stub('./bank.ts').`,
     );
   const file = fileOfCaller(stub, answers);
-  const times = checkNumbers('stub()', options, { latencyMs: waitingTime, lateMs: waitingTime });
-  const { latencyMs = [5, 100], lateMs = [5_000, 60_000] } = times;
-  const { errors = 0.02, lostAnswers = 0.02, lateAnswers = 0.02 } = options;
-  for (const [name, share] of Object.entries({ errors, lostAnswers, lateAnswers })) {
-    if (typeof share === 'number' && share >= 0 && share <= 1) continue;
-    throw new ScenarioError(
-      `${name} of stub() must be a number from 0 to 1; got ${share}.`,
-      `Write ${name}: 0.05.`,
-    );
-  }
-  const { reads } = options;
-  const isPost = (route: unknown): boolean => typeof route === 'string' && /^(\*|POST \/\S*)$/.test(route);
-  if (reads !== undefined && !(Array.isArray(reads) && reads.every(isPost)))
-    throw new ScenarioError(
-      `reads of stub() takes a list of routes with the method POST; got ${inspect(reads)}.`,
-      "Write reads: ['POST /search'].",
-    );
+  const { latencyMs = [5, 100], lateMs = [5_000, 60_000], reads } = checked;
+  const { errors = 0.02, lostAnswers = 0.02, lateAnswers = 0.02 } = checked;
   const shares = { errors, lostAnswers, lateAnswers };
   const settings = { latencyMs: pair(latencyMs), lateMs: pair(lateMs), ...shares, reads };
   return { run: serverProgram('stub'), env: { STUB: JSON.stringify(settings), STUB_ANSWERS: file } };
@@ -82,4 +63,21 @@ export function stub(answers: string, options: StubOptions = {}): Service {
 
 function pair(range: Range): readonly [number, number] {
   return typeof range === 'number' ? [range, range] : [range[0], range[1]];
+}
+
+function checkShare(share: number, name: string): void {
+  if (typeof share === 'number' && share >= 0 && share <= 1) return;
+  throw new ScenarioError(
+    `${name} of stub() must be a number from 0 to 1; got ${share}.`,
+    `Write ${name}: 0.05.`,
+  );
+}
+
+function checkReads(reads: readonly string[]): void {
+  const isPost = (route: unknown): boolean => typeof route === 'string' && /^(\*|POST \/\S*)$/.test(route);
+  if (!(Array.isArray(reads) && reads.every(isPost)))
+    throw new ScenarioError(
+      `reads of stub() takes a list of routes with the method POST; got ${inspect(reads)}.`,
+      "Write reads: ['POST /search'].",
+    );
 }

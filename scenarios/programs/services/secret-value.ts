@@ -1,22 +1,26 @@
 /** Lets a scenario or a test use a secret that is not written in its file. */
 import { inspect } from 'node:util';
-import { checkNames } from '../../engine/author/check-names.ts';
+import { checkOptions } from '../../engine/author/check-options.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { ENVIRONMENT } from '../../engine/secrets/environment.ts';
 import { PLAIN_VALUE } from '../../engine/secrets/forms.ts';
 import { placeInWords, takeSecret } from '../../engine/secrets/sources.ts';
 import { callerFolder } from '../../engine/input/caller-folder.ts';
+import { optional } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
 
-/** Where `secretValue()` finds its value. */
-export interface SecretValueOptions {
+const secretValueOptions = {
   /** The env file that has the variable, relative to the calling file. Default: the environment. */
-  readonly file?: string;
+  file: optional<string>(),
   /**
    * The part of the value and its encoding, such as `'password, plain'` for the password of a URL. Stormglass
    * writes this option into the tests and scenarios that need it. Default: the whole value.
    */
-  readonly form?: string;
-}
+  form: optional<string>(),
+};
+
+/** Where `secretValue()` finds its value. */
+export interface SecretValueOptions extends OptionsOf<typeof secretValueOptions> {}
 
 /**
  * Returns the value of a secret variable. The tests and scenarios that Stormglass writes call it, so that
@@ -24,7 +28,7 @@ export interface SecretValueOptions {
  * @throws ScenarioError if this machine lacks the value
  */
 export function secretValue(name: string, options: SecretValueOptions = {}): string {
-  checkNames('options of secretValue()', options, { file: true, form: true });
+  checkOptions('secretValue()', options, secretValueOptions);
   const { file = ENVIRONMENT, form = PLAIN_VALUE } = options;
   if ([name, file, form].some((text) => typeof text !== 'string'))
     throw new ScenarioError(

@@ -6,91 +6,96 @@ import type { Property } from '../../../properties/property.ts';
 import type { CommandStub, Program } from '../../../sim/programs/index.ts';
 import { findFrom, takeAsSpelled, ZONE_ADVICE, zoneNamed } from '../../../sim/programs/index.ts';
 import { slashed } from '../../../sim/platform/real-paths.ts';
-import { checkNames } from '../../engine/author/check-names.ts';
+import { checkFields } from '../../engine/author/check-options.ts';
 import { ScenarioError } from '../../engine/input/scenario-error.ts';
 import { maskedBeforeRun } from '../../engine/secrets/mask.ts';
 import { addonsOf, standInsOf } from './module-options.ts';
+import { optional, required, pick } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
 
 /** A symbol, because the field is no option that users may write. @internal */
 export const BUILT_IN_PARTS: unique symbol = Symbol.for('stormglass.builtInParts');
 
-/** A program and its settings. */
-export interface Service {
+export const serviceFields = {
   /**
    * File to run, relative to the file that calls `services()`. For a Go program, this is the folder of its
    * package `main`, or a file of it.
    */
-  readonly run: string;
+  run: required<string>(),
   /**
    * For a Go program: further arguments of `go build`, which runs in its folder. These are flags, and more
    * files if `run` is a file: `['-tags=test', 'raft.go']`.
    */
-  readonly goBuild?: readonly string[];
+  goBuild: optional<readonly string[]>(),
   /**
    * For a Go program: its working folder, relative to the same file as `run`. Default: the project's folder.
    */
-  readonly goFolder?: string;
+  goFolder: optional<string>(),
   /** Number of hosts that run it (default 1): `shop-1`, `shop-2` … The name `shop` stands for all of them. */
-  readonly replicas?: number;
+  replicas: optional<number>(),
   /** Further names by which programs find its hosts: `['db_1']`. Several services may share one. */
-  readonly aliases?: readonly string[];
+  aliases: optional<readonly string[]>(),
   /**
    * Fixed IP addresses of its host: `['172.28.0.11']`. They exist only in the simulation. The host sends from
    * the first IPv4 address, and its names stand for that one. Default: the simulation assigns an address.
    */
-  readonly addresses?: readonly string[];
+  addresses: optional<readonly string[]>(),
   /** Its environment variables, or a function that gets the number of the replica and returns them. */
-  readonly env?: Environment | ((replica: number) => Environment);
+  env: optional<Environment | ((replica: number) => Environment)>(),
   /** Its command-line arguments. */
-  readonly args?: readonly string[];
+  args: optional<readonly string[]>(),
   /** A function that gets the number of the replica, from 1, and returns arguments that follow `args`. */
-  readonly replicaArgs?: (replica: number) => readonly string[];
+  replicaArgs: optional<(replica: number) => readonly string[]>(),
   /**
    * Restarts the program this long after an uncaught error or `process.exit()` has ended it. Without it, a
    * program that ends with an error is a violation.
    */
-  readonly restartMs?: number;
+  restartMs: optional<number>(),
   /**
    * It joins a cluster that must be running, so it first starts after this time. If it exits in its first ten
    * seconds, after it has tried to reach another host, it is started again. Default: it starts at once.
    */
-  readonly joinsAfterMs?: number;
+  joinsAfterMs: optional<number>(),
   /** Files of later versions of the program, oldest first, which `deployments()` brings. Default: none. */
-  readonly versions?: readonly string[];
+  versions: optional<readonly string[]>(),
   /** The signal with which a deployment stops it (default `'SIGTERM'`). */
-  readonly stopSignal?: string;
+  stopSignal: optional<string>(),
   /** The time from that signal to SIGKILL (default 30,000). */
-  readonly graceMs?: number;
+  graceMs: optional<number>(),
   /**
    * It is process 1 of a container, as after `CMD ["node", …]` without an init process. So it ignores a
    * signal for which it has no listener. Default: false.
    */
-  readonly pid1?: boolean;
+  pid1: optional<boolean>(),
   /**
    * Stubs of the commands that it starts, by name: a function that answers, the file of a Node program that
    * runs in its place, or null for a command that is not installed. Other commands than `node` are refused.
    */
-  readonly commands?: { readonly [name: string]: CommandStub | string | null };
+  commands: optional<{ readonly [name: string]: CommandStub | string | null }>(),
   /**
    * Modules that it gets in place of others: `{ bcrypt: 'bcryptjs', argon2: './argon2.cjs' }`. Each side is a
    * package or a file. The replacement itself can still import the original.
    */
-  readonly modules?: { readonly [name: string]: string };
+  modules: optional<{ readonly [name: string]: string }>(),
   /**
    * Packages whose native addons it may load: `['sharp']`. An addon can reach real files and real random
    * numbers, so a seed may no longer have one hash. Default: none.
    */
-  readonly addons?: readonly string[];
+  addons: optional<readonly string[]>(),
   /**
    * Clients wait for it before their first call. `true`: until it listens. `'/health'`: until that route
    * answers without an error. Default: they do not wait.
    */
-  readonly ready?: boolean | string;
+  ready: optional<boolean | string>(),
   /**
    * Clients can call the functions that its file exports, on its host: `calls({ 'queue.add': {} })`.
    * Arguments and results are JSON.
    */
-  readonly exports?: boolean;
+  exports: optional<boolean>(),
+};
+
+/** A program and its settings. */
+export interface Service extends OptionsOf<typeof serviceFields> {
   /** What a built-in server has besides its program. @param hosts their names, by their numbers @internal */
   readonly [BUILT_IN_PARTS]?: (service: string, hosts: ReadonlyMap<number, string>) => BuiltInParts;
 }
@@ -105,17 +110,20 @@ export interface BuiltInParts {
   readonly machine?: unknown;
 }
 
-/** A program that runs to its end before the seeds, such as a migration. */
-export interface SetupJob extends Pick<Service, 'run' | 'args' | 'modules' | 'addons'> {
-  readonly env?: Environment;
+const jobFields = {
+  env: optional<Environment>(),
   /**
    * It is a server that migrates at its start. It is stopped once it listens and has got no data for 5 s, or
    * has listened for 60 s. Default: it must end by itself.
    */
-  readonly ready?: boolean;
+  ready: optional<boolean>(),
   /** As for a service, but without functions: the set-up runs in another process. */
-  readonly commands?: { readonly [name: string]: string | null };
-}
+  commands: optional<{ readonly [name: string]: string | null }>(),
+};
+
+/** A program that runs to its end before the seeds, such as a migration. */
+export interface SetupJob
+  extends Pick<Service, 'run' | 'args' | 'modules' | 'addons'>, OptionsOf<typeof jobFields> {}
 
 /** Environment variables of a program. */
 export interface Environment {
@@ -139,29 +147,7 @@ export function checkService(name: string, given: string | Service): Service {
     refuse(`"${name}" is not a valid host name`, 'Use lower-case letters, digits and "-": order-db.');
   }
   const service = typeof given === 'string' ? { run: given } : given;
-  const names = {
-    run: true,
-    goBuild: true,
-    goFolder: true,
-    joinsAfterMs: true,
-    replicas: true,
-    aliases: true,
-    addresses: true,
-    env: true,
-    args: true,
-    replicaArgs: true,
-    restartMs: true,
-    versions: true,
-    stopSignal: true,
-    graceMs: true,
-    pid1: true,
-    commands: true,
-    modules: true,
-    addons: true,
-    ready: true,
-    exports: true,
-  } as const;
-  checkNames<Omit<Service, typeof BUILT_IN_PARTS>>(`service "${name}"`, service, names);
+  checkFields(`service "${name}"`, service, serviceFields);
   if (typeof service.run !== 'string') refuse(`service "${name}" has no file to run`, EXAMPLE);
   const { versions = [], ready = false, stopSignal = 'SIGTERM' } = service;
   if (typeof ready !== 'boolean' && !(typeof ready === 'string' && ready.startsWith('/')))
@@ -215,14 +201,9 @@ export function checkJob(name: string, given: string | SetupJob): SetupJob {
   const job = typeof given === 'string' ? { run: given } : given;
   const example = "Write setup: [{ run: './migrate.ts', env }].";
   if (typeof job?.run !== 'string') refuse(`the job "${name}" has no file to run`, example);
-  checkNames(`job "${name}"`, job, {
-    run: true,
-    args: true,
-    env: true,
-    modules: true,
-    addons: true,
-    commands: true,
-    ready: true,
+  checkFields(`job "${name}"`, job, {
+    ...pick(serviceFields, ['run', 'args', 'modules', 'addons']),
+    ...jobFields,
   });
   if (typeof (job.ready ?? false) !== 'boolean')
     refuse(

@@ -9,7 +9,7 @@ import type { Program } from '../../../sim/programs/index.ts';
 import { Kernel, machineCodec, projectOf } from '../../../sim/programs/index.ts';
 import { ownWork } from '../../../sim/heartbeat.ts';
 import { definitionOf, hasFixedAddress, kindOf, protocols } from '../../../sim/programs/servers/index.ts';
-import { checkNames } from '../../engine/author/check-names.ts';
+import { checkOptions } from '../../engine/author/check-options.ts';
 import { buildOf, type GoBuild } from '../go/build.ts';
 import { withSettings } from '../schedule/run-inputs.ts';
 import { programKind } from '../runtime/runtime.ts';
@@ -29,42 +29,46 @@ export type { Client } from './clients/client-hosts.ts';
 export type { Environment, Service, SetupJob } from './service.ts';
 import { notedSelectorNames, NotedSelectors } from './noted-selectors.ts';
 import type { System } from '../types.ts';
+import { optional } from '../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../sim/faults/nemesis/option-schema.ts';
 
-/** Options of `services()`. */
-export interface ServicesOptions {
+export const servicesOptions = {
   /** The module whose exported functions the clients call. */
-  readonly client?: string;
+  client: optional<string>(),
   /**
    * The name of a function of that module, which each client calls before its first call. It gets `{ client,
    * attempt }`, and may return `{ headers }` for the requests of `openApi()`.
    */
-  readonly login?: string;
+  login: optional<string>(),
   /**
    * Jobs that run one after another before the seeds, with only the built-in servers up: migrations and seed
    * data. Each run begins with the data that they have left in the databases. That data is cached.
    */
-  readonly setup?: readonly (string | SetupJob)[];
+  setup: optional<readonly (string | SetupJob)[]>(),
   /**
    * Folder for relative paths, or a file in it (`import.meta.url`). Default: the folder of the file that
    * calls `services()`.
    */
-  readonly from?: string;
+  from: optional<string>(),
   /**
    * The version of Node that the programs see: `22`, or `'22.14.0'`. From 20 up to that of the running Node.
    * Default: 26.10.
    */
-  readonly node?: number | string;
+  node: optional<number | string>(),
   /**
    * Hides `.env` and similar files from all programs, so that no real secret reaches a run. Examples such as
    * `.env.example` stay visible. Default: false.
    */
-  readonly hideEnvFiles?: boolean;
+  hideEnvFiles: optional<boolean>(checkFlag),
   /**
    * For programs that were written to run on one machine. `localhost:PORT` reaches the one host that listens
    * on PORT, over a link that faults can hit. Default: false, so `localhost` is the program's own host.
    */
-  readonly sharedLocalhost?: boolean;
-}
+  sharedLocalhost: optional<boolean>(checkFlag),
+};
+
+/** Options of `services()`. */
+export interface ServicesOptions extends OptionsOf<typeof servicesOptions> {}
 
 /** The same options, if the clients have settings: `client: { run: './client.ts', browser: true }`. */
 export interface ServicesOptionsWithClient extends Omit<ServicesOptions, 'client'> {
@@ -81,20 +85,9 @@ export function services(
   given: { readonly [name: string]: string | Service },
   options: ServicesOptionsWithClient = {},
 ): System {
-  checkNames('options of services()', options, {
-    client: true,
-    login: true,
-    setup: true,
-    from: true,
-    node: true,
-    hideEnvFiles: true,
-    sharedLocalhost: true,
-  });
+  checkOptions('services()', options, servicesOptions);
   const from = options.from === undefined ? callerFolder(services) : folderAt(options.from);
   const { hideEnvFiles = false, sharedLocalhost = false } = options;
-  for (const [name, value] of Object.entries({ hideEnvFiles, sharedLocalhost }))
-    if (typeof value !== 'boolean')
-      refuse(`${name} must be true or false; got ${inspect(value)}`, `Write ${name}: true.`);
   const node = nodeOption(options.node);
   const all = Object.entries(given).map(([name, one]) => ({ ...checkService(name, one), name }));
   const hosts = hostsOf(all, from, { node, hideEnvFiles, ...(sharedLocalhost && { sharedLocalhost }) });
@@ -215,4 +208,9 @@ function inItsProject(entry: string): string {
 
 export function folderAt(from: string): string {
   return from.startsWith('file:') ? dirname(fileURLToPath(from)) : resolve(from);
+}
+
+function checkFlag(value: boolean, name: string): void {
+  if (typeof value !== 'boolean')
+    refuse(`${name} must be true or false; got ${inspect(value)}`, `Write ${name}: true.`);
 }

@@ -11,6 +11,8 @@ import type { AnsweredRequest } from '../request-match.ts';
 import { REQUEST } from '../targets.ts';
 import { serversNamed, type Only } from './only.ts';
 import { BadFaultError, storm, withDefaults, type Span, type StormKind } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 type ToConnection = (control: FaultControl, connection: string, call: AnsweredRequest['call']) => void;
 
@@ -60,20 +62,21 @@ export const stuckAnswer = onAnswer(
   (control, connection) => void control.silenceConnection(connection, true),
 );
 
-/** Which responses a fault hits. */
-export interface AnswerOptions {
+const answerOptions = {
   /**
    * Limits the fault to `'commits'`, `'writes'` or `'reads'`, or with `{ text }` to the requests that contain
    * that text. An SQL write outside a transaction is a commit, too.
    */
-  readonly to?: 'commits' | 'writes' | 'reads' | { readonly text: string } | undefined;
+  to: optional<'commits' | 'writes' | 'reads' | { readonly text: string } | undefined>(),
   /** Only requests that these services send or get. Default: all. */
-  readonly only?: Only | undefined;
+  only: optional<Only | undefined>(),
   /** The interval between two faults (default 0.3–1.5 s). Each waits for a request. */
-  readonly everyMs?: Span;
-}
+  everyMs: withDefault<Span>([300, 1_500]),
+};
 
-const usual = { to: undefined, only: undefined, everyMs: [300, 1_500] } as const;
+/** Which responses a fault hits. */
+export interface AnswerOptions extends OptionsOf<typeof answerOptions> {}
+
 /** The first request after a random instant is mostly the first one of a call. So some are passed over. */
 const NTH_MAX = 6;
 
@@ -82,18 +85,27 @@ const NTH_MAX = 6;
  * @throws BadFaultError if an option is wrong
  */
 export function lostAnswers(options: AnswerOptions = {}): Nemesis {
-  const { everyMs, to, only } = withDefaults<AnswerOptions>('lostAnswers()', options, usual);
+  const { everyMs, to, only } = withDefaults('lostAnswers()', options, answerOptions);
   return storm({ everyMs, lastMs: 1, kinds: [aimed(lostAnswer, patternOf(to), only)] });
 }
 
+const lateAnswersOptions = {
+  ...answerOptions,
+  /** The interval between two faults (default 1–5 s). Each waits for a request. */
+  everyMs: withDefault<Span>([1_000, 5_000]),
+  /** The delay (default 1–40 s, which is longer than many timeouts). */
+  lateMs: withDefault<Span>([1_000, 40_000]),
+};
+
+/** The options of `lateAnswers()`. */
+export interface LateAnswersOptions extends OptionsOf<typeof lateAnswersOptions> {}
+
 /**
  * Delays single responses, and all that follows them on their connection.
- * @param options.lateMs the delay (default 1–40 s, which is longer than many timeouts)
  * @throws BadFaultError if an option is wrong
  */
-export function lateAnswers(options: AnswerOptions & { readonly lateMs?: Span } = {}): Nemesis {
-  const defaults = { ...usual, everyMs: [1_000, 5_000], lateMs: [1_000, 40_000] } as const;
-  const { everyMs, lateMs, to, only } = withDefaults<typeof options>('lateAnswers()', options, defaults);
+export function lateAnswers(options: LateAnswersOptions = {}): Nemesis {
+  const { everyMs, lateMs, to, only } = withDefaults('lateAnswers()', options, lateAnswersOptions);
   return storm({ everyMs, lastMs: lateMs, kinds: [aimed(lateAnswer, patternOf(to), only)] });
 }
 

@@ -8,6 +8,8 @@ import { limitable } from './only.ts';
 import type { Only } from './only.ts';
 import { drawServer, onEachHost, startsAt, storm } from './storm.ts';
 import type { Span } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 export const childKill = onEachHost(
   {
@@ -18,15 +20,23 @@ export const childKill = onEachHost(
   () => {},
 );
 
+const childKillsOptions = {
+  /** Time between two attempts (default 0.2–1.5 s). */
+  everyMs: withDefault<Span>([200, 1_500]),
+  /** The services or replicas that it may hit (default: all). */
+  only: optional<Only>(),
+};
+
+/** The options of `childKills()`. */
+export interface ChildKillsOptions extends OptionsOf<typeof childKillsOptions> {}
+
 /**
  * Kills single child processes of services with SIGKILL, such as workers of `cluster`. The seed chooses the
  * host and the process. A host without a child process stays as it is.
- * @param options.everyMs time between two attempts (default 0.2–1.5 s)
- * @param options.only the services or replicas that it may hit (default: all)
  */
-export function childKills(options: { readonly everyMs?: Span; readonly only?: Only } = {}): Nemesis {
+export function childKills(options: ChildKillsOptions = {}): Nemesis {
   const kinds = [startsAt(childKill, 1, (context) => ({ target: hosts(drawServer(context)) }))];
-  return limitable('childKills()', options, { everyMs: [200, 1_500] }, ({ everyMs }) =>
+  return limitable('childKills()', options, childKillsOptions, ({ everyMs }) =>
     storm({ everyMs, lastMs: [1, 1], kinds }),
   );
 }

@@ -10,10 +10,12 @@ import { drawSpread } from '../../random/distributions.ts';
 import type { Fault, Nemesis } from '../faults.ts';
 import { hosts, selected } from '../targets.ts';
 import { crashKind, down } from './crashes.ts';
-import { forAll, frequency } from './number-rules.ts';
+import { frequency } from './number-rules.ts';
 import { pausing } from './pauses.ts';
-import { BadFaultError, checkAmounts, onEachHost, startsAt, stormOfChecked, withDefaults } from './storm.ts';
+import { BadFaultError, onEachHost, startsAt, stormOfChecked, withDefaults } from './storm.ts';
 import type { Span, StormKind } from './storm.ts';
+import { withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 export const clientCrash = down('client-crash', "A client's process dies and restarts.", false);
 export const tabReload = onEachHost(
@@ -45,41 +47,35 @@ export const waiterCrash = down(
   false,
 );
 
+const clientFaultsOptions = {
+  /** Start to start (default 2–6 s). */
+  everyMs: withDefault<Span>([2_000, 6_000]),
+  /** How long each lasts (default 0.5–8 s). */
+  lastMs: withDefault<Span>([500, 8_000]),
+  /** The relative frequency of crashes of a random client (default 0). Set at least one frequency. */
+  crash: withDefault(0, frequency),
+  /** The relative frequency of pauses of a random client (default 0). */
+  pause: withDefault(0, frequency),
+  /** The relative frequency of reloads of a random browser tab (default 0). */
+  reload: withDefault(0, frequency),
+  /** The relative frequency of crashes of a lock's holder (default 0). */
+  holderCrash: withDefault(0, frequency),
+  /** The relative frequency of pauses of a lock's holder (default 0). */
+  holderPause: withDefault(0, frequency),
+  /** The relative frequency of crashes of a client that waits (default 0). */
+  waiterCrash: withDefault(0, frequency),
+};
+
+/** The options of `clientFaults()`. */
+export interface ClientFaultsOptions extends OptionsOf<typeof clientFaultsOptions> {}
+
 /**
  * Frequencies are relative to each other. The faults of holders and waiters need the selectors `lock-holder`
  * and `waiter`.
- * @param options.everyMs start to start (default 2–6 s)
- * @param options.lastMs how long each lasts (default 0.5–8 s)
- * @param options.crash the relative frequency of crashes of a random client (default 0). Set at least one
- *   frequency.
- * @param options.pause the relative frequency of pauses of a random client (default 0)
- * @param options.reload the relative frequency of reloads of a random browser tab (default 0)
- * @param options.holderCrash the relative frequency of crashes of a lock's holder (default 0)
- * @param options.holderPause the relative frequency of pauses of a lock's holder (default 0)
- * @param options.waiterCrash the relative frequency of crashes of a client that waits (default 0)
  * @throws BadFaultError if no frequency is above 0
  */
-export function clientFaults(options: {
-  readonly everyMs?: Span;
-  readonly lastMs?: Span;
-  readonly crash?: number;
-  readonly pause?: number;
-  readonly reload?: number;
-  readonly holderCrash?: number;
-  readonly holderPause?: number;
-  readonly waiterCrash?: number;
-}): Nemesis {
-  const { everyMs, lastMs, ...weights } = withDefaults('clientFaults()', options, {
-    everyMs: [2_000, 6_000],
-    lastMs: [500, 8_000],
-    crash: 0,
-    pause: 0,
-    reload: 0,
-    holderCrash: 0,
-    holderPause: 0,
-    waiterCrash: 0,
-  });
-  checkAmounts('clientFaults()', weights, forAll(weights, frequency));
+export function clientFaults(options: ClientFaultsOptions): Nemesis {
+  const { everyMs, lastMs, ...weights } = withDefaults('clientFaults()', options, clientFaultsOptions);
   const kinds: StormKind[] = [
     oftenAfterCall(anyClient(clientCrash, weights.crash)),
     oftenAfterCall(anyClient(tabReload, weights.reload)),

@@ -10,8 +10,10 @@ import { milliseconds } from './number-rules.ts';
 import { limitable } from './only.ts';
 import type { Only } from './only.ts';
 import type { NumberRule } from './option-numbers.ts';
-import { checkAmounts, drawServer, drawWhole, onEachHost, startsAt, storm } from './storm.ts';
+import { drawServer, drawWhole, onEachHost, startsAt, storm } from './storm.ts';
 import type { Span } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 function argument(episode: Episode, name: string): number {
   const value = episode.args[name];
@@ -59,22 +61,21 @@ const driftRate: NumberRule = {
   },
 };
 
-/**
- * The clock of one server at a time changes its rate.
- * @param options.ppm the largest change of a clock's rate, in parts per million (default 5,000)
- * @param options.only the services or replicas that it may hit (default: all)
- */
-export function driftingClocks(
-  options: {
-    readonly everyMs?: Span;
-    readonly lastMs?: Span;
-    readonly ppm?: number;
-    readonly only?: Only;
-  } = {},
-): Nemesis {
-  const defaults = { everyMs: [500, 2_000], lastMs: [500, 5_000], ppm: 5_000 } as const;
-  checkAmounts('driftingClocks()', options, { ppm: driftRate });
-  return limitable('driftingClocks()', options, defaults, ({ ppm, ...times }) =>
+const driftingClocksOptions = {
+  everyMs: withDefault<Span>([500, 2_000]),
+  lastMs: withDefault<Span>([500, 5_000]),
+  /** The largest change of a clock's rate, in parts per million (default 5,000). */
+  ppm: withDefault(5_000, driftRate),
+  /** The services or replicas that it may hit (default: all). */
+  only: optional<Only>(),
+};
+
+/** The options of `driftingClocks()`. */
+export interface DriftingClocksOptions extends OptionsOf<typeof driftingClocksOptions> {}
+
+/** The clock of one server at a time changes its rate. */
+export function driftingClocks(options: DriftingClocksOptions = {}): Nemesis {
+  return limitable('driftingClocks()', options, driftingClocksOptions, ({ ppm, ...times }) =>
     storm({
       ...times,
       atOnceMax: 1,
@@ -88,21 +89,22 @@ export function driftingClocks(
   );
 }
 
+const jumpingWallClocksOptions = {
+  everyMs: withDefault<Span>([500, 3_000]),
+  lastMs: withDefault<Span>([200, 5_000]),
+  /** How far wall clocks jump, in both directions (default up to an hour). */
+  jumpMs: withDefault(3_600_000, milliseconds),
+  /** The services or replicas that it may hit (default: all). */
+  only: optional<Only>(),
+};
+
+/** The options of `jumpingWallClocks()`. */
+export interface JumpingWallClocksOptions extends OptionsOf<typeof jumpingWallClocksOptions> {}
+
 /**
- * @param options.jumpMs how far wall clocks jump, in both directions (default up to an hour)
- * @param options.only the services or replicas that it may hit (default: all)
  */
-export function jumpingWallClocks(
-  options: {
-    readonly everyMs?: Span;
-    readonly lastMs?: Span;
-    readonly jumpMs?: number;
-    readonly only?: Only;
-  } = {},
-): Nemesis {
-  const defaults = { everyMs: [500, 3_000], lastMs: [200, 5_000], jumpMs: 3_600_000 } as const;
-  checkAmounts('jumpingWallClocks()', options, { jumpMs: milliseconds });
-  return limitable('jumpingWallClocks()', options, defaults, ({ jumpMs, ...times }) =>
+export function jumpingWallClocks(options: JumpingWallClocksOptions = {}): Nemesis {
+  return limitable('jumpingWallClocks()', options, jumpingWallClocksOptions, ({ jumpMs, ...times }) =>
     storm({
       ...times,
       kinds: [

@@ -13,6 +13,8 @@ import type { Only } from './only.ts';
 import { serversNamed } from './only.ts';
 import type { Span, StormKind } from './storm.ts';
 import { BadFaultError, drawUs, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 /** The data in one packet: 1,500 bytes, less the headers of IP, TCP and perhaps a tunnel. */
 const PACKET_BYTES = [1_400, 1_460] as const;
@@ -143,13 +145,18 @@ export const firstConnectionsClosed = disturbing(
   (episode) => ({ kind: 'closes-connections', count: numberIn(episode, 'count', 1) }),
 );
 
-/** Which connections are hit, and how often. */
-export interface ConnectionOptions {
+const connectionOptions = {
   /** One end of the connection is one of these services (default: any). */
-  readonly only?: Only | undefined;
-  /** The time between two attempts. An attempt does nothing if the service has no connection just then. */
-  readonly everyMs?: Span;
-}
+  only: optional<Only | undefined>(),
+  /**
+   * The time between two attempts (default 0.5–3 s). An attempt does nothing if the service has no connection
+   * just then.
+   */
+  everyMs: withDefault<Span>([500, 3_000]),
+};
+
+/** Which connections are hit, and how often. */
+export interface ConnectionOptions extends OptionsOf<typeof connectionOptions> {}
 
 function connectionKind(fault: Fault, weight: number, only: Only | undefined): StormKind {
   return startsAt(fault, weight, (context) => ({
@@ -161,25 +168,34 @@ function connectionKind(fault: Fault, weight: number, only: Only | undefined): S
 /**
  * Resets single TCP connections of services, busy or idle. Both ends get `ECONNRESET`, and data in flight is
  * lost.
- * @param options.everyMs default 0.5–3 s
  * @throws BadFaultError if an option or a name is unknown, or a time is wrong
  */
 export function resets(options: ConnectionOptions = {}): Nemesis {
-  const { only, everyMs } = withDefaults('resets()', options, { only: undefined, everyMs: [500, 3_000] });
+  const { only, everyMs } = withDefaults('resets()', options, connectionOptions);
   return storm({ everyMs, lastMs: 1, kinds: [connectionKind(connectionReset, 1, only)] });
 }
+
+const silentConnectionsOptions = {
+  ...connectionOptions,
+  /** The time between two attempts (default 2–8 s). */
+  everyMs: withDefault<Span>([2_000, 8_000]),
+  /**
+   * The share of connections that still acknowledge packets, as behind a stuck proxy, so that TCP never gives
+   * up (default 0.5).
+   */
+  stuck: withDefault(0.5),
+};
+
+/** The options of `silentConnections()`. */
+export interface SilentConnectionsOptions extends OptionsOf<typeof silentConnectionsOptions> {}
 
 /**
  * Single TCP connections of services stay open and carry nothing, also after the faults are over. New
  * connections work.
- * @param options.everyMs default 2–8 s
- * @param options.stuck the share of connections that still acknowledge packets, as behind a stuck proxy, so
- *   that TCP never gives up (default 0.5)
  * @throws BadFaultError if an option or a name is unknown, or a time or the share is wrong
  */
-export function silentConnections(options: ConnectionOptions & { readonly stuck?: number } = {}): Nemesis {
-  const defaults = { only: undefined, everyMs: [2_000, 8_000], stuck: 0.5 } as const;
-  const { only, everyMs, stuck } = withDefaults('silentConnections()', options, defaults);
+export function silentConnections(options: SilentConnectionsOptions = {}): Nemesis {
+  const { only, everyMs, stuck } = withDefaults('silentConnections()', options, silentConnectionsOptions);
   const weight = percentOf('stuck', stuck);
   const kinds = [
     connectionKind(connectionSilent, 100 - weight, only),
@@ -194,19 +210,25 @@ export function percentOf(name: string, share: number): number {
   throw new BadFaultError(`${name} is ${shown(share)}: a share is a number from 0 to 1.`, `${name}: 0.5`);
 }
 
+const splitWritesOptions = {
+  /** The services that send or receive such writes (default: all). */
+  only: optional<Only | undefined>(),
+  /** Start to start (default 1–3 s). */
+  everyMs: withDefault<Span>([1_000, 3_000]),
+  /** How long each time lasts (default 1–3 s). */
+  lastMs: withDefault<Span>([1_000, 3_000]),
+};
+
+/** The options of `splitWrites()`. */
+export interface SplitWritesOptions extends OptionsOf<typeof splitWritesOptions> {}
+
 /**
  * For a while, each write that is larger than a packet arrives in several chunks. A packet has 1,400 to 1,460
  * bytes. Smaller writes are never cut.
- * @param options.only the services that send or receive such writes (default: all)
- * @param options.everyMs start to start (default 1–3 s)
- * @param options.lastMs how long each time lasts (default 1–3 s)
  * @throws BadFaultError if an option or a name is unknown, or a time is wrong
  */
-export function splitWrites(
-  options: { readonly only?: Only | undefined; readonly everyMs?: Span; readonly lastMs?: Span } = {},
-): Nemesis {
-  const defaults = { only: undefined, everyMs: [1_000, 3_000], lastMs: [1_000, 3_000] } as const;
-  const { only, ...times } = withDefaults('splitWrites()', options, defaults);
+export function splitWrites(options: SplitWritesOptions = {}): Nemesis {
+  const { only, ...times } = withDefaults('splitWrites()', options, splitWritesOptions);
   const kind = startsAt(writesSplit, 1, (context) => ({
     target: hosts(...serversNamed(context, only)),
     args: { bytes: context.random.between(...PACKET_BYTES) },
@@ -214,20 +236,25 @@ export function splitWrites(
   return storm({ ...times, kinds: [kind] });
 }
 
+const startTroubleOptions = {
+  /** The services to choose from (default: the built-in servers; without any, all services). */
+  only: optional<Only | undefined>(),
+  /** How long the trouble lasts at most (default 1–5 s). */
+  lastMs: withDefault<Span>([1_000, 5_000]),
+  /** The share of runs in which the server closes connections instead of refusing them (default 0.5). */
+  closing: withDefault(0.5),
+};
+
+/** The options of `startTrouble()`. */
+export interface StartTroubleOptions extends OptionsOf<typeof startTroubleOptions> {}
+
 /**
  * At the start of each run, one server refuses connections, or it closes the first one to three that it
  * accepts.
- * @param options.only the services to choose from (default: the built-in servers; without any, all services)
- * @param options.lastMs how long the trouble lasts at most (default 1–5 s)
- * @param options.closing the share of runs in which the server closes connections instead of refusing them
- *   (default 0.5)
  * @throws BadFaultError if an option or a name is unknown, or a time or the share is wrong
  */
-export function startTrouble(
-  options: { readonly only?: Only | undefined; readonly lastMs?: Span; readonly closing?: number } = {},
-): Nemesis {
-  const defaults = { only: undefined, lastMs: [1_000, 5_000], closing: 0.5 } as const;
-  const { only, lastMs, closing } = withDefaults('startTrouble()', options, defaults);
+export function startTrouble(options: StartTroubleOptions = {}): Nemesis {
+  const { only, lastMs, closing } = withDefaults('startTrouble()', options, startTroubleOptions);
   const percent = percentOf('closing', closing);
   return {
     faults: [...(percent < 100 ? [lateStart] : []), ...(percent > 0 ? [firstConnectionsClosed] : [])],

@@ -30,7 +30,6 @@ import { limitable } from './only.ts';
 import type { Only } from './only.ts';
 import {
   BadFaultError,
-  checkAmounts,
   drawOrder,
   drawServer,
   drawUs,
@@ -40,6 +39,8 @@ import {
   stormOfChecked,
 } from './storm.ts';
 import type { Span, StormKind } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 /** Takes each host down until the fault ends. */
 export function down(id: string, sentence: string, power: boolean): Fault {
@@ -138,64 +139,45 @@ export function aimedKind(fault: Fault, weight: number, moments: readonly Moment
   };
 }
 
-/**
- * Single servers crash and restart.
- * @param options.everyMs start to start (default 1–4 s)
- * @param options.downMs how long each stays down (default 0.2–2 s)
- * @param options.power the share of crashes at random moments that are power cuts, from 0 to 1 (default 0.5)
- * @param options.aimedAtFsync the share of crashes that are power cuts during an fsync (default 0)
- * @param options.aimedAtRename the share that come just after a file is renamed or removed (default 0)
- * @param options.aimedAtVote the share that are power cuts while a server votes (default 0)
- * @param options.aimedAtElection the share that hit a leader just after its election (default 0)
- * @param options.aimedAtChange the share that are power cuts during a membership change (default 0)
- * @param options.leader the share that hit the current leader (default 0)
- * @param options.downMax how many of these crashes may overlap, or `'minority'`. A server whose process says
- *   that it is not ready counts as down. Other faults can take down more hosts (default: no limit)
- * @param options.only the services or replicas that it may hit (default: all)
- */
-export function crashes(
-  options: {
-    readonly everyMs?: Span;
-    readonly downMs?: Span;
-    readonly power?: number;
-    readonly aimedAtFsync?: number;
-    readonly aimedAtRename?: number;
-    readonly aimedAtVote?: number;
-    readonly aimedAtElection?: number;
-    readonly aimedAtChange?: number;
-    readonly leader?: number;
-    readonly downMax?: number | 'minority';
-    readonly only?: Only;
-  } = {},
-): Nemesis {
-  const defaults = {
-    everyMs: [1_000, 4_000],
-    downMs: [200, 2_000],
-    power: 0.5,
-    aimedAtFsync: 0,
-    aimedAtRename: 0,
-    aimedAtVote: 0,
-    aimedAtElection: 0,
-    aimedAtChange: 0,
-    leader: 0,
-    downMax: Infinity,
-  } as const;
-  const part = { ...fraction, accepts: (ratio: number) => ratio >= 0 && ratio <= 1 };
+const part = { ...fraction, accepts: (ratio: number) => ratio >= 0 && ratio <= 1 };
+
+const crashesOptions = {
+  /** Start to start (default 1–4 s). */
+  everyMs: withDefault<Span>([1_000, 4_000]),
+  /** How long each stays down (default 0.2–2 s). */
+  downMs: withDefault<Span>([200, 2_000]),
+  /** The share of crashes at random moments that are power cuts, from 0 to 1 (default 0.5). */
+  power: withDefault(0.5, part),
+  /** The share of crashes that are power cuts during an fsync (default 0). */
+  aimedAtFsync: withDefault(0, part),
+  /** The share that come just after a file is renamed or removed (default 0). */
+  aimedAtRename: withDefault(0, part),
+  /** The share that are power cuts while a server votes (default 0). */
+  aimedAtVote: withDefault(0, part),
+  /** The share that hit a leader just after its election (default 0). */
+  aimedAtElection: withDefault(0, part),
+  /** The share that are power cuts during a membership change (default 0). */
+  aimedAtChange: withDefault(0, part),
+  /** The share that hit the current leader (default 0). */
+  leader: withDefault(0, part),
+  /**
+   * How many of these crashes may overlap, or `'minority'`. A server whose process says that it is not ready
+   * counts as down. Other faults can take down more hosts (default: no limit).
+   */
+  downMax: withDefault<number | 'minority'>(Infinity, overlap),
+  /** The services or replicas that it may hit (default: all). */
+  only: optional<Only>(),
+};
+
+/** The options of `crashes()`. */
+export interface CrashesOptions extends OptionsOf<typeof crashesOptions> {}
+
+/** Single servers crash and restart. */
+export function crashes(options: CrashesOptions = {}): Nemesis {
   const isMinority = options.downMax === 'minority';
-  const numbers = (isMinority ? { ...options, downMax: 1 } : options) as typeof options & {
-    downMax?: number;
-  };
-  checkAmounts('crashes()', numbers, {
-    power: part,
-    aimedAtFsync: part,
-    aimedAtRename: part,
-    aimedAtVote: part,
-    aimedAtElection: part,
-    aimedAtChange: part,
-    leader: part,
-    downMax: overlap,
-  });
-  return limitable('crashes()', numbers, defaults, ({ everyMs, downMs, downMax, ...shares }) => {
+  const numbers = isMinority ? { ...options, downMax: 1 } : options;
+  return limitable('crashes()', numbers, crashesOptions, ({ everyMs, downMs, downMax: most, ...shares }) => {
+    const downMax = Number(most);
     const limitedTo = (atOnceMax: number): Nemesis =>
       stormOfChecked({ everyMs, lastMs: downMs, atOnceMax, kinds: crashKinds(shares) });
     const awayMax = isMinority ? minorityOf : () => downMax;
@@ -271,49 +253,59 @@ function restarts(
   });
 }
 
+const minorityRestartsOptions = {
+  everyMs: withDefault<Span>([1_500, 4_000]),
+  downMs: withDefault<Span>([200, 1_500]),
+  only: optional<Only>(),
+};
+
+/** The options of `minorityRestarts()`. */
+export interface MinorityRestartsOptions extends OptionsOf<typeof minorityRestartsOptions> {}
+
 /** A minority of the servers restarts together (default every 1.5–4 s, down 0.2–1.5 s). */
-export function minorityRestarts(
-  options: { readonly everyMs?: Span; readonly downMs?: Span; readonly only?: Only } = {},
-): Nemesis {
-  const defaults = { everyMs: [1_500, 4_000], downMs: [200, 1_500] } as const;
-  return limitable('minorityRestarts()', options, defaults, (times) =>
+export function minorityRestarts(options: MinorityRestartsOptions = {}): Nemesis {
+  return limitable('minorityRestarts()', options, minorityRestartsOptions, (times) =>
     restarts(minorityRestart, times, false),
   );
 }
 
+const majorityRestartsOptions = {
+  everyMs: withDefault<Span>([2_000, 5_000]),
+  downMs: withDefault<Span>([100, 1_000]),
+  only: optional<Only>(),
+};
+
+/** The options of `majorityRestarts()`. */
+export interface MajorityRestartsOptions extends OptionsOf<typeof majorityRestartsOptions> {}
+
 /** A majority of the servers, sometimes all, loses power together (default every 2–5 s, down 0.1–1 s). */
-export function majorityRestarts(
-  options: { readonly everyMs?: Span; readonly downMs?: Span; readonly only?: Only } = {},
-): Nemesis {
-  const defaults = { everyMs: [2_000, 5_000], downMs: [100, 1_000] } as const;
-  return limitable('majorityRestarts()', options, defaults, (times) =>
+export function majorityRestarts(options: MajorityRestartsOptions = {}): Nemesis {
+  return limitable('majorityRestarts()', options, majorityRestartsOptions, (times) =>
     restarts(majorityRestart, times, true),
   );
 }
 
+const outagesOptions = {
+  /** Each period of this length has one outage (default 100 s). */
+  perMs: withDefault(100_000),
+  /** (default 25–35 s). */
+  lastMs: withDefault<Span>([25_000, 35_000]),
+  /** When the outage starts within its period (default: anywhere in the first half). */
+  atMs: optional<Span>(),
+  /** The services or replicas that it may hit (default: all). */
+  only: optional<Only>(),
+};
+
+/** The options of `outages()`. */
+export interface OutagesOptions extends OptionsOf<typeof outagesOptions> {}
+
 /**
  * One server goes down in each `perMs`. The phases of healing end an outage that would last longer than the
  * faults.
- * @param options.perMs each period of this length has one outage (default 100 s)
- * @param options.lastMs (default 25–35 s)
- * @param options.atMs when the outage starts within its period (default: anywhere in the first half)
- * @param options.only the services or replicas that it may hit (default: all)
  */
-export function outages(
-  options: {
-    readonly perMs?: number;
-    readonly lastMs?: Span;
-    readonly atMs?: Span;
-    readonly only?: Only;
-  } = {},
-): Nemesis {
-  const defaults = {
-    perMs: 100_000,
-    lastMs: [25_000, 35_000],
-    atMs: [0, (options.perMs ?? 100_000) / 2],
-  } as const;
-  return limitable('outages()', options, defaults, ({ perMs, lastMs, atMs }) =>
-    outagesIn(perMs, lastMs, atMs),
+export function outages(options: OutagesOptions = {}): Nemesis {
+  return limitable('outages()', options, outagesOptions, ({ perMs, lastMs, atMs }) =>
+    outagesIn(perMs, lastMs, atMs ?? [0, perMs / 2]),
   );
 }
 

@@ -14,6 +14,8 @@ import type { Only } from './only.ts';
 import { serversNamed } from './only.ts';
 import { BadFaultError, drawUs, withDefaults } from './storm.ts';
 import type { Span } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 /** Time for a replica besides drain and grace: to wait for a request, and to start. */
 const START_US = 10_000_000;
@@ -40,24 +42,24 @@ export const deployment: Fault = {
   stop: (control) => control.stopDeploying?.(),
 };
 
-/** Options of `deployments()`. */
-export interface DeploymentOptions {
+const deploymentOptions = {
   /** The services or replicas that it may hit. Default: all that run your own programs. */
-  readonly only?: Only;
+  only: optional<Only>(),
   /** The time from the start of one deployment to that of the next (default 3–8 s). */
-  readonly everyMs?: Span;
+  everyMs: withDefault<Span>([3_000, 8_000]),
   /** The time from SIGTERM to SIGKILL (default 30 s). Without it, the `graceMs` of the service counts. */
-  readonly graceMs?: Span;
+  graceMs: withDefault<Span>(30_000),
   /** How long before SIGTERM `balancer()` stops sending requests to a replica (default 500 ms). */
-  readonly drainMs?: Span;
+  drainMs: withDefault<Span>(500),
   /**
    * The path of the file to deploy, as the service gives it in `run` or in `versions`. Default: each
    * deployment brings the next of its `versions`, and the last one stays.
    */
-  readonly to?: string;
-}
+  to: optional<string>(),
+};
 
-const defaults = { everyMs: [3_000, 8_000], graceMs: 30_000, drainMs: 500 } as const;
+/** Options of `deployments()`. */
+export interface DeploymentOptions extends OptionsOf<typeof deploymentOptions> {}
 
 /**
  * Deploys services: SIGTERM, a grace time, then SIGKILL, replica after replica. The run is made long enough
@@ -65,11 +67,7 @@ const defaults = { everyMs: [3_000, 8_000], graceMs: 30_000, drainMs: 500 } as c
  * @throws BadFaultError for an unknown option, service or version, or a wrong time
  */
 export function deployments(options: DeploymentOptions = {}): Nemesis {
-  const { everyMs } = withDefaults('deployments()', options, {
-    only: [],
-    ...defaults,
-    to: '',
-  });
+  const { everyMs } = withDefaults('deployments()', options, deploymentOptions);
   const nemesis = {
     faults: [deployment],
     drawEpisodes(context: DrawContext) {
@@ -121,7 +119,11 @@ function draftDeployment(
   { random }: DrawContext,
   atUs: number,
   service: ServiceFacts,
-  { graceMs = service.graceMs ?? defaults.graceMs, drainMs = defaults.drainMs, to }: DeploymentOptions,
+  {
+    graceMs = service.graceMs ?? deploymentOptions.graceMs.usual,
+    drainMs = deploymentOptions.drainMs.usual,
+    to,
+  }: DeploymentOptions,
   nth: number,
 ): EpisodeDraft {
   const { versions = [] } = service;

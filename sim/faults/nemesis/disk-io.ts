@@ -10,6 +10,8 @@ import { limitable } from './only.ts';
 import type { Only } from './only.ts';
 import { drawServer, onEachHost, startsAt, storm } from './storm.ts';
 import type { Span } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 function failing(call: IoErrors['call'], sentence: string): Fault {
   return onEachHost(
@@ -44,13 +46,25 @@ export const diskStall = onEachHost(
   () => {},
 );
 
-function errorStorm(
-  what: string,
-  fault: Fault,
-  options: NonNullable<Parameters<typeof readErrors>[0]>,
-): Nemesis {
-  const defaults = { everyMs: [1_500, 5_000], lastMs: [100, 1_500], restart: true } as const;
-  return limitable(what, options, defaults, ({ restart, ...times }) => {
+const diskErrorOptions = {
+  /** Start to start (default 1.5–5 s). */
+  everyMs: withDefault<Span>([1_500, 5_000]),
+  /** Until the disk works again (default 0.1–1.5 s). */
+  lastMs: withDefault<Span>([100, 1_500]),
+  /**
+   * Whether the server is restarted when its disk works again, and sometimes also when the errors begin
+   * (default true).
+   */
+  restart: withDefault(true),
+  /** The services or replicas that it may hit (default: all). */
+  only: optional<Only>(),
+};
+
+/** The options of `readErrors()` and `writeErrors()`. */
+export interface DiskErrorOptions extends OptionsOf<typeof diskErrorOptions> {}
+
+function errorStorm(what: string, fault: Fault, options: DiskErrorOptions): Nemesis {
+  return limitable(what, options, diskErrorOptions, ({ restart, ...times }) => {
     const kind = startsAt(fault, 1, (context) => ({
       target: hosts(drawServer(context)),
       args: {
@@ -65,54 +79,30 @@ function errorStorm(
   });
 }
 
-/**
- * Some or all reads of one server fail with EIO.
- * @param options.everyMs start to start (default 1.5–5 s)
- * @param options.lastMs until the disk works again (default 0.1–1.5 s)
- * @param options.restart whether the server is restarted when its disk works again, and sometimes also when
- *   the errors begin (default true)
- * @param options.only the services or replicas that it may hit (default: all)
- */
-export function readErrors(
-  options: {
-    readonly everyMs?: Span;
-    readonly lastMs?: Span;
-    readonly restart?: boolean;
-    readonly only?: Only;
-  } = {},
-): Nemesis {
+/** Some or all reads of one server fail with EIO. */
+export function readErrors(options: DiskErrorOptions = {}): Nemesis {
   return errorStorm('readErrors()', readError, options);
 }
 
-/**
- * Some or all writes of one server fail with EIO, or write only their first bytes.
- * @param options.everyMs start to start (default 1.5–5 s)
- * @param options.lastMs until the disk works again (default 0.1–1.5 s)
- * @param options.restart whether the server is restarted when its disk works again, and sometimes also when
- *   the errors begin (default true)
- * @param options.only the services or replicas that it may hit (default: all)
- */
-export function writeErrors(
-  options: {
-    readonly everyMs?: Span;
-    readonly lastMs?: Span;
-    readonly restart?: boolean;
-    readonly only?: Only;
-  } = {},
-): Nemesis {
+/** Some or all writes of one server fail with EIO, or write only their first bytes. */
+export function writeErrors(options: DiskErrorOptions = {}): Nemesis {
   return errorStorm('writeErrors()', writeError, options);
 }
 
-/**
- * The reads, writes and fsyncs of one server hang. A process on ports can only wait for its fsyncs.
- * @param options.everyMs start to start (default 1.5–5 s)
- * @param options.lastMs how long a stall lasts (default 0.2–3 s)
- * @param options.only the services or replicas that it may hit (default: all)
- */
-export function diskStalls(
-  options: { readonly everyMs?: Span; readonly lastMs?: Span; readonly only?: Only } = {},
-): Nemesis {
-  const defaults = { everyMs: [1_500, 5_000], lastMs: [200, 3_000] } as const;
+const diskStallsOptions = {
+  /** Start to start (default 1.5–5 s). */
+  everyMs: withDefault<Span>([1_500, 5_000]),
+  /** How long a stall lasts (default 0.2–3 s). */
+  lastMs: withDefault<Span>([200, 3_000]),
+  /** The services or replicas that it may hit (default: all). */
+  only: optional<Only>(),
+};
+
+/** The options of `diskStalls()`. */
+export interface DiskStallsOptions extends OptionsOf<typeof diskStallsOptions> {}
+
+/** The reads, writes and fsyncs of one server hang. A process on ports can only wait for its fsyncs. */
+export function diskStalls(options: DiskStallsOptions = {}): Nemesis {
   const kinds = [startsAt(diskStall, 1, (context) => ({ target: hosts(drawServer(context)) }))];
-  return limitable('diskStalls()', options, defaults, (times) => storm({ ...times, kinds }));
+  return limitable('diskStalls()', options, diskStallsOptions, (times) => storm({ ...times, kinds }));
 }

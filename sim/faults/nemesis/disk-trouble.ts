@@ -14,8 +14,10 @@ import { hosts } from '../targets.ts';
 import { count, fraction, orRange } from './number-rules.ts';
 import { limitable } from './only.ts';
 import type { Only } from './only.ts';
-import { checkAmounts, drawServer, drawWhole, onEachHost, startsAt, storm, stormOfChecked } from './storm.ts';
+import { drawServer, drawWhole, onEachHost, startsAt, storm, stormOfChecked } from './storm.ts';
 import type { Span } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 function restart(control: FaultControl, host: number): void {
   control.crash(host, false);
@@ -82,45 +84,52 @@ export const snapshotRotted = onEachHost(
   () => {},
 );
 
+const fsyncErrorsOptions = {
+  /** Start to start (default 1.5–5 s). */
+  everyMs: withDefault<Span>([1_500, 5_000]),
+  /** Until the server is started again (default 0.1–1.5 s). */
+  lastMs: withDefault<Span>([100, 1_500]),
+  /** The services or replicas that it may hit (default: all). */
+  only: optional<Only>(),
+};
+
+/** The options of `fsyncErrors()`. */
+export interface FsyncErrorsOptions extends OptionsOf<typeof fsyncErrorsOptions> {}
+
 /**
- * @param options.everyMs start to start (default 1.5–5 s)
- * @param options.lastMs until the server is started again (default 0.1–1.5 s)
- * @param options.only the services or replicas that it may hit (default: all)
  */
-export function fsyncErrors(
-  options: { readonly everyMs?: Span; readonly lastMs?: Span; readonly only?: Only } = {},
-): Nemesis {
-  const defaults = { everyMs: [1_500, 5_000], lastMs: [100, 1_500] } as const;
+export function fsyncErrors(options: FsyncErrorsOptions = {}): Nemesis {
   const kinds = [startsAt(fsyncError, 1, (context) => ({ target: hosts(drawServer(context)) }))];
-  return limitable('fsyncErrors()', options, defaults, (times) => storm({ ...times, kinds }));
+  return limitable('fsyncErrors()', options, fsyncErrorsOptions, (times) => storm({ ...times, kinds }));
 }
 
 /** So little that a write soon fails, and often in its middle. */
 const LITTLE_ROOM = [0, 300] as const;
 
+const fullDisksOptions = {
+  /** Start to start (default 1.5–5 s). */
+  everyMs: withDefault<Span>([1_500, 5_000]),
+  /** Until there is room again (default 0.3–2 s). */
+  lastMs: withDefault<Span>([300, 2_000]),
+  /** Whether the server is started again when there is room (default true). */
+  restart: withDefault(true),
+  /** How many more bytes fit on the disk (default 0–20,000; without a restart 0–300). */
+  roomBytes: optional<Span>(orRange(count(0, 300))),
+  /** The services or replicas that it may hit (default: all). */
+  only: optional<Only>(),
+};
+
+/** The options of `fullDisks()`. */
+export interface FullDisksOptions extends OptionsOf<typeof fullDisksOptions> {}
+
 /**
- * @param options.everyMs start to start (default 1.5–5 s)
- * @param options.lastMs until there is room again (default 0.3–2 s)
- * @param options.restart whether the server is started again when there is room (default true)
- * @param options.roomBytes how many more bytes fit on the disk (default 0–20,000; without a restart 0–300)
- * @param options.only the services or replicas that it may hit (default: all)
  */
-export function fullDisks(
-  options: {
-    readonly everyMs?: Span;
-    readonly lastMs?: Span;
-    readonly restart?: boolean;
-    readonly roomBytes?: Span;
-    readonly only?: Only;
-  } = {},
-): Nemesis {
-  const roomBytes = options.restart === false ? LITTLE_ROOM : ([0, 20_000] as const);
-  const defaults = { everyMs: [1_500, 5_000], lastMs: [300, 2_000], restart: true, roomBytes } as const;
-  checkAmounts('fullDisks()', options, { roomBytes: orRange(count(0, 300)) });
-  return limitable('fullDisks()', options, defaults, ({ everyMs, lastMs, ...chosen }) => {
+export function fullDisks(options: FullDisksOptions = {}): Nemesis {
+  return limitable('fullDisks()', options, fullDisksOptions, ({ everyMs, lastMs, ...chosen }) => {
+    const { roomBytes = chosen.restart ? [0, 20_000] : LITTLE_ROOM } = chosen;
     const kind = startsAt(chosen.restart ? diskFull : diskFullForAWhile, 1, (context) => ({
       target: hosts(drawServer(context)),
-      args: { roomBytes: drawWhole(chosen.roomBytes, context.random) },
+      args: { roomBytes: drawWhole(roomBytes, context.random) },
     }));
     return storm({ everyMs, lastMs, kinds: [kind] });
   });
@@ -136,24 +145,24 @@ const drawDamaged = (context: DrawContext): Pick<EpisodeDraft, 'target' | 'args'
   args: { power: context.random.below(2) },
 });
 
-/**
- * Damage to durable data, on a minority of the servers that is drawn for each run (the fault atlas).
- * @param options.everyMs start to start (default 1–3 s)
- * @param options.downMs how long the server stays down (default 0.1–1 s)
- * @param options.misdirected the share of cases in which a write has landed in the wrong place; the others
- *   are bit rot (default 0.3)
- */
-export function damage(
-  options: {
-    readonly everyMs?: Span;
-    readonly downMs?: Span;
-    readonly misdirected?: number;
-    readonly only?: Only;
-  } = {},
-): Nemesis {
-  const defaults = { everyMs: [1_000, 3_000], downMs: [100, 1_000], misdirected: 0.3 } as const;
-  checkAmounts('damage()', options, { misdirected: fraction });
-  return limitable('damage()', options, defaults, ({ everyMs, downMs, misdirected }) => {
+const damageOptions = {
+  /** Start to start (default 1–3 s). */
+  everyMs: withDefault<Span>([1_000, 3_000]),
+  /** How long the server stays down (default 0.1–1 s). */
+  downMs: withDefault<Span>([100, 1_000]),
+  /**
+   * The share of cases in which a write has landed in the wrong place; the others are bit rot (default 0.3).
+   */
+  misdirected: withDefault(0.3, fraction),
+  only: optional<Only>(),
+};
+
+/** The options of `damage()`. */
+export interface DamageOptions extends OptionsOf<typeof damageOptions> {}
+
+/** Damage to durable data, on a minority of the servers that is drawn for each run (the fault atlas). */
+export function damage(options: DamageOptions = {}): Nemesis {
+  return limitable('damage()', options, damageOptions, ({ everyMs, downMs, misdirected }) => {
     const weight = Math.round(misdirected * 1_000);
     return stormOfChecked({
       everyMs,
@@ -163,13 +172,19 @@ export function damage(
   });
 }
 
-/**
- * Snapshots of servers in the fault atlas rot while those servers run.
- * @param options.everyMs start to start (default 0.5–2 s)
- */
-export function rottingSnapshots(options: { readonly everyMs?: Span; readonly only?: Only } = {}): Nemesis {
+const rottingSnapshotsOptions = {
+  /** Start to start (default 0.5–2 s). */
+  everyMs: withDefault<Span>([500, 2_000]),
+  only: optional<Only>(),
+};
+
+/** The options of `rottingSnapshots()`. */
+export interface RottingSnapshotsOptions extends OptionsOf<typeof rottingSnapshotsOptions> {}
+
+/** Snapshots of servers in the fault atlas rot while those servers run. */
+export function rottingSnapshots(options: RottingSnapshotsOptions = {}): Nemesis {
   const kinds = [startsAt(snapshotRotted, 1, (context) => ({ target: drawAtlas(context) }))];
-  return limitable('rottingSnapshots()', options, { everyMs: [500, 2_000] }, ({ everyMs }) =>
+  return limitable('rottingSnapshots()', options, rottingSnapshotsOptions, ({ everyMs }) =>
     storm({ everyMs, lastMs: [1, 1], kinds }),
   );
 }

@@ -11,8 +11,10 @@ import { fraction } from './number-rules.ts';
 import { limitable } from './only.ts';
 import type { Only } from './only.ts';
 import { inward, listOf, outward, someClients } from './partitions.ts';
-import { checkAmounts, drawOrder, drawUs, startsAt, storm, withDefaults } from './storm.ts';
+import { drawOrder, drawUs, startsAt, storm, withDefaults } from './storm.ts';
 import type { Span } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 function stall(control: FaultControl, targets: readonly number[], episode: Episode): void {
   // Healing ends stalls on healed hosts only, so a random stall must end with the faults of the run.
@@ -68,17 +70,25 @@ export const isolatedStalledLeader: Fault = {
   },
 };
 
-/**
- * Leaders that are cut off with a stalled disk.
- * @param options.everyMs start to start (default 2–5 s)
- * @param options.lastMs how long they are cut off (default 0.5–1.2 s, so that the others elect a new leader)
- * @param options.longerMs how much longer their disk stalls (default 0.1–1.5 s)
- */
-export function isolatedStalledLeaders(
-  options: { readonly everyMs?: Span; readonly lastMs?: Span; readonly longerMs?: Span } = {},
-): Nemesis {
-  const defaults = { everyMs: [2_000, 5_000], lastMs: [500, 1_200], longerMs: [100, 1_500] } as const;
-  const { longerMs, ...times } = withDefaults('isolatedStalledLeaders()', options, defaults);
+const isolatedStalledLeadersOptions = {
+  /** Start to start (default 2–5 s). */
+  everyMs: withDefault<Span>([2_000, 5_000]),
+  /** How long they are cut off (default 0.5–1.2 s, so that the others elect a new leader). */
+  lastMs: withDefault<Span>([500, 1_200]),
+  /** How much longer their disk stalls (default 0.1–1.5 s). */
+  longerMs: withDefault<Span>([100, 1_500]),
+};
+
+/** The options of `isolatedStalledLeaders()`. */
+export interface IsolatedStalledLeadersOptions extends OptionsOf<typeof isolatedStalledLeadersOptions> {}
+
+/** Leaders that are cut off with a stalled disk. */
+export function isolatedStalledLeaders(options: IsolatedStalledLeadersOptions = {}): Nemesis {
+  const { longerMs, ...times } = withDefaults(
+    'isolatedStalledLeaders()',
+    options,
+    isolatedStalledLeadersOptions,
+  );
   return storm({
     ...times,
     kinds: [
@@ -94,54 +104,60 @@ export function isolatedStalledLeaders(
   });
 }
 
+const fsyncStallsOptions = {
+  /** Start to start (default 1–4 s). */
+  everyMs: withDefault<Span>([1_000, 4_000]),
+  /** How long a stall lasts (default 0.2–5 s). */
+  lastMs: withDefault<Span>([200, 5_000]),
+  /** The share of stalls that hit the current leader (default 0.3). Set it to 0 if there is no leader. */
+  leader: optional<number>(fraction),
+  /** The share that begin with a change of term (default 0.2). Set it to 0 for Node programs. */
+  inVote: optional<number>(fraction),
+  /**
+   * The services or replicas that it may hit (default: all). With it, the two shares are 0 by default,
+   * because services have no leader and no terms.
+   */
+  only: optional<Only>(),
+};
+
+/** The options of `fsyncStalls()`. */
+export interface FsyncStallsOptions extends OptionsOf<typeof fsyncStallsOptions> {}
+
 /**
- * @param options.everyMs start to start (default 1–4 s)
- * @param options.lastMs how long a stall lasts (default 0.2–5 s)
- * @param options.leader the share of stalls that hit the current leader (default 0.3). Set it to 0 if there
- *   is no leader.
- * @param options.inVote the share that begin with a change of term (default 0.2). Set it to 0 for Node
- *   programs.
- * @param options.only the services or replicas that it may hit (default: all). With it,
- *   the two shares are 0 by default, because services have no leader and no terms
  */
-export function fsyncStalls(
-  options: {
-    readonly everyMs?: Span;
-    readonly lastMs?: Span;
-    readonly leader?: number;
-    readonly inVote?: number;
-    readonly only?: Only;
-  } = {},
-): Nemesis {
+export function fsyncStalls(options: FsyncStallsOptions = {}): Nemesis {
   const shares = options.only === undefined ? { leader: 0.3, inVote: 0.2 } : { leader: 0, inVote: 0 };
-  const defaults = { everyMs: [1_000, 4_000], lastMs: [200, 5_000], ...shares } as const;
-  checkAmounts('fsyncStalls()', options, { leader: fraction, inVote: fraction });
-  return limitable('fsyncStalls()', options, defaults, ({ leader, inVote, ...times }) => {
-    const leaderWeight = Math.round(leader * 1_000);
-    const inVoteWeight = Math.round(inVote * 1_000);
-    return storm({
-      ...times,
-      kinds: [
-        startsAt(fsyncStall, Math.max(0, 1_000 - leaderWeight - inVoteWeight), (context) => {
-          const order = drawOrder(context);
-          const count = context.random.between(1, Math.max(1, context.servers >>> 1));
-          return { target: hosts(...order.slice(0, count)), args: { untilUs: context.faultPhaseUs } };
-        }),
-        startsAt(leaderFsyncStall, leaderWeight, (context) => ({
-          target: selected('leader'),
-          args: { untilUs: context.faultPhaseUs },
-        })),
-        {
-          fault: fsyncStallInVote,
-          weight: inVoteWeight,
-          draft: (context, atUs, durationUs) => ({
-            when: drawTrigger(atTermChange, atUs, context.random),
-            durationUs,
-            target: matched,
-            args: { untilUs: context.faultPhaseUs },
+  return limitable(
+    'fsyncStalls()',
+    options,
+    fsyncStallsOptions,
+    ({ leader = shares.leader, inVote = shares.inVote, ...times }) => {
+      const leaderWeight = Math.round(leader * 1_000);
+      const inVoteWeight = Math.round(inVote * 1_000);
+      return storm({
+        ...times,
+        kinds: [
+          startsAt(fsyncStall, Math.max(0, 1_000 - leaderWeight - inVoteWeight), (context) => {
+            const order = drawOrder(context);
+            const count = context.random.between(1, Math.max(1, context.servers >>> 1));
+            return { target: hosts(...order.slice(0, count)), args: { untilUs: context.faultPhaseUs } };
           }),
-        },
-      ],
-    });
-  });
+          startsAt(leaderFsyncStall, leaderWeight, (context) => ({
+            target: selected('leader'),
+            args: { untilUs: context.faultPhaseUs },
+          })),
+          {
+            fault: fsyncStallInVote,
+            weight: inVoteWeight,
+            draft: (context, atUs, durationUs) => ({
+              when: drawTrigger(atTermChange, atUs, context.random),
+              durationUs,
+              target: matched,
+              args: { untilUs: context.faultPhaseUs },
+            }),
+          },
+        ],
+      });
+    },
+  );
 }

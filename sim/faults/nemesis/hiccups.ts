@@ -10,6 +10,8 @@ import type { Only } from './only.ts';
 import { serversNamed } from './only.ts';
 import { BadFaultError, drawUs, onEachHost, storm, withDefaults } from './storm.ts';
 import type { Span } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 /** The lengths are in milliseconds. Each range is as likely as the others. */
 const USUAL_LENGTHS: readonly Span[] = [
@@ -28,17 +30,19 @@ export const hiccup = onEachHost(
   (control, host) => control.endHiccups?.(host),
 );
 
-/** Options of `hiccups()`. */
-export interface HiccupOptions {
+const hiccupOptions = {
   /** The services or replicas that it may hit. Default: all that run your own programs. */
-  readonly only?: Only;
+  only: optional<Only>(),
   /** The time from the start of one period with hiccups to that of the next (default 1–3 s). */
-  readonly everyMs?: Span;
+  everyMs: withDefault<Span>([1_000, 3_000]),
   /** How long such a period lasts (default 1–2 s). */
-  readonly lastMs?: Span;
+  lastMs: withDefault<Span>([1_000, 2_000]),
   /** The length of each hiccup within such a period (default: 0.1 ms to 2 s, mostly below 100 ms). */
-  readonly stillMs?: Span;
-}
+  stillMs: optional<Span>(),
+};
+
+/** Options of `hiccups()`. */
+export interface HiccupOptions extends OptionsOf<typeof hiccupOptions> {}
 
 /**
  * Lets time pass inside a callback, between two calls of `Date.now()`, `new Date()`, `performance.now()` or
@@ -46,8 +50,7 @@ export interface HiccupOptions {
  * @throws BadFaultError for an unknown option or service, or a wrong time
  */
 export function hiccups(options: HiccupOptions = {}): Nemesis {
-  const defaults = { only: [], everyMs: [1_000, 3_000], lastMs: [1_000, 2_000], stillMs: 0 } as const;
-  const { everyMs, lastMs } = withDefaults('hiccups()', options, defaults);
+  const { everyMs, lastMs } = withDefaults('hiccups()', options, hiccupOptions);
   const draft = (context: DrawContext, atUs: number, durationUs: number): EpisodeDraft =>
     draftHiccups(context, atUs, durationUs, options);
   return storm({ everyMs, lastMs, kinds: [{ fault: hiccup, weight: 1, draft }] });

@@ -12,6 +12,8 @@ import { slowInbound } from './links.ts';
 import { serversNamed, type Only } from './only.ts';
 import { leaderLinkCut } from './partitions.ts';
 import { checkElectionMs, withDefaults } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 /**
  * The percentages of the terms of one seed. Each seed has much of some kinds and nothing of others, which
@@ -28,16 +30,22 @@ interface Habits {
   readonly lateVotes: number;
 }
 
+const leaderChurnOptions = {
+  /** About one election timeout of the Raft (default 200). */
+  electionMs: withDefault(200, checkElectionMs),
+  /** The services or replicas that form the Raft (default: all servers). */
+  only: optional<Only>(),
+};
+
+/** The options of `leaderChurn()`. */
+export interface LeaderChurnOptions extends OptionsOf<typeof leaderChurnOptions> {}
+
 /**
  * Cuts off each new leader from its followers, one link after the other, until the next leader is elected. It
  * needs the observation `leaderElected`, the note `raft.leads`, or messages of Raft that Stormglass can read.
- * @param options.electionMs about one election timeout of the Raft (default 200)
- * @param options.only the services or replicas that form the Raft (default: all servers)
  */
-export function leaderChurn(options: { readonly electionMs?: number; readonly only?: Only } = {}): Nemesis {
-  const defaults = { electionMs: 200, only: undefined } as unknown as Required<typeof options>;
-  const { electionMs, only } = withDefaults('leaderChurn()', options, defaults);
-  checkElectionMs(electionMs);
+export function leaderChurn(options: LeaderChurnOptions = {}): Nemesis {
+  const { electionMs, only } = withDefaults('leaderChurn()', options, leaderChurnOptions);
   const timeoutUs = Math.round(electionMs * 1_000);
   return {
     faults: [leaderLinkCut, slowInbound],

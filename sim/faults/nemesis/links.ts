@@ -12,8 +12,10 @@ import { microseconds, orRange, rate } from './number-rules.ts';
 import type { Only } from './only.ts';
 import { limitable } from './only.ts';
 import { inward } from './partitions.ts';
-import { checkAmounts, drawOrder, drawWhole, startsAt, storm } from './storm.ts';
+import { drawOrder, drawWhole, startsAt, storm } from './storm.ts';
 import type { Span } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 /** Every one-way link from or to a target, without duplicates. */
 function touching(
@@ -137,15 +139,17 @@ function drawSome(context: DrawContext): readonly number[] {
   return order.slice(0, context.random.between(1, context.servers));
 }
 
-/** How often links are bad, for how long, and how bad. */
-export interface LinkOptions {
+const linkOptions = {
   /** The interval between starts (default 1–4 s). */
-  readonly everyMs?: Span;
+  everyMs: withDefault<Span>([1_000, 4_000]),
   /** The length of each (default 0.5–3 s). */
-  readonly lastMs?: Span;
+  lastMs: withDefault<Span>([500, 3_000]),
   /** The services whose links are hit (default: all servers). */
-  readonly only?: Only;
-}
+  only: optional<Only>(),
+};
+
+/** How often links are bad, for how long, and how bad. */
+export interface LinkOptions extends OptionsOf<typeof linkOptions> {}
 
 function linkStorm(fault: Fault, times: Required<Omit<LinkOptions, 'only'>>, amount: Span): Nemesis {
   return storm({
@@ -162,47 +166,71 @@ function linkStorm(fault: Fault, times: Required<Omit<LinkOptions, 'only'>>, amo
 const addedRate = orRange(rate);
 const addedDelay = orRange(microseconds);
 
-const usual = { everyMs: [1_000, 4_000], lastMs: [500, 3_000] } as const;
-
 /** The links of one server, of several or of all fail and recover every 40 ms. */
 export function flappingLinks(options: LinkOptions = {}): Nemesis {
-  return limitable('flappingLinks()', options, usual, (times) => linkStorm(flapping, times, 0));
+  return limitable('flappingLinks()', options, linkOptions, (times) => linkStorm(flapping, times, 0));
 }
 
-/** @param options.lossPpm how many more of a million messages are lost (default 5–40 %) */
-export function lossyLinks(options: LinkOptions & { readonly lossPpm?: Span } = {}): Nemesis {
-  checkAmounts('lossyLinks()', options, { lossPpm: addedRate });
-  return limitable(
-    'lossyLinks()',
-    options,
-    { ...usual, lossPpm: [50_000, 400_000] },
-    ({ lossPpm, ...times }) => linkStorm(lossy, times, lossPpm),
+const lossyLinksOptions = {
+  ...linkOptions,
+  /** How many more of a million messages are lost (default 5–40 %). */
+  lossPpm: withDefault<Span>([50_000, 400_000], addedRate),
+};
+
+/** The options of `lossyLinks()`. */
+export interface LossyLinksOptions extends OptionsOf<typeof lossyLinksOptions> {}
+
+/** The links of one server, of several or of all lose messages. */
+export function lossyLinks(options: LossyLinksOptions = {}): Nemesis {
+  return limitable('lossyLinks()', options, lossyLinksOptions, ({ lossPpm, ...times }) =>
+    linkStorm(lossy, times, lossPpm),
   );
 }
 
-/** @param options.delayUs how many microseconds longer a message takes (default 1–80 ms) */
-export function slowLinks(options: LinkOptions & { readonly delayUs?: Span } = {}): Nemesis {
-  checkAmounts('slowLinks()', options, { delayUs: addedDelay });
-  return limitable('slowLinks()', options, { ...usual, delayUs: [1_000, 80_000] }, ({ delayUs, ...times }) =>
+const slowLinksOptions = {
+  ...linkOptions,
+  /** How many microseconds longer a message takes (default 1–80 ms). */
+  delayUs: withDefault<Span>([1_000, 80_000], addedDelay),
+};
+
+/** The options of `slowLinks()`. */
+export interface SlowLinksOptions extends OptionsOf<typeof slowLinksOptions> {}
+
+/** The links of one server, of several or of all delay messages. */
+export function slowLinks(options: SlowLinksOptions = {}): Nemesis {
+  return limitable('slowLinks()', options, slowLinksOptions, ({ delayUs, ...times }) =>
     linkStorm(slow, times, delayUs),
   );
 }
 
-/** @param options.ppm how many of a million messages arrive twice (default 10–60 %) */
-export function duplicatingLinks(options: LinkOptions & { readonly ppm?: Span } = {}): Nemesis {
-  checkAmounts('duplicatingLinks()', options, { ppm: addedRate });
-  return limitable(
-    'duplicatingLinks()',
-    options,
-    { ...usual, ppm: [100_000, 600_000] },
-    ({ ppm, ...times }) => linkStorm(duplicating, times, ppm),
+const duplicatingLinksOptions = {
+  ...linkOptions,
+  /** How many of a million messages arrive twice (default 10–60 %). */
+  ppm: withDefault<Span>([100_000, 600_000], addedRate),
+};
+
+/** The options of `duplicatingLinks()`. */
+export interface DuplicatingLinksOptions extends OptionsOf<typeof duplicatingLinksOptions> {}
+
+/** The links of one server, of several or of all deliver messages twice. */
+export function duplicatingLinks(options: DuplicatingLinksOptions = {}): Nemesis {
+  return limitable('duplicatingLinks()', options, duplicatingLinksOptions, ({ ppm, ...times }) =>
+    linkStorm(duplicating, times, ppm),
   );
 }
 
-/** @param options.ppm how many of a million messages are overtaken by later ones (default 10–60 %) */
-export function reorderingLinks(options: LinkOptions & { readonly ppm?: Span } = {}): Nemesis {
-  checkAmounts('reorderingLinks()', options, { ppm: addedRate });
-  return limitable('reorderingLinks()', options, { ...usual, ppm: [100_000, 600_000] }, ({ ppm, ...times }) =>
+const reorderingLinksOptions = {
+  ...linkOptions,
+  /** How many of a million messages are overtaken by later ones (default 10–60 %). */
+  ppm: withDefault<Span>([100_000, 600_000], addedRate),
+};
+
+/** The options of `reorderingLinks()`. */
+export interface ReorderingLinksOptions extends OptionsOf<typeof reorderingLinksOptions> {}
+
+/** The links of one server, of several or of all reorder messages. */
+export function reorderingLinks(options: ReorderingLinksOptions = {}): Nemesis {
+  return limitable('reorderingLinks()', options, reorderingLinksOptions, ({ ppm, ...times }) =>
     linkStorm(reordering, times, ppm),
   );
 }

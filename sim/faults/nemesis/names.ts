@@ -11,6 +11,8 @@ import type { Only } from './only.ts';
 import { serversNamed } from './only.ts';
 import { drawUs, onEachHost, startsAt, storm, withDefaults } from './storm.ts';
 import type { Span } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 export const newAddress = onEachHost(
   { id: NEW_ADDRESS, sentence: 'A service is killed, and comes back under another IP address.' },
@@ -42,29 +44,27 @@ function movable(context: DrawContext): readonly number[] {
   return serversNamed(context, undefined).filter((host) => !fixed.some((one) => one.hosts.includes(host)));
 }
 
+const newAddressesOptions = {
+  /** The services that move (default: all, but for servers that others know by address). */
+  only: optional<Only | undefined>(),
+  /** Start to start (default 3–8 s). */
+  everyMs: withDefault<Span>([3_000, 8_000]),
+  /** How long the replica is away (default 0.2–2 s). */
+  downMs: withDefault<Span>([200, 2_000]),
+  /** How long DNS may keep returning the old address (default 0.5–5 s). */
+  dnsLateMs: withDefault<Span>([500, 5_000]),
+};
+
+/** The options of `newAddresses()`. */
+export interface NewAddressesOptions extends OptionsOf<typeof newAddressesOptions> {}
+
 /**
  * Kills one replica at a time, and starts it again under another IP address, with its files. DNS does not
  * list it meanwhile. Connecting to the old address fails with `EHOSTUNREACH` after 3 s.
- * @param options.only the services that move (default: all, but for servers that others know by address)
- * @param options.everyMs start to start (default 3–8 s)
- * @param options.downMs how long the replica is away (default 0.2–2 s)
- * @param options.dnsLateMs how long DNS may keep returning the old address (default 0.5–5 s)
  * @throws BadFaultError if an option or a name is unknown, or a time is wrong
  */
-export function newAddresses(
-  options: {
-    readonly only?: Only | undefined;
-    readonly everyMs?: Span;
-    readonly downMs?: Span;
-    readonly dnsLateMs?: Span;
-  } = {},
-): Nemesis {
-  const { only, everyMs, downMs, dnsLateMs } = withDefaults('newAddresses()', options, {
-    only: undefined,
-    everyMs: [3_000, 8_000],
-    downMs: [200, 2_000],
-    dnsLateMs: [500, 5_000],
-  });
+export function newAddresses(options: NewAddressesOptions = {}): Nemesis {
+  const { only, everyMs, downMs, dnsLateMs } = withDefaults('newAddresses()', options, newAddressesOptions);
   const serversOf = (context: DrawContext): readonly number[] =>
     only === undefined ? movable(context) : serversNamed(context, only);
   const kind = startsAt(newAddress, 1, (context) => ({
@@ -90,25 +90,27 @@ function askers({ servers, clients, services = [] }: DrawContext): number[] {
   return [...Array(servers + clients).keys()].filter((host) => !builtIn.includes(host));
 }
 
+const dnsFailuresOptions = {
+  /** The services whose lookups are hit (default: all of your programs, and the clients). */
+  only: optional<Only | undefined>(),
+  /** Start to start (default 2–6 s). Half of the runs also begin with such a time. */
+  everyMs: withDefault<Span>([2_000, 6_000]),
+  /** How long each time lasts (default 0.5–5 s). */
+  lastMs: withDefault<Span>([500, 5_000]),
+  /** The share of these faults in which lookups hang instead of failing (default 0.5). */
+  slow: withDefault(0.5),
+};
+
+/** The options of `dnsFailures()`. */
+export interface DnsFailuresOptions extends OptionsOf<typeof dnsFailuresOptions> {}
+
 /**
  * For a while, the name server fails or does not answer. `dns.lookup`, and so each new connection, then fails
  * with `EAI_AGAIN`, and `dns.resolve` with `ESERVFAIL`; or they wait until that time is over.
- * @param options.only the services whose lookups are hit (default: all of your programs, and the clients)
- * @param options.everyMs start to start (default 2–6 s). Half of the runs also begin with such a time
- * @param options.lastMs how long each time lasts (default 0.5–5 s)
- * @param options.slow the share of these faults in which lookups hang instead of failing (default 0.5)
  * @throws BadFaultError if an option or a name is unknown, or a time or the share is wrong
  */
-export function dnsFailures(
-  options: {
-    readonly only?: Only | undefined;
-    readonly everyMs?: Span;
-    readonly lastMs?: Span;
-    readonly slow?: number;
-  } = {},
-): Nemesis {
-  const defaults = { only: undefined, everyMs: [2_000, 6_000], lastMs: [500, 5_000], slow: 0.5 } as const;
-  const { only, slow, ...times } = withDefaults('dnsFailures()', options, defaults);
+export function dnsFailures(options: DnsFailuresOptions = {}): Nemesis {
+  const { only, slow, ...times } = withDefaults('dnsFailures()', options, dnsFailuresOptions);
   const aim = (context: DrawContext) => ({
     target: hosts(...(only === undefined ? askers(context) : serversNamed(context, only))),
   });

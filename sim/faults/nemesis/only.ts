@@ -5,6 +5,7 @@ import { oneOf } from '../../random/distributions.ts';
 import type { DrawContext, Nemesis } from '../faults.ts';
 import { confined } from '../targets.ts';
 import { BadFaultError, withDefaults } from './storm.ts';
+import type { OptionsOf, Schema, Settled, Option } from './option-schema.ts';
 
 /** The name of a service or of one of its replicas, or several of them. */
 export type Only = string | readonly string[];
@@ -36,19 +37,19 @@ export function serversNamed(
  * @param make gets the other options, with their defaults
  * @throws BadFaultError for an unknown option
  */
-export function limitable<O extends { readonly only?: Only }>(
+export function limitable<S extends Schema & { readonly only: Option<Only> }>(
   what: string,
-  given: O,
-  defaults: Omit<Required<NoInfer<O>>, 'only'>,
-  make: (options: Omit<Required<O>, 'only'>) => Nemesis,
+  given: OptionsOf<NoInfer<S>>,
+  schema: S,
+  make: (options: Omit<Settled<S>, 'only'>) => Nemesis,
 ): Nemesis {
-  const { only, ...options } = withDefaults(what, given, { ...defaults, only: undefined } as Required<O>);
+  const { only, ...options } = withDefaults(what, given, schema);
   const nemesis = make(options);
   if (only === undefined) return nemesis;
   return {
     ...nemesis,
     drawEpisodes(context) {
-      const named = serversNamed(context, only);
+      const named = serversNamed(context, only as Only);
       const atlas = named.flatMap((host, i) => (context.atlas.includes(host) ? [i] : []));
       const hostAt = (i: number): number => defined(named[i], 'a fault that takes `only` hits servers');
       return nemesis.drawEpisodes({ ...context, servers: named.length, atlas }).map((draft) => {

@@ -18,11 +18,13 @@ import {
   selected,
 } from '../targets.ts';
 import type { Moment } from '../targets.ts';
-import { forAll, frequency } from './number-rules.ts';
+import { frequency } from './number-rules.ts';
 import type { Only } from './only.ts';
 import { serversNamed } from './only.ts';
-import { BadFaultError, checkAmounts, drawOrder, startsAt, stormOfChecked, withDefaults } from './storm.ts';
+import { BadFaultError, drawOrder, startsAt, stormOfChecked, withDefaults } from './storm.ts';
 import type { Span, StormKind } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 /** A list in an episode's arguments; empty if it is missing. */
 export function listOf(episode: Episode, name: string): readonly number[] {
@@ -264,59 +266,47 @@ function isolatedAtMoment(fault: Fault, weight: number, moment: Moment): StormKi
   };
 }
 
+const partitionKinds = {
+  split: withDefault(0, frequency),
+  isolated: withDefault(0, frequency),
+  isolatedLeader: withDefault(0, frequency),
+  isolatedAtElection: withDefault(0, frequency),
+  isolatedAtTransfer: withDefault(0, frequency),
+  isolatedAtChange: withDefault(0, frequency),
+  oneWay: withDefault(0, frequency),
+  bridge: withDefault(0, frequency),
+  ring: withDefault(0, frequency),
+};
+
 /** Relative frequencies: integers ≥ 0. A kind that is left out does not occur. */
-export interface PartitionKinds {
-  readonly split?: number;
-  readonly isolated?: number;
-  readonly isolatedLeader?: number;
-  readonly isolatedAtElection?: number;
-  readonly isolatedAtTransfer?: number;
-  readonly isolatedAtChange?: number;
-  readonly oneWay?: number;
-  readonly bridge?: number;
-  readonly ring?: number;
-}
+export interface PartitionKinds extends OptionsOf<typeof partitionKinds> {}
+
+const partitionsOptions = {
+  /** Start to start (default 1–3 s). */
+  everyMs: withDefault<Span>([1_000, 3_000]),
+  /** How long each lasts (default 0.3–1.5 s). */
+  lastMs: withDefault<Span>([300, 1_500]),
+  /**
+   * The relative frequencies of the shapes `split`, `isolated`, `oneWay`, `bridge`, `ring`, `isolatedLeader`,
+   * `isolatedAtElection`, `isolatedAtTransfer` and `isolatedAtChange`. Only the first three work with `only`.
+   */
+  kinds: withDefault<PartitionKinds>({ split: 1, isolated: 1 }),
+  /** The services that are cut off, by the kinds `split`, `isolated` and `oneWay` (default: all servers). */
+  only: optional<Only | undefined>(),
+};
+
+/** The options of `partitions()`. */
+export interface PartitionsOptions extends OptionsOf<typeof partitionsOptions> {}
 
 /**
  * `isolatedLeader` and `oneWay` need the system's selector `leader`, `isolatedAtElection` its observation
  * `leaderElected`, `isolatedAtTransfer` its observation `transferStarted`, and `isolatedAtChange` its
  * observation `membersChanged`.
- * @param options.kinds the relative frequencies of the shapes `split`, `isolated`, `oneWay`, `bridge`,
- *   `ring`, `isolatedLeader`, `isolatedAtElection`, `isolatedAtTransfer` and `isolatedAtChange`. Only the
- *   first three work with `only`.
- * @param options.everyMs start to start (default 1–3 s)
- * @param options.lastMs how long each lasts (default 0.3–1.5 s)
- * @param options.only the services that are cut off, by the kinds `split`, `isolated` and `oneWay` (default:
- *   all servers)
  * @throws BadFaultError if every frequency is 0, or if `only` comes with another kind
  */
-export function partitions(
-  options: {
-    readonly everyMs?: Span;
-    readonly lastMs?: Span;
-    readonly kinds?: PartitionKinds;
-    readonly only?: Only | undefined;
-  } = {},
-): Nemesis {
-  const defaults = {
-    everyMs: [1_000, 3_000],
-    lastMs: [300, 1_500],
-    kinds: { split: 1, isolated: 1 },
-    only: undefined,
-  } as const;
-  const { kinds, only, ...times } = withDefaults('partitions()', options, defaults);
-  const weights = withDefaults<PartitionKinds>('partitions({ kinds })', kinds, {
-    split: 0,
-    isolated: 0,
-    isolatedLeader: 0,
-    isolatedAtElection: 0,
-    isolatedAtTransfer: 0,
-    isolatedAtChange: 0,
-    oneWay: 0,
-    bridge: 0,
-    ring: 0,
-  });
-  checkAmounts('partitions()', weights, forAll(weights, frequency), 'kinds.');
+export function partitions(options: PartitionsOptions = {}): Nemesis {
+  const { kinds, only, ...times } = withDefaults('partitions()', options, partitionsOptions);
+  const weights = withDefaults('partitions()', kinds, partitionKinds, 'kinds');
   const [unaimed] =
     Object.entries(weights).find(([kind, weight]) => weight > 0 && !/^(split|isolated|oneWay)$/.test(kind)) ??
     [];

@@ -9,8 +9,10 @@ import { hosts, selected } from '../targets.ts';
 import { fraction } from './number-rules.ts';
 import { limitable } from './only.ts';
 import type { Only } from './only.ts';
-import { checkAmounts, drawServer, onEachHost, startsAt, stormOfChecked } from './storm.ts';
+import { drawServer, onEachHost, startsAt, stormOfChecked } from './storm.ts';
 import type { Span } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 /** Pauses the process of each host. */
 export function pausing(id: string, sentence: string): Fault {
@@ -30,24 +32,23 @@ export const leaderPause = pausing(
   "The leader's process freezes for a while. Its clocks keep running.",
 );
 
-/**
- * Pauses of single servers.
- * @param options.everyMs start to start (default 1–4 s)
- * @param options.lastMs how long each lasts (default 0.2–2 s: longer than an election)
- * @param options.leader the share of pauses that hit the current leader (default 0)
- * @param options.only the services or replicas that it may hit (default: all)
- */
-export function pauses(
-  options: {
-    readonly everyMs?: Span;
-    readonly lastMs?: Span;
-    readonly leader?: number;
-    readonly only?: Only;
-  } = {},
-): Nemesis {
-  const defaults = { everyMs: [1_000, 4_000], lastMs: [200, 2_000], leader: 0 } as const;
-  checkAmounts('pauses()', options, { leader: fraction });
-  return limitable('pauses()', options, defaults, ({ leader, ...times }) => {
+const pausesOptions = {
+  /** Start to start (default 1–4 s). */
+  everyMs: withDefault<Span>([1_000, 4_000]),
+  /** How long each lasts (default 0.2–2 s: longer than an election). */
+  lastMs: withDefault<Span>([200, 2_000]),
+  /** The share of pauses that hit the current leader (default 0). */
+  leader: withDefault(0, fraction),
+  /** The services or replicas that it may hit (default: all). */
+  only: optional<Only>(),
+};
+
+/** The options of `pauses()`. */
+export interface PausesOptions extends OptionsOf<typeof pausesOptions> {}
+
+/** Pauses of single servers. */
+export function pauses(options: PausesOptions = {}): Nemesis {
+  return limitable('pauses()', options, pausesOptions, ({ leader, ...times }) => {
     const leaderWeight = Math.round(leader * 1_000);
     return stormOfChecked({
       ...times,

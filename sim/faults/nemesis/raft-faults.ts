@@ -10,17 +10,21 @@ import { slowLinks } from './links.ts';
 import { milliseconds } from './number-rules.ts';
 import { partitions } from './partitions.ts';
 import { pauses } from './pauses.ts';
-import { checkAmounts, checkElectionMs, storm, withDefaults } from './storm.ts';
+import { checkElectionMs, storm, withDefaults } from './storm.ts';
+import { withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
+
+const raftFaultsOptions = {
+  /** About one election timeout of the Raft, in milliseconds. Default: 200. */
+  electionMs: withDefault(200, checkElectionMs),
+  /** The time that a replica needs to start, if it is many election timeouts. Default: 0. */
+  startMs: withDefault(0, milliseconds),
+  /** Whether replicas crash and lose their power. A Raft needs a disk to survive that. Default: true. */
+  crashes: withDefault(true),
+};
 
 /** The options of `raftFaults()`. */
-export interface RaftFaultsOptions {
-  /** About one election timeout of the Raft, in milliseconds. Default: 200. */
-  readonly electionMs?: number;
-  /** The time that a replica needs to start, if it is many election timeouts. Default: 0. */
-  readonly startMs?: number;
-  /** Whether replicas crash and lose their power. A Raft needs a disk to survive that. Default: true. */
-  readonly crashes?: boolean;
-}
+export interface RaftFaultsOptions extends OptionsOf<typeof raftFaultsOptions> {}
 
 /** A nemesis that chooses among its classes. Coverage does not require each of them to have an effect. */
 export interface ChoosingNemesis extends Nemesis {
@@ -54,10 +58,7 @@ export type Aim = 'links' | 'leader' | 'nothing';
 
 /** @throws BadFaultError for an unknown or invalid option */
 export function aimedRaftFaults(options: RaftFaultsOptions, aim: Aim): readonly Nemesis[] {
-  const defaults = { electionMs: 200, startMs: 0, crashes: true };
-  const { electionMs, startMs, crashes: mayCrash } = withDefaults('raftFaults()', options, defaults);
-  checkElectionMs(electionMs);
-  checkAmounts('raftFaults()', options, { startMs: milliseconds });
+  const { electionMs, startMs, crashes: mayCrash } = withDefaults('raftFaults()', options, raftFaultsOptions);
   const span: Timeouts = (from, to, plusMs = 0) => [
     Math.ceil(from * electionMs + plusMs),
     Math.ceil(to * electionMs + plusMs),

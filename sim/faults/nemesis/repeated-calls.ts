@@ -5,7 +5,9 @@
 import type { Nemesis } from '../faults.ts';
 import { hosts } from '../targets.ts';
 import { frequency } from './number-rules.ts';
-import { checkAmounts, onEachHost, startsAt, stormOfChecked, withDefaults, type Span } from './storm.ts';
+import { onEachHost, startsAt, stormOfChecked, withDefaults, type Span } from './storm.ts';
+import { withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 export const doubleCall = onEachHost(
   {
@@ -26,24 +28,24 @@ export const retriedCall = onEachHost(
   () => {},
 );
 
-/** Options of `repeatedCalls()`. */
-export interface RepeatOptions {
+const repeatOptions = {
   /** The interval between two faults (default 0.3–1.5 s). */
-  readonly everyMs?: Span;
+  everyMs: withDefault<Span>([300, 1_500]),
   /** The relative frequency of calls that go out twice at once, as after a double click (default 1). */
-  readonly atOnce?: number;
+  atOnce: withDefault(1, frequency),
   /** The relative frequency of calls that are repeated after an unknown result (default 1). */
-  readonly afterUnknown?: number;
-}
+  afterUnknown: withDefault(1, frequency),
+};
+
+/** Options of `repeatedCalls()`. */
+export interface RepeatOptions extends OptionsOf<typeof repeatOptions> {}
 
 /**
  * Lets clients send some calls twice.
  * @throws BadFaultError if an option is wrong
  */
 export function repeatedCalls(options: RepeatOptions = {}): Nemesis {
-  const defaults = { everyMs: [300, 1_500], atOnce: 1, afterUnknown: 1 } as const;
-  const { everyMs, atOnce, afterUnknown } = withDefaults<RepeatOptions>('repeatedCalls()', options, defaults);
-  checkAmounts('repeatedCalls()', options, { atOnce: frequency, afterUnknown: frequency });
+  const { everyMs, atOnce, afterUnknown } = withDefaults('repeatedCalls()', options, repeatOptions);
   const onClient: Parameters<typeof startsAt>[2] = ({ servers, clients, random }) => ({
     target: clients === 0 ? hosts() : hosts(servers + random.below(clients)),
   });

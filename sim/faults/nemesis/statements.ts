@@ -7,6 +7,8 @@ import type { Fault, FaultControl, Nemesis } from '../faults.ts';
 import { aimed } from './answers.ts';
 import type { Only } from './only.ts';
 import { BadFaultError, storm, withDefaults, type Span } from './storm.ts';
+import { optional, withDefault } from './option-schema.ts';
+import type { OptionsOf } from './option-schema.ts';
 
 const release = (control: FaultControl): void => control.holdStatement?.(false);
 
@@ -29,17 +31,25 @@ export const overtakenStatement: Fault = {
   stop: release,
 };
 
-/** Options of `slowStatements()`. */
-export interface SlowStatementOptions {
+const slowStatementOptions = {
   /** Only statements that contain this text, in any case. Default: all that write or lock a row. */
-  readonly text?: string | undefined;
+  text: optional<string | undefined>((text) => {
+    if (typeof text !== 'string')
+      throw new BadFaultError(
+        `text is ${shown(text)}: it takes a part of a statement.`,
+        "text: 'UPDATE jobs'",
+      );
+  }),
   /** Only statements that these services send or get. Default: all. */
-  readonly only?: Only | undefined;
+  only: optional<Only | undefined>(),
   /** The interval between two faults (default 0.3–1.5 s). Each waits for a statement. */
-  readonly everyMs?: Span;
+  everyMs: withDefault<Span>([300, 1_500]),
   /** How long the statement pauses (default 50–600 ms). */
-  readonly lastMs?: Span;
-}
+  lastMs: withDefault<Span>([50, 600]),
+};
+
+/** Options of `slowStatements()`. */
+export interface SlowStatementOptions extends OptionsOf<typeof slowStatementOptions> {}
 
 /**
  * Lets single statements of SQL yield to others: after they have taken their snapshot, and before
@@ -48,10 +58,7 @@ export interface SlowStatementOptions {
  * @throws BadFaultError if an option is wrong
  */
 export function slowStatements(options: SlowStatementOptions = {}): Nemesis {
-  const defaults = { text: undefined, only: undefined, everyMs: [300, 1_500], lastMs: [50, 600] } as const;
-  const { text, only, ...times } = withDefaults<SlowStatementOptions>('slowStatements()', options, defaults);
-  if (text !== undefined && typeof text !== 'string')
-    throw new BadFaultError(`text is ${shown(text)}: it takes a part of a statement.`, "text: 'UPDATE jobs'");
+  const { text, only, ...times } = withDefaults('slowStatements()', options, slowStatementOptions);
   const pattern = { on: 'statement', ...(text !== undefined && { text }) } as const;
   return storm({ ...times, kinds: [aimed(slowStatement, pattern, only)] });
 }

@@ -9,8 +9,9 @@ import type { DrawContext, EpisodeDraft, Fault, FaultControl, Nemesis } from '..
 import type { Episode } from '../../plan.ts';
 import { earliestUs } from '../targets.ts';
 import { frequency, overlap } from './number-rules.ts';
-import { wrongName } from './option-names.ts';
 import { unquoted, wrongNumber, type NumberRules } from './option-numbers.ts';
+import { required, withDefault, wrongName, wrongValue } from './option-schema.ts';
+import type { OptionsOf, Schema, Settled } from './option-schema.ts';
 
 /** A triggered fault may start this much later than its earliest time. */
 const TRIGGER_SLACK_US = 250_000;
@@ -71,32 +72,38 @@ export class BadFaultError extends RangeError {
 }
 
 /**
- * The options of a function, with the defaults of those that are missing, and with numbers in strings read.
- * @throws BadFaultError if `given` has an unknown option, or a wrong time or flag
+ * The options of a fault, with the defaults of those that are missing, and with numbers in strings read. An
+ * option whose name ends with `Ms` must be a `Span`.
+ * @param nested the name of the option that `given` is the value of, such as `kinds`
+ * @throws BadFaultError if `given` has an unknown option, or a value that the schema refuses
  */
-export function withDefaults<O extends object>(
+export function withDefaults<S extends Schema>(
   what: string,
-  given: O,
-  defaults: Required<NoInfer<O>>,
-): Required<O> {
-  const wrong = wrongName<O>(what, given, defaults);
+  given: OptionsOf<NoInfer<S>>,
+  schema: S,
+  nested?: string,
+): Settled<S> {
+  const owner = nested === undefined ? what : what.replace('()', `({ ${nested} })`);
+  const wrong =
+    wrongName(owner, given, Object.keys(schema)) ?? wrongValue(what, given, schema, nested && `${nested}.`);
   if (wrong !== null) throw new BadFaultError(wrong.message, wrong.next);
-  const chosen = Object.entries(given).filter(([, value]) => value !== undefined);
-  for (const [name, value] of chosen) {
+  const values = Object.entries(schema).map(([name, { usual, rule }]) => {
+    const value = (given as Record<string, unknown>)[name];
+    if (value === undefined) return [name, usual];
     if (name.endsWith('Ms')) checkSpan(name, value as Span);
-    if (typeof defaults[name as keyof O] === 'boolean' && typeof value !== 'boolean')
+    if (typeof usual === 'boolean' && typeof value !== 'boolean')
       throw new BadFaultError(`${name} is ${shown(value)}: it takes true or false.`, `${name}: false`);
-  }
-  const takesNumbers = (name: string): boolean => typeof [defaults[name as keyof O]].flat()[0] === 'number';
-  const read = chosen.map(([name, value]) => [name, takesNumbers(name) ? unquoted(value) : value]);
-  return { ...defaults, ...Object.fromEntries(read) };
+    const takesNumbers = typeof rule === 'object' || typeof [usual].flat()[0] === 'number';
+    return [name, takesNumbers ? unquoted(value) : value];
+  });
+  return Object.fromEntries(values) as Settled<S>;
 }
 
 /**
  * Checks the numbers that are no spans of time, and prints a warning for each likely slip.
  * @throws BadFaultError if a value can mean nothing
  */
-export function checkAmounts<O>(what: string, given: O, rules: NumberRules<NoInfer<O>>, prefix = ''): void {
+function checkAmounts<O>(what: string, given: O, rules: NumberRules<NoInfer<O>>, prefix = ''): void {
   const wrong = wrongNumber<O>(what, given, rules, prefix);
   if (wrong !== null) throw new BadFaultError(wrong.message, wrong.next);
 }
@@ -143,29 +150,35 @@ function drawKind(kinds: readonly StormKind[], random: Random): StormKind {
   throw new Error(`no kind of fault at ${at} of ${total}`);
 }
 
+const stormOptions = {
+  /** The time from the start of one fault to that of the next. */
+  everyMs: required<Span>(),
+  /** How long a fault lasts. */
+  lastMs: required<Span>(),
+  /** The kinds of fault to draw from. */
+  kinds: required<readonly StormKind[]>(),
+  /** How many of its faults may be in force at once (default: any number). */
+  atOnceMax: withDefault(Infinity),
+};
+
+/** The options of `storm()`. */
+export interface StormOptions extends OptionsOf<typeof stormOptions> {}
+
 /**
  * Starts a fault every `everyMs` (start to start) for `lastMs`, until the faults of the run end. It skips an
  * instant if `atOnceMax` of its own faults are in force. A fault that waits for a trigger counts from when it
  * is armed.
  * @throws BadFaultError if no kind has a weight above 0, a number is wrong, or an option is unknown
  */
-export function storm(options: {
-  readonly everyMs: Span;
-  readonly lastMs: Span;
-  readonly kinds: readonly StormKind[];
-  readonly atOnceMax?: number;
-}): Nemesis {
+export function storm(options: StormOptions): Nemesis {
   checkAmounts('storm()', options, { atOnceMax: overlap });
   options.kinds?.forEach((kind, i) => checkAmounts('storm()', kind, { weight: frequency }, `kinds[${i}].`));
   return stormOfChecked(options);
 }
 
 /** `storm()` for a caller that has checked the weights and the overlap under the names of its own options. */
-export function stormOfChecked(options: Parameters<typeof storm>[0]): Nemesis {
-  // Named one by one, so that another name is refused.
-  const { everyMs, lastMs, kinds: given } = options;
-  const defaults = { everyMs, lastMs, kinds: given, atOnceMax: Infinity };
-  const { atOnceMax } = withDefaults('storm()', options, defaults);
+export function stormOfChecked(options: StormOptions): Nemesis {
+  const { everyMs, lastMs, kinds: given, atOnceMax } = withDefaults('storm()', options, stormOptions);
   const kinds = given.filter((kind) => kind.weight > 0);
   if (kinds.length === 0) {
     throw new BadFaultError(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type AtomicCallsOptions, checkOptions, settingsOf } from './options.ts';
+import { type AtomicCallsOptions, checkAtomicOptions, settingsOf } from './options.ts';
 
 test.each([
   [{ except: 'orders' }, "except of atomicCalls() takes a list of texts; got 'orders'."],
@@ -8,7 +8,7 @@ test.each([
   [{ effort: 0 }, 'effort of atomicCalls() takes a whole number from 1 to 8; got 0.'],
   [{ exept: [] }, 'exept'],
 ])('%j is refused', (options, message) =>
-  expect(() => checkOptions(options as AtomicCallsOptions)).toThrow(message),
+  expect(() => checkAtomicOptions(options as AtomicCallsOptions)).toThrow(message),
 );
 
 const request = (route: string, call: string) => [{ route, call }];

@@ -3,9 +3,11 @@ import { inspect } from 'node:util';
 import { shownArea } from '../../../../properties/backends/atomic/areas.ts';
 import { nameOfSingle } from '../../../../properties/backends/atomic/findings.ts';
 import { patternOf } from '../../../../properties/programs/patterns.ts';
-import { checkNames } from '../../../engine/author/check-names.ts';
+import { checkOptions } from '../../../engine/author/check-options.ts';
 import { ScenarioError } from '../../../engine/input/scenario-error.ts';
 import type { Request } from './trial.ts';
+import { optional } from '../../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../../sim/faults/nemesis/option-schema.ts';
 
 const KIND_NAMES = [
   'race',
@@ -27,8 +29,7 @@ const EFFORT_MAX = 8;
 /** A kind of trial of `atomicCalls()`. */
 export type KindName = (typeof KIND_NAMES)[number];
 
-/** Options of `atomicCalls()`. In their texts, `*` stands for any text. */
-export interface AtomicCallsOptions {
+const atomicCallsOptions = {
   /**
    * What to accept or leave out. Each violation prints the text that accepts it. A text is a route or a
    * client function (`POST /likes`), a pair (`POST /likes + DELETE /posts/*`), the partial writes of a route
@@ -36,16 +37,19 @@ export interface AtomicCallsOptions {
    * With data after a colon, it accepts only the race in that data (`POST /likes + POST /likes: posts
    * likes`).
    */
-  readonly except?: readonly string[];
+  except: optional<readonly string[]>(checkTexts),
   /** Also compares the bodies of responses: of all routes, or of these. Default: only their statuses. */
-  readonly bodies?: boolean | readonly string[];
+  bodies: optional<boolean | readonly string[]>(checkTexts),
   /** Turns warnings into violations: all with `true`, or those of the listed routes, functions and pairs. */
-  readonly rule?: boolean | readonly string[];
+  rule: optional<boolean | readonly string[]>(checkTexts),
   /** Kinds of trials to leave out, such as `['start-ups']`. A wrong name prints the valid ones. */
-  readonly skip?: readonly KindName[];
+  skip: optional<readonly KindName[]>(checkSkip),
   /** Multiplies all caps on the search: a whole number from 1 to 8 (default 1). */
-  readonly effort?: number;
-}
+  effort: optional<number>(checkEffort),
+};
+
+/** Options of `atomicCalls()`. In their texts, `*` stands for any text. */
+export interface AtomicCallsOptions extends OptionsOf<typeof atomicCallsOptions> {}
 
 /** The options on which a survey depends. */
 export type SurveyOptions = { readonly [Name in 'bodies' | 'skip' | 'effort']: AtomicCallsOptions[Name] };
@@ -67,34 +71,34 @@ export interface Settings {
 }
 
 /** @throws ScenarioError */
-export function checkOptions(options: AtomicCallsOptions): void {
-  checkNames('options of atomicCalls()', options, {
-    except: true,
-    bodies: true,
-    rule: true,
-    skip: true,
-    effort: true,
-  });
-  const { skip = [], effort = 1, ...texts } = options;
+export function checkAtomicOptions(options: AtomicCallsOptions): void {
+  checkOptions('atomicCalls()', options, atomicCallsOptions);
+}
+
+function checkEffort(effort: number): void {
   if (!Number.isInteger(effort) || effort < 1 || effort > EFFORT_MAX)
     throw new ScenarioError(
       `effort of atomicCalls() takes a whole number from 1 to ${EFFORT_MAX}; got ${inspect(effort)}.`,
       'Write effort: 2.',
     );
+}
+
+function checkSkip(skip: readonly KindName[]): void {
   if (!Array.isArray(skip) || skip.some((kind: KindName) => !KIND_NAMES.includes(kind)))
     throw new ScenarioError(
       `skip of atomicCalls() takes a list of these kinds: ${KIND_NAMES.join(', ')}; got ${inspect(skip)}.`,
       "Write skip: ['start-ups'].",
     );
-  for (const [name, value] of Object.entries(texts) as [string, unknown][]) {
-    const isTexts = Array.isArray(value) && value.every((text) => typeof text === 'string');
-    const takesBoolean = name !== 'except';
-    if (value === undefined || isTexts || (takesBoolean && typeof value === 'boolean')) continue;
-    throw new ScenarioError(
-      `${name} of atomicCalls() takes ${takesBoolean ? 'true, false or ' : ''}a list of texts; got ${inspect(value)}.`,
-      `Write ${name}: ['POST /orders'].`,
-    );
-  }
+}
+
+function checkTexts(value: unknown, name: string): void {
+  const isTexts = Array.isArray(value) && value.every((text) => typeof text === 'string');
+  const takesBoolean = name !== 'except';
+  if (isTexts || (takesBoolean && typeof value === 'boolean')) return;
+  throw new ScenarioError(
+    `${name} of atomicCalls() takes ${takesBoolean ? 'true, false or ' : ''}a list of texts; got ${inspect(value)}.`,
+    `Write ${name}: ['POST /orders'].`,
+  );
 }
 
 /** @param halfDone the exceptions of the warning `halfDone`, which also hold here */

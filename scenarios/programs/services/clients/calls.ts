@@ -2,12 +2,14 @@
 import type { Words } from '../../../../sim/random/distributions.ts';
 import { drawExponential } from '../../../../sim/random/distributions.ts';
 import { forAll, integer } from '../../../../sim/faults/nemesis/number-rules.ts';
-import { checkNames } from '../../../engine/author/check-names.ts';
+import { checkNames, checkOptions } from '../../../engine/author/check-options.ts';
 import { checkNumbers } from '../../../engine/author/check-numbers.ts';
 import type { PlannedOperation, Range, Workload } from '../../../engine/author/scenario.ts';
 import { drawRange, operationsMax, waitingTime } from '../../../engine/author/workload.ts';
 import { ScenarioError } from '../../../engine/input/scenario-error.ts';
 import { withSingleCalls } from './single-calls.ts';
+import { optional, pick } from '../../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../../sim/faults/nemesis/option-schema.ts';
 
 /** The argument of a call: plain data, because repros store it. */
 export interface CallFields {
@@ -30,23 +32,25 @@ export interface CallContext {
   readonly isReader?: boolean;
 }
 
-/** How often clients call. */
-export interface CallsOptions {
+export const callsOptions = {
   /** The mean pause between the calls of a client. Default: 10 to 200, and longer in `recorded()`. */
-  readonly thinkMs?: Range;
+  thinkMs: optional<Range>(),
   /**
    * Calls per second of all clients together, started whether or not earlier ones have ended; replaces
    * `thinkMs`.
    */
-  readonly perSecond?: number;
+  perSecond: optional<number>(),
   /** Relative frequency of functions (default 1 each): `{ pay: 5 }`. */
-  readonly weights?: { readonly [name: string]: number };
+  weights: optional<{ readonly [name: string]: number }>(),
   /**
    * The functions that only read: `['read']`. In some seeds, one client calls only these. That helps to
    * find stale reads, because a client that also writes would notice a deposed leader, and leave it.
    */
-  readonly readers?: readonly string[];
-}
+  readers: optional<readonly string[]>(),
+};
+
+/** How often clients call. */
+export interface CallsOptions extends OptionsOf<typeof callsOptions> {}
 
 /**
  * A workload of calls: `calls({ pay: ({ random }) => ({ order: random.below(50) }), balance: {} })`.
@@ -61,9 +65,9 @@ export function calls(
   if (names.length === 0) {
     throw new ScenarioError('calls() needs at least one function.', 'Write calls({ pay: { order: 1 } }).');
   }
-  checkNames('options of calls()', options, { thinkMs: true, perSecond: true, weights: true, readers: true });
+  checkOptions('calls()', options, callsOptions);
   const { weights: named = {}, readers = [] } = options;
-  checkNames('weights of calls()', named, Object.fromEntries(names.map((name) => [name, true])));
+  checkNames('weights of calls()', named, names);
   const { thinkMs = [10, 200], perSecond, weights = {} } = checkLoad(options);
   if (!Array.isArray(readers) || readers.some((name: string) => !names.includes(name))) {
     throw new ScenarioError(
@@ -108,6 +112,9 @@ export function calls(
 }
 
 const WEIGHT_MAX = 1_000;
+
+/** The options for the pace, which other workloads pass on to `calls()`. */
+export const paceOptions = pick(callsOptions, ['thinkMs', 'perSecond']);
 
 type Load = Omit<CallsOptions, 'readers'>;
 

@@ -4,7 +4,7 @@ import { inspect } from 'node:util';
 import type { Program, StandIn } from '../../../../sim/programs/index.ts';
 import { exportedNames } from '../../../../sim/programs/index.ts';
 import { slashed } from '../../../../sim/platform/real-paths.ts';
-import { checkNames } from '../../../engine/author/check-names.ts';
+import { checkFields } from '../../../engine/author/check-options.ts';
 import { clientName } from '../../../engine/author/host-names.ts';
 import type { OwnFunctions } from './callee.ts';
 import { clientOf } from './client.ts';
@@ -14,24 +14,37 @@ import type { Hosts, NamedService } from '../hosts.ts';
 import { knowing } from '../hosts.ts';
 import { addonsOf, standInsOf } from '../module-options.ts';
 import type { Awaited } from './readiness.ts';
-import { checkZone, fileAt, refuse, type Environment, type Service } from '../service.ts';
+import { checkZone, fileAt, refuse, type Environment, type Service, serviceFields } from '../service.ts';
 import type { HeadersOption } from './signing.ts';
 import { asTab } from './tab.ts';
 import type { System } from '../../types.ts';
+import { optional, required, pick } from '../../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../../sim/faults/nemesis/option-schema.ts';
 
-/** The module of the clients, with its settings. */
-export interface Client extends Pick<Service, 'modules' | 'addons'> {
+const clientFields = {
   /** The module whose exported functions the clients call, relative to the file that calls `services()`. */
-  readonly run: string;
+  run: required<string>(),
   /** Its environment variables, or a function that gets the client's number, from 1, and returns them. */
-  readonly env?: Environment | ((client: number) => Environment);
+  env: optional<Environment | ((client: number) => Environment)>((env) => {
+    if (typeof env !== 'function' && (typeof env !== 'object' || env === null || Array.isArray(env)))
+      refuse(
+        `env of the client must be an object or a function; got ${inspect(env)}`,
+        "Write env: { MODE: 'test' }.",
+      );
+  }),
   /**
    * Each client is a browser tab. It loads the builds of packages for browsers, and survives uncaught errors.
    * Its `window`, `fetch`, `WebSocket`, storage and IndexedDB behave as in Chromium. IndexedDB needs the
    * package `fake-indexeddb`. Default: false.
    */
-  readonly browser?: boolean;
-}
+  browser: optional<boolean>((browser) => {
+    if (typeof browser !== 'boolean')
+      refuse(`browser of the client must be true or false; got ${inspect(browser)}`, 'Write browser: true.');
+  }),
+};
+
+/** The module of the clients, with its settings. */
+export interface Client extends Pick<Service, 'modules' | 'addons'>, OptionsOf<typeof clientFields> {}
 
 /** Settings that a plan cannot hold. */
 interface ClientConfiguration {
@@ -112,21 +125,10 @@ function checkClient(given: string | Client): Client {
       `client must be a file, or have one as run; got ${inspect(given)}`,
       "Write client: './client.ts', or client: { run: './client.ts' }.",
     );
-  checkNames('the client of services()', client, {
-    run: true,
-    env: true,
-    browser: true,
-    modules: true,
-    addons: true,
+  checkFields('the client of services()', client, {
+    ...clientFields,
+    ...pick(serviceFields, ['modules', 'addons']),
   });
-  const { browser = false, env = {} } = client;
-  if (typeof browser !== 'boolean')
-    refuse(`browser of the client must be true or false; got ${inspect(browser)}`, 'Write browser: true.');
-  if (typeof env !== 'function' && (typeof env !== 'object' || env === null || Array.isArray(env)))
-    refuse(
-      `env of the client must be an object or a function; got ${inspect(env)}`,
-      "Write env: { MODE: 'test' }.",
-    );
   checkZone('client', environmentOf(client, 1));
   return client;
 }

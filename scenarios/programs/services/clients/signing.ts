@@ -9,6 +9,8 @@ import type { Guest } from '../../../../sim/programs/index.ts';
 import { supervisorOf } from '../../../../sim/supervisor.ts';
 import type { Workload } from '../../../engine/author/scenario.ts';
 import { ScenarioError } from '../../../engine/input/scenario-error.ts';
+import { optional } from '../../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../../sim/faults/nemesis/option-schema.ts';
 
 /** A request that a client is about to send. */
 export interface OutgoingRequest {
@@ -29,11 +31,13 @@ export interface OutgoingRequest {
  */
 export type ComputeHeaders = (request: OutgoingRequest) => { readonly [name: string]: string } | undefined;
 
-/** An option of `recorded()` and `openApi()`. */
-export interface HeadersOption {
+export const headersOption = {
   /** Computes headers for each request, just before it is sent: a signature of its body, for example. */
-  readonly headers?: ComputeHeaders;
-}
+  headers: optional<ComputeHeaders>(),
+};
+
+/** An option of `recorded()` and `openApi()`. */
+export interface HeadersOption extends OptionsOf<typeof headersOption> {}
 
 /** How to make one signature. Recordings and repros store it. */
 export interface Signature {

@@ -1,22 +1,26 @@
 /** A workload of random transactions, whose results show their order to `isolation()`. */
 import { integer } from '../../../../sim/faults/nemesis/number-rules.ts';
-import { checkNames } from '../../../engine/author/check-names.ts';
-import { checkNumbers } from '../../../engine/author/check-numbers.ts';
+import { checkOptions } from '../../../engine/author/check-options.ts';
 import type { Workload } from '../../../engine/author/scenario.ts';
-import { calls, type CallsOptions } from './calls.ts';
+import { calls, type CallsOptions, paceOptions } from './calls.ts';
+import { optional } from '../../../../sim/faults/nemesis/option-schema.ts';
+import type { OptionsOf } from '../../../../sim/faults/nemesis/option-schema.ts';
 
-/** The transactions of `transactionCalls()`, and how often clients call. */
-export interface TransactionCallsOptions extends Pick<CallsOptions, 'thinkMs' | 'perSecond'> {
+const transactionCallsOptions = {
   /** The number of keys, which are named `k0`, `k1` and so on. Fewer keys give more conflicts. Default: 4. */
-  readonly keys?: number;
+  keys: optional<number>(integer(1, 1_000_000, 4)),
   /** The greatest number of steps in a transaction. Default: 4. */
-  readonly steps?: number;
+  steps: optional<number>(integer(1, 1_000, 4)),
   /**
    * Each key holds one value instead of a list, and the steps are `r` and `w`. Use this only for a store that
    * cannot append, because a list shows the order of its writes, and so more anomalies. Default: false.
    */
-  readonly registers?: boolean;
-}
+  registers: optional<boolean>(),
+};
+
+/** The transactions of `transactionCalls()`, and how often clients call. */
+export interface TransactionCallsOptions
+  extends Pick<CallsOptions, 'thinkMs' | 'perSecond'>, OptionsOf<typeof transactionCallsOptions> {}
 
 /**
  * Calls the function `txn` of the clients' module with random transactions, such as
@@ -24,11 +28,8 @@ export interface TransactionCallsOptions extends Pick<CallsOptions, 'thinkMs' | 
  * transaction, and return them with the list that each read has found. No value is written twice.
  */
 export function transactionCalls(options: TransactionCallsOptions = {}): Workload {
-  const known = { keys: true, steps: true, registers: true, thinkMs: true, perSecond: true } as const;
-  checkNames('options of transactionCalls()', options, known);
-  const { registers = false, keys: _keys, steps: _steps, ...pace } = options;
-  const rules = { keys: integer(1, 1_000_000, 4), steps: integer(1, 1_000, 4) };
-  const { keys = 4, steps = 4 } = checkNumbers('transactionCalls()', options, rules);
+  const checked = checkOptions('transactionCalls()', options, { ...transactionCallsOptions, ...paceOptions });
+  const { registers = false, keys = 4, steps = 4, ...pace } = checked;
   return calls(
     {
       txn: ({ random, unique }) => ({
