@@ -84,6 +84,6 @@ function runAndList(scenario: Scenario, plan: ScenarioPlan): readonly Aftermath[
     requestAnswered: hear,
     faultStarted: ({ episode }) => aftermaths.push({ episode, hit: last, after: [] }),
   };
-  runUnchecked(scenario, plan, {}, [{ ...listening(listener), hears: ['requests'] }]);
+  runUnchecked(scenario, plan, { ...listening(listener), hears: ['requests'] });
   return aftermaths;
 }

@@ -5,7 +5,7 @@
 import type { Random } from '../../../core/ports.ts';
 import type { RunRecord } from '../../../properties/run/run-record.ts';
 import type { ClientPlan } from '../../engine/author/scenario.ts';
-import { notesOf } from './notes-of-run.ts';
+import { notesOf } from '../../engine/run/record-notes.ts';
 
 /** A connection that ends sooner after its last answer was not kept for later. */
 const IDLE_LEAST_US = 900_000;

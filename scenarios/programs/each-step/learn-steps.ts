@@ -1,18 +1,17 @@
 /** Makes a run without faults, and lists the moments at which a fault can hit one of the user's programs. */
-import type { Envelope, KnownObservation } from '../../../core/observe.ts';
+import { max } from 'd3-array';
 import { serviceAt } from '../../../properties/programs/services/service-at.ts';
-import type { Handlers, Property } from '../../../properties/property.ts';
 import { matchesRequest, type AnsweredRequest } from '../../../sim/faults/request-match.ts';
-import { heartbeat } from '../../../sim/heartbeat.ts';
 import type { Pattern } from '../../../sim/plan.ts';
 import { withWorld } from '../../engine/author/plan-parts.ts';
-import { runSeed } from '../../engine/run/run-seed.ts';
-import { listening } from '../runtime/listening.ts';
 import { leavingRefusals } from '../runtime/refusals.ts';
-import { stepsOf } from '../runtime/request-triggers.ts';
 import type { PlanContext } from '../schedule/experiments.ts';
 import { learn } from '../schedule/learning.ts';
 import type { ScenarioPlan, System, Scenario } from '../types.ts';
+import { rehearse } from '../../engine/run/rehearsal.ts';
+import { notesOf } from '../../engine/run/record-notes.ts';
+import type { PlacedNote } from '../../engine/run/record-notes.ts';
+import { answeredIn, routineIn } from '../runtime/rehearsed-requests.ts';
 
 /** A program has just made a note, or a server has just answered its request. */
 export interface Moment {
@@ -39,14 +38,14 @@ export function learnSteps({ scenario, drawn }: PlanContext, pass: number): Lear
     pass,
     inputs: () => plan,
     run() {
-      const steps = new StepListener(scenario.system);
-      const properties: Property[] = [{ ...listening(steps.on), hears: ['requests'] }];
-      const options = { plan, withTimeline: false, onProgress: heartbeat };
+      const unchecked: Scenario = { ...scenario, properties: [], learnt: new Map() };
       // The campaign's own seeds report what Stormglass does not simulate.
-      const watched: Scenario = { ...scenario, properties, learnt: new Map() };
-      leavingRefusals(() => runSeed(watched, pass + 1, options));
-      const moments = steps.all.filter(({ atUs }) => atUs < plan.world.phases.faultPhaseUs);
-      return { moments: distinct(moments), leaseUs: steps.leaseUs };
+      const { record } = leavingRefusals(() => rehearse(unchecked, plan, { wantsStacks: false }));
+      const notes = notesOf(record);
+      const steps = stepsIn(scenario.system, notes).filter(
+        ({ atUs }) => atUs < plan.world.phases.faultPhaseUs,
+      );
+      return { moments: distinct(steps), leaseUs: max(notes, leaseUsOf) ?? 0 };
     },
   });
   return { plan, ...learnt };
@@ -60,83 +59,51 @@ interface Step extends Moment {
   readonly work: string;
 }
 
-class StepListener {
-  readonly all: Step[] = [];
-  readonly on: Handlers;
-  leaseUs = 0;
-  readonly #system: System;
-  readonly #answered: AnsweredRequest[] = [];
-  readonly #routine = new Set<string>();
-  readonly #changes = new Map<string, number>();
-  readonly #notes = new Map<string, number>();
+function leaseUsOf({ note }: PlacedNote): number | null {
+  if (note.kind === 'recorded' && note.protocol?.name === 'lock.acquired') return note.protocol.ttlUs;
+  return note.kind === 'inGroup' && note.observation.kind === 'lockGranted'
+    ? (note.observation.ttlUs as number)
+    : null;
+}
 
-  constructor(system: System) {
-    this.#system = system;
-    const steps = stepsOf(system);
-    const hear = (note: KnownObservation, envelope: Envelope): void => {
-      if (note.kind === 'requestTaken' && note.facts?.routine !== undefined) this.#routine.add(note.request);
-      if (note.kind === 'requestAnswered' && note.facts?.isExpected === true) this.#routine.add(note.request);
-      if (note.kind === 'dataUsed' && note.before !== note.after)
-        this.#changes.set(note.request, (this.#changes.get(note.request) ?? 0) + 1);
-      const request = steps.hear(note, envelope);
-      if (request !== null) this.#requested(request, envelope.at);
-    };
-    this.on = {
-      requestTaken: hear,
-      dataUsed: hear,
-      statementRan: hear,
-      requestAnswered: hear,
-      recorded: ({ name, protocol }, envelope) => {
-        if (protocol?.name === 'lock.acquired') this.#leased(protocol.ttlUs);
-        this.#noted({ on: 'observation', kind: 'recorded', type: name }, name, envelope);
-      },
-      sometimes: ({ text }, envelope) =>
-        this.#noted({ on: 'observation', kind: 'sometimes' }, text, envelope),
-      inGroup: ({ observation }) => {
-        if (observation.kind === 'lockGranted') this.#leased(observation.ttlUs as number);
-      },
-    };
-  }
+function stepsIn(system: System, notes: readonly PlacedNote[]): readonly Step[] {
+  const kindAt = (host: number): string => serviceAt(system.services ?? [], host)?.kind ?? 'client';
+  const answered = answeredIn(system, notes);
+  const routine = routineIn(notes.map(({ note }) => note));
+  const requests: AnsweredRequest[] = [];
+  const changes = new Map<string, number>();
+  const counts = new Map<string, number>();
 
-  #leased(ttlUs: number | null): void {
-    this.leaseUs = Math.max(this.leaseUs, ttlUs ?? 0);
-  }
-
-  #isProgram(host: number): boolean {
-    return serviceAt(this.#system.services ?? [], host)?.kind === 'program';
-  }
-
-  #isClient(host: number): boolean {
-    return serviceAt(this.#system.services ?? [], host) === undefined;
-  }
-
-  #requested(request: AnsweredRequest, atUs: number): void {
-    this.#answered.push(request);
+  const ofRequest = (request: AnsweredRequest, atUs: number): Step[] => {
+    requests.push(request);
     const { step, sender: host, server, call } = request;
     // The fault of a client that only calls a service would end its call, and test nothing of the service.
-    const isOfProgram = this.#isProgram(host) || (this.#isClient(host) && !this.#isProgram(server));
-    if (!isOfProgram || this.#routine.has(request.request)) return;
+    const isOfProgram =
+      kindAt(host) === 'program' || (kindAt(host) === 'client' && kindAt(server) !== 'program');
+    if (!isOfProgram || routine.has(request.request)) return [];
     const match = { on: 'request', step, host } as const;
-    const nth = this.#answered.filter((one) => matchesRequest(match, one)).length;
-    const changes = this.#changes.get(request.request) ?? 0;
-    this.all.push({
-      match,
-      nth,
-      host,
-      atUs,
-      name: step,
-      changes,
-      work: `${host} ${call?.client} ${call?.id}`,
-    });
-  }
-
-  #noted(match: Pattern, name: string, { node: host, at: atUs }: Envelope): void {
+    const nth = requests.filter((one) => matchesRequest(match, one)).length;
+    const work = `${host} ${call?.client} ${call?.id}`;
+    return [{ match, nth, host, atUs, name: step, changes: changes.get(request.request) ?? 0, work }];
+  };
+  const ofNote = (match: Pattern, name: string, { host, atUs }: PlacedNote): Step[] => {
     const counted = `${match.kind} ${match.type}`;
-    const nth = (this.#notes.get(counted) ?? 0) + 1;
-    this.#notes.set(counted, nth);
-    if (this.#isProgram(host) || this.#isClient(host))
-      this.all.push({ match, nth, host, atUs, name, changes: 0, work: `${host} notes` });
-  }
+    const nth = (counts.get(counted) ?? 0) + 1;
+    counts.set(counted, nth);
+    const isOwn = kindAt(host) === 'program' || kindAt(host) === 'client';
+    return isOwn ? [{ match, nth, host, atUs, name, changes: 0, work: `${host} notes` }] : [];
+  };
+
+  return notes.flatMap((placed) => {
+    const { note } = placed;
+    if (note.kind === 'recorded')
+      return ofNote({ on: 'observation', kind: note.kind, type: note.name }, note.name, placed);
+    if (note.kind === 'sometimes') return ofNote({ on: 'observation', kind: note.kind }, note.text, placed);
+    if (note.kind === 'dataUsed' && note.before !== note.after)
+      changes.set(note.request, (changes.get(note.request) ?? 0) + 1);
+    const request = answered.get(placed);
+    return request === undefined ? [] : ofRequest(request, placed.atUs);
+  });
 }
 
 /** A step is tried in at most so many different surroundings. */

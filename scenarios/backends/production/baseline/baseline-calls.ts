@@ -3,7 +3,7 @@ import { group } from 'd3-array';
 import { requestsOf, type Request } from '../../../../properties/programs/requests/requests.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
 import { Calls, type EndedCall } from '../../../../properties/programs/services/calls.ts';
-import { notesOf, replayNotes } from '../notes-of-run.ts';
+import { notesOf, replayNotes } from '../../../engine/run/record-notes.ts';
 
 export interface BaselineCall extends Pick<EndedCall, 'id' | 'name' | 'fromUs' | 'toUs' | 'result'> {
   /** From 0. */

@@ -13,7 +13,7 @@ import type { System } from '../../../engine/author/scenario.ts';
 import { baselineCallsOf, type BaselineCalls } from './baseline-calls.ts';
 import { baselineStepsOf, type BaselineStep } from './baseline-steps.ts';
 import { idleLimitsOf } from '../idle-gaps.ts';
-import { eventOf, notesOf, replayNotes, type PlacedNote } from '../notes-of-run.ts';
+import { eventOf, notesOf, replayNotes, type PlacedNote } from '../../../engine/run/record-notes.ts';
 import { usualWorkOf } from './usual-work.ts';
 import type { Operations } from '../../../engine/run/phases.ts';
 import { shownCall } from '../../../../core/text/call-names.ts';

@@ -13,13 +13,13 @@ import type { PlanContext } from '../../../programs/schedule/experiments.ts';
 import type { ClientPlan, PlannedOperation } from '../../../engine/author/scenario.ts';
 import { learn, type Lesson } from '../../../programs/schedule/learning.ts';
 import { runSeed } from '../../../engine/run/run-seed.ts';
-import { recorderOf } from '../../../engine/run/what-led-to.ts';
 import { longerLoad } from '../longer-load.ts';
 import type { Draft } from '../pairs.ts';
 import { showOperations, showProgress } from '../../../engine/run/phases.ts';
 import { factsOf, type BaselineFacts } from './baseline-facts.ts';
 import { steererOf } from '../../../programs/runtime/steerer.ts';
 import type { Scenario, ScenarioPlan, Workload, RunOptions } from '../../../programs/types.ts';
+import { rehearse } from '../../../engine/run/rehearsal.ts';
 
 export const BASELINE_SEED = 1;
 /** Enough calls to see each function several times. */
@@ -62,10 +62,8 @@ export function baselineLesson(
     inputs: () => baselinePlanOf(context),
     run() {
       const plan = baselinePlanOf(context);
-      const recorder = recorderOf(scenario, plan);
-      recorder.wantsStacks = false;
-      runUnchecked(scenario, plan, { ...options, recorder });
-      const record = recorder.record(scenario.name, BASELINE_SEED, plan.world);
+      const rehearsing = { ...options, wantsStacks: false, onProgress: progressOf(plan) };
+      const { record } = rehearse(unchecked(scenario, []), plan, rehearsing);
       onRecord?.(record);
       return factsOf(scenario.system, record);
     },
@@ -102,24 +100,25 @@ export function planWithFaults({ scenario, drawn }: PlanContext, drafts: readonl
   return planWith(first, clients, drafts, untilUs);
 }
 
-export function runUnchecked(
-  scenario: Scenario,
-  plan: ScenarioPlan,
-  options: RunOptions,
-  listeners: readonly Property[] = [],
-): void {
-  const seconds = (us: number): number => Math.ceil(us / 1_000_000);
-  // What is learnt under other properties must not be mixed up with the scenario's own.
-  const unchecked = { ...scenario, properties: [processAlive, ...listeners], learnt: new Map() };
-  runSeed(unchecked, BASELINE_SEED, {
-    ...options,
+export function runUnchecked(scenario: Scenario, plan: ScenarioPlan, listener: Property): void {
+  runSeed(unchecked(scenario, [listener]), BASELINE_SEED, {
     plan,
     withTimeline: false,
-    onProgress(nowUs) {
-      heartbeat();
-      showProgress(`${seconds(nowUs)} of ${seconds(plan.world.phases.faultPhaseUs)} simulated seconds`);
-    },
+    onProgress: progressOf(plan),
   });
+}
+
+/** What is learnt under other properties must not be mixed up with the scenario's own. */
+function unchecked(scenario: Scenario, listeners: readonly Property[]): Scenario {
+  return { ...scenario, properties: [processAlive, ...listeners], learnt: new Map() };
+}
+
+function progressOf({ world }: ScenarioPlan): (nowUs: number) => void {
+  const seconds = (us: number): number => Math.ceil(us / 1_000_000);
+  return (nowUs) => {
+    heartbeat();
+    showProgress(`${seconds(nowUs)} of ${seconds(world.phases.faultPhaseUs)} simulated seconds`);
+  };
 }
 
 function planWith(

@@ -8,8 +8,8 @@ import type { StepTaken } from '../../../../properties/programs/services/steps.t
 import { fileAndLine } from '../../../../reports/timeline/step.ts';
 import { wordsOfStep } from '../../../../sim/faults/request-match.ts';
 import type { System } from '../../../engine/author/scenario.ts';
-import { stepsOf } from '../../../programs/runtime/request-triggers.ts';
-import { notesOf } from '../notes-of-run.ts';
+import { notesOf } from '../../../engine/run/record-notes.ts';
+import { answeredIn } from '../../../programs/runtime/rehearsed-requests.ts';
 
 export interface BaselineStep {
   /** The step is spelled as in `Pattern.step`. */
@@ -67,17 +67,19 @@ export function baselineStepsOf(system: System, record: RunRecord): readonly Bas
 }
 
 function seenIn(system: System, record: RunRecord): readonly Seen[] {
-  const steps = stepsOf(system);
+  const notes = notesOf(record);
+  const answered = answeredIn(system, notes);
   const requests = new Map(requestsOf(record).map((one) => [one.id, one]));
   const seen: Seen[] = [];
   const lastOn = new Map<string, Seen>();
-  for (const { note, host: node, atUs } of notesOf(record)) {
+  for (const placed of notes) {
+    const { note, host: node, atUs } = placed;
     const streaming =
       note.kind === 'dataSent' && note.form === 'body' ? lastOn.get(note.connection) : undefined;
     if (streaming?.taken.server === node) streaming.streamsUs = atUs - streaming.atUs;
-    const taken = steps.hear(note, { node, at: atUs });
+    const taken = answered.get(placed);
     const request = requests.get(taken?.request ?? '');
-    if (taken === null || request === undefined || isOfBuiltIn(system, taken)) continue;
+    if (taken === undefined || request === undefined || isOfBuiltIn(system, taken)) continue;
     const latest = { taken, request, atUs, streamsUs: 0 };
     seen.push(latest);
     lastOn.set(taken.connection, latest);

@@ -15,7 +15,7 @@ import type { BackgroundWork, Baseline } from '../../../../properties/baseline.t
 import { ErrorLog } from '../../../../properties/programs/services/error-log.ts';
 import { isStarting } from '../../../../properties/backends/health/fault-excuses.ts';
 import { runsUserCode, serviceNameAt } from '../../../../properties/programs/services/service-at.ts';
-import { eventOf, notesOf, replayNotes, type PlacedNote } from '../notes-of-run.ts';
+import { eventOf, notesOf, replayNotes, type PlacedNote } from '../../../engine/run/record-notes.ts';
 
 type Services = ProgramsPlan['services'];
 

@@ -10,6 +10,7 @@ import type { OfSubprocess } from '../../../../core/text/subprocess.ts';
 import { fileLabel, requestLabel, type CallPhase } from '../../../../properties/programs/card/step-keys.ts';
 import { factsOfRequest } from '../../../../properties/programs/requests/facts.ts';
 import { distinctNames } from './distinct-names.ts';
+import { routineIn } from '../../runtime/rehearsed-requests.ts';
 
 type Envelope = OfSubprocess & { readonly atUs: number; readonly host: number };
 export type Noted<Kind extends KnownObservation['kind'] = KnownObservation['kind']> = Extract<
@@ -82,12 +83,7 @@ function ofRequests(
   const traced = new Map(
     notes.flatMap((note) => (note.kind === 'requestTraced' ? [[note.request, note] as const] : [])),
   );
-  // Drivers try the digest of a script first, and send its text if the server does not know it.
-  const boundToFail = new Set(
-    notes.flatMap((note) =>
-      note.kind === 'requestAnswered' && note.facts?.isExpected === true ? note.request : [],
-    ),
-  );
+  const routine = routineIn(notes);
   const askers = requests.map((note): Asker & { readonly note: Noted<'requestTaken'> } => {
     const { place, stack = note.stack ?? [] } = traced.get(note.request) ?? note;
     return { note, label: requestLabel(factsOfRequest(note)), place, stack };
@@ -100,8 +96,8 @@ function ofRequests(
   );
   return askers.map((asker) => {
     const { note, label } = asker;
-    const { name, routine, scriptHash } = factsOfRequest(note);
-    const isRoutine = routine !== undefined || boundToFail.has(note.request);
+    const { name, scriptHash } = factsOfRequest(note);
+    const isRoutine = routine.has(note.request);
     const named = { label, name, line: lineOf(asker), isRoutine, isScript: scriptHash !== undefined };
     const given = wordsIn(note.text.replace('(script)', '')).filter((word) => word !== name);
     const words = [...(callsOfScripts.get(scriptHash) ?? []), ...given];

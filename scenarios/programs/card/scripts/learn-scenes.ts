@@ -7,10 +7,7 @@
 import type { KnownObservation } from '../../../../core/observe.ts';
 import { signatureOf } from '../../../../properties/programs/card/causes.ts';
 import { VICTIM } from '../../../../properties/programs/card/run-facts.ts';
-import { heartbeat } from '../../../../sim/heartbeat.ts';
 import type { Scenario, ScenarioPlan } from '../../../engine/author/scenario.ts';
-import { runSeed } from '../../../engine/run/run-seed.ts';
-import { recorderOf } from '../../../engine/run/what-led-to.ts';
 import { leavingRefusals } from '../../runtime/refusals.ts';
 import { learn } from '../../schedule/learning.ts';
 import type { Stated } from '../options.ts';
@@ -18,6 +15,7 @@ import type { Mode, Scene, SceneName } from './script.ts';
 import { stepsIn, type Steps } from './steps.ts';
 import { detailOf } from '../../../../properties/finding.ts';
 import { cardOf } from '../../../../reports/programs/card/cells.ts';
+import { rehearse } from '../../../engine/run/rehearsal.ts';
 
 export interface LearntScene extends Steps {
   readonly scene: Scene;
@@ -67,11 +65,10 @@ export function learnScenes(
 }
 
 function play(scenario: Scenario, plan: ScenarioPlan): Omit<LearntScene, 'scene' | 'seed'> {
-  const recorder = recorderOf(scenario, plan);
-  const options = { plan, recorder, goesOn: true, withTimeline: false, onProgress: heartbeat };
   // A use of something that Stormglass does not simulate is ignored here. The campaign's seeds report it.
-  const { findings } = leavingRefusals(() => runSeed(scenario, plan.world.seed, options));
-  const record = recorder.record(scenario.name, plan.world.seed, plan.world);
+  const { record, findings } = leavingRefusals(() =>
+    rehearse(scenario, plan, { goesOn: true, wantsStacks: true }),
+  );
   const all = record.observations.map(({ observation }) => observation as KnownObservation);
   const victim = all.find((one) => one.kind === 'cardAsked' && one.worker === VICTIM);
   const { call = -1, caller = 1 } = victim?.kind === 'cardAsked' ? victim : {};

@@ -10,6 +10,7 @@ import { fileLabel, stepKey } from '../../../../properties/programs/card/step-ke
 import { factsOfRequest } from '../../../../properties/programs/requests/facts.ts';
 import type { RunRecord } from '../../../../properties/run/run-record.ts';
 import { commandsIn, type Command, type Noted } from './commands.ts';
+import { notesOf } from '../../../engine/run/record-notes.ts';
 
 interface Named
   extends Pick<Command, 'label' | 'name' | 'line'>, Partial<Pick<Command, 'isRoutine' | 'isScript'>> {
@@ -42,10 +43,8 @@ const ON_THE_WAY_US = 300;
 /** No message and no system call takes longer. */
 const ARRIVED_US = 20_000;
 
-export function stepsIn({ observations, steps }: RunRecord): Steps {
-  const notes = observations.map(
-    ({ step, observation }) => ({ ...observation, atUs: steps.at[step], host: steps.host[step] }) as Noted,
-  );
+export function stepsIn(record: RunRecord): Steps {
+  const notes = notesOf(record).map(({ note, ...place }): Noted => ({ ...note, ...place }));
   const scene: Recorded = {
     commands: commandsIn(notes).toSorted((a, b) => a.atUs - b.atUs),
     moments: notes.filter((note) => note.kind === 'cardMoment'),
