@@ -1,4 +1,4 @@
-# What .ci/run and .ci/long share. They define a function `part_NAME` for each part, and end with `run_parts`.
+# What .ci/run and .ci/long share. They define a function `part_NAME` for each part.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -9,8 +9,10 @@ export NODE_OPTIONS=--v8-pool-size=1
 # The summary quotes the logs.
 export NO_COLOR=1
 
-logs=$(mktemp -d)
-trap 'rm -rf "$logs"' EXIT
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+# Where `step` writes.
+logs=$scratch
 
 # step NAME COMMAND...: runs a command, and keeps its output and its exit code for the summary.
 # A failed step does not stop the others.
@@ -36,8 +38,8 @@ need() {
   command -v "$1" >/dev/null && return
   local sudo
   sudo=$([ "$(id -u)" = 0 ] || echo sudo)
-  [ -e "$logs/updated" ] || $sudo apt-get update || true
-  touch "$logs/updated"
+  [ -e "$scratch/updated" ] || $sudo apt-get update || true
+  touch "$scratch/updated"
   # If this fails, the tests that need the package fail and say so.
   $sudo apt-get install -y --no-install-recommends "$2" || true
 }
@@ -46,8 +48,8 @@ need() {
 need_go() {
   [[ $(go env GOVERSION 2>/dev/null) != "go$1"* ]] || return 0
   # If this fails, the tests that need Go use the installed one, or fail and say so.
-  micromamba create -y -q -p "$logs/go$1" -c conda-forge "go-nocgo=$1" || return 0
-  PATH="$logs/go$1/bin:$PATH"
+  micromamba create -y -q -p "$scratch/go$1" -c conda-forge "go-nocgo=$1" || return 0
+  PATH="$scratch/go$1/bin:$PATH"
 }
 
 # The tests need a real Redis, xmllint, a browser and Go. Here they fail without them, and are not skipped.
@@ -59,27 +61,30 @@ need_test_programs() {
   [ -n "${STORMGLASS_CHROMIUM:-}" ] || need chromium chromium
 }
 
-# Runs the named parts, or all in the array `parts`, two at a time. Then it prints the summary.
-run_parts() {
-  local part running=0
+# Refuses a name that is not in the array `parts`. It then installs what the parts need, and builds.
+prepare() {
+  local part
   for part in "$@"; do
     [[ " ${parts[*]} " == *" $part "* ]] || { echo "There is no part $part. Choose from: ${parts[*]}" >&2; exit 2; }
   done
-  [ $# -gt 0 ] || set -- "${parts[@]}"
-
   # One after the other, because apt takes a lock.
   for part in "$@"; do
     if declare -F "prepare_$part" >/dev/null; then "prepare_$part"; fi
   done
   # This also builds: npm runs `postprepare`.
   step npm-ci npm ci --no-audit --no-fund
-
-  if [ "$(cat "$logs/npm-ci.code")" = 0 ]; then
-    for part in "$@"; do
-      [ $((running += 1)) -le 2 ] || wait -n
-      { ("part_$part") || step "$part" false; } &
-    done
-    wait
-  fi
-  node .ci/summary.mjs "$logs"
+  [ "$(cat "$logs/npm-ci.code")" = 0 ] || { node .ci/summary.mjs "$logs"; exit; }
 }
+
+# in_parallel COMMAND WORD...: runs the command once for each word, two at a time.
+in_parallel() {
+  local word running=0
+  for word in "${@:2}"; do
+    [ $((running += 1)) -le 2 ] || wait -n
+    "$1" "$word" &
+  done
+  wait
+}
+
+# run_part PART ARGUMENT...: a part that ends before its last step counts as a failed step.
+run_part() { ("part_$1" "${@:2}") || step "$1" false; }

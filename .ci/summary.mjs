@@ -1,17 +1,21 @@
 /**
  * Prints the end of a run of .ci/run or .ci/long: the slowest test files, what failed, and
- * `N passed, N failed`. Its argument is a folder with NAME.log and NAME.code for each step, and NAME.json if
- * the step ran Vitest.
+ * `N passed, N failed`. Its arguments are folders with NAME.log and NAME.code for each step, and NAME.json if
+ * the step ran Vitest. With `--units`, each folder is a unit of .ci/long, which has a file `seconds` once it
+ * has ended.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
+import { parseArgs, stripVTControlCharacters } from 'node:util';
 
 /** Some CI systems keep only the end of the output, so all failures together get this many lines. */
 const failureLines = 120;
 
-const folder = process.argv[2];
-const read = (name) => (existsSync(join(folder, name)) ? readFileSync(join(folder, name), 'utf8') : '');
+const { values, positionals: folders } = parseArgs({
+  options: { units: { type: 'boolean' } },
+  allowPositionals: true,
+});
+const read = (path) => (existsSync(path) ? readFileSync(path, 'utf8') : '');
 const linesOf = (text) =>
   stripVTControlCharacters(text)
     .split('\n')
@@ -23,13 +27,21 @@ function resultOf(step) {
   const tests = read(`${step}.json`);
   const result = tests === '' ? { files: [], passed: code === '0' ? 1 : 0, failures: [] } : JSON.parse(tests);
   if (code !== '0' && result.failures.length === 0)
-    result.failures.push({ name: `step ${step}, exit code ${code}`, log: read(`${step}.log`) });
+    result.failures.push({ name: `step ${basename(step)}, exit code ${code}`, log: read(`${step}.log`) });
   return result;
 }
 
-const results = readdirSync(folder)
-  .filter((name) => name.endsWith('.log'))
-  .map((name) => resultOf(basename(name, '.log')));
+function resultsIn(folder) {
+  // A unit that has not run has not passed.
+  if (values.units && read(join(folder, 'seconds')) === '')
+    return [
+      { files: [], passed: 0, failures: [{ name: `${basename(folder)} has not run to its end`, log: '' }] },
+    ];
+  const logs = readdirSync(folder).filter((name) => name.endsWith('.log'));
+  return logs.map((name) => resultOf(join(folder, basename(name, '.log'))));
+}
+
+const results = folders.flatMap(resultsIn);
 const failures = results.flatMap((result) => result.failures);
 const passed = results.reduce((sum, result) => sum + result.passed, 0);
 const slowest = results
@@ -37,6 +49,14 @@ const slowest = results
   .sort((a, b) => b.seconds - a.seconds)
   .slice(0, 20);
 
+if (values.units) {
+  console.log('\nThe units, and their real time:');
+  for (const folder of folders) {
+    const seconds = read(join(folder, 'seconds')).trim();
+    const state = existsSync(join(folder, 'passed')) ? 'passed' : 'FAILED';
+    if (seconds !== '') console.log(`${seconds.padStart(7)} s  ${basename(folder)} ${state}`);
+  }
+}
 if (slowest.length > 0) console.log('\nThe slowest test files:');
 for (const { path, seconds } of slowest) console.log(`${seconds.toFixed(1).padStart(7)} s  ${path}`);
 console.log();

@@ -86,7 +86,7 @@ test('a change that was written back survives', () => {
   ).toEqual(['b2']);
 });
 
-// docs/testbed/how-it-works.md states these assumptions.
+// docs/testbed/disks.md states these assumptions.
 describe.each([true, false])('with reordersNames: %s', (reordersNames) => {
   const move = (disk: Required<Disk>): void => {
     disk.makeFolder('d/e', true);

@@ -24,7 +24,7 @@ function run(options: string) {
 const change = (from: string, to: string): void =>
   writeFileSync(club, readFileSync(club, 'utf8').replace(from, to));
 
-test('one run lists each mistake once, those that spoil data first', () => {
+test('one run lists each mistake once, the worst first, and accepted ones stay known until they are mended', () => {
   cpSync(join(root, 'dev/programs/six'), folder, { recursive: true });
   installPackage(folder, 'express', 'ioredis', 'pg', '@electric-sql');
   expect(run('--until-covered').fresh).toEqual(
@@ -38,14 +38,12 @@ test('one run lists each mistake once, those that spoil data first', () => {
     ].map((pattern) => expect.stringMatching(pattern) as unknown),
   );
   expect(runNode(folder, [program, 'accept']).out).toContain('Added 6 findings');
-});
 
-test('they stay known when lines move, and other seeds run', () => {
+  // They stay known when lines move, and other seeds run.
   change('const pool', '// One.\n// Two.\nconst pool');
   expect(run('--first 19 --seeds 12')).toEqual({ code: 0, fresh: [], gone: [] });
-});
 
-test('a seventh mistake fails the run, and a mended one is gone', () => {
+  // A seventh mistake fails the run, and a mended one is gone.
   change("news.on('story', (story) => response.write(story));", 'setInterval(() => {}, 60_000);');
   const { code, fresh, gone } = run('--seeds 5');
   expect({ code, fresh }).toEqual({ code: 1, fresh: [expect.stringMatching(/^leak setInterval/)] });

@@ -48,7 +48,7 @@ export const cards: Section = {
     {
       id: 'card-progress',
       promise:
-        'A healthy caller does not [wait for long](../protocols/lock.md#waiting) while nobody works, unless a fault of that caller, of the holder or of their server explains it. Likewise, a semaphore loses no permit, and a barrier releases its participants once all of them have arrived. With `majoritySuffices: true`, callers also get through while a minority of the servers is away.',
+        'A healthy caller does not [wait for long](../reference/card-rules.md#waiting) while nobody works, unless a fault of that caller, of the holder or of their server explains it. Likewise, a semaphore loses no permit, and a barrier releases its participants once all of them have arrived. With `majoritySuffices: true`, callers also get through while a minority of the servers is away.',
       history: [
         'Worker A holds the lock, and worker B waits for it.',
         'A finishes its work and releases the lock, but the library does not wake B.',

@@ -65,10 +65,9 @@ export function learnScenes(
 }
 
 function play(scenario: Scenario, plan: ScenarioPlan): Omit<LearntScene, 'scene' | 'seed'> {
+  const options = { goesOn: true, wantsStacks: true };
   // A use of something that Stormglass does not simulate is ignored here. The campaign's seeds report it.
-  const { record, findings } = leavingRefusals(() =>
-    rehearse(scenario, plan, { goesOn: true, wantsStacks: true }),
-  );
+  const { record, findings } = leavingRefusals(() => rehearse(scenario, plan, options));
   const all = record.observations.map(({ observation }) => observation as KnownObservation);
   const victim = all.find((one) => one.kind === 'cardAsked' && one.worker === VICTIM);
   const { call = -1, caller = 1 } = victim?.kind === 'cardAsked' ? victim : {};
