@@ -45,7 +45,10 @@ test('the scenario passes without the planted bug', async () => {
 
 test('the line for CI writes its reports', async () => {
   const [, command] = /^- run: npx stormglass (.*)$/m.exec(readme)!;
-  expect(await project.run(command!.replace(/--seeds \d+/, '--seeds 1'))).toMatchObject({ code: 0 });
+  // `.ci/long campaign` runs the whole catalogue.
+  expect(await project.run(command!.replace(/--seeds \d+/, 'standard-chaos --seeds 1'))).toMatchObject({
+    code: 0,
+  });
   expect(readFileSync(join(project.folder, 'stormglass-out/junit.xml'), 'utf8')).toContain(
     'linearizable-register',
   );

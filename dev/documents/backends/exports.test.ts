@@ -1,7 +1,7 @@
 /** The package exports only what the manual names. */
 import { expect, test } from 'vitest';
 import * as core from '../../../core/index.ts';
-import * as properties from '../../../properties/index.ts';
+import * as properties from '../../../properties/programs/index.ts';
 import * as main from '../../../scenarios/backends/index.ts';
 import * as sim from '../../../sim/index.ts';
 import { allPages, readPage } from '../manual.test-support.ts';

@@ -47,7 +47,7 @@ export async function compareRepro(path: string): Promise<Comparison> {
 /** Copies the release's project, whose scenarios then import today's sources. */
 async function scenariosOf(repro: string, file: string): Promise<readonly Scenario[]> {
   const release = dirname(repro).replace(/\/repros$/, '');
-  const sources = JSON.stringify(pathToFileURL(join(dev, '../scenarios/index.ts')).href);
+  const sources = JSON.stringify(pathToFileURL(join(dev, '../scenarios/backends/index.ts')).href);
   const files = filesIn(release)
     .filter((path) => [release, join(release, dirname(file))].includes(dirname(path)))
     .map((path) => [

@@ -26,10 +26,10 @@ function short(placed: PlacedHistory): string {
 
 test('the text says how many operations fit, which one does not, and why', () => {
   expect(short(picture)).toBe(
-    '9 of 10 operations on the key L fit one order. put ledger = "c" → ok has no place: possible was held under 45.',
+    '9 of 10 operations on the key L fit one order. put ledger = "c" → ok cannot be linearized: the only possible state was held under 45.',
   );
   expect(short({ ...picture, possible: Array<string>(20).fill('held by c1') })).toMatch(
-    /possible were held by c1 and .*…\.$/,
+    /the possible states were held by c1 and .*…\.$/,
   );
 });
 

@@ -108,7 +108,7 @@ function shortForm(placed: PlacedHistory): Html {
     fit === 0
       ? html`No order fits the ${counted(operations, 'operation')}${on}.`
       : html`${exact(fit)} of ${counted(fit + 1, 'operation')}${on} fit one order.`;
-  return html`${fits} <code>${oneLine(odd.text, operationMax)}</code> has no place:
+  return html`${fits} <code>${oneLine(odd.text, operationMax)}</code> cannot be linearized:
     ${formatPossible(possible)}.`;
 }
 
@@ -116,9 +116,10 @@ function onKey({ key }: PlacedHistory): Html | null {
   return key === null ? null : html` on the key ${shortHtml(key, 24)}`;
 }
 
-/** `possible were 7 and 8`: as many states as fit. */
+/** `the possible states were 7 and 8`: as many states as fit. */
 function formatPossible(possible: readonly string[]): string {
-  return oneLine(`possible ${possible.length > 1 ? 'were' : 'was'} ${possible.join(' and ')}`, reasonMax);
+  const lead = possible.length > 1 ? 'the possible states were' : 'the only possible state was';
+  return oneLine(`${lead} ${possible.join(' and ')}`, reasonMax);
 }
 
 /** The operations that are not linearizable by themselves, as lanes. */
@@ -131,10 +132,12 @@ function smallerHtml(placed: PlacedHistory, run: RunHosts, room?: number): Html 
     <h3>The smaller history</h3>
     <p class="note">
       ${counted(smaller, 'operation')} of the ${exact(operations)}${onKey(placed)} suffice to show it${cut}.
-      Equally spaced; numbers say the place in the order.
+      Equally spaced; numbers give the place in the order.
     </p>
     ${placedLanesHtml(placed, run, 'The smaller history', room)}
-    <p class="placed-reason">What has no place, by ${whoHtml(odd, run)}: ${oneLine(reason, 900)}.</p>
+    <p class="placed-reason">
+      The operation that cannot be linearized, by ${whoHtml(odd, run)}: ${oneLine(reason, 900)}.
+    </p>
   </section>`;
 }
 

@@ -215,7 +215,7 @@ function titleOf({ operation, place, isOdd }: Bar): string {
   const { text, when, fromUs, toUs } = operation;
   const ended = toUs < 0 ? 'its outcome is unknown' : `ended ${instant(toUs)}`;
   const asked = when ?? `asked ${instant(fromUs)}, ${ended}`;
-  const placed = isOdd ? '; it has no place' : place > 0 ? `; place ${place}` : '';
+  const placed = isOdd ? '; it cannot be linearized' : place > 0 ? `; place ${place}` : '';
   return `${oneLine(text, 300)}; ${asked}${placed}`;
 }
 

@@ -9,7 +9,8 @@ const seeds = Array.from({ length: 25 }, (_, i) => ({
     [errorKey('order', 'error: permission denied')]: 50,
   },
 }));
-const sumOf = (all: typeof seeds) => all.reduce<Counters | undefined>((sum, one) => trimmed(addCounters(sum, one)), undefined);
+const sumOf = (all: typeof seeds) =>
+  all.reduce<Counters | undefined>((sum, one) => trimmed(addCounters(sum, one)), undefined);
 
 test('errors with ids do not push out the most frequent error', () => {
   expect(usualError(sumOf(seeds))).toEqual({ name: 'order', error: 'error: permission denied' });

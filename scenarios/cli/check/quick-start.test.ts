@@ -1,7 +1,7 @@
 /** `check` starts from cached code, in a copy of the package that has a cache of its own. */
 import {
   cpSync,
-  existsSync,
+  globSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -18,8 +18,8 @@ import { root, runNode } from '../tests/installed-package.test-support.ts';
 
 let folder = '';
 const cache = (): string => join(folder, 'node_modules/.cache/stormglass');
-const cachedCode = (): string[] =>
-  existsSync(cache()) ? readdirSync(cache()).map((name) => join(cache(), name)) : [];
+/** The folder also has Node's own compile cache. */
+const cachedCode = (): string[] => globSync(join(cache(), '*.code'));
 
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'stormglass-quick-'));

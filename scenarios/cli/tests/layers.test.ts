@@ -36,11 +36,20 @@ function sourcesLoadedBy(...args: string[]): string[] {
   );
 }
 
+/** What registers a layer, and for a campaign the sections that it adds to reports. */
+const registers = /\/(layer|traits|known-seeds)\.ts$/;
+const reports = /^reports\/|^properties\/\w+\/data\//;
+
 test.each([
-  [['run', 'leader-crash', '--seeds', '1'], 'core/raft/state.ts'],
-  [['check', join(root, 'dev/released/queue.jsonl')], 'properties/history/linearizability/check.ts'],
-])('%j loads nothing of the lower layers', (args, needed) => {
+  [['run', 'leader-crash', '--seeds', '1'], 'core/raft/state.ts', [registers, reports]],
+  [
+    ['check', join(root, 'dev/released/queue.jsonl')],
+    'properties/history/linearizability/check.ts',
+    [registers],
+  ],
+])('%j loads no runtime of a lower layer', (args, needed, allowed) => {
   const sources = sourcesLoadedBy(...args);
   expect(sources).toContain(needed);
-  expect(sources.filter((file) => ['programs', 'backends'].includes(layerOf(file)))).toEqual([]);
+  const lower = sources.filter((file) => layerOf(file) !== 'testbed');
+  expect(lower.filter((file) => !allowed.some((pattern) => pattern.test(file)))).toEqual([]);
 });

@@ -27,7 +27,7 @@ export function checkNumbers<O>(
 }
 
 /** `given`, in which the options that take numbers have no numbers in strings. */
-export function withUnquoted<O extends {}>(given: O, rules: NumberRules<NoInfer<O>>): O {
+export function withUnquoted<O>(given: O, rules: NumberRules<NoInfer<NonNullable<O>>>): O {
   const names = Object.keys(rules) as (keyof O)[];
   const quoted = names.filter((name) => [given[name]].flat().some((one) => typeof one === 'string'));
   if (quoted.length === 0) return given;

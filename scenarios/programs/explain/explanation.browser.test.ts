@@ -22,7 +22,7 @@ function explainedPage(): RunPage {
   run.ask('shop', 'redis', 'GET seat:3', { cause, answer: 'nil' });
   const slow = { fault: 'slow', hosts: [0], seq: 0.5, fromUs: 0, toUs: Infinity, cut: null };
   const record = { ...run.record(), faults: [{ ...slow, args: { amount: 250_000 } }] };
-  const about = { ...picturePage().about, servers: 2, hosts: 3, hostNames };
+  const about = { ...picturePage().about, servers: 2, hosts: 3, hostNames, traits: record.traits };
   const none = { linearizability: null, whatIf: null };
   const page = runPageOf({
     record,

@@ -4,8 +4,8 @@
  * are loaded without a type check, so `everyMS` would be ignored, and the default used in its place.
  *
  * ```ts
- * const smtpOptions = { port: optional<number>(integer(1, 65_535, 25)) };
- * export interface SmtpOptions extends OptionsOf<typeof smtpOptions> {}
+ * const pausesOptions = { leader: withDefault(0, fraction), only: optional<Only>() };
+ * export interface PausesOptions extends OptionsOf<typeof pausesOptions> {}
  * ```
  */
 import { nearest } from '../../../core/text/nearest.ts';

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stateMachine } from '../../../../core/host/state-machine.ts';
-import * as exported from '../../../../properties/index.ts';
+import * as exported from '../../../../properties/programs/index.ts';
 import type { Property } from '../../../../properties/property.ts';
 import { atomicCalls } from '../../../../scenarios/backends/atomic/atomic-calls.ts';
 import { healthy } from '../../../../scenarios/backends/production/healthy.ts';

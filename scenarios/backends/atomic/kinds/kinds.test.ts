@@ -16,7 +16,7 @@ async function renamed(program: string, style: Style): Promise<{ mistaken: Scena
   const entry = original['scenarios.mjs']!.split('\n').find((line) => line.startsWith(`  ${program}: `));
   const newNames = newNamesOf('parties', style, `1/${program}`, `${entry}\n${original[`${program}.mjs`]}`);
   const files = filesOf('parties', newNames);
-  const sources = JSON.stringify(join(import.meta.dirname, '../../../index.ts'));
+  const sources = JSON.stringify(join(import.meta.dirname, '../../index.ts'));
   const from = projectWith({
     ...files,
     'scenarios.ts': files['scenarios.mjs']!.replace("'stormglass'", sources),
