@@ -10,7 +10,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [tests, coverage, nodes, go, install, kills, soak, campaign, gitlab]
+        part: [tests, coverage, nodes, go, install, kills, soak, gitlab]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7

@@ -45,7 +45,7 @@ test('the scenario passes without the planted bug', async () => {
 
 test('the line for CI writes its reports', async () => {
   const [, command] = /^- run: npx stormglass (.*)$/m.exec(readme)!;
-  // `.ci/long campaign` runs the whole catalogue.
+  // `.ci/long soak` runs the whole catalogue.
   expect(await project.run(command!.replace(/--seeds \d+/, 'standard-chaos --seeds 1'))).toMatchObject({
     code: 0,
   });

@@ -116,8 +116,8 @@ describe('barrier-not-early', () => {
 
   test('does not count arrivals for another generation, repeated ones, or those of strangers', () => {
     const two = (): Script => run(barrierNotEarly).created('b').joined(1, 'x', 'y').arrived(1, 'x', 1);
-    expect(two().arrived(1, 'y', 7, tripped(1, 1)).only().message).toContain('1 of 2 had arrived');
-    expect(two().arrived(1, 'x', 1, tripped(1, 1)).only().message).toContain('1 of 2 had arrived');
+    expect(two().arrived(1, 'y', 7, tripped(1, 1)).only().message).toContain('only 1 of 2 participants');
+    expect(two().arrived(1, 'x', 1, tripped(1, 1)).only().message).toContain('only 1 of 2 participants');
     const stranger = run(barrierNotEarly).created('b').joined(1, 'x').arrived(1, 'y', 1, tripped(1, 1));
     expect(stranger.only().message).toContain('0 of 1 had arrived');
   });

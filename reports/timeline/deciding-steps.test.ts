@@ -53,7 +53,7 @@ describe('the timeline of a protocol keeps', () => {
       'n1 crashed',
       expect.stringMatching(/^n1 (re)?started/),
       expect.stringMatching(/^n1 restored the snapshot at 9 from the leader/),
-      expect.stringMatching(/^n1 answered a read .*, and replied to c0$/),
+      expect.stringMatching(/^n1 served a read .*, and replied to c0$/),
     ]);
   });
 

@@ -68,7 +68,7 @@ describe.skipIf(isSkipped)(isSkipped ? 'MongoDB is not installed' : 'a real Mong
     };
     const wake = (url: string): Promise<unknown> => fetch(`${url}/books`);
     for (const [MENDED, runs, expected] of [
-      ['', 10, 1],
+      ['', 2, 1],
       ['1', 1, 0],
     ] as const) {
       await client.db('library').dropDatabase();

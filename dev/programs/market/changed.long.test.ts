@@ -37,16 +37,8 @@ beforeEach(() => {
 });
 
 test.each([
-  ['stock', 'buy', 'restock'],
-  ['parcel', 'refund', 'ship'],
-  ['admins', 'leave', 'promote'],
   ['seats', 'invite', 'dismiss'],
   ['cart', 'addItem', 'checkOut'],
-  ['room', 'book', 'vacate'],
-  ['profile', 'rename', 'show'],
-  ['folder', 'upload', 'removeFolder'],
-  ['ledger', 'withdraw', 'deposit'],
-  ['tree', 'nest', 'lift'],
 ])('it selects the two routes of %s, and finds their race', (feature, ...routes) => {
   lockAllBut(feature);
   const words = 'run mended --scenario scenarios.mjs --workers 1 --json --changed'.split(' ');

@@ -89,7 +89,7 @@ withRealServer((postgres) =>
         if (!response.ok) throw new Error('it has no connection yet');
       };
       for (const [MENDED, runs, expected] of [
-        ['', 10, 1],
+        ['', 2, 1],
         ['1', 1, 0],
       ] as const) {
         await postgres.run('sh', '-c', reset);

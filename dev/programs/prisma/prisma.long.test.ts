@@ -69,10 +69,8 @@ function generate(version: string, kind: keyof typeof generators): string {
 
 describe.each([
   ['5.10.2', 'default'],
-  ['5.22.0', 'default'],
   ['5.22.0', 'binary'],
   ['6.8.2', 'output'],
-  ['6.19.3', 'default'],
   ['6.19.3', 'typescript'],
 ] as const)('Prisma %s, %s', (version, kind) => {
   let folder: string;

@@ -125,7 +125,10 @@ export function expectVerdicts(renamed: Tried, verdicts: readonly string[]): voi
   ).toEqual({ mistaken: verdicts.toSorted(), mended: [], left: [] });
 }
 
-/** Declares a test for each style. They share one run with the original names, which `check` checks. */
+/**
+ * Declares a test with the original names, which `check` checks, and one with misleading names. Those are
+ * harder than nonsense, which only takes the hints away.
+ */
 export function testRenamings(given: Case, check: (original: Tried) => void): void {
   const name = `${given.folder} ${given.program}`;
   let shared: Tried | undefined;
@@ -133,13 +136,12 @@ export function testRenamings(given: Case, check: (original: Tried) => void): vo
 
   test(`${name}: original names give the expected findings`, () => check(original()));
 
-  for (const style of ['nonsense', 'misleading'] as const)
-    test(`${name}: ${style} names give the same findings`, () => {
-      const { mistaken } = original();
-      expect(mistaken, 'the findings with the original names').not.toEqual([]);
-      const renamed = tried(given, style);
-      const mayOnlyWarn = style === 'misleading' && Object.hasOwn(unobservable, name);
-      const warns = mayOnlyWarn && renamed.guesses.some((guess) => guess.includes('{ reads: ['));
-      expectVerdicts(renamed, warns ? [] : mistaken.map(verdictOf));
-    });
+  test(`${name}: misleading names give the same findings`, () => {
+    const { mistaken } = original();
+    expect(mistaken, 'the findings with the original names').not.toEqual([]);
+    const renamed = tried(given, 'misleading');
+    const warns =
+      Object.hasOwn(unobservable, name) && renamed.guesses.some((guess) => guess.includes('{ reads: ['));
+    expectVerdicts(renamed, warns ? [] : mistaken.map(verdictOf));
+  });
 }

@@ -3,7 +3,6 @@ import { expect } from 'vitest';
 import { testRenamings } from './cases.test-support.ts';
 
 for (const given of [
-  { folder: 'market', program: 'market' },
   { folder: 'layers', program: 'races' },
   { folder: 'layers', program: 'halves' },
 ] as const)

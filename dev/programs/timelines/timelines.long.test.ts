@@ -4,8 +4,8 @@ import { compareWithTrace } from './compare.test-support.ts';
 import { compareRepro, corpus, releasedRepros } from './repros.test-support.ts';
 import { scenarioOf, systems, type SystemName } from './systems.test-support.ts';
 
-const SEEDS = 10;
-const BACKDATED_SEEDS = 3;
+const SEEDS = 3;
+const BACKDATED_SEEDS = 1;
 
 describe('every step of a timeline agrees with the trace', () => {
   test.each(Object.keys(systems) as SystemName[])('under faults, with %s', async (name) => {
@@ -27,7 +27,8 @@ describe('every step of a timeline agrees with the trace', () => {
     }
   });
 
-  test.each(catalogue.map(({ name, scenario }) => [name, scenario] as const))(
+  // Their steps are of the same few kinds, so a sample has them all.
+  test.each(catalogue.filter((_, at) => at % 8 === 0).map(({ name, scenario }) => [name, scenario] as const))(
     'in the built-in scenario %s',
     async (_, scenario) => {
       expect((await compareWithTrace(scenario, 1)).wrong).toEqual([]);

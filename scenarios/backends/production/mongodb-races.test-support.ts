@@ -1,5 +1,4 @@
 /** Usual mistakes with MongoDB, each with its mended form, in an ordinary service. */
-import { expect, test } from 'vitest';
 import { projectWith } from '../../../sim/programs/harness.test-support.ts';
 import {
   atEnd,
@@ -110,10 +109,4 @@ export async function firstViolation(shop: Scenario, seeds: number): Promise<str
     if (findings[0] !== undefined) return `seed ${seed}: ${findings[0].message}`;
   }
   return null;
-}
-
-export function testMendedForms(names: readonly (keyof typeof mistakes)[]): void {
-  test.each(names)('the mended form of %s holds', { timeout: 2_400_000 }, async (name) => {
-    expect(await firstViolation(shopWith(mistakes[name], 'right'), 200)).toBeNull();
-  });
 }

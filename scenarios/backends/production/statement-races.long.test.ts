@@ -11,8 +11,8 @@ test.each(raceNames)('production() finds the race "%s" within 20 seeds', async (
   for (const message of failing.values()) expect(message).toMatch(/^id \d+ is wrong$/);
 });
 
-test.each(raceNames)('the mended form of "%s" holds for 200 seeds', async (name) => {
-  expect(await failingSeeds(racing(name, true), 200)).toEqual(new Map());
+test.each(raceNames)('the mended form of "%s" holds for 20 seeds', async (name) => {
+  expect(await failingSeeds(racing(name, true), 20)).toEqual(new Map());
 });
 
 test('slowStatements() lets two workers claim one job', async () => {

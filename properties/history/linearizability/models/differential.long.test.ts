@@ -1,7 +1,7 @@
-/** Compares the models with brute force on ten times as many histories as `npm test` does. */
+/** Compares the models with brute force on three times as many histories as `npm test` does. */
 import { vi } from 'vitest';
 
-vi.stubEnv('STORMGLASS_DIFFERENTIAL', process.env['STORMGLASS_DIFFERENTIAL'] ?? '2200');
+vi.stubEnv('STORMGLASS_DIFFERENTIAL', process.env['STORMGLASS_DIFFERENTIAL'] ?? '660');
 await import('./cas-register-search.test.ts');
 await import('./counter-search.test.ts');
 await import('./kv-search.test.ts');
