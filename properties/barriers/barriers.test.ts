@@ -119,7 +119,7 @@ describe('barrier-not-early', () => {
     expect(two().arrived(1, 'y', 7, tripped(1, 1)).only().message).toContain('only 1 of 2 participants');
     expect(two().arrived(1, 'x', 1, tripped(1, 1)).only().message).toContain('only 1 of 2 participants');
     const stranger = run(barrierNotEarly).created('b').joined(1, 'x').arrived(1, 'y', 1, tripped(1, 1));
-    expect(stranger.only().message).toContain('0 of 1 had arrived');
+    expect(stranger.only().message).toContain('0 of 1 participants');
   });
 
   test('reports a trip with fewer participants than the minimum', () => {

@@ -54,7 +54,7 @@ export const readsConfirmed: Property = {
       const since = read.leaseUs === 0 ? 'since' : `later than ${seconds(read.leaseUs)} before`;
       return {
         rule: read.leaseUs === 0 ? 'no-quorum' : 'no-lease',
-        message: `${nameOf(node)} answered a read of ${nameOf(reader)} as the leader of term ${term}, although no quorum had responded to a heartbeat sent ${since} the read arrived.`,
+        message: `${nameOf(node)} served a read of ${nameOf(reader)} as the leader of term ${term}, although no quorum had responded to a heartbeat sent ${since} the read arrived.`,
         about: { term },
         expected: side(members.neededBy(node), 'So many voters must confirm that there is no newer leader.'),
         observed: side(String(by.length), `It was confirmed by ${by.map(nameOf).join(', ') || 'no voter'}.`),

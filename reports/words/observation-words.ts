@@ -94,7 +94,7 @@ const raft = {
   stateChecked: () => 'checked its state',
   recoveryRehearsed: () => 'had its recovery rehearsed',
   readArrived: (o, name) => `received a read of ${name(o.reader)}`,
-  readAnswered: (o, name) => `answered a read of ${name(o.reader)}`,
+  readAnswered: (o, name) => `served a read of ${name(o.reader)}`,
   readServed: (o) =>
     `served a read from its state at index ${o.index}${o.leading ? ', as leader' : ''}${o.byLease === true ? ' with a lease' : ''}`,
   transferStarted: (o, name) => `began to hand its leadership of term ${o.term} to ${name(o.target)}`,

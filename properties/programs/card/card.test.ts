@@ -435,7 +435,10 @@ describe('a script', () => {
 
   test('takes a renewal that arrives after the work for that step', () => {
     const [finding] = run({}, [...paused(), ...overlap, uses(2.3, 1, 'PEXPIRE', 'two', null)]).findings;
-    expect(finding).toMatchObject({ place: 'lock.js:30', card: { harm: 'inside PEXPIRE orders' } });
+    expect(finding).toMatchObject({
+      place: 'lock.js:30',
+      detail: { card: { harm: 'inside PEXPIRE orders' } },
+    });
   });
 
   test('blames no command if the holder has removed its own record', () => {

@@ -31,7 +31,7 @@ const card: CardLayout = {
   columns: [{ id: 'exclusion' }, { id: 'fencing' }, { id: 'progress' }],
   blind: [{ title: 'other races', why: 'They cannot be tried.' }],
 };
-const about = { name: 'mine', file: null, line: null, digest: null, minSeeds: 10, card };
+const about = { name: 'mine', file: null, line: null, digest: null, minSeeds: 10, layout: card };
 const empty = emptyTally({ ...about, properties: [], faults: [], goals: [], assumptions: [] }, 1, 10);
 
 const scripts = (counts: readonly (readonly [...ScriptCount, number])[]) =>

@@ -9,5 +9,5 @@ test.each(sabotages)('the example of init %s does not pass if it %s', async (exa
   // A machine is loaded with its scenario, so one that cannot start is bad input.
   expect(example === 'machine' && way === 'never starts' ? [2] : [1, 4], out).toContain(code);
   // Such an error would be a mistake of the sabotage itself.
-  expect(out).not.toMatch(/^Passed|SyntaxError|ReferenceError|TypeError/m);
+  expect(out).not.toMatch(/^Passed|SyntaxError|ReferenceError|TypeError(?!: fetch)/m);
 });

@@ -156,7 +156,7 @@ describe('the timeline of a planted bug has the decisive steps', () => {
         /^n\d became leader of term 2/,
         /^c\d got the response: get k0 → 4000435/,
         /^c\d asked: get k0/,
-        /^n2 answered a read/,
+        /^n2 served a read/,
         /^c\d got the response: get k0/,
       ],
     },

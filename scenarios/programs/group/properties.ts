@@ -14,6 +14,7 @@ import type { Handlers, Property, WatchContext } from '../../../properties/prope
 import { Watchers } from '../../../properties/watchers.ts';
 import { propertiesOfMachine } from '../../machine/properties.ts';
 import { hears } from '../../../properties/property.ts';
+import { replicaKind } from '../../engine/author/system-kind.ts';
 
 /** The observations of the world about one host that those checkers need. */
 const ofHosts = [
@@ -70,7 +71,7 @@ function watched(
   const facts = {
     ...context,
     servers: hosts.filter((host) => context.servers.includes(host)),
-    system: 'core' as const,
+    traits: replicaKind.traits,
     timings: { ...timings, ...options.timings, rhoPpm: options.rhoPpm ?? defaultRhoPpm },
     programs: undefined,
   };

@@ -2,7 +2,7 @@
  * Makes Node's modules for a program. `names/modules.ts` says which of their names are Node's own, simulated
  * or refused.
  */
-import { createRequire, isBuiltin } from 'node:module';
+import { isBuiltin } from 'node:module';
 import { isOwn } from '../engine/own-modules.ts';
 import { clusterModule } from '../engine/private-modules.ts';
 import { nodeError, unsupported } from '../errors/errors.ts';
@@ -25,10 +25,9 @@ import { makeVm } from '../node/vm/vm.ts';
 import type { Guest } from '../program/guest.ts';
 import { isClusterWorker } from '../program/process-table.ts';
 import { seenBy } from '../program/seen-node.ts';
+import { realModule } from '../engine/real-module.ts';
 
 type Make = (guest: Guest) => object;
-
-const real = createRequire(import.meta.url) as (id: string) => object;
 
 /** Programs get the thread's own instance of these. */
 const ofThread = new Set([
@@ -62,17 +61,17 @@ const simulated: { readonly [module: string]: Make } = {
   v8: makeV8,
   vm: makeVm,
   worker_threads: makeWorkerThreads,
-  zlib: () => copyOf(real('zlib')),
+  zlib: () => copyOf(realModule('zlib')),
 };
 
 /** @param name without `node:` */
 export function makeBuiltin(guest: Guest, name: string): unknown {
   const seen = seenBy(guest);
   if (!isCheckedModule(name) || name in refusedModules) throw unknownModule(name);
-  if (name in streamClasses) return (real('stream') as Record<string, unknown>)[streamClasses[name]!];
+  if (name in streamClasses) return (realModule('stream') as Record<string, unknown>)[streamClasses[name]!];
   if (name in same) return same[name]!(guest);
   if (name in simulated) return admit(name, simulated[name]!(guest), seen);
-  if (ofThread.has(name)) return admitShared(name, real(name), seen);
+  if (ofThread.has(name)) return admitShared(name, realModule(name), seen);
   if (!isOwn(name)) return admit(name, {}, seen);
   // The library admits its public modules when it loads them. It needs all names of its private ones itself.
   const exports = guest.library(name);

@@ -2,7 +2,7 @@
  * Lists the objects of JavaScript and Node that all programs of a thread share, and that programs may change:
  * classes, prototypes, modules.
  */
-import { createRequire, SourceMap } from 'node:module';
+import { SourceMap } from 'node:module';
 import { createHistogram, constants as ofPerformance } from 'node:perf_hooks';
 import { osConstants } from '../linux/numbers.ts';
 import type { SharedObject } from '../monkey-patches/monkey-patches.ts';
@@ -13,8 +13,7 @@ import { GetAddrInfoReqWrap } from '../node/dns/queries.ts';
 import { WebAssembly } from '../node/language/language.ts';
 import { TCP } from '../node/net/sockets.ts';
 import { fetchClasses } from './fetch-client.ts';
-
-const real = createRequire(import.meta.url);
+import { realModule } from '../engine/real-module.ts';
 
 /** Modules of Node that programs get as they are, or whose classes they get. */
 const modules = [
@@ -60,7 +59,7 @@ export function sharedObjects(): readonly SharedObject[] {
   for (const name of Object.getOwnPropertyNames(global))
     if (!own.includes(name) && isChecked(name)) visit(name, global[name]);
   for (const module of modules) {
-    const exports = real(`node:${module}`) as object;
+    const exports = realModule(`node:${module}`);
     // Node creates some of them when they are first read. That would look like a change.
     Object.values(exports);
     visit(module, exports);

@@ -1,14 +1,12 @@
 /** Applies the verdicts to the exports of a module. */
-import { createRequire } from 'node:module';
 import { privateIds } from '../engine/private-modules.ts';
 import { unsupported } from '../errors/errors.ts';
 import type { SeenNode } from '../program/seen-node.ts';
 import { removedFrom } from './removed.ts';
 import { isVisible, verdictOf, verdictsOf } from './verdicts.ts';
+import { realModule } from '../engine/real-module.ts';
 
 type Names = Record<string, unknown>;
-
-const real = createRequire(import.meta.url);
 
 export const inspectorAdvice =
   'Switch off the profiler or debugger that calls it, or replace its package with `modules`.';
@@ -31,7 +29,7 @@ const ofFunctions = ['length', 'name', 'prototype', 'arguments', 'caller'];
 export function admit<T extends object>(module: string, exports: T, seen: SeenNode): T {
   for (const name of hiddenIn(module, exports, seen)) Reflect.deleteProperty(exports, name);
   for (const name of refusedIn(module, seen)) {
-    const nodes = (name in exports ? exports : real(`node:${module}`)) as Names;
+    const nodes = (name in exports ? exports : realModule(`node:${module}`)) as Names;
     if (!(name in nodes)) continue;
     const advice = instead[`${module}.${name}`] ?? instead[module] ?? 'Leave it out in simulated runs.';
     const value = refusal(`${module === 'process' ? '' : 'node:'}${module}.${name}`, nodes[name], advice);

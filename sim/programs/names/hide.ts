@@ -2,7 +2,6 @@
  * Hides the members of shared objects that nobody has checked. A new version of Node may add one that reads
  * the real clock.
  */
-import { createRequire } from 'node:module';
 import { createHistogram } from 'node:perf_hooks';
 import { unsupported } from '../errors/errors.ts';
 import { currentGuest } from '../program/current.ts';
@@ -10,8 +9,7 @@ import type { Holder } from '../program/intercept.ts';
 import { intercept } from '../program/intercept.ts';
 import { allowedMembers, refusedMembers } from './members.ts';
 import { verdictOf, wordsIn } from './verdicts.ts';
-
-const real = createRequire(import.meta.url);
+import { realModule } from '../engine/real-module.ts';
 
 /** Modules whose own objects programs can reach, not only copies. */
 export const sharedModules = [
@@ -56,7 +54,7 @@ export function checkedObjects(): ReadonlyMap<object, (name: string) => boolean>
   for (const [, object, names] of entriesOf(allowedMembers + refusedMembers))
     add(object, (name) => names.includes(name));
   for (const module of sharedModules)
-    add(real(`node:${module}`) as object, (name) => verdictOf(module, name) !== undefined);
+    add(realModule(`node:${module}`) as object, (name) => verdictOf(module, name) !== undefined);
   return checked;
 }
 
@@ -82,7 +80,7 @@ function entriesOf(
 function objectAt(path: string): unknown {
   const [root = '', ...steps] = path.split('.');
   let object: unknown = root.startsWith('node:')
-    ? real(root)
+    ? realModule(root)
     : (nameless[root] ?? (globalThis as unknown as Holder)[root]);
   for (const step of steps)
     if (isObject(object))

@@ -35,7 +35,7 @@ describe('the steps in a record', () => {
   const read = (...events: (readonly [number, number, object])[]) =>
     stepsIn({
       observations: events.map(([, , observation], step) => ({ step, observation })),
-      steps: { at: events.map(([at]) => at), host: events.map(([, host]) => host) },
+      steps: { at: events.map(([at]) => at), host: events.map(([, host]) => host), seq: [...events.keys()] },
     } as unknown as RunRecord).steps;
 
   test("have the library's line, and neither that of the driver, of a helper, nor of the adapter", () => {

@@ -2,15 +2,13 @@
  * Node's module `http2`. Many packages load it and never use it, so its library is evaluated only when a
  * program asks for more than constants.
  */
-import { createRequire } from 'node:module';
 import type { Guest } from '../../program/guest.ts';
+import { realModule } from '../../engine/real-module.ts';
 
 type Names = Record<string, unknown>;
 
-const real = createRequire(import.meta.url);
-
 export function makeHttp2Module(guest: Guest): object {
-  const nodes = real('http2') as Names;
+  const nodes = realModule('http2') as Names;
   const exports: Names = { constants: nodes['constants'] };
   const define = (name: string, value: unknown): void =>
     void Object.defineProperty(exports, name, {
