@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { folderWith, runHosts } from '../harness.test-support.ts';
 import type { Files, Host } from '../harness.test-support.ts';
 import { isSpelled } from './spelling.ts';
@@ -58,6 +58,16 @@ test('two checkouts in different folders show a program the same paths', async (
     '/app/other.mjs file:///app/other.mjs',
   ]);
   expect(await runIn('far/away (2)/b')).toEqual(one);
+});
+
+test('a program keeps its folder if a package of the test replaces process.cwd', async () => {
+  const from = checkOut('a', { 'main.mjs': "console.log((await import('node:path')).resolve('.'));" });
+  await run(from);
+  const { cwd } = process;
+  onTestFinished(() => void (process.cwd = cwd));
+  const cached = cwd();
+  process.cwd = () => cached;
+  expect((await run(from)).lines).toEqual(['/app']);
 });
 
 test('a real path in the code of a program still leads to its file, and reports name real files', async () => {

@@ -3,23 +3,24 @@ import process from 'node:process';
 import { currentGuest } from '../../program/current.ts';
 import type { Guest } from '../../program/guest.ts';
 import type { Holder } from '../../program/intercept.ts';
-import { intercept, interceptProperty } from '../../program/intercept.ts';
+import { interceptProperty } from '../../program/intercept.ts';
 import { handleUncaught } from './uncaught.ts';
 
 /** Once for each thread. */
 export function interceptProcess(): void {
-  // The working directory for node:path.
-  intercept(process as unknown as Holder, 'cwd', ({ globals }) => (globals['process'] as NodeJS.Process).cwd);
   interceptProperties();
   interceptEvents();
 }
 
-/** Node's shared modules read these, for `util.parseArgs` and for colours in messages. */
+/**
+ * Node's shared modules read these, for `path.resolve`, `util.parseArgs` and colours in messages. A package of
+ * the test may replace them later, as graceful-fs does with `cwd`, and that must not reach a program.
+ */
 function interceptProperties(): void {
   const holder = process as unknown as Holder;
   const environment = {};
   interceptProperty(holder, 'env', () => environment);
-  for (const name of ['argv', 'stdout', 'stderr'] as const)
+  for (const name of ['cwd', 'argv', 'stdout', 'stderr'] as const)
     interceptProperty(holder, name, (guest) => (guest.globals['process'] as NodeJS.Process)[name]);
 }
 
