@@ -101,7 +101,7 @@ export type MessageObservation =
        * later message comes without this field.
        */
       apart?: ReadingApart;
-      /** The program's lines that sent it, the innermost first. Only runs that are told have them. */
+      /** The program's lines that sent it, the innermost first. Only recorded runs have them. */
       lines: readonly string[];
       disk?: DiskWrites;
     }

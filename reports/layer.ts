@@ -1,6 +1,6 @@
 /**
  * What a lower layer adds to the reports: the details of its findings, its counters and its sections. The
- * reports call what is registered here, and know no card, trial or service. This half of a layer's contract
+ * reports call what is registered here. This half of a layer's contract
  * needs no simulator, so `stormglass report` can print any result without loading its scenario.
  */
 import type { ZodRawShape } from 'zod';
@@ -48,7 +48,7 @@ export interface Treatment {
   readonly room?: Room | undefined;
   /** The message without an opening that all findings of the property share, for lists. */
   readonly shortMessage?: string | undefined;
-  /** The long form of its `details`. They have the way to its lines of code, so a report adds none. */
+  /** The long form of its `details`. It lists the calls that led to its line, so a report adds no stack. */
   readonly wholeDetails?: readonly string[] | undefined;
   /** A further line of code, inside the function that `place` calls. */
   readonly innerPlace?: string | undefined;
@@ -60,7 +60,7 @@ export interface Treatment {
   readonly needsTimeline?: boolean;
   /** Its run has only what it needs, so it is not shrunk. */
   readonly isSmallest?: boolean;
-  /** It is the finding of a cause in this row, and stands for all violations with that cause. */
+  /** Its row in a table of results. The finding stands for all violations of that row with its cause. */
   readonly row?: string;
   /** Set if its scenario excuses it. */
   readonly limit?: Limit;

@@ -10,14 +10,18 @@ const ofTestbed = [
   { kind: 'lost-folder', keys: ['consequence'] },
 ];
 
-export function storedFinding({ detail, ...finding }: Finding): Omit<Finding, 'detail'> {
-  if (detail === undefined) return finding;
-  const { kind: _, ...fields } = detail;
+const allKinds = () => [...detailKinds.values(), ...ofTestbed];
+
+export function storedFinding(given: Finding): Omit<Finding, 'detail'> {
+  const { detail, ...finding } = given;
+  // A user's property may have a `detail` of its own, which stays as it is.
+  if (!allKinds().some(({ kind }) => kind === detail?.kind)) return given;
+  const { kind: _, ...fields } = detail!;
   return { ...finding, ...fields };
 }
 
 export function findingIn(stored: object): Finding {
-  const found = [...detailKinds.values(), ...ofTestbed].find(({ keys }) => keys.some((key) => key in stored));
+  const found = allKinds().find(({ keys }) => keys.some((key) => key in stored));
   if (found === undefined) return stored as Finding;
   const fields = (isOfDetail: boolean): object =>
     Object.fromEntries(Object.entries(stored).filter(([key]) => found.keys.includes(key) === isOfDetail));

@@ -503,12 +503,12 @@ function inOrder(
 
 /**
  * A step that describes no message still gets an arrow if a message caused it, which then reads
- * `append → appended entry 8`. Hosts with names run programs, whose messages are steps of their own.
+ * `append → appended entry 8`. Messages on a connection are steps of their own.
  */
 function arrowOf(record: RunRecord, { step, text, arrow, action = text }: Candidate): StepArrow | undefined {
   if (arrow !== undefined) return { ...arrow, text: plain(arrow.text) };
   const from = senderOf(record, step);
-  if (from === undefined || record.hostNames !== undefined) return undefined;
+  if (from === undefined || record.traits?.hasConnections === true) return undefined;
   const { steps, messages } = record;
   const label = messages.label[steps.message[step]!]!;
   return { from, to: steps.host[step]!, kind: 'request', text: `${label} → ${plain(action)}` };

@@ -28,6 +28,7 @@ import { violationOf } from '../engine/replay/shrunk-repro.ts';
 import { wallTime, workerCount } from './arguments.ts';
 import type { ArgumentsOf } from './commands.ts';
 import { selectScenarios } from './select.ts';
+import { storedFinding } from '../../reports/result/stored-finding.ts';
 
 const redrawEveryMs = 200;
 const plainEveryMs = 60_000;
@@ -80,7 +81,7 @@ export async function explore(args: ArgumentsOf<'explore'>): Promise<number> {
     if (args.json) {
       const violation = reported && {
         deviations: reported.deviations,
-        finding: reported.result.findings[0],
+        finding: reported.result.findings.map(storedFinding)[0],
         repro,
       };
       const { runs, same, complete, difference, switchedOff } = found;

@@ -92,7 +92,6 @@ export interface Scenario extends Author.Scenario {
   plan(seed: number): ScenarioPlan;
   /** Whether to skip a seed, because `run --changed` has selected none of its experiments. */
   skips?(seed: number): boolean;
-  /** */
   readonly workload?: Workload | undefined;
   /**
    * The number of seeds that it takes to try each kind of experiment and each pair of routes once. 0 if the

@@ -34,12 +34,16 @@ test('is no test of a scenario', () => {});
   'slow.test.mjs': `
 import { writeFileSync } from 'node:fs';
 import { test } from 'vitest';
-import { expectHolds } from 'stormglass';
+import { expectHolds, scenario, services } from 'stormglass';
 import holds from './own/holds.mjs';
 import violates from './own/violates.mjs';
 test('fails before', () => expectHolds(violates, { seeds: 5 }));
+// Only the reports of a lower layer can read the result of programs.
+const idle = scenario({ name: 'idle', durationMs: 100, process: services({ idle: './idle.mjs' }), properties: [] });
+test('runs a program', () => expectHolds(idle, { seeds: 1 }));
 test('goes on', () => { writeFileSync('worker', String(process.pid)); console.log('BEGUN'); return expectHolds(holds, { seeds: 1_000_000 }); }, 600_000);
 `,
+  'idle.mjs': 'setInterval(() => {}, 10);',
   'inline.test.mjs': `
 import { test } from 'vitest';
 import { expectHolds } from 'stormglass';

@@ -89,12 +89,14 @@ export default class StormglassReporter {
    * Called at the start of a run, also after a file changed in watch mode. No worker exists yet, so all
    * inherit the environment.
    */
-  onTestRunStart(): void {
+  async onTestRunStart(): Promise<void> {
     this.#leave();
     this.#folder = mkdtempSync(join(tmpdir(), 'stormglass-tests-'));
     process.env[handOverVariable] = this.#folder;
     this.#began = performance.now();
     markUnfinished(this.#marked);
+    // Now, because the report after a signal cannot wait for anything.
+    await loadReports();
   }
 
   /** Called when all tests are done or stopped. */
@@ -103,7 +105,6 @@ export default class StormglassReporter {
     _errors: readonly unknown[],
     reason: 'passed' | 'interrupted' | 'failed',
   ): Promise<void> {
-    await loadReports();
     const { handOvers, histories } = this.#taken();
     this.#writeHistories(histories);
     if (handOvers.length === 0) return markFinished(this.#marked);

@@ -9,6 +9,7 @@ import { demonstration } from './script.ts';
 import { runSeed } from '../../engine/run/run-seed.ts';
 import type { SeedResult } from '../../engine/run/run-contract.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';
+import { storedFinding } from '../../../reports/result/stored-finding.ts';
 
 const signs = { leader: '●', follower: '·', down: '✗' } as const;
 
@@ -99,7 +100,7 @@ export function consensus(seed: number, bug: string | undefined, json: boolean, 
       bug: bug ?? null,
       chapters: narrator.chapters,
       checked: { properties, counts },
-      findings,
+      findings: findings.map(storedFinding),
       hash,
     });
   }

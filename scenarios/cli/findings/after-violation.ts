@@ -36,12 +36,11 @@ const SEARCH_SHARE = 0.9;
 
 function limitsOf({ scenarios }: CampaignTally, { shrinkMs, experiments }: Asked): ShrinkBudget {
   const failed = scenarios.filter(({ kinds }) => kinds.length > 0).map(({ about }) => about.traits ?? {});
-  const ownMs = failed.flatMap((traits) => traits.shrinkMs ?? []);
-  if (ownMs.length === 0) {
+  if (failed.every((traits) => traits.shrinkMs === undefined)) {
     const totalCpuMs = shrinkMs ?? STANDARD_MS;
     return { cpuMs: SEARCH_SHARE * totalCpuMs, totalCpuMs, experiments: 0 };
   }
-  const cpuMs = shrinkMs ?? Math.max(...ownMs);
+  const cpuMs = shrinkMs ?? Math.max(...failed.map((traits) => traits.shrinkMs ?? STANDARD_MS));
   return {
     cpuMs,
     totalCpuMs: TOTAL_PER_SEARCH * cpuMs,

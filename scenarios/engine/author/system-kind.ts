@@ -16,6 +16,8 @@ export interface SystemKind {
   readonly conditions: Conditions;
   /** The cost of a run, in events of the built-in Raft, which handles about 1,200 in a millisecond. */
   workOf(hosts: number, events: number): number;
+  /** Its processes change no message after they have sent it, so the world need not copy messages. */
+  readonly isTrusted?: boolean;
   /** Makes its runs. Default: the engine does, which needs synchronous processes. */
   readonly runtime?: SystemRuntime;
   /** The questions that may need a second run of a seed. They come after the general ones. */
@@ -54,7 +56,7 @@ const protocolKind: SystemKind = {
 };
 
 /** The built-in Raft emits all that checkers and reports need. */
-export const replicaKind: SystemKind = { ...protocolKind, traits: {} };
+export const replicaKind: SystemKind = { ...protocolKind, traits: {}, isTrusted: true };
 
 export function kindOf(system: OfKind): SystemKind {
   return system.kind ?? protocolKind;

@@ -16,8 +16,8 @@ import { vitestText } from '../replay/vitest-text.ts';
 
 /** For the test on the page: some hundred short runs. */
 const usualEventsMax = 200_000;
-/** An event of a program takes about a hundred times as long. */
-const programEventsMax = 20_000;
+/** An event of a slow system, such as a program, takes about a hundred times as long. */
+const slowEventsMax = 20_000;
 
 interface Limits {
   readonly ref: ScenarioRef;
@@ -38,7 +38,7 @@ export async function withShrunkRun(
   const { seed } = from;
   const file = ref.from === 'file' ? shownPath(ref.file) : null;
   const command = replayCommand({ scenario: ref.name, seed, repro: from.repro, file });
-  const eventsMax = repro.plan.world.hostNames === undefined ? usualEventsMax : programEventsMax;
+  const eventsMax = page.about.traits?.isSlow === true ? slowEventsMax : usualEventsMax;
   const run = { ref, pinned: pinnedOf(repro), found: repro.violation, eventsMax, share: shareOf(from) };
   const test =
     spent?.aborted === true ? null : await orLost(writeTest(run, process.cwd(), watchdogMs, acquire, spent));

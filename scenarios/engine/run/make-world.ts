@@ -10,7 +10,7 @@ import { hostName } from '../../../sim/plan.ts';
 import { World } from '../../../sim/world.ts';
 import type { WorldSpec } from '../../../sim/world-spec.ts';
 import { awayLimits, knownFaults } from '../author/faults.ts';
-import { traitsOf } from '../author/system-kind.ts';
+import { kindOf, traitsOf } from '../author/system-kind.ts';
 import { isHandWritten } from '../author/plan-parts.ts';
 import { ScenarioError } from '../input/scenario-error.ts';
 import { Clients } from './clients.ts';
@@ -82,7 +82,7 @@ export function worldSpecOf(
       return isServer ? system.process(ports, plan.configuration, groups) : clients.boot(ports);
     },
     codec: system.codec ?? plainCodec,
-    ...(!traitsOf(system).showsStates && trustingProcesses),
+    ...(kindOf(system).isTrusted === true && trustingProcesses),
     faults: knownFaults(scenario),
     // The author of a written run means each of its faults.
     awayMax: isHandWritten(scenario)

@@ -31,6 +31,7 @@ const conditions: Conditions = {
 export function programKind(own: Partial<Installation> = {}): SystemKind {
   return {
     traits: programTraits,
+    isTrusted: true,
     conditions,
     workOf: (hosts, events) => WORK_PER_HOST * hosts + WORK_PER_EVENT * events,
     runtime: programRuntime({ ...thisInstallation, ...own }),
