@@ -76,11 +76,13 @@ prepare() {
   [ "$(cat "$logs/npm-ci.code")" = 0 ] || { node .ci/summary.mjs "$logs"; exit; }
 }
 
-# in_parallel COMMAND WORD...: runs the command once for each word, two at a time.
+at_once=2
+
+# in_parallel COMMAND WORD...: runs the command once for each word, `$at_once` at a time.
 in_parallel() {
   local word running=0
   for word in "${@:2}"; do
-    [ $((running += 1)) -le 2 ] || wait -n
+    [ $((running += 1)) -le "$at_once" ] || wait -n
     "$1" "$word" &
   done
   wait

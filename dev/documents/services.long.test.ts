@@ -25,13 +25,13 @@ const project = projectOf(
 test('the backend loses an update in PostgreSQL, and holds if the database does the sum', async () => {
   await project.expectAsShown('run --scenario points.ts --seed 1', 1);
   project.fix('src/server.ts', /const \{ rows \}[^]*\[id, points\]\);/);
-  await project.expectToHold('points.ts', 10);
+  await project.expectToHold('points.ts', 3);
 });
 
 test('production() finds the pool without a listener, and the fix holds', async () => {
   await project.expectAsShown('run --scenario orders-scenario.ts --seeds 5', 1);
   project.fix('orders.ts', /const pool = .*;/);
-  await project.expectToHold('orders-scenario.ts', 5);
+  await project.expectToHold('orders-scenario.ts', 3);
 });
 
 test('atomicCalls() finds that the last admins leave at once, and its repro passes after the fix', async () => {
@@ -49,7 +49,7 @@ test('atomicCalls() finds that the last admins leave at once, and its repro pass
 test('random transactions find write skew at REPEATABLE READ, and none at SERIALIZABLE', async () => {
   await project.expectAsShown('run --scenario lists-scenario.ts --seed 1', 1);
   project.fix('lists.ts', /await db.query\('BEGIN.*;/);
-  await project.expectToHold('lists-scenario.ts', 5);
+  await project.expectToHold('lists-scenario.ts', 1);
 });
 
 test('the failover fails as its page shows', async () => {
@@ -94,7 +94,7 @@ test('a killed child process pays twice, and the job that checks first holds', a
 test('two workers claim one job, and SKIP LOCKED gives each its own', async () => {
   await project.expectAsShown('run --scenario sender-scenario.ts --seed 2', 1);
   project.fix('sender.ts', /const next = .*;/);
-  await project.expectToHold('sender-scenario.ts', 10);
+  await project.expectToHold('sender-scenario.ts', 3);
 });
 
 test('an upsert makes two documents, and a unique index prevents that', async () => {

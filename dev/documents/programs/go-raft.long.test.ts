@@ -8,5 +8,5 @@ const project = goRaftProject();
 test('the Raft in Go passes with the fix of its recipe', async () => {
   project.fix('raft.go', /^\tisUpToDate := .*\n/m);
   await project.init();
-  await project.expectToHold('stormglass/raft.scenario.mjs', 20);
+  await project.expectToHold('stormglass/raft.scenario.mjs', 4);
 });

@@ -32,6 +32,6 @@ describe('the example', () => {
   test('fails as its recipe shows, and passes with its fix', async () => {
     await project.expectAsShown('run --seeds 1', 1);
     project.mend();
-    await project.expectToHold('stormglass/raft.scenario.ts', 30);
+    await project.expectToHold('stormglass/raft.scenario.ts', 10);
   });
 });

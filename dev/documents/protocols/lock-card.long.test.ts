@@ -67,8 +67,9 @@ test("the core's lock has the card that the page shows", async () => {
   await project.expectAsShown('run lock --scenario core.scenario.ts', 0);
 });
 
-test.each(['election', 'barrier'])("the core's %s has no mistake", async (name) => {
-  const { code, out } = await project.run(`run ${name} --scenario core.scenario.ts`);
-  expect(out).not.toMatch(/MISTAKE|not tried|did not check/);
+test.each(['election', 'barrier'])("the core's %s has no mistake in 30 seeds", async (name) => {
+  const { code, out } = await project.run(`run ${name} --scenario core.scenario.ts --seeds 30`);
+  expect(out).toMatch(/ passed \d/);
+  expect(out).not.toMatch(/MISTAKE/);
   expect(code).toBe(0);
 });

@@ -85,8 +85,8 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
   [
     'points',
     [
-      /\(connection 1, in a transaction\): SELECT points .* → \(0\)/,
-      /\(connection 2, in a transaction\): SELECT points .* → \(0\)/,
+      /\[A\] db answered points[^:]*: SELECT points .* → \(0\)/,
+      /\[B\] db answered points[^:]*: SELECT points .* → \(0\)/,
       /db ran SELECT points .*\(points.ts:14\) before db answered COMMIT for call \w \(points.ts:21\)/,
     ],
   ],
@@ -110,7 +110,7 @@ const shortCauses: { readonly [service: string]: RegExp } = {
   orders: /It passed when warehouse responded normally/,
 };
 /** Their facts need more than ten steps, or the closest passing run. */
-const needMore = ['invoices', 'stale'];
+const needMore = ['invoices', 'likes', 'stale'];
 
 test.each(services)('%s', async (service, facts, from) => {
   const { timeline, firstTimeline, terminal, short, shortLines } = await firstExplained(

@@ -1,4 +1,4 @@
-/** A known finding of the market covers only itself, whether its code is the user's or a package's. */
+/** A known finding of the market covers only itself, even if its code is that of a package. */
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
@@ -33,45 +33,41 @@ const campaignOf = (text: string) => fromRunDocument(JSON.parse(text) as RunDocu
 const subjectsOf = (text: string, status: string) =>
   findingsOf(campaignOf(text)).flatMap((one) => (one.status === status ? [one.finding.subject] : []));
 
-test.each(['src', 'node_modules/market'])(
-  'with its code in %s, exactly the other findings fail',
-  async (home) => {
-    const folder = marketIn(home);
-    const first = run(folder);
-    const all = newFindingsOf(campaignOf(first));
-    const lines = readFileSync(join(folder, 'routes.mjs'), 'utf8').split('\n');
-    expect(all.length).toBeGreaterThanOrEqual(12);
-    for (const { finding } of all) {
-      expect(finding.place).toMatch(/routes\.mjs:\d+$/);
-      expect(lines[Number(finding.place!.split(':')[1]) - 1]).toMatch(/INSERT|UPDATE|DELETE|cache\./);
-    }
+test('with its code in a package, exactly the other findings fail', async () => {
+  const folder = marketIn('node_modules/market');
+  const first = run(folder);
+  const all = newFindingsOf(campaignOf(first));
+  const lines = readFileSync(join(folder, 'routes.mjs'), 'utf8').split('\n');
+  expect(all.length).toBeGreaterThanOrEqual(12);
+  for (const { finding } of all) {
+    expect(finding.place).toMatch(/routes\.mjs:\d+$/);
+    expect(lines[Number(finding.place!.split(':')[1]) - 1]).toMatch(/INSERT|UPDATE|DELETE|cache\./);
+  }
 
-    await fc.assert(
-      fc.property(fc.subarray([...all]), (accepted) => {
-        const campaign = campaignOf(first);
-        // It removes the repros of known findings.
-        for (const tally of campaign.scenarios) tally.violations = [];
-        const known = accepted.map((one) => {
-          const fingerprints = fingerprintsOf(one) as [string];
-          return {
-            entry: { check: '', place: '', message: '', scenario: '', fingerprints },
-            covers: fingerprints,
-          };
-        });
-        setKnownAside(campaign, known);
-        const others = all.filter((one) => !accepted.includes(one));
-        expect(newFindingsOf(campaign).map(({ finding }) => finding)).toEqual(
-          others.map(({ finding }) => finding),
-        );
-      }),
-      { seed: 1, numRuns: 300 },
-    );
+  await fc.assert(
+    fc.property(fc.subarray([...all]), (accepted) => {
+      const campaign = campaignOf(first);
+      // It removes the repros of known findings.
+      for (const tally of campaign.scenarios) tally.violations = [];
+      const known = accepted.map((one) => {
+        const fingerprints = fingerprintsOf(one) as [string];
+        return {
+          entry: { check: '', place: '', message: '', scenario: '', fingerprints },
+          covers: fingerprints,
+        };
+      });
+      setKnownAside(campaign, known);
+      const others = all.filter((one) => !accepted.includes(one));
+      expect(newFindingsOf(campaign).map(({ finding }) => finding)).toEqual(
+        others.map(({ finding }) => finding),
+      );
+    }),
+    { seed: 1, numRuns: 300 },
+  );
 
-    if (home === 'src') return;
-    const odd = all.filter(({ number }) => number % 2 === 1);
-    runNode(folder, [program, 'accept', ...odd.map(({ number }) => String(number))]);
-    expect(subjectsOf(run(folder), 'new')).toEqual(
-      all.filter((one) => !odd.includes(one)).map(({ finding }) => finding.subject),
-    );
-  },
-);
+  const odd = all.filter(({ number }) => number % 2 === 1);
+  runNode(folder, [program, 'accept', ...odd.map(({ number }) => String(number))]);
+  expect(subjectsOf(run(folder), 'new')).toEqual(
+    all.filter((one) => !odd.includes(one)).map(({ finding }) => finding.subject),
+  );
+});

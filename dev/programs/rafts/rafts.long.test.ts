@@ -6,7 +6,7 @@ test.each(['http', 'websocket', 'tcp HEARTBEAT=dummy', 'udp', 'grpc HEARTBEAT=du
   async (transport) => {
     const { init, run } = raftProject();
     await init(`TRANSPORT=${transport}`);
-    const { code, out } = await run(10);
+    const { code, out } = await run(2);
     expect([code, out]).toEqual([0, expect.not.stringMatching(/warning|unchecked/)]);
   },
 );

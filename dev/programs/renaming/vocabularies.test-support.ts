@@ -44,19 +44,6 @@ export const vocabularies = {
     },
     kept: [...inAll, ...programNames],
   },
-  market: {
-    names: {
-      routes: `buy restock refund ship leave promote invite dismiss addItem checkOut book vacate rename show
-        upload removeFolder withdraw deposit nest lift`,
-      headers: '',
-      stubPaths: '',
-      stores: `products sales refunds shipments admins seats invoices items bookings people folders files ledger
-        nodes`,
-      fields: `id n stock product at parcel receipt label name total price invoice first last deleted_at folder
-        amount parent`,
-    },
-    kept: inAll,
-  },
   layers: {
     names: {
       routes: 'invite book count visit cancel redeem enter publish order look',

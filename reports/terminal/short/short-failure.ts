@@ -160,7 +160,7 @@ function whatHappened(run: ExplainedViolation, room: number): readonly string[] 
   return steps.flatMap((step, i) => linesOf(step, isDeciding(step) ? Infinity : allowed[i]!));
 }
 
-/** A step that is cut keeps its place. */
+/** A step that is cut keeps its place, and a short last sentence such as `This was the second time`. */
 function stepLines(
   head: string,
   step: TimelineStep,
@@ -172,8 +172,10 @@ function stepLines(
   const whole = timelineSentence(step, run);
   if (most === Infinity) return wholeParagraph(head, whole + where);
   const sentence = whole.length + where.length > (width - head.length) * most ? tighter(whole, step) : whole;
-  for (let max = (width - head.length) * most - where.length; ; max -= 4) {
-    const lines = paragraph(head, oneLine(sentence, Math.max(1, max)) + where, most + 1);
+  const remark = /\. [A-Z][a-z ]{1,28}$/.exec(sentence)?.[0] ?? '';
+  const [start, end] = [sentence.slice(0, sentence.length - remark.length), remark + where];
+  for (let max = (width - head.length) * most - end.length; ; max -= 4) {
+    const lines = paragraph(head, oneLine(start, Math.max(1, max)) + end, most + 1);
     if (lines.length <= most || max <= 1) return lines.slice(0, most);
   }
 }

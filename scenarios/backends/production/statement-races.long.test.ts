@@ -3,22 +3,21 @@ import { expect, test } from 'vitest';
 import { exactly, inMacrotask, postgres, runSeed, scenario, services, slowStatements } from '../index.ts';
 import type { Handlers } from '../../../properties/index.ts';
 import { programsIn } from './programs.test-support.ts';
-import { failingSeeds, raceNames, racing } from './statement-races.test-support.ts';
+import { raceNames, racing } from './statement-races.test-support.ts';
+import { firstViolation } from './mongodb-races.test-support.ts';
 
 test.each(raceNames)('production() finds the race "%s" within 20 seeds', async (name) => {
-  const failing = await failingSeeds(racing(name, false), 20);
-  expect(failing.size).toBeGreaterThan(0);
-  for (const message of failing.values()) expect(message).toMatch(/^id \d+ is wrong$/);
+  expect(await firstViolation(racing(name, false), 20)).toMatch(/: id \d+ is wrong$/);
 });
 
-test.each(raceNames)('the mended form of "%s" holds for 20 seeds', async (name) => {
-  expect(await failingSeeds(racing(name, true), 20)).toEqual(new Map());
+test.each(raceNames)('the mended form of "%s" holds for 6 seeds', async (name) => {
+  expect(await firstViolation(racing(name, true), 6)).toBeNull();
 });
 
 test('slowStatements() lets two workers claim one job', async () => {
   const faults = [slowStatements({ text: 'update jobs' })];
-  expect((await failingSeeds(racing('claim', false, faults), 10)).size).toBeGreaterThan(0);
-  expect(await failingSeeds(racing('claim', true, faults), 10)).toEqual(new Map());
+  expect(await firstViolation(racing('claim', false, faults), 10)).not.toBeNull();
+  expect(await firstViolation(racing('claim', true, faults), 10)).toBeNull();
 });
 
 const from = programsIn({

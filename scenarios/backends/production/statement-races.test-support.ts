@@ -1,6 +1,6 @@
 /** Services with a race inside one SQL statement, and their mended forms. No two calls share data. */
 import { join } from 'node:path';
-import { atEnd, calls, inMacrotask, postgres, production, runSeed, scenario, services } from '../index.ts';
+import { atEnd, calls, postgres, production, scenario, services } from '../index.ts';
 import type { Nemesis, Scenario } from '../index.ts';
 import { programsIn } from './programs.test-support.ts';
 
@@ -124,14 +124,4 @@ export function racing(
     faults,
     properties: [atEnd('nothingIsWrong')],
   });
-}
-
-/** Those of the seeds from 1 to `last` that violate something, with their messages. */
-export async function failingSeeds(world: Scenario, last: number): Promise<Map<number, string>> {
-  const failing = new Map<number, string>();
-  for (let seed = 1; seed <= last; seed += 1) {
-    const { findings } = await inMacrotask(() => runSeed(world, seed, { withTimeline: false }));
-    if (findings.length > 0) failing.set(seed, findings[0]!.message);
-  }
-  return failing;
 }

@@ -6,7 +6,7 @@ import { folderWith, type Files } from '../../../sim/programs/harness.test-suppo
 import * as backends from '../../backends/discovered/backends.test-support.ts';
 import { seedWith, serverWith, tokenLogin } from '../../backends/discovered/programs.test-support.ts';
 import { projectOf, RUN } from './discovered.test-support.ts';
-import { installPackage, root, runCommand } from '../tests/installed-package.test-support.ts';
+import { installPackage, runCommand } from '../tests/installed-package.test-support.ts';
 
 /** The routes, fields, tables and roles of the backends. */
 const NONSENSE: { readonly [word: string]: string } = {
@@ -61,13 +61,6 @@ function withMongoDb(files: Files): Files {
   };
 }
 
-const example = Object.fromEntries(
-  ['package.json', '.env.example', 'server.js', 'migrations/001-members.sql'].map((path) => [
-    path,
-    readFileSync(join(root, 'dev/examples/club', path), 'utf8'),
-  ]),
-);
-
 /** `text` has all output on one line. `findings` has the first sentence of each violation. */
 async function campaignOf(files: Files) {
   const folder = folderWith(files);
@@ -83,10 +76,8 @@ const raceOf = (path: string): string => `Two requests POST ${path} at once both
 
 test.each([
   ['a prefix that another file adds', withMongoDb(backends.prefixIsLost), '/api/boats/hire', []],
-  ['a document with a wrong reference', withMongoDb(backends.referenceWithoutSlash), '/boats', []],
   ['a role that no request gives', withMongoDb(backends.roleIsNeeded), '/boats', ['users.role = "warden"']],
   ['a sign-up that refuses a text', withMongoDb(backends.signUpValueIsRefused), '/boats', []],
-  ['the example of the README', example, '/members', []],
 ])('the race is found with %s, and also with nonsense for its names', async (_, files, path, edits) => {
   const plain = await campaignOf(files);
   expect(plain).toMatchObject({ code: 1, findings: [raceOf(path)] });

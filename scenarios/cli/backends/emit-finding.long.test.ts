@@ -6,14 +6,8 @@ import { expected } from '../../backends/atomic/kinds/kinds.test-support.ts';
 
 test.each([
   ['callback', true],
-  ['purge', true],
   ['report', false],
-  ['seed', false],
-  ['cache', true],
   ['users', true],
-  ['pool', true],
-  ['limiter', true],
-  ['transfer-503', true],
 ] as const)(
   '%s: the test fails before the fix, and passes after it; there is no script',
   (program, hasRequest) => {

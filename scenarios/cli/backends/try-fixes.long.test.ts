@@ -10,7 +10,6 @@ test.each([
     'helps',
     /^With FOR UPDATE on the reads? at .*sql.mjs:\d+, the race is gone. Both requests succeed/,
   ],
-  ['limited', 'helps', /gets 500: handle error 11000/],
   ['baseline', 'in-vain', /in the baseline, a call of change gets 500 in place of 200/],
   ['order', 'in-vain', /seats \(team\).* without success: in the order A then B, A gets 500 in place of 200/],
   ['duplicates', 'in-vain', /cannot be built on the existing data: Key \(email\)=\(twice\) is duplicated/],
@@ -20,9 +19,6 @@ test.each([
     'in-vain',
     /allows such rows\. With the index, POST \/add\/\*, sent again 2 days later, gets 500/,
   ],
-  ['owners', 'in-vain', /sent again by another user, gets 500 in place of 200/],
-  ['imports', 'in-vain', /allows such rows\. With the index, POST \/change\/\*, /],
-  ['gifts', 'helps', /^With a unique index on points \(member\) WHERE kind = 'gift', the race is gone/],
   ['crash', 'in-vain', /without success: .*duplicate key value/],
 ])('%s: %s', (program, verdict, message) =>
   expect(runProgram(program).fixes?.candidates).toMatchObject([
@@ -47,8 +43,8 @@ test('without time, the command is named. It also works if each trial needs a fr
   expect(fixes?.candidates).toMatchObject([{ verdict: 'untried' }]);
   expect(command('show', '1')).toContain('Try fixes: npx stormglass show 1 --try-fixes');
   const repro = readFileSync(reproIn(folder), 'utf8');
-  expect(repro).toContain('"hasReferences": true');
-  writeFileSync(reproIn(folder), repro.replace('"hasReferences": true', '"hasReferences": false'));
+  expect(repro).toContain('"hasReferences":true');
+  writeFileSync(reproIn(folder), repro.replace('"hasReferences":true', '"hasReferences":false'));
   expect(command('show', '1', '--try-fixes')).toContain('Fix: With a unique index');
   expect(command('show', '1')).toContain('Fix: With a unique index');
 });

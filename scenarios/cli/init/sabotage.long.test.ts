@@ -37,7 +37,13 @@ test.each(examples)('the example of init %s passes without its bug', async (exam
   expect(await verdictsIn(await projectWith(example))).toEqual({ shards: passed, vitest: passed });
 });
 
-test.each(sabotages)('the example of init %s does not pass if it %s', async (example, way) => {
+// `sabotage.test.ts` gives each sabotage to `run`. Here the quick examples show each kind of verdict, and each
+// slow one is broken in one way.
+const sampled = sabotages.filter(
+  ([example, way]) => ['machine', 'protocol', 'lock'].includes(example) || way === 'never replicates',
+);
+
+test.each(sampled)('the example of init %s does not pass if it %s', async (example, way) => {
   const failed = { passes: false, isGreen: false };
   expect(await verdictsIn(await projectWith(example, way))).toEqual({ shards: failed, vitest: failed });
 });

@@ -9,10 +9,10 @@ import { catalogued } from '../../bugs/catch.ts';
 import { kindsOfSteps, shrink, smallerByKind } from './reduce.test-support.ts';
 
 describe('reduce', () => {
-  test('returns plans that can run, and hold, in the whole catalogue', () => {
+  test('returns plans that can run, and hold, across the catalogue', () => {
     const tried = new Set<string>();
     for (const [i, { scenario }] of catalogue.entries()) {
-      if (scenario.name === 'standard-chaos') continue;
+      if (scenario.name === 'standard-chaos' || (i % 4 > 0 && tried.size >= kindsOfSteps.length)) continue;
       // One step for each scenario, of each kind in turn: the kinds need not be tried with every scenario.
       const kinds = smallerByKind(scenario.plan(1));
       const [kind, smaller] = [...kinds].find(([one]) => !tried.has(one)) ?? [...kinds][i % kinds.size]!;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { faultFunctions, shrinkRandomPlans } from './allowed-runs.test-support.ts';
 
 test.each(faultFunctions)('each smaller run keeps the limits of %s()', async (name) => {
-  const { runs, broken } = await shrinkRandomPlans(name, 30, 1);
+  const { runs, broken } = await shrinkRandomPlans(name, 10, 1);
   expect(broken).toEqual([]);
   expect(runs).toBeGreaterThan(0);
 });

@@ -175,7 +175,8 @@ function scenarioOf(nemesis: Nemesis, one: Case, onRun: (made: Made) => void): S
 const oneAtATime = /Restarts|newAddresses|driftingClocks|dnsFailures/;
 
 /** The limits that a run breaks, although the run that was found keeps them. */
-function brokenLimits(name: string, options: Options, found: Made, made: Made): string[] {
+function brokenLimits(name: string, options: Options, all: readonly Made[], made: Made): string[] {
+  const found = all[0]!;
   const { everyMs = [0], downMs = [0], lastMs = downMs, only, downMax = Infinity } = options;
   const { servers, clients, seed, phases, atlas = [], absent = [] } = made.plan.world;
   const episodes = faultsOf(made.plan).toSorted((a, b) => startOf(a) - startOf(b));
@@ -189,8 +190,14 @@ function brokenLimits(name: string, options: Options, found: Made, made: Made): 
     const foundUs = [(id: number) => startOf(drawn(id)), (id: number) => struckUs(found, drawn(id))].map(
       (atUs) => Math.abs(atUs(later.id) - (earlier === undefined ? 0 : atUs(earlier.id))),
     );
+    // That may also have happened in a run on the way, which the search has then written with fixed times.
+    const waitedUs = all.flatMap(({ plan, strikes }) => {
+      const [first, second] = [earlier, later].map((one) => strikes.find(({ id }) => id === one?.id));
+      const waits = plan.world.episodes.some(({ id, when }) => id === earlier?.id && !('atUs' in when));
+      return waits && first && second ? Math.abs(second.atUs - first.atUs) : [];
+    });
     const gapUs = startOf(later) - (earlier === undefined ? 0 : startOf(earlier));
-    return gapUs < Math.min(everyMs[0] * 1_000, ...foundUs);
+    return gapUs < Math.min(everyMs[0] * 1_000, ...foundUs, ...waitedUs);
   };
   const isTooShort = (one: Episode) =>
     one.durationUs <
@@ -258,7 +265,7 @@ export async function shrinkRandomPlans(
     const forFastCheck = [...reduce(plan, tried)].map((smaller) => ({ plan: smaller, strikes: [] }));
     runs += all.length;
     for (const made of [...all, ...forFastCheck])
-      for (const limit of brokenLimits(name, options, all[0]!, made)) broken.set(limit, JSON.stringify(one));
+      for (const limit of brokenLimits(name, options, all, made)) broken.set(limit, JSON.stringify(one));
   }
   return { runs, broken: [...broken].map(([limit, one]) => `A fault ${limit}: ${one}`) };
 }

@@ -1,6 +1,6 @@
 /**
  * Three programs that need only Redis, with other names. They run in this process, which is cheaper than the
- * command line. `kinds.long.test.ts` gives all cases to the command line.
+ * command line. `kinds.long.test.ts` gives all programs to the command line.
  */
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
