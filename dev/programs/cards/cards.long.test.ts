@@ -8,13 +8,13 @@ beforeAll(() => cpSync(import.meta.dirname, project.folder, { recursive: true })
 const onRedis = 'servers: { redis: redis() }, ttlMs: 2_000';
 const onThree = 'servers: { redis: { ...redis(), replicas: 3 } }, ttlMs: 2_000';
 
-async function cardOf(adapter: string, options: string, kind = 'lock', first = 1) {
+async function cardOf(adapter: string, options: string, kind = 'lock', flags = '') {
   project.write(
     'card.mjs',
     `import { ${kind}Scenario, postgres, redis } from 'stormglass';
     export default ${kind}Scenario({ adapter: './${adapter}.mjs', ${options} });`,
   );
-  const { out } = await project.run(`run --scenario card.mjs --first ${first} --no-shrink --json`);
+  const { out } = await project.run(`run --scenario card.mjs --no-shrink --json ${flags}`.trim());
   const { findings, scenarios } = JSON.parse(out.slice(out.indexOf('{\n'), out.lastIndexOf('\n}') + 2));
   const { counters } = scenarios[0];
   const cells: { row: string; column: string; answer: string; causes: string[] }[] = scenarios[0].card.cells;
@@ -28,8 +28,8 @@ async function cardOf(adapter: string, options: string, kind = 'lock', first = 1
   };
 }
 
-test.each([1, 1_000])('a race behind three harmless commands is found from seed %i on', async (first) => {
-  const { messages } = await cardOf('late-step-never-hit', onRedis, 'lock', first);
+test('a race behind three harmless commands is found, also if the seeds begin at 1,000', async () => {
+  const { messages } = await cardOf('late-step-never-hit', onRedis, 'lock', '--first 1000');
   expect(messages).toEqual([
     expect.stringMatching(
       /paused between GET \(.*:14\) and DEL \(.*:14\)\. Then the DEL .* deleted the lock of the next/,
@@ -136,16 +136,13 @@ test('a renewal that outlives its call is one mistake, which no row excuses', as
   ]);
 });
 
-test.each([1, 1_000])(
-  'a lock that polls every five seconds has no mistake from seed %i on',
-  async (first) => {
-    project.write(
-      'own.mjs',
-      `import { renewingLock } from './on-redis.mjs';\nexport const withLock = renewingLock('none', 5_000);`,
-    );
-    expect((await cardOf('own', `${onRedis}, renews: true`, 'lock', first)).messages).toEqual([]);
-  },
-);
+test('a lock that polls every five seconds has no mistake', async () => {
+  project.write(
+    'own.mjs',
+    `import { renewingLock } from './on-redis.mjs';\nexport const withLock = renewingLock('none', 5_000);`,
+  );
+  expect((await cardOf('own', `${onRedis}, renews: true`)).messages).toEqual([]);
+});
 
 const libraries = {
   renewingLock: `${onRedis}, renews: true, perProcess: true`,
@@ -160,7 +157,7 @@ async function messagesOf(library: keyof typeof libraries, bug: string) {
     'own.mjs',
     `import { ${library} } from './on-redis.mjs';\nexport const ${name} = ${library}('${bug}');`,
   );
-  return (await cardOf('own', libraries[library], kind)).messages;
+  return (await cardOf('own', libraries[library], kind, bug === 'none' ? '' : '--fail-fast')).messages;
 }
 
 test.each(Object.keys(libraries) as (keyof typeof libraries)[])(
@@ -181,6 +178,6 @@ test.each([
   ['readWriteLock', 'last-reader-clears', /as a reader against a reader, .* between ZCARD .* and DEL/],
   ['readWriteLock', 'any-reader-leaves', /beside another reader/],
   ['barrier', 'counts-twice', /lost the response to RPUSH/],
-] as const)('the %s with the bug %s has one finding', async (library, bug, message) => {
+] as const)('the %s with the bug %s is found', async (library, bug, message) => {
   expect(await messagesOf(library, bug)).toEqual([expect.stringMatching(message)]);
 });

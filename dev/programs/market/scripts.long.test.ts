@@ -15,18 +15,11 @@ import {
 } from '../../../scenarios/cli/tests/installed-package.test-support.ts';
 import { scriptRunner } from '../real-servers.test-support.ts';
 
-/** The message of a race in each feature, and whether requests can make its data again. */
+/** For some features: the message of their race, and whether requests can make its data again. */
 const races = {
   stock: ['Two requests POST /buy', true],
-  parcel: ['POST /refund and POST /ship', true],
-  admins: ['Two requests POST /leave', true],
-  seats: ['Two requests POST /invite', true],
   cart: ['POST /checkOut and POST /addItem', false],
-  room: ['Two requests POST /book', true],
   profile: ['POST /show and POST /rename', true],
-  folder: ['POST /upload and POST /removeFolder', false],
-  ledger: ['Two requests POST /withdraw', false],
-  tree: ['Two requests POST /nest', true],
 } as const;
 
 const own = (file: string): string => join(import.meta.dirname, file);

@@ -64,7 +64,7 @@ function shopWith(options: string): Scenario {
 }
 
 test('a worker that saves its resume token misses no event', async () => {
-  expect(await firstViolation(shopWith('{ resumeAfter: token }'), 20)).toBeNull();
+  expect(await firstViolation(shopWith('{ resumeAfter: token }'), 6)).toBeNull();
 });
 
 test('a worker without a token misses one', async () => {

@@ -48,7 +48,8 @@ test('the nightly workflow keeps a failure, tries it again, and forgets it once 
   const folder = folderWith({ 'src/server.js': serving(500) });
   installPackage(folder, 'express');
   mkdirSync(join(folder, 'node_modules/.bin'), { recursive: true });
-  const command = `#!/bin/sh\nexec "${process.execPath}" "${program}" "$@"`;
+  // Shrinking would take minutes.
+  const command = `#!/bin/sh\n[ "$1" != run ] || set -- "$@" --no-shrink\nexec "${process.execPath}" "${program}" "$@"`;
   writeFileSync(join(folder, 'node_modules/.bin/stormglass'), command, { mode: 0o755 });
   runNode(folder, [program, 'init', 'app']);
   const { jobs } = parse(readFileSync(join(folder, 'stormglass/nightly.yml'), 'utf8')) as {

@@ -37,8 +37,8 @@ test.each(examples)('the example of init %s passes without its bug', async (exam
   expect(await verdictsIn(await projectWith(example))).toEqual({ shards: passed, vitest: passed });
 });
 
-// `sabotage.test.ts` gives each sabotage to `run`. Here the quick examples show each kind of verdict, and each
-// slow one is broken in one way.
+// `sabotage.test.ts` gives each sabotage to `run`. Here the quick examples show each kind of verdict, and
+// each slow one is broken in one way.
 const sampled = sabotages.filter(
   ([example, way]) => ['machine', 'protocol', 'lock'].includes(example) || way === 'never replicates',
 );

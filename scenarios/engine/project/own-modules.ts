@@ -27,8 +27,8 @@ export function fileOfEntry(entry: string): URL {
 }
 
 /** The entry of each thread calls this before it loads the rest. */
-export function prepareLoading(): void {
-  const cache = codeCacheFolder();
+export function prepareLoading({ caches = true } = {}): void {
+  const cache = caches ? codeCacheFolder() : null;
   // Bun has no such cache.
   if (cache !== null) nodeModule.enableCompileCache?.(join(cache, 'compiled'));
   if (isBuilt) return;

@@ -33,7 +33,8 @@ function decide({ plan }: Run, runs: Runs): SeedResult {
   const steady = withWorld(plan, { episodes: plan.world.episodes.filter((one) => !isJump(one)) });
   const second = runs.again(steady);
   const happensAgain = ({ at }: Finding): boolean => second.findings.some((one) => one.at === at);
-  if (!excused.some(happensAgain)) return first;
+  // A run reports only the first mistake of a kind, so an earlier one hides whether the limit comes again.
+  if (![...excused, ...first.findings].some(happensAgain)) return first;
   return {
     ...second,
     // `--verify` repeats the first run.

@@ -13,8 +13,8 @@ export function interceptProcess(): void {
 }
 
 /**
- * Node's shared modules read these, for `path.resolve`, `util.parseArgs` and colours in messages. A package of
- * the test may replace them later, as graceful-fs does with `cwd`, and that must not reach a program.
+ * Node's shared modules read these, for `path.resolve`, `util.parseArgs` and colours in messages. A package
+ * of the test may replace them later, as graceful-fs does with `cwd`, and that must not reach a program.
  */
 function interceptProperties(): void {
   const holder = process as unknown as Holder;
