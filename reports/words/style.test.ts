@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { printed, style } from './style.ts';
+import { printed } from './printed.ts';
+import { style } from './style.ts';
 
 test('coloured texts have colour codes; codes in texts of users are shown as text', () => {
   const { bad, strong } = style(true);

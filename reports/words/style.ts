@@ -3,8 +3,6 @@
  * carries marks, which `printed` turns into the codes of terminals: so it can tell our codes from those in
  * texts of users, which stay text.
  */
-import { styleText } from 'node:util';
-import { logLines } from './visible-text.ts';
 
 export interface Style {
   /** A violation, an error. */
@@ -22,16 +20,14 @@ export interface Style {
  * Code points that are no characters, and free for use within a program (Unicode 16.0, 23.7): one begins each
  * colour, one ends it.
  */
-const begin = { bad: '\ufdd0', warn: '\ufdd1', good: '\ufdd2', faint: '\ufdd3', strong: '\ufdd4' } as const;
-const formats = {
-  [begin.bad]: 'red',
-  [begin.warn]: 'yellow',
-  [begin.good]: 'green',
-  [begin.faint]: 'dim',
-  [begin.strong]: 'bold',
+export const begin = {
+  bad: '\ufdd0',
+  warn: '\ufdd1',
+  good: '\ufdd2',
+  faint: '\ufdd3',
+  strong: '\ufdd4',
 } as const;
 const end = '\ufddf';
-const painted = /([\ufdd0-\ufdd4])([^\ufdd0-\ufddf]*)\ufddf/g;
 
 /** A style with colours or without. Its texts go through `printed`. */
 export function style(colour: boolean): Style {
@@ -44,13 +40,6 @@ export function style(colour: boolean): Style {
     faint: paint(faint),
     strong: paint(strong),
   };
-}
-
-/** Lines as a terminal shows them, in colour where they are painted; everything else in them is text. */
-export function printed(lines: readonly string[]): string {
-  return logLines(lines.join('\n')).replace(painted, (_, mark: keyof typeof formats, text: string) =>
-    styleText(formats[mark], text, { validateStream: false }),
-  );
 }
 
 /**

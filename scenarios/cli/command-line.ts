@@ -5,7 +5,8 @@
 import { hideBin } from 'yargs/helpers';
 import yargs from 'yargs';
 import type { PositionalOptions } from 'yargs';
-import { printed, style, wantsColour } from '../../reports/words/style.ts';
+import { printed } from '../../reports/words/printed.ts';
+import { style, wantsColour } from '../../reports/words/style.ts';
 import { columns, hanging, label, wrap } from '../../reports/words/figures.ts';
 import { formatBadInput } from '../../reports/terminal/bad-input.ts';
 import { packageVersion } from '../engine/project/build-identity.ts';

@@ -12,7 +12,7 @@ import { describeVersions, versionsOf } from '../../../core/machine/user/version
 import { quotaBytesMax } from '../../../core/replica/options.ts';
 import type { ReplicaOptions } from '../../../core/replica/options.ts';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
-import { printed } from '../../../reports/words/style.ts';
+import { printed } from '../../../reports/words/printed.ts';
 import { InputError } from '../../engine/input/input-error.ts';
 import { ObservationFile } from '../../engine/recording/observation-file.ts';
 import type { Outlet } from '../../engine/output/outlet.ts';

@@ -4,7 +4,8 @@
  */
 import { formatBadInput } from '../../../reports/terminal/bad-input.ts';
 import type { InputProblem } from '../input/input-error.ts';
-import { printed, style, wantsColour, type Style } from '../../../reports/words/style.ts';
+import { printed } from '../../../reports/words/printed.ts';
+import { style, wantsColour, type Style } from '../../../reports/words/style.ts';
 import { exitCodes } from '../../../reports/result/exit-codes.ts';
 import { plainJson } from '../../../reports/words/visible-text.ts';
 import { withRealConsole } from '../run/console-lines.ts';
