@@ -14,6 +14,7 @@ export const expensiveTests = [
   'core/host/strangers.test.ts',
   'core/host/tls/tls.test.ts',
   'core/host/user-machine.test.ts',
+  'dev/documents/two-phase-bank.test.ts',
   'properties/history/formats/bad-input.test.ts',
   'properties/history/formats/round-trip.test.ts',
   'properties/history/linearizability/explain/cause.test.ts',

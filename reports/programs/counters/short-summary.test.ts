@@ -4,8 +4,8 @@ import type { Counters } from '../../result/counts/counters.ts';
 import { exitCodes } from '../../result/exit-codes.ts';
 import { verdictOf } from '../../result/verdict.ts';
 import { style } from '../../words/style.ts';
-import { counterLines } from '../counter-lines.ts';
-import { formatShortEnd } from './short-summary.ts';
+import { counterLines } from '../../terminal/counter-lines.ts';
+import { formatShortEnd } from '../../terminal/short/short-summary.ts';
 
 const triedWith = (counters: Counters): string =>
   formatShortEnd(campaign([{ ...outcome(1), counters }]), style(false), {

@@ -1,16 +1,16 @@
 /** Counters and warnings, from the outcomes of seeds to all reports. */
 import { expect, test } from 'vitest';
-import type { Warning } from '../../properties/finding.ts';
-import { formatAnnotations } from './annotations.ts';
-import { formatJunit } from './junit.ts';
-import { formatMarkdown } from './markdown.ts';
-import { fromRunDocument, toRunDocument } from '../result/json.ts';
-import { emptyMeasures } from '../result/counts/measures.ts';
-import { runDocument } from '../result/result.ts';
-import { addSeed, emptyTally, noCounts, type CampaignTally, type SeedOutcome } from '../result/tally.ts';
-import { verdictOf } from '../result/verdict.ts';
-import { style } from '../words/style.ts';
-import { formatCampaign } from '../terminal/terminal.ts';
+import type { Warning } from '../../../properties/finding.ts';
+import { formatAnnotations } from '../../ci/annotations.ts';
+import { formatJunit } from '../../ci/junit.ts';
+import { formatMarkdown } from '../../ci/markdown.ts';
+import { fromRunDocument, toRunDocument } from '../../result/json.ts';
+import { emptyMeasures } from '../../result/counts/measures.ts';
+import { runDocument } from '../../result/result.ts';
+import { addSeed, emptyTally, noCounts, type CampaignTally, type SeedOutcome } from '../../result/tally.ts';
+import { verdictOf } from '../../result/verdict.ts';
+import { style } from '../../words/style.ts';
+import { formatCampaign } from '../../terminal/terminal.ts';
 
 type Seed = Pick<SeedOutcome, 'seed' | 'counters' | 'warnings'>;
 

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { warningLinesOf } from '../../terminal/counter-lines.ts';
 import { verdictSentence } from '../../terminal/terminal.ts';
-import { campaign, lostEntry, outcome } from '../campaign.test-support.ts';
-import { zeroCounts, type Counters } from './counters.ts';
-import { leftToTry } from '../left-to-try.ts';
-import type { CampaignTally } from '../tally.ts';
-import { inWords, missedIn } from '../untested.ts';
-import { exitCodes } from '../exit-codes.ts';
-import { verdictOf } from '../verdict.ts';
+import { campaign, lostEntry, outcome } from '../../result/campaign.test-support.ts';
+import { zeroCounts, type Counters } from '../../result/counts/counters.ts';
+import { leftToTry } from '../../result/left-to-try.ts';
+import type { CampaignTally } from '../../result/tally.ts';
+import { inWords, missedIn } from '../../result/untested.ts';
+import { exitCodes } from '../../result/exit-codes.ts';
+import { verdictOf } from '../../result/verdict.ts';
 
 const refused = ['refused POST /a', 'refused PUT /b'];
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { campaign, lostEntry, outcome } from '../result/campaign.test-support.ts';
-import type { Counters } from '../result/counts/counters.ts';
-import { verdictOf } from '../result/verdict.ts';
-import { verdictSentence } from './terminal.ts';
+import { campaign, lostEntry, outcome } from '../../result/campaign.test-support.ts';
+import type { Counters } from '../../result/counts/counters.ts';
+import { verdictOf } from '../../result/verdict.ts';
+import { verdictSentence } from '../../terminal/terminal.ts';
 
 function verdictWith(counters: Counters, lastSeed?: number): string {
   const tally = campaign([1, 2].map((seed) => ({ ...outcome(seed), counters, lastSeed })));
