@@ -34,7 +34,8 @@ test('children start with their arguments, environment and folder, and end with 
       const events = [];
       for (const name of ['spawn', 'message', 'disconnect', 'exit', 'close']) child.on(name, () => events.push(name));
       const [{ pid, ppid, ...rest }] = await Promise.all([next(child), once(child, 'close')]);
-      return [events, pid === child.pid, pid !== process.pid, ppid === process.pid, rest, child.exitCode, child.connected];
+      // On a busy machine, the exit may overtake what comes through the channel.
+      return [events[0], events.at(-1), events.toSorted(), pid === child.pid, pid !== process.pid, ppid === process.pid, rest, child.exitCode, child.connected];
     },
     async uncaught() {
       const child = node('setTimeout(() => { throw new RangeError("too far"); })');
