@@ -85,6 +85,8 @@ const services: [service: string, facts: RegExp[], from?: number][] = [
   [
     'points',
     [
+      /\(connection 1, in a transaction\): SELECT points .* → \(0\)/,
+      /\(connection 2, in a transaction\): SELECT points .* → \(0\)/,
       /\[A\] db answered points[^:]*: SELECT points .* → \(0\)/,
       /\[B\] db answered points[^:]*: SELECT points .* → \(0\)/,
       /db ran SELECT points .*\(points.ts:14\) before db answered COMMIT for call \w \(points.ts:21\)/,
@@ -122,9 +124,13 @@ test.each(services)('%s', async (service, facts, from) => {
     terminal,
   ).toEqual([]);
   const isOfCause = ({ source }: RegExp) => /in which|after it sent/.test(source);
+  // A step that the short form must cut loses its connection first.
+  const isOfConnection = ({ source }: RegExp) => source.includes('in a transaction');
   const inShort = needMore.includes(service)
     ? []
-    : facts.map((fact) => (isOfCause(fact) ? shortCauses[service]! : fact));
+    : facts
+        .filter((fact) => !isOfConnection(fact))
+        .map((fact) => (isOfCause(fact) ? shortCauses[service]! : fact));
   expect(
     inShort.filter((fact) => !fact.test(short)),
     short,
